@@ -14,22 +14,12 @@ namespace Praetor.Dns.Listeners;
 /// </summary>
 public sealed class DnsServer : IAsyncDisposable
 {
-    // SOL_SOCKET and SO_REUSEPORT of Linux, which .NET has no names for: many sockets share a port, and the kernel
-    // spreads clients over them.
-    private const int SocketLevel = 1;
-    private const int ReusePort = 15;
-    private const int ReceiveBufferSize = 1024 * 1024;
-
-    // More threads than this answer more than any network brings.
-    private const int ThreadsMax = 16;
-    private const int BacklogMax = 512;
-
     private readonly IReadOnlyList<IPEndPoint> _addresses;
     private readonly DnsSeams _seams;
     private readonly DnsMetrics _metrics;
     private readonly ResponderSource _responders;
     private readonly LaterAnswers _later;
-    private readonly List<Socket> _sockets = [];
+    private readonly List<DnsSockets> _sockets = [];
     private readonly List<IPEndPoint> _bound = [];
     private readonly CancellationTokenSource _stopping = new();
     private readonly List<Task> _threads = [];
@@ -59,7 +49,7 @@ public sealed class DnsServer : IAsyncDisposable
         {
             try
             {
-                Listen(address, background);
+                Listen(DnsSockets.Open(address, Environment.ProcessorCount), background);
             }
             catch (SocketException failure)
             {
@@ -75,19 +65,11 @@ public sealed class DnsServer : IAsyncDisposable
     public async ValueTask StopAsync()
     {
         _stopping.Cancel();
-        foreach (var socket in _sockets.Where(static socket => socket.SocketType == SocketType.Dgram))
-        {
-            // This wakes the thread that blocks in it.
-            socket.Dispose();
-        }
-
+        _sockets.ForEach(static sockets => sockets.CloseUdp());
         await Task.WhenAll(_threads);
         await _later.StoppedAsync();
-        foreach (var socket in _sockets)
-        {
-            // One that accepts ends by its token; closed before, its end would look like a fault.
-            socket.Dispose();
-        }
+        // A TCP listener ends by its token; if its socket were closed before, its end would look like a fault.
+        _sockets.ForEach(static sockets => sockets.Dispose());
     }
 
     /// <summary>Stops, if that has not been done.</summary>
@@ -98,31 +80,14 @@ public sealed class DnsServer : IAsyncDisposable
         _metrics.Dispose();
     }
 
-    private void Listen(IPEndPoint address, Background background)
+    private void Listen(DnsSockets sockets, Background background)
     {
-        // 1. TCP finds the port, if any will do.
-        var tcp = Open(address, SocketType.Stream);
-        tcp.Bind(address);
-        tcp.Listen(BacklogMax);
-        // A stream socket that is bound has an IP endpoint.
-        var bound = (IPEndPoint)tcp.LocalEndPoint!;
+        var bound = sockets.Address;
+        _sockets.Add(sockets);
         _bound.Add(bound);
-        var listener = new TcpListener(tcp, _responders, _seams);
-        Run(background, $"dns-tcp-{bound}", listener.RunAsync);
-
-        // 2. Another process with SO_REUSEPORT on this port would receive some of the queries: a socket without the option fails then.
-        using (var probe = new Socket(bound.AddressFamily, SocketType.Dgram, ProtocolType.Udp))
+        Run(background, $"dns-tcp-{bound}", new TcpListener(sockets.Tcp, _responders, _seams).RunAsync);
+        foreach (var (i, udp) in sockets.Udp.Index())
         {
-            probe.Bind(bound);
-        }
-
-        // 3. A socket a thread.
-        for (var i = 0; i < Math.Min(Environment.ProcessorCount, ThreadsMax); i++)
-        {
-            var udp = Open(bound, SocketType.Dgram);
-            udp.SetRawSocketOption(SocketLevel, ReusePort, BitConverter.GetBytes(1));
-            udp.ReceiveBufferSize = ReceiveBufferSize;
-            udp.Bind(bound);
             var answering = new UdpListener(udp, _responders, _later, _seams.Loggers.CreateLogger<UdpListener>());
             Run(
                 background,
@@ -160,16 +125,5 @@ public sealed class DnsServer : IAsyncDisposable
             },
             _stopping.Token
         );
-    }
-
-    private Socket Open(IPEndPoint address, SocketType type)
-    {
-        var socket = new Socket(
-            address.AddressFamily,
-            type,
-            type == SocketType.Stream ? ProtocolType.Tcp : ProtocolType.Udp
-        );
-        _sockets.Add(socket);
-        return socket;
     }
 }

@@ -1,14 +1,15 @@
 using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
+using Praetor.Dns.Listeners;
 
 namespace Praetor.Dns.Tests.Fakes;
 
 /// <summary>A DNS server on a port of its own, over UDP and TCP.</summary>
 internal sealed class StubRecursor : IAsyncDisposable
 {
-    private readonly Socket _udp = new(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
-    private readonly Socket _tcp = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+    private readonly Socket _udp;
+    private readonly Socket _tcp;
     private readonly Func<byte[], IEnumerable<byte[]>> _answer;
     private readonly Task _running;
 
@@ -16,10 +17,8 @@ internal sealed class StubRecursor : IAsyncDisposable
     public StubRecursor(Func<byte[], IEnumerable<byte[]>> answer)
     {
         _answer = answer;
-        _tcp.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        _tcp.Listen();
-        Address = (IPEndPoint)_tcp.LocalEndPoint!;
-        _udp.Bind(Address);
+        var sockets = DnsSockets.Open(new IPEndPoint(IPAddress.Loopback, 0), threads: 1);
+        (_tcp, _udp, Address) = (sockets.Tcp, sockets.Udp[0], sockets.Address);
         _running = Task.WhenAll(AnswerOverUdpAsync(), AnswerOverTcpAsync());
     }
 

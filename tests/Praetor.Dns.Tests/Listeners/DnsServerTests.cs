@@ -159,6 +159,26 @@ public sealed class DnsServerTests : IAsyncDisposable
     }
 
     [Fact]
+    public void A_free_port_is_free_for_UDP_too()
+    {
+        // Of a thousand ports that the kernel chooses for TCP, about ten are among these.
+        var anyPort = new IPEndPoint(IPAddress.Parse("127.0.53.1"), 0);
+        var others = Enumerable.Range(0, 300).Select(_ => new UdpClient(anyPort)).ToList();
+        try
+        {
+            for (var round = 0; round < 1000; round++)
+            {
+                using var sockets = DnsSockets.Open(anyPort, threads: 2);
+                Assert.All(sockets.Udp, udp => Assert.Equal(sockets.Address, udp.LocalEndPoint));
+            }
+        }
+        finally
+        {
+            others.ForEach(static other => other.Dispose());
+        }
+    }
+
+    [Fact]
     public async Task An_address_that_is_taken_is_told_with_its_name()
     {
         var taken = _server.BoundAddresses[0];

@@ -1,0 +1,100 @@
+using System.Net;
+using System.Net.Sockets;
+
+namespace Praetor.Dns.Listeners;
+
+/// <summary>The sockets of one address: one for TCP, and on the same port one for UDP for each answering thread.</summary>
+internal sealed class DnsSockets : IDisposable
+{
+    // SOL_SOCKET and SO_REUSEPORT of Linux, which .NET has no names for: many sockets share a port, and the kernel
+    // spreads clients over them. Other systems give all packets to one socket.
+    private const int SocketLevel = 1;
+    private const int ReusePort = 15;
+    private const int ReceiveBufferSize = 1024 * 1024;
+
+    // More threads than this answer more than any network brings.
+    private const int ThreadsMax = 16;
+    private const int BacklogMax = 512;
+
+    // Enough also on a machine where half of all UDP ports are in use.
+    private const int FreePortAttemptsMax = 32;
+
+    private readonly List<Socket> _udp = [];
+
+    private DnsSockets(AddressFamily family) => Tcp = new Socket(family, SocketType.Stream, ProtocolType.Tcp);
+
+    public Socket Tcp { get; }
+
+    public IReadOnlyList<Socket> Udp => _udp;
+
+    /// <summary>The address with the port that was bound.</summary>
+    public IPEndPoint Address => (IPEndPoint)Tcp.LocalEndPoint!; // A bound socket has one.
+
+    /// <param name="address">Port 0 is one that is free for both protocols.</param>
+    /// <param name="threads">How many UDP sockets are wanted.</param>
+    /// <exception cref="SocketException">The address is taken or not ours.</exception>
+    public static DnsSockets Open(IPEndPoint address, int threads)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            var sockets = new DnsSockets(address.AddressFamily);
+            try
+            {
+                sockets.Bind(address, threads);
+                return sockets;
+            }
+            catch (SocketException failure)
+            {
+                sockets.Dispose();
+                // The kernel chooses a port that is free for TCP, which says nothing about UDP.
+                var isBadChoice = address.Port == 0 && failure.SocketErrorCode == SocketError.AddressAlreadyInUse;
+                if (!isBadChoice || attempt == FreePortAttemptsMax)
+                {
+                    throw;
+                }
+            }
+        }
+    }
+
+    /// <summary>Closes the UDP sockets, which wakes the threads that block in them.</summary>
+    public void CloseUdp() => _udp.ForEach(static socket => socket.Dispose());
+
+    public void Dispose()
+    {
+        CloseUdp();
+        Tcp.Dispose();
+    }
+
+    private void Bind(IPEndPoint address, int threads)
+    {
+        Tcp.Bind(address);
+        Tcp.Listen(BacklogMax);
+
+        // Bound before it shares its port, so that it fails where another process with SO_REUSEPORT would receive some of the queries.
+        var first = AddUdp();
+        first.Bind(Address);
+        if (!OperatingSystem.IsLinux())
+        {
+            return;
+        }
+
+        SharePort(first);
+        while (_udp.Count < Math.Min(threads, ThreadsMax))
+        {
+            var next = AddUdp();
+            SharePort(next);
+            next.Bind(Address);
+        }
+    }
+
+    private Socket AddUdp()
+    {
+        var socket = new Socket(Tcp.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
+        _udp.Add(socket);
+        socket.ReceiveBufferSize = ReceiveBufferSize;
+        return socket;
+    }
+
+    private static void SharePort(Socket socket) =>
+        socket.SetRawSocketOption(SocketLevel, ReusePort, BitConverter.GetBytes(1));
+}
