@@ -78,7 +78,7 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
             yield return zone.RecordsOf(node).Addresses.For(type);
         }
 
-        foreach (var records in zone.RecordsOf(found.Instances ?? []))
+        foreach (var records in zone.RecordsOf(found.Instances ?? []).Instances)
         {
             yield return type == RecordType.Srv ? records.SrvAddress : records.AddressFor(type);
         }

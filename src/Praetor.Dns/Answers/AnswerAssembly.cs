@@ -94,9 +94,10 @@ internal sealed class AnswerAssembly(DnsSettings settings)
         WriteHeader(query, plan, part, ref writer);
         writer.Name(query.Name);
         writer.Bytes(query.Question[query.Name.Length..]);
-        for (var i = 0; i < part.Answers; i++)
+        var asked = query.Name;
+        foreach (ref readonly var record in plan.Answers[..part.Answers])
         {
-            plan.Answers[i].Write(ref writer, query.Name);
+            record.Write(ref writer, asked);
         }
 
         if (part.HasAuthority)

@@ -66,6 +66,13 @@ internal sealed class AnswerPlan
     /// <summary>Adds a record that was asked for.</summary>
     public void Add(in Record answer) => _answers.Add(answer);
 
+    /// <summary>Adds several such records, which the caller fills in.</summary>
+    public Span<Record> Add(int count)
+    {
+        CollectionsMarshal.SetCount(_answers, _answers.Count + count);
+        return CollectionsMarshal.AsSpan(_answers)[^count..];
+    }
+
     /// <summary>Adds an alias, and the records of the host that it leads to.</summary>
     /// <param name="host">The host.</param>
     /// <param name="ttl">How long the alias is good for, seconds.</param>

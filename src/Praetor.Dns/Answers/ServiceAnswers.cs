@@ -12,7 +12,7 @@ internal sealed class ServiceAnswers(DnsSettings settings, Random random)
 {
     private readonly HashSet<UInt128> _addresses = [];
     private readonly HashSet<string> _identities = new(StringComparer.Ordinal);
-    private InstanceRecords[] _order = [];
+    private readonly RandomOrder _order = new(random);
 
     /// <summary>Adds SRV records, each with its target's address.</summary>
     public void AddServices(AnswerPlan plan, Question question, ReadOnlySpan<byte> name, in Found found, int answersMax)
@@ -20,10 +20,11 @@ internal sealed class ServiceAnswers(DnsSettings settings, Random random)
         _identities.Clear();
         var isOrdered = question.Lookup is Lookup.Query;
         var ttl = found.Ttl ?? question.ServiceTtl;
-        var order = Copy(question.Zone.RecordsOf(found.Instances ?? []));
-        for (var i = 0; i < order.Length && plan.Answers.Length <= answersMax; i++)
+        var instances = question.Zone.RecordsOf(found.Instances ?? []).Instances;
+        _order.Begin(instances.Length);
+        for (var i = 0; i < instances.Length && plan.Answers.Length <= answersMax; i++)
         {
-            var records = isOrdered ? order[i] : Draw(order, i);
+            var records = instances[isOrdered ? i : _order.Next()];
             // A target that is the name asked for would lead nowhere.
             var isItself = records.SrvAddress.HostName is { } host && DnsName.AreSame(name, host);
             var (target, address) = isItself
@@ -64,15 +65,28 @@ internal sealed class ServiceAnswers(DnsSettings settings, Random random)
         int answersMax
     )
     {
-        _addresses.Clear();
         var isOrdered = question.Lookup is Lookup.Query;
         var ttl = found.Ttl ?? question.ServiceTtl;
-        CatalogAddress? host = null;
         var limit = settings.ARecordLimit > 0 ? settings.ARecordLimit : int.MaxValue;
-        var order = Copy(question.Zone.RecordsOf(found.Instances ?? []));
-        for (var i = 0; i < order.Length && plan.Answers.Length <= answersMax && plan.Answers.Length < limit; i++)
+        var wanted = (int)Math.Min(limit, answersMax + 1L);
+        var service = question.Zone.RecordsOf(found.Instances ?? []);
+        var instances = service.Instances;
+        _order.Begin(instances.Length);
+        if (!isOrdered && service.DistinctAddresses(type) is { Length: > 0 } distinct)
         {
-            var records = isOrdered ? order[i] : Draw(order, i);
+            foreach (ref var answer in plan.Add(Math.Min(distinct.Length, wanted)))
+            {
+                answer = new Record(type, ttl, null, distinct[_order.Next()]);
+            }
+
+            return;
+        }
+
+        _addresses.Clear();
+        CatalogAddress? host = null;
+        for (var i = 0; i < instances.Length && plan.Answers.Length < wanted; i++)
+        {
+            var records = instances[isOrdered ? i : _order.Next()];
             var address = records.AddressFor(type);
             if (address.HostName is { } own && DnsName.AreSame(name, own))
             {
@@ -104,27 +118,8 @@ internal sealed class ServiceAnswers(DnsSettings settings, Random random)
     public static bool IsAddressFor(RecordType asked, RecordType type) =>
         asked == type || asked is RecordType.Any or RecordType.Txt;
 
-    private Span<InstanceRecords> Copy(InstanceRecords[] instances)
-    {
-        if (_order.Length < instances.Length)
-        {
-            _order = new InstanceRecords[instances.Length];
-        }
-
-        instances.CopyTo(_order, 0);
-        return _order.AsSpan(0, instances.Length);
-    }
-
-    /// <summary>One of those not drawn yet: the shuffle of Fisher and Yates, as far as it is needed.</summary>
-    private InstanceRecords Draw(Span<InstanceRecords> order, int position)
-    {
-        var drawn = random.Next(position, order.Length);
-        (order[position], order[drawn]) = (order[drawn], order[position]);
-        return order[position];
-    }
-
     /// <summary>Different for different addresses: an IPv6 address that begins with zeros is no host's.</summary>
-    private static UInt128 KeyOf(byte[] address) =>
+    public static UInt128 KeyOf(byte[] address) =>
         address.Length == 4
             ? BinaryPrimitives.ReadUInt32BigEndian(address)
             : BinaryPrimitives.ReadUInt128BigEndian(address);

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
 
 namespace Praetor.Dns.Messages;
 
@@ -12,6 +13,7 @@ internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
 {
     private const int PointerMax = 0x3FFF;
     private const int HeaderLength = 12;
+    private const ushort ClassInternet = 1;
 
     private readonly Span<byte> _buffer = buffer;
 
@@ -57,6 +59,18 @@ internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
         }
     }
 
+    /// <summary>Writes what follows a record's name: type, class, time to live, and the data with its length (RFC 1035 section 4.1.3).</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void RecordFields(RecordType type, uint ttl, ReadOnlySpan<byte> data)
+    {
+        if (TryTake(10 + data.Length, out var target))
+        {
+            BinaryPrimitives.WriteUInt64BigEndian(target, ((ulong)type << 48) | ((ulong)ClassInternet << 32) | ttl);
+            BinaryPrimitives.WriteUInt16BigEndian(target[8..], (ushort)data.Length);
+            data.CopyTo(target[10..]);
+        }
+    }
+
     /// <summary>Writes two bytes over what was written there.</summary>
     public readonly void Patch(int position, ushort value)
     {
@@ -67,6 +81,7 @@ internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
     }
 
     /// <summary>Writes the name that the message asks for, which stands behind its header, or a pointer to it.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void AskedName(ReadOnlySpan<byte> asked)
     {
         // The root is shorter than a pointer.
@@ -146,6 +161,7 @@ internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool TryTake(int length, out Span<byte> target)
     {
         if (IsOverflown || _buffer.Length - Length < length)

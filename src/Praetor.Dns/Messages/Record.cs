@@ -18,8 +18,6 @@ internal readonly record struct Record(
     byte[]? Tail = null
 )
 {
-    private const ushort ClassInternet = 1;
-
     /// <summary>Writes it.</summary>
     public void Write(ref MessageWriter writer, ReadOnlySpan<byte> asked)
     {
@@ -32,12 +30,16 @@ internal readonly record struct Record(
             writer.Name(Owner);
         }
 
-        writer.UInt16((ushort)Type);
-        writer.UInt16(ClassInternet);
-        writer.UInt32(Ttl);
-        var lengthAt = writer.Length;
-        writer.UInt16(0);
-        writer.Bytes(Data);
+        writer.RecordFields(Type, Ttl, Data);
+        if (Name is not null || SecondName is not null || Tail is not null)
+        {
+            WriteRestOfData(ref writer);
+        }
+    }
+
+    private void WriteRestOfData(ref MessageWriter writer)
+    {
+        var lengthAt = writer.Length - (Data?.Length ?? 0) - 2;
         if (Name is not null)
         {
             writer.Name(Name, mayPoint: Type != RecordType.Srv);

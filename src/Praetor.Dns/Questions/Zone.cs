@@ -10,12 +10,12 @@ namespace Praetor.Dns.Questions;
 internal sealed class Zone
 {
     private readonly ConditionalWeakTable<CheckServiceNode, InstanceRecords> _instances = [];
-    private readonly ConditionalWeakTable<InstanceList, InstanceRecords[]> _lists = [];
+    private readonly ConditionalWeakTable<InstanceList, ServiceRecords> _lists = [];
     private readonly ConditionalWeakTable<Node, NodeRecords> _nodes = [];
 
     // Made once: a lambda at the call would be one more object for each instance of each answer.
     private readonly ConditionalWeakTable<CheckServiceNode, InstanceRecords>.CreateValueCallback _encodeInstance;
-    private readonly ConditionalWeakTable<InstanceList, InstanceRecords[]>.CreateValueCallback _encodeList;
+    private readonly ConditionalWeakTable<InstanceList, ServiceRecords>.CreateValueCallback _encodeList;
     private readonly ConditionalWeakTable<Node, NodeRecords>.CreateValueCallback _encodeNode;
 
     private readonly DnsSettings _settings;
@@ -56,15 +56,15 @@ internal sealed class Zone
 
     /// <summary>
     /// What instances contribute to answers. The state gives out the same objects until a part of them changes, so this is encoded once
-    /// for each change, by the first question after it. The caller must not change the array.
+    /// for each change, by the first question after it.
     /// </summary>
-    public InstanceRecords[] RecordsOf(IReadOnlyList<CheckServiceNode> instances) =>
+    public ServiceRecords RecordsOf(IReadOnlyList<CheckServiceNode> instances) =>
         instances is InstanceList list ? _lists.GetValue(list, _encodeList) : Encode(instances);
 
     /// <summary>What a node contributes to answers; kept as for instances.</summary>
     public NodeRecords RecordsOf(Node node) => _nodes.GetValue(node, _encodeNode);
 
-    private InstanceRecords[] Encode(IReadOnlyList<CheckServiceNode> instances)
+    private ServiceRecords Encode(IReadOnlyList<CheckServiceNode> instances)
     {
         var records = new InstanceRecords[instances.Count];
         for (var i = 0; i < records.Length; i++)
@@ -72,7 +72,7 @@ internal sealed class Zone
             records[i] = _instances.GetValue(instances[i], _encodeInstance);
         }
 
-        return records;
+        return new ServiceRecords(records);
     }
 
     private static byte[] Require(string name)

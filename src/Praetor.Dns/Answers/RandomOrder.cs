@@ -1,0 +1,35 @@
+namespace Praetor.Dns.Answers;
+
+/// <summary>The numbers below a count in random order: the shuffle of Fisher and Yates, as far as it is needed. For one thread at a time.</summary>
+/// <remarks>It has a linear congruential generator of its own (Knuth's MMIX), since a seeded <see cref="Random"/> costs as much as a record.</remarks>
+internal sealed class RandomOrder(Random seeds)
+{
+    private ulong _state = (ulong)seeds.NextInt64();
+    private int[] _left = [];
+    private int _count;
+
+    /// <summary>Begins another order.</summary>
+    public void Begin(int count)
+    {
+        if (_left.Length < count)
+        {
+            _left = new int[count];
+        }
+
+        var left = _left.AsSpan(0, _count = count);
+        for (var i = 0; i < left.Length; i++)
+        {
+            left[i] = i;
+        }
+    }
+
+    /// <summary>One of the numbers that were not drawn yet.</summary>
+    public int Next()
+    {
+        _state = (_state * 6364136223846793005) + 1442695040888963407;
+        var place = (int)(((_state >> 32) * (ulong)_count) >> 32);
+        var drawn = _left[place];
+        _left[place] = _left[--_count];
+        return drawn;
+    }
+}
