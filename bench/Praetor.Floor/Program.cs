@@ -28,6 +28,7 @@ builder.Logging.ClearProviders();
 builder.WebHost.ConfigureKestrel(kestrel =>
     kestrel.Listen(IPAddress.Loopback, int.Parse(port, CultureInfo.InvariantCulture))
 );
+builder.WebHost.UseSockets(sockets => sockets.UnsafePreferInlineScheduling = true); // As the agent has it.
 var app = builder.Build();
 
 // What a read answers: the agent's own bytes, which the bench posts here first. Those who wait for them get the next ones.

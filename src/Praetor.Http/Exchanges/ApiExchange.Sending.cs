@@ -17,7 +17,7 @@ internal sealed partial class ApiExchange
     private const int PartLength = 64 * 1024;
 
     /// <summary>Kestrel copies what it is given: this is how much of a long answer it gets at a time.</summary>
-    private const int SliceLength = 16 * 1024;
+    private const int SliceLength = 64 * 1024;
 
     /// <summary>How long a client may take for a slice.</summary>
     private static readonly TimeSpan StallMax = TimeSpan.FromSeconds(30);

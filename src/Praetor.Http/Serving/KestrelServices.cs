@@ -36,6 +36,13 @@ internal static class KestrelServices
             new SocketTransportFactory(provider.GetRequiredService<IOptions<SocketTransportOptions>>(), loggers),
             descriptors
         ));
+        services.Configure<SocketTransportOptions>(static sockets =>
+        {
+            // The thread that writes an answer also sends it. Otherwise the answers to a thousand woken clients are all copied into
+            // buffers before the first is sent. Requests still run on the thread pool, and never on the thread that polls the sockets.
+            sockets.UnsafePreferInlineScheduling = true;
+            sockets.MaxWriteBufferSize = 16 * 1024;
+        });
         services.Configure(configure);
         return services.BuildServiceProvider();
     }
