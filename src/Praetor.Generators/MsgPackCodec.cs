@@ -9,6 +9,8 @@ internal static class MsgPackCodec
             .Fields.Where(f => !f.Wire.Ignore)
             .OrderBy(f => f.WireName, StringComparer.Ordinal)
             .ToArray();
+        // More than half of a registration's bytes are records in which nothing is set. They are copied and compared as a whole.
+        text.Line("").Line("private static byte[] EncodedEmpty => field ??= WireRecords.Encode(Empty with { });");
         WriteWriter(text, fields);
         WriteReader(text, record, fields);
     }
@@ -16,6 +18,7 @@ internal static class MsgPackCodec
     private static void WriteWriter(SourceText text, FieldModel[] fields)
     {
         text.Line("").Line("/// <inheritdoc/>").Open("public void WriteMsgPack(ref MsgPackWriter writer)");
+        text.Line("if (ReferenceEquals(this, Empty)) { writer.WriteEncoded(EncodedEmpty); return; }");
         var optional = fields.Where(f => f.Wire.OmitEmpty).ToArray();
         var count = fields.Length - optional.Length;
         var extra = string.Concat(optional.Select(f => $" + ({Emptiness.IsEmpty(f)} ? 0 : 1)"));
@@ -42,7 +45,7 @@ internal static class MsgPackCodec
     {
         text.Line("").Line("/// <inheritdoc/>");
         text.Open($"public static {record.Name} ReadMsgPack(ref MsgPackReader reader)");
-        text.Line("if (reader.TryReadNil()) return Empty;");
+        text.Line("if (reader.TryReadNil() || reader.TryReadEncoded(EncodedEmpty)) return Empty;");
         text.Line($"var record = new {record.Name}(ref reader);");
         text.Line(ContentComparison.SharesEmpty(record)).Close().Line("");
         text.Open($"private {record.Name}(ref MsgPackReader reader)");

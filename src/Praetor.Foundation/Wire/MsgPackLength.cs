@@ -22,6 +22,14 @@ public static class MsgPackLength
                 return null;
             }
 
+            // Most values are short texts, small numbers, nil or booleans.
+            if (bytes[(int)position] is (<= 0x7f or (>= 0xa0 and <= 0xc3)) and var code)
+            {
+                position += code is >= 0xa0 and <= 0xbf ? 1 + (code & 0x1f) : 1;
+                outstanding--;
+                continue;
+            }
+
             var rest = bytes[(int)position..];
             if (!TryStep(rest, out var length, out var children))
             {
@@ -35,7 +43,7 @@ public static class MsgPackLength
         return position <= bytes.Length ? (int)position : null;
     }
 
-    /// <summary>The bytes of one value without what it contains, and how many values it contains.</summary>
+    /// <summary>The bytes of any other value without what it contains, and how many values it contains.</summary>
     private static bool TryStep(ReadOnlySpan<byte> bytes, out long length, out long children)
     {
         var code = bytes[0];
@@ -57,16 +65,13 @@ public static class MsgPackLength
         children = 0;
         switch (code)
         {
-            case <= 0x7f or >= 0xe0 or 0xc0 or 0xc1 or 0xc2 or 0xc3:
+            case >= 0xe0:
                 break;
             case <= 0x8f:
                 children = 2 * (code & 0x0f);
                 break;
             case <= 0x9f:
                 children = code & 0x0f;
-                break;
-            case <= 0xbf:
-                length += code & 0x1f;
                 break;
             case (>= 0xc4 and <= 0xc6) or (>= 0xd9 and <= 0xdb):
                 length += count;

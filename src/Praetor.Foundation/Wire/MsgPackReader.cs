@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
 using Praetor.Foundation.Text;
 
 namespace Praetor.Foundation.Wire;
@@ -54,6 +55,18 @@ public ref struct MsgPackReader(ReadOnlySpan<byte> source)
         }
 
         Position++;
+        return true;
+    }
+
+    /// <summary>Reads a value if it comes next, encoded in exactly these bytes.</summary>
+    public bool TryReadEncoded(scoped ReadOnlySpan<byte> value)
+    {
+        if (!_source[Position..].StartsWith(value))
+        {
+            return false;
+        }
+
+        Position += value.Length;
         return true;
     }
 
@@ -175,7 +188,21 @@ public ref struct MsgPackReader(ReadOnlySpan<byte> source)
     public byte[]? ReadBytes() => TryReadNil() ? null : ReadRaw().ToArray();
 
     /// <summary>Reads bytes or text without copying; nothing for a nil.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public ReadOnlySpan<byte> ReadRaw()
+    {
+        // Names of fields and most texts have their length in the first byte.
+        var length = Peek() - 0xa0;
+        if (length is < 0 or > 0x1f || length >= _source.Length - Position)
+        {
+            return ReadAnyRaw();
+        }
+
+        Position += 1 + length;
+        return _source.Slice(Position - length, length);
+    }
+
+    private ReadOnlySpan<byte> ReadAnyRaw()
     {
         var start = Position;
         var code = Take();
@@ -279,8 +306,10 @@ public ref struct MsgPackReader(ReadOnlySpan<byte> source)
             : throw new WireFormatException(start, $"nesting deeper than {MaxDepth}");
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private readonly byte Peek() => Position < _source.Length ? _source[Position] : throw Failed("the end");
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private byte Take()
     {
         var value = Peek();
