@@ -16,6 +16,10 @@ public sealed partial class StateView
     /// <summary>How many peerings there are.</summary>
     public int PeeringCount => Schema.Peerings.Count(_view);
 
+    /// <summary>The index of <see cref="Usage"/>, without counting.</summary>
+    public ulong UsageIndex =>
+        IndexTable.Max(_view, IndexTable.Scoped("", IndexTable.Nodes), IndexTable.Scoped("", IndexTable.Services));
+
     /// <summary>How many configuration entries there are, by kind; kinds without any are missing.</summary>
     public IReadOnlyDictionary<string, int> ConfigEntryCounts()
     {
@@ -31,12 +35,8 @@ public sealed partial class StateView
     /// <summary>How many nodes, services and instances there are, without those imported from peers.</summary>
     public Indexed<ServiceUsage> Usage(WatchSet? watch)
     {
-        var (nodesIndex, servicesIndex) = (
-            IndexTable.Scoped("", IndexTable.Nodes),
-            IndexTable.Scoped("", IndexTable.Services)
-        );
-        WatchIndex(watch, nodesIndex);
-        WatchIndex(watch, servicesIndex);
+        WatchIndex(watch, IndexTable.Scoped("", IndexTable.Nodes));
+        WatchIndex(watch, IndexTable.Scoped("", IndexTable.Services));
         var connect = new SortedList<string, int>(StringComparer.Ordinal)
         {
             [ServiceKinds.ApiGateway] = 0,
@@ -77,6 +77,6 @@ public sealed partial class StateView
             BillableServiceInstances = billable,
             Nodes = Nodes(null).Value.Count,
         };
-        return new(Math.Max(IndexTable.Max(_view, nodesIndex), IndexTable.Max(_view, servicesIndex)), usage);
+        return new(UsageIndex, usage);
     }
 }

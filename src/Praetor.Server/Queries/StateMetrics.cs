@@ -9,14 +9,14 @@ internal sealed class StateMetrics
     private readonly StateStore _store;
     private readonly KeyValuePair<string, object?> _datacenter;
 
-    // The gauges are read one after another, and counting instances takes a moment where there are many. Equal counts may be made twice.
+    // Counting 100,000 instances takes a tenth of a second. The gauges are read in the order of their creation: the first counts for all.
     private volatile Counts? _counts;
 
     public StateMetrics(Meter meter, StateStore store, string datacenter)
     {
         _store = store;
         _datacenter = KeyValuePair.Create<string, object?>("datacenter", datacenter);
-        Add("state.nodes", "Nodes", static counts => counts.Usage.Nodes);
+        Add("state.nodes", "Nodes", _ => Count().Usage.Nodes);
         Add("state.services", "Names of services", static counts => counts.Usage.Services);
         Add("state.service_instances", "Instances of services", static counts => counts.Usage.ServiceInstances);
         Add(
@@ -36,7 +36,7 @@ internal sealed class StateMetrics
         void Add(string name, string description, Func<Counts, int> count) =>
             meter.CreateObservableGauge(
                 name,
-                () => new Measurement<long>(count(Read()), _datacenter),
+                () => new Measurement<long>(count(_counts ?? Count()), _datacenter),
                 unit: null,
                 description
             );
@@ -45,7 +45,7 @@ internal sealed class StateMetrics
             meter.CreateObservableGauge(
                 name,
                 () =>
-                    (counts(Read()) ?? new SortedList<string, int>()).Select(kind => new Measurement<long>(
+                    (counts(_counts ?? Count()) ?? new SortedList<string, int>()).Select(kind => new Measurement<long>(
                         kind.Value,
                         _datacenter,
                         KeyValuePair.Create<string, object?>("kind", kind.Key)
@@ -55,27 +55,16 @@ internal sealed class StateMetrics
             );
     }
 
-    private Counts Read()
+    private Counts Count()
     {
         var view = _store.View();
-        if (_counts is { } known && known.Version == view.Version)
-        {
-            return known;
-        }
-
-        var counts = new Counts(
-            view.Version,
-            view.Usage(null).Value,
-            view.KeyCount,
-            view.PeeringCount,
-            view.ConfigEntryCounts()
-        );
-        _counts = counts;
-        return counts;
+        var version = (view.Version.Epoch, view.UsageIndex);
+        var usage = _counts is { } known && known.UsageVersion == version ? known.Usage : view.Usage(null).Value;
+        return _counts = new Counts(version, usage, view.KeyCount, view.PeeringCount, view.ConfigEntryCounts());
     }
 
     private sealed record Counts(
-        StateVersion Version,
+        (long Epoch, ulong Index) UsageVersion,
         Model.Operations.ServiceUsage Usage,
         int Keys,
         int Peerings,
