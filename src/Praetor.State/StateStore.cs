@@ -11,9 +11,16 @@ namespace Praetor.State;
 public sealed class StateStore
 {
     private readonly VersionedStore _versions = new(Schema.TreeCount);
+    private readonly EntryBatch _batch;
+
+    public StateStore() => _batch = new EntryBatch(_versions);
 
     /// <summary>Receives each change of a service's instances; set before the first entry is applied.</summary>
-    public IInstanceObserver? Observer { get; set; }
+    public IInstanceObserver? Observer
+    {
+        get => _batch.Observer;
+        set => _batch.Observer = value;
+    }
 
     /// <summary>How many watches are registered: one for each thing that each waiting query looked at.</summary>
     public int WatchCount => _versions.Watches.Count;
@@ -23,7 +30,10 @@ public sealed class StateStore
 
     /// <summary>Begins to apply one entry of the log. One at a time, from the loop that applies.</summary>
     /// <param name="index">The entry's index: what it changes is marked with it.</param>
-    public StateTransaction Begin(ulong index) => new(_versions, index, Observer);
+    public StateTransaction Begin(ulong index) => new(_batch, index);
+
+    /// <summary>Makes the transactions visible that ended with <see cref="StateTransaction.Stage"/>. From the loop that applies.</summary>
+    public void Publish() => _batch.Publish();
 
     /// <summary>
     /// Begins to build other content, record by record, while the present one stays in use; see

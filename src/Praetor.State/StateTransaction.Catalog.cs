@@ -62,7 +62,7 @@ public sealed partial class StateTransaction
             );
         }
 
-        return EnsureCheck(check with { Node = node, PeerName = request.PeerName })
-            .Within($"failed inserting check on node {GoQuote.Quote(node)}");
+        var outcome = EnsureCheck(check with { Node = node, PeerName = request.PeerName });
+        return outcome.IsRefused ? outcome.Within($"failed inserting check on node {GoQuote.Quote(node)}") : outcome;
     }
 }

@@ -101,7 +101,7 @@ public sealed partial class StateTransaction
     }
 
     private static bool SameName(string left, string right) =>
-        string.Equals(left.ToLowerInvariant(), right.ToLowerInvariant(), StringComparison.Ordinal);
+        left == right || string.Equals(left.ToLowerInvariant(), right.ToLowerInvariant(), StringComparison.Ordinal);
 
     private Node? NodeByName(string peer, string name) => Schema.Nodes.Find(_store, Keys.Of(peer, name));
 

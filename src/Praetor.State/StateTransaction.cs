@@ -1,13 +1,12 @@
 using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Text;
-using Praetor.State.Observers;
 using Praetor.State.Store;
 
 namespace Praetor.State;
 
 /// <summary>
-/// What one entry of the log does to the state. Its methods see each other's writes; others see them at
-/// <see cref="Commit"/>, all at once, or never. Used by the loop that applies the log.
+/// What one entry of the log does to the state. Its methods see each other's writes; readers see them
+/// all at once, or never. Used by the loop that applies the log.
 /// </summary>
 /// <remarks>
 /// Everything random or timed was decided before the entry was proposed and stands in it. A method that refuses may
@@ -15,17 +14,15 @@ namespace Praetor.State;
 /// </remarks>
 public sealed partial class StateTransaction : IDisposable
 {
-    private readonly VersionedStore _versions;
+    private readonly EntryBatch _batch;
     private readonly StoreTransaction _store;
-    private readonly IInstanceObserver? _observer;
     private readonly List<LockDelay> _lockDelays = [];
     private bool _isOver;
 
-    internal StateTransaction(VersionedStore versions, ulong index, IInstanceObserver? observer)
+    internal StateTransaction(EntryBatch batch, ulong index)
     {
-        _versions = versions;
-        _observer = observer;
-        _store = versions.Begin();
+        _batch = batch;
+        _store = batch.BeginEntry();
         Index = index;
     }
 
@@ -39,37 +36,29 @@ public sealed partial class StateTransaction : IDisposable
     public IReadOnlyList<LockDelay> LockDelays => _lockDelays;
 
     /// <summary>The state with what this transaction wrote so far. Only to read while the transaction is open.</summary>
-    public StateView View => new(_store, _versions.Watches);
+    public StateView View => new(_store, _batch.Watches);
 
-    /// <summary>Publishes all writes, wakes the queries that watch them, and notifies the observer.</summary>
-    public void Commit()
+    /// <summary>Keeps all writes. Later transactions see them at once, and readers at <see cref="StateStore.Publish"/> at the latest.</summary>
+    public void Stage()
     {
-        _versions.Commit(_store);
         _isOver = true;
-        // Read after the new version was published: an observer that begins later than this sees the version itself.
-        if (_observer is { IsObserving: true })
-        {
-            NotifyObserver(_observer);
-        }
+        _batch.KeepEntry(Index);
     }
 
-    /// <summary>Discards all writes, unless they were committed.</summary>
+    /// <summary>Keeps all writes, and publishes them now with those that were staged before.</summary>
+    public void Commit()
+    {
+        Stage();
+        _batch.Publish();
+    }
+
+    /// <summary>Discards all writes, unless they were staged or committed.</summary>
     public void Dispose()
     {
         if (!_isOver)
         {
-            _versions.Abort(_store);
             _isOver = true;
-        }
-    }
-
-    private void NotifyObserver(IInstanceObserver observer)
-    {
-        var after = new StateView(_versions.Current, _versions.Watches);
-        var writes = InstanceWrites.Of(_store.Touched, _store.Origin, after.Root);
-        if (writes.Count > 0)
-        {
-            observer.Changed(Index, after.Version, writes);
+            _batch.DiscardEntry();
         }
     }
 }

@@ -38,6 +38,9 @@ internal sealed partial class ServerStateMachine(
     private static readonly object True = true;
     private static readonly object False = false;
 
+    // The answer of an entry at whose index the state is hashed, which takes a published state.
+    private static readonly object Checkpoint = new();
+
     private LogIndex _applied;
 
     /// <returns>What the method's caller gets: its reply, or an <see cref="RpcError"/>.</returns>
@@ -55,8 +58,11 @@ internal sealed partial class ServerStateMachine(
         return answer;
     }
 
-    // Each entry publishes its own root: a refused one must leave nothing behind.
-    public void BatchApplied(LogIndex applied) => _applied = applied;
+    public void BatchApplied(LogIndex applied)
+    {
+        store.Publish();
+        _applied = applied;
+    }
 
     public ISnapshotSource Snapshot() => new StateSnapshotSource(store.View(), _applied.Value, metrics);
 
@@ -66,9 +72,16 @@ internal sealed partial class ServerStateMachine(
     {
         using var transaction = store.Begin(entry.Index.Value);
         var answer = Apply(transaction, entry);
-        if (!IsRefused(answer))
+        if (answer == Checkpoint)
         {
             transaction.Commit();
+            hashes.Take(transaction.Index, store.View());
+            return transaction.Index;
+        }
+
+        if (!IsRefused(answer))
+        {
+            transaction.Stage();
             foreach (var (key, delay) in transaction.LockDelays)
             {
                 lockDelays.Arm(key, delay.ToTimeSpan());
@@ -146,9 +159,7 @@ internal sealed partial class ServerStateMachine(
             case CommandType.UpdateVirtualIP:
                 return ManualVirtualIPs(transaction, Read<ServiceVirtualIP>(record));
             case CommandType.RaftLogVerifierCheckpoint:
-                // It changes nothing, so the published state is that at this index.
-                hashes.Take(transaction.Index, store.View());
-                return transaction.Index;
+                return Checkpoint;
             case CommandType.LegacyAcl:
                 return Refusal("legacy ACL command has been removed with the legacy ACL system");
             default:

@@ -26,7 +26,7 @@ public readonly record struct InstanceWrite(CheckServiceNode? Before, CheckServi
 
 /// <summary>A version of the state.</summary>
 /// <param name="Epoch">Grows when the whole state is replaced.</param>
-/// <param name="Number">Grows with each entry that was applied since then.</param>
+/// <param name="Number">Grows with each batch of entries that was published since then.</param>
 public readonly record struct StateVersion(long Epoch, long Number)
 {
     /// <summary>Whether this version has everything that the other has.</summary>

@@ -17,7 +17,7 @@ internal static class InstanceWrites
     public static IReadOnlyList<InstanceWrite> Of(List<TouchedKey> touched, StoreView before, StoreView after)
     {
         SortedDictionary<byte[], InstanceWrite>? writes = null;
-        foreach (var (tree, key) in touched)
+        foreach (var (tree, key, _) in touched)
         {
             if (tree != Schema.Instances.Tree)
             {

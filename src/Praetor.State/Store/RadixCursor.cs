@@ -73,7 +73,7 @@ internal struct RadixCursor
                     _pending = null;
                     Current = leaf;
                     return true;
-                case RadixInner inner:
+                case { Inner: { } inner }:
                     Push(new Frame(inner, 0));
                     _pending = inner.Terminal;
                     continue;

@@ -1,7 +1,13 @@
+using System.Runtime.CompilerServices;
+
 namespace Praetor.State.Store;
 
 /// <summary>A node of the tree: a leaf with a key and its value, or an inner node that branches.</summary>
-internal abstract class RadixNode;
+internal abstract class RadixNode
+{
+    /// <summary>The node as a branch; null for a leaf. One comparison, where a cast to the abstract class searches the base classes.</summary>
+    public RadixInner? Inner => this is RadixLeaf ? null : Unsafe.As<RadixInner>(this);
+}
 
 /// <summary>One key and its value. Never changes: a new value is a new leaf, so two leaves are equal if they are one.</summary>
 /// <remarks>

@@ -1,4 +1,6 @@
+using System.Numerics;
 using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics;
 using Praetor.Foundation;
 
 namespace Praetor.State.Store;
@@ -17,14 +19,6 @@ internal abstract class RadixSortedInner : RadixInner
     protected abstract Span<RadixNode?> Children { get; }
 
     public override bool IsFull => Count == Branches.Length;
-
-    public override RadixNode? Child(byte branch)
-    {
-        var index = Branches[..Count].IndexOf(branch);
-        return index < 0 ? null : Children[index];
-    }
-
-    public override ref RadixNode? Slot(byte branch) => ref Children[Branches[..Count].IndexOf(branch)];
 
     public override void Add(byte branch, RadixNode child)
     {
@@ -69,6 +63,12 @@ internal abstract class RadixSortedInner : RadixInner
         return index;
     }
 
+    /// <summary>The first place of the byte; <see cref="RadixInner.Count"/> or more if no child has it.</summary>
+    protected static int IndexOf(Vector128<byte> branches, byte branch) =>
+        BitOperations.TrailingZeroCount(
+            Vector128.Equals(branches, Vector128.Create(branch)).ExtractMostSignificantBits()
+        );
+
     protected void Take(ReadOnlySpan<byte> branches, ReadOnlySpan<RadixNode?> children)
     {
         branches.CopyTo(Branches);
@@ -101,11 +101,19 @@ internal sealed class RadixInner4 : RadixSortedInner
 
     protected override Span<RadixNode?> Children => _children;
 
+    public override RadixNode? Child(byte branch) =>
+        IndexOf(branch) is var index && index < Count ? _children[index] : null;
+
+    public override ref RadixNode? Slot(byte branch) => ref _children[IndexOf(branch)];
+
     public override RadixInner Copy(long stamp) => new RadixInner4(this, stamp);
 
     public override RadixInner Grow(long stamp) => new RadixInner16(this, stamp);
 
     public override RadixInner Shrink(long stamp) => this;
+
+    private int IndexOf(byte branch) =>
+        IndexOf(Vector128.CreateScalar(Unsafe.BitCast<FourBranches, uint>(_branches)).AsByte(), branch);
 
     [InlineArray(Capacity)]
     private struct FourBranches
@@ -120,7 +128,7 @@ internal sealed class RadixInner4 : RadixSortedInner
     }
 }
 
-/// <summary>Up to 16 children; their branch bytes are searched with one vector comparison.</summary>
+/// <summary>Up to 16 children.</summary>
 internal sealed class RadixInner16 : RadixSortedInner
 {
     public const int Capacity = 16;
@@ -150,11 +158,18 @@ internal sealed class RadixInner16 : RadixSortedInner
 
     protected override Span<RadixNode?> Children => _children;
 
+    public override RadixNode? Child(byte branch) =>
+        IndexOf(branch) is var index && index < Count ? _children[index] : null;
+
+    public override ref RadixNode? Slot(byte branch) => ref _children[IndexOf(branch)];
+
     public override RadixInner Copy(long stamp) => new RadixInner16(this, stamp);
 
     public override RadixInner Grow(long stamp) => new RadixInner48(this, stamp);
 
     public override RadixInner Shrink(long stamp) => new RadixInner4(this, stamp);
+
+    private int IndexOf(byte branch) => IndexOf(Vector128.Create<byte>(_branches), branch);
 
     [InlineArray(Capacity)]
     private struct SixteenBranches

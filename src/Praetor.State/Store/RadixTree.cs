@@ -22,7 +22,7 @@ internal readonly struct RadixTree(RadixNode? root, int count)
     {
         // Only the branching bytes are compared on the way down; the leaf's own key settles whether it was the right way.
         var node = Root;
-        while (node is RadixInner inner)
+        while (node?.Inner is { } inner)
         {
             if (inner.PathLength >= key.Length)
             {
@@ -43,7 +43,7 @@ internal readonly struct RadixTree(RadixNode? root, int count)
     public RadixNode? Covering(ReadOnlySpan<byte> prefix)
     {
         var node = Root;
-        while (node is RadixInner inner && inner.PathLength < prefix.Length)
+        while (node?.Inner is { } inner && inner.PathLength < prefix.Length)
         {
             node = inner.Child(prefix[inner.PathLength]);
         }
@@ -61,7 +61,7 @@ internal readonly struct RadixTree(RadixNode? root, int count)
     {
         RadixLeaf? longest = null;
         var node = Root;
-        while (node is RadixInner inner && inner.PathLength <= key.Length)
+        while (node?.Inner is { } inner && inner.PathLength <= key.Length)
         {
             if (inner.Terminal is { } terminal && key.StartsWith(terminal.Key))
             {

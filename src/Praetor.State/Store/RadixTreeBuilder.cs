@@ -56,8 +56,10 @@ internal sealed class RadixTreeBuilder
                     return null;
             }
 
-            var inner = (RadixInner)slot;
-            var shared = depth + inner.Path[depth..].CommonPrefixLength(key[depth..]);
+            var inner = slot.Inner!; // Not null: leaves were handled above.
+            // Most nodes branch right below their parent. Reading their path would only be a cache miss.
+            var shared =
+                depth == inner.PathLength ? depth : depth + inner.Path[depth..].CommonPrefixLength(key[depth..]);
             if (shared < inner.PathLength)
             {
                 slot = Split(leaf, inner, shared);
@@ -212,7 +214,7 @@ internal sealed class RadixTreeBuilder
     /// <summary>The node in the slot, copied first unless this transaction already did.</summary>
     private RadixInner Own(ref RadixNode? slot)
     {
-        var inner = (RadixInner)slot!; // Not null: only called on the way through an inner node.
+        var inner = slot!.Inner!; // Not null: only called on the way through an inner node.
         if (inner.Stamp != _stamp)
         {
             slot = inner = inner.Copy(_stamp);

@@ -36,4 +36,7 @@ internal sealed class StoreRoot : StoreView
 }
 
 /// <summary>A key that a transaction wrote to or removed.</summary>
-internal readonly record struct TouchedKey(int Tree, byte[] Key);
+/// <param name="Tree">The number of its tree.</param>
+/// <param name="Key">The key.</param>
+/// <param name="Replaced">What the key held before this write; null if it is new.</param>
+internal readonly record struct TouchedKey(int Tree, byte[] Key, RadixLeaf? Replaced);

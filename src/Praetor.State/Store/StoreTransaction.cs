@@ -36,8 +36,9 @@ internal sealed class StoreTransaction : StoreView
     /// <summary>Inserts a value, and returns the one it replaces.</summary>
     public object? Set(int tree, byte[] key, object value)
     {
-        Touch(tree, key);
-        return Builder(tree).Set(new RadixLeaf(key, value))?.Value;
+        var replaced = Builder(tree).Set(new RadixLeaf(key, value));
+        Touch(tree, key, replaced);
+        return replaced?.Value;
     }
 
     /// <summary>Removes a value and returns it; null if there is none.</summary>
@@ -46,7 +47,7 @@ internal sealed class StoreTransaction : StoreView
         var leaf = Builder(tree).Remove(key);
         if (leaf is not null)
         {
-            Touch(tree, leaf.Key);
+            Touch(tree, leaf.Key, leaf);
         }
 
         return leaf?.Value;
@@ -59,10 +60,22 @@ internal sealed class StoreTransaction : StoreView
         var leaves = RadixCursor.Below(removed);
         while (leaves.MoveNext())
         {
-            Touch(tree, leaves.Current.Key);
+            Touch(tree, leaves.Current.Key, leaves.Current);
         }
 
         return RadixCursor.Below(removed);
+    }
+
+    /// <summary>Undoes the latest writes, until <see cref="Touched"/> has the given length again.</summary>
+    public void RollBackTo(int writes)
+    {
+        Invariant.Check(_isWatched, "Only writes that were recorded can be undone.");
+        while (_touched.Count > writes)
+        {
+            var (tree, key, replaced) = _touched[^1];
+            _touched.RemoveAt(_touched.Count - 1);
+            _ = replaced is null ? Builder(tree).Remove(key) : Builder(tree).Set(replaced);
+        }
     }
 
     /// <summary>The finished root. The transaction must not be used afterwards.</summary>
@@ -78,11 +91,11 @@ internal sealed class StoreTransaction : StoreView
         return new StoreRoot(trees, _origin.Epoch, _origin.Version + 1);
     }
 
-    private void Touch(int tree, byte[] key)
+    private void Touch(int tree, byte[] key, RadixLeaf? replaced)
     {
         if (_isWatched)
         {
-            _touched.Add(new TouchedKey(tree, key));
+            _touched.Add(new TouchedKey(tree, key, replaced));
         }
     }
 

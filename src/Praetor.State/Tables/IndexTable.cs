@@ -72,7 +72,7 @@ internal static class IndexTable
     public static byte[] Key(string name) => Keys.Of(name);
 
     /// <summary>An index; null if it was never set.</summary>
-    public static ulong? Find(StoreView view, string name) => Schema.Indexes.Find(view, Keys.Of(name))?.Value;
+    public static ulong? Find(StoreView view, string name) => ((IndexEntry?)LeafOf(view, name)?.Value)?.Value;
 
     /// <summary>The greatest of the indexes; 0 if none was ever set.</summary>
     public static ulong Max(StoreView view, params ReadOnlySpan<string> names)
@@ -89,11 +89,11 @@ internal static class IndexTable
     /// <summary>Moves an index.</summary>
     public static void Set(StoreTransaction transaction, string name, ulong index)
     {
-        var key = Keys.Of(name);
+        var leaf = LeafOf(transaction, name);
         // One entry of the log often moves the same index many times.
-        if (Schema.Indexes.Find(transaction, key)?.Value != index)
+        if (((IndexEntry?)leaf?.Value)?.Value != index)
         {
-            Schema.Indexes.Put(transaction, new IndexEntry { Key = name, Value = index });
+            transaction.Set(Schema.Indexes.Tree, leaf?.Key ?? Key(name), new IndexEntry { Key = name, Value = index });
         }
     }
 
@@ -107,6 +107,13 @@ internal static class IndexTable
     /// <summary>Removes an index.</summary>
     public static void Remove(StoreTransaction transaction, string name) =>
         Schema.Indexes.Remove(transaction, Keys.Of(name));
+
+    private static RadixLeaf? LeafOf(StoreView view, string name)
+    {
+        var key = new KeyWriter(stackalloc byte[KeyWriter.StackSize]);
+        key.Name(name);
+        return view.Tree(Schema.Indexes.Tree).Find(key.Written);
+    }
 
     private static string KindName(string kind) => kind.Length == 0 ? "typical" : kind;
 }

@@ -31,7 +31,7 @@ internal static class Instances
         {
             Node = node,
             Service = record.Service,
-            Checks = checks,
+            Checks = checks.ToArray(),
         };
     }
 }

@@ -26,7 +26,26 @@ internal ref struct KeyWriter(Span<byte> buffer)
     public readonly byte[] ToArray() => Written.ToArray();
 
     /// <summary>A text whose upper and lower case are the same name: nodes, services, checks.</summary>
-    public void Name(string text) => Text(text.ToLowerInvariant());
+    public void Name(string text)
+    {
+        Reserve(text.Length + 1);
+        var target = _buffer.Slice(_length, text.Length + 1);
+        for (var at = 0; at < text.Length; at++)
+        {
+            var letter = text[at];
+            if (letter is <= (char)Escape or > '\x7f')
+            {
+                // Rare, and several times as slow.
+                Text(text.ToLowerInvariant());
+                return;
+            }
+
+            target[at] = (byte)(char.IsAsciiLetterUpper(letter) ? letter | 0x20 : letter);
+        }
+
+        target[^1] = End;
+        _length += target.Length;
+    }
 
     /// <summary>A text, case and all.</summary>
     public void Text(string text)

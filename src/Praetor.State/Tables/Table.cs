@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Praetor.Foundation;
 using Praetor.State.Store;
 
@@ -60,9 +61,10 @@ internal sealed class Table<T>
         var removed = (T?)transaction.Remove(Tree, key);
         if (removed is not null)
         {
+            var primaryKey = key.ToArray();
             foreach (var index in _indexes)
             {
-                index.Replace(transaction, key, removed, null);
+                index.Replace(transaction, primaryKey, removed, null);
             }
         }
 
@@ -130,13 +132,13 @@ internal sealed class TableIndex<T>
     public bool Any(StoreView view, ReadOnlySpan<byte> prefix) => view.Tree(Tree).Covering(prefix) is not null;
 
     /// <summary>Updates the index after one record changed. Null before: it is new; null after: it was removed.</summary>
-    public void Replace(StoreTransaction transaction, ReadOnlySpan<byte> primaryKey, T? before, T? after)
+    public void Replace(StoreTransaction transaction, byte[] primaryKey, T? before, T? after)
     {
         var keysBefore = Keys(primaryKey, before);
         var keysAfter = Keys(primaryKey, after);
         foreach (var key in keysBefore)
         {
-            if (!keysAfter.Exists(kept => kept.AsSpan().SequenceEqual(key)))
+            if (!Contains(keysAfter, key))
             {
                 transaction.Remove(Tree, key);
             }
@@ -150,27 +152,42 @@ internal sealed class TableIndex<T>
         }
     }
 
-    private List<byte[]> Keys(ReadOnlySpan<byte> primaryKey, T? record)
+    private static bool Contains(ReadOnlySpan<byte[]> keys, ReadOnlySpan<byte> wanted)
+    {
+        foreach (var key in keys)
+        {
+            if (wanted.SequenceEqual(key))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private ReadOnlySpan<byte[]> Keys(byte[] primaryKey, T? record)
     {
         if (record is null)
         {
             return [];
         }
 
-        var keys = new IndexKeys(_isUnique ? null : primaryKey.ToArray());
+        var keys = new IndexKeys(_isUnique ? [] : primaryKey);
         _keys(record, keys);
         return keys.All;
     }
 }
 
 /// <summary>Takes the keys that an index has for one record.</summary>
-internal sealed class IndexKeys(byte[]? suffix)
+internal sealed class IndexKeys(byte[] suffix)
 {
+    private List<byte[]>? _all;
+
     /// <summary>The keys so far.</summary>
-    public List<byte[]> All { get; } = new(1);
+    public ReadOnlySpan<byte[]> All => CollectionsMarshal.AsSpan(_all);
 
     /// <summary>Adds one.</summary>
-    public void Add(ReadOnlySpan<byte> key) => All.Add([.. key, .. suffix ?? []]);
+    public void Add(ReadOnlySpan<byte> key) => (_all ??= new(1)).Add([.. key, .. suffix]);
 }
 
 /// <summary>Enumerates records in the order of an index.</summary>

@@ -88,7 +88,7 @@ internal sealed class WatchRegistry
             }
 
             var points = new List<WatchPoint>();
-            foreach (var (tree, key) in touched)
+            foreach (var (tree, key, _) in touched)
             {
                 // A key that was inserted and removed again within the transaction did not change.
                 if (before.Tree(tree).Find(key) != after.Tree(tree).Find(key))

@@ -100,7 +100,7 @@ public sealed class ConsulLogTests
     [InlineData(50, "newer server")]
     public void A_type_that_cannot_be_applied_is_named(byte type, string reason)
     {
-        var failure = Assert.Throws<InvariantException>(() => _machine.Apply(Entry(1, [type, 0x80])));
+        var failure = Assert.Throws<InvariantException>(() => _machine.ApplyAlone(Entry(1, [type, 0x80])));
         Assert.Contains($"type {type} ", failure.Message, StringComparison.Ordinal);
         Assert.Contains(reason, failure.Message, StringComparison.Ordinal);
     }
@@ -109,7 +109,7 @@ public sealed class ConsulLogTests
     public void An_unknown_type_that_is_marked_as_safe_to_skip_is_skipped()
     {
         var before = _store.View().Hash();
-        _machine.Apply(Entry(1, [128 | 90, 0x80]));
+        _machine.ApplyAlone(Entry(1, [128 | 90, 0x80]));
         Assert.Equal(before, _store.View().Hash());
     }
 
@@ -119,8 +119,8 @@ public sealed class ConsulLogTests
         var command = LargeCommand();
         var parts = CommandChunks.Split(command, opNum: ulong.MaxValue - 1);
         Assert.Equal(3, parts.Count);
-        _machine.Apply(Entry(1, parts[0]));
-        _machine.Apply(Entry(2, parts[1]));
+        _machine.ApplyAlone(Entry(1, parts[0]));
+        _machine.ApplyAlone(Entry(2, parts[1]));
 
         // The parts are in snapshots: a server that restores one has them when the last comes.
         var other = new StateStore();
@@ -128,7 +128,7 @@ public sealed class ConsulLogTests
         restore.Read(ConsulState.Save(_store, 2));
         restore.Commit();
         Assert.Null(other.View().KvGet(null, "large").Value);
-        Assert.Equal(true, Machine(other).Apply(Entry(3, parts[2])));
+        Assert.Equal(true, Machine(other).ApplyAlone(Entry(3, parts[2])));
         Assert.Equal(1_300_000, other.View().KvGet(null, "large").Value!.Value!.Length);
         Assert.Equal(3UL, other.View().KvGet(null, "large").Value!.ModifyIndex);
     }
@@ -137,9 +137,9 @@ public sealed class ConsulLogTests
     public void Parts_of_a_command_whose_leader_lost_its_term_are_discarded()
     {
         var parts = CommandChunks.Split(LargeCommand(), opNum: 7);
-        _machine.Apply(Entry(1, parts[0]));
-        _machine.Apply(Entry(2, parts[1]));
-        _machine.Apply(Entry(3, parts[2], term: 3));
+        _machine.ApplyAlone(Entry(1, parts[0]));
+        _machine.ApplyAlone(Entry(2, parts[1]));
+        _machine.ApplyAlone(Entry(3, parts[2], term: 3));
         Assert.Null(_store.View().KvGet(null, "large").Value);
     }
 
@@ -151,9 +151,9 @@ public sealed class ConsulLogTests
             LargeCommand(Model.Kv.KvOp.Lock, session: "11111111-2222-3333-4444-555555555555"),
             opNum: 7
         );
-        _machine.Apply(Entry(1, parts[0]));
-        _machine.Apply(Entry(2, parts[1]));
-        Assert.IsType<RpcError>(_machine.Apply(Entry(3, parts[2])));
+        _machine.ApplyAlone(Entry(1, parts[0]));
+        _machine.ApplyAlone(Entry(2, parts[1]));
+        Assert.IsType<RpcError>(_machine.ApplyAlone(Entry(3, parts[2])));
         Assert.Equal(before, ConsulState.Save(_store, 9));
     }
 
@@ -204,7 +204,7 @@ public sealed class ConsulLogTests
             if (
                 entry.Index.Value <= upTo
                 && entry.Type == LogEntryType.Command
-                && _machine.Apply(entry) is RpcError error
+                && _machine.ApplyAlone(entry) is RpcError error
             )
             {
                 refused.Add($"{entry.Index.Value} {error.Text}");

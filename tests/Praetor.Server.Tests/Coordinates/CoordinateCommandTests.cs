@@ -56,7 +56,7 @@ public sealed class CoordinateCommandTests
         var index = 2UL;
         foreach (var (_, bytes, _) in Captured)
         {
-            _machine.Apply(Entry(bytes, ++index));
+            _machine.ApplyAlone(Entry(bytes, ++index));
         }
 
         var last = Captured.Last(entry => entry.Nodes.Contains("s2"));
@@ -82,7 +82,7 @@ public sealed class CoordinateCommandTests
             var before = _store.View().Coordinates(null).Index;
             try
             {
-                _machine.Apply(Entry(bytes, ++index));
+                _machine.ApplyAlone(Entry(bytes, ++index));
             }
             catch (WireFormatException)
             {
@@ -101,7 +101,7 @@ public sealed class CoordinateCommandTests
         };
 
     private void Register(string node, ulong index) =>
-        _machine.Apply(
+        _machine.ApplyAlone(
             Entry(
                 Command
                     .Encode(MessageType.Register, new RegisterRequest { Node = node, Address = "10.0.0.1" })

@@ -202,7 +202,7 @@ public sealed class MemberRegistrationTests
     }
 
     private void Apply(RegisterRequest request) =>
-        _machine.Apply(
+        _machine.ApplyAlone(
             new LogEntry
             {
                 Index = new LogIndex(++_index),

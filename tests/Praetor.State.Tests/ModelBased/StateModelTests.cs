@@ -21,6 +21,31 @@ public sealed class StateModelTests
     public void The_store_answers_and_wakes_as_the_naive_state_says() =>
         Command.Logs.Sample(log => Run(log), iter: 150, print: log => string.Join("\n", log.AsEnumerable()));
 
+    /// <summary>Each third entry is discarded after it has written, beside those that are refused.</summary>
+    [Fact]
+    public void Entries_that_are_published_together_make_the_state_that_they_make_one_by_one() =>
+        Command.Logs.Sample(
+            log => Assert.Equal(Answers(log, static it => it.Commit()), Answers(log, static it => it.Stage())),
+            iter: 300,
+            print: log => string.Join("\n", log.AsEnumerable())
+        );
+
+    private static List<string> Answers(Command[] log, Action<StateTransaction> keep)
+    {
+        var store = new StateStore();
+        foreach (var (place, command) in log.Index())
+        {
+            using var transaction = store.Begin((ulong)place + 1);
+            if (!Apply(command, transaction).IsRefused && place % 3 != 2)
+            {
+                keep(transaction);
+            }
+        }
+
+        store.Publish();
+        return Query.All().ConvertAll(query => $"{query.Name}: {query.Store(store.View(), null)}");
+    }
+
     private static void Run(Command[] log)
     {
         var queries = Query.All();

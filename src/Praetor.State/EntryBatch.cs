@@ -1,0 +1,95 @@
+using Praetor.Foundation;
+using Praetor.State.Observers;
+using Praetor.State.Store;
+using Praetor.State.Tables;
+using Praetor.State.Watches;
+
+namespace Praetor.State;
+
+/// <summary>
+/// The log entries that are applied and not yet published. They share one transaction of the store, so a node of a tree is copied once for
+/// all of them. Used by the loop that applies the log.
+/// </summary>
+internal sealed class EntryBatch(VersionedStore versions)
+{
+    // A batch with this many writes is published: the replay of a long log would otherwise keep every record that it replaced. The list
+    // of them stays below the size of the garbage collector's large objects.
+    private const int WritesMax = 2000;
+
+    private StoreTransaction? _writes;
+    private ulong _lastIndex;
+
+    // How many writes the batch had when the open entry began; null between entries.
+    private int? _savepoint;
+
+    public IInstanceObserver? Observer { get; set; }
+
+    public WatchRegistry Watches => versions.Watches;
+
+    /// <summary>Begins an entry, which sees the writes of the entries before it.</summary>
+    public StoreTransaction BeginEntry()
+    {
+        Invariant.Check(_savepoint is null, "There is one writer.");
+        _writes ??= versions.Begin();
+        _savepoint = _writes.Touched.Count;
+        return _writes;
+    }
+
+    /// <summary>Ends the open entry and keeps its writes.</summary>
+    public void KeepEntry(ulong index)
+    {
+        var (writes, savepoint) = EndEntry();
+        _lastIndex = index;
+        // Subscribers get one event for each entry.
+        var isObserved =
+            Observer is { IsObserving: true }
+            && writes.Touched.FindIndex(savepoint, static write => write.Tree == Schema.Instances.Tree) >= 0;
+        if (isObserved || writes.Touched.Count >= WritesMax)
+        {
+            Publish();
+        }
+    }
+
+    /// <summary>Ends the open entry and undoes its writes.</summary>
+    public void DiscardEntry()
+    {
+        var (writes, savepoint) = EndEntry();
+        if (savepoint > 0)
+        {
+            writes.RollBackTo(savepoint);
+            return;
+        }
+
+        versions.Abort(writes);
+        _writes = null;
+    }
+
+    /// <summary>Makes the kept entries visible, wakes the queries that watch their writes, and notifies the observer.</summary>
+    public void Publish()
+    {
+        Invariant.Check(_savepoint is null, "No part of an entry is published.");
+        if (_writes is not { } writes)
+        {
+            return;
+        }
+
+        _writes = null;
+        versions.Commit(writes);
+        // Read after the new version was published: an observer that begins later than this sees the version itself.
+        if (
+            Observer is { IsObserving: true }
+            && InstanceWrites.Of(writes.Touched, writes.Origin, versions.Current) is { Count: > 0 } changes
+        )
+        {
+            Observer.Changed(_lastIndex, new StateView(versions.Current, Watches).Version, changes);
+        }
+    }
+
+    private (StoreTransaction Writes, int Savepoint) EndEntry()
+    {
+        Invariant.Check(_savepoint is not null, "An entry ends once.");
+        var entry = (_writes!, _savepoint.Value); // Not null: set with the savepoint.
+        _savepoint = null;
+        return entry;
+    }
+}
