@@ -44,7 +44,7 @@ def register(agent, nodes):
         load = subprocess.Popen(["wrk", "-t2", "-c64", "-d600s", "-s", script.name, "http://127.0.0.1:%d" % agent.port],
                                 stdout=subprocess.PIPE, text=True)
         try:
-            took = until("all instances are registered", lambda: instances_of(agent) >= count, limit=590)
+            took = until("all instances are registered", lambda: applied_index(agent) >= count and instances_of(agent) >= count, limit=590)
         finally:
             # It prints what it counted.
             load.send_signal(signal.SIGINT)
@@ -54,8 +54,13 @@ def register(agent, nodes):
     return count / took
 
 
-def instances_of(agent):
+def applied_index(agent):
+    """Asked first: counting the instances takes the server a good part of a second."""
     time.sleep(0.1)
+    return int(index_of(agent, "/v1/health/state/critical")[0])
+
+
+def instances_of(agent):
     usage = json.loads(call(agent.port, "GET", "/v1/operator/usage")[1])
     return usage["Usage"]["dc1"]["ServiceInstances"]
 
