@@ -24,6 +24,9 @@ public sealed record AgentSeams
     /// <summary>One probe for each supported check type, besides TTL and alias checks, which need none.</summary>
     public required IReadOnlyList<ICheckProbe> Probes { get; init; }
 
+    /// <summary>How many file descriptors the process may have, which limits the probes under way; null for no limit.</summary>
+    public int? OpenFilesMax { get; init; }
+
     /// <summary>Runs the commands of <c>consul exec</c>.</summary>
     public required ICommandRunner Commands { get; init; }
 

@@ -286,7 +286,7 @@ public sealed class LocalAgent
         return meta;
     }
 
-    private static CheckSettings CheckSettingsOf(AgentConfig config) =>
+    private CheckSettings CheckSettingsOf(AgentConfig config) =>
         new()
         {
             UpdateInterval = config.Checks.UpdateInterval.ToTimeSpan(),
@@ -294,5 +294,6 @@ public sealed class LocalAgent
             DiscardOutput = config.Checks.DiscardOutput,
             RemovalMin = config.Checks.DeregisterIntervalMin.ToTimeSpan(),
             ReapInterval = config.Checks.ReapInterval.ToTimeSpan(),
+            OpenFilesMax = _seams.OpenFilesMax,
         };
 }

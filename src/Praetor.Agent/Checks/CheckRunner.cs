@@ -178,7 +178,7 @@ internal sealed partial class CheckRunner
                 return true;
             }
 
-            if (_underWay < UnderWayMax && _schedule.TakeProbe(now) is { } probe)
+            if (HasRoom && _schedule.TakeProbe(now) is { } probe)
             {
                 _underWay++;
                 due = probe;
@@ -223,7 +223,10 @@ internal sealed partial class CheckRunner
     /// The next expiry or probe. With no room for another probe the next one comes with the end of one.
     /// </summary>
     private TimeSpan NextDeadline =>
-        Min(_schedule.NextExpiry, _underWay < UnderWayMax ? _schedule.NextProbe : null) ?? TimeSpan.MaxValue;
+        Min(_schedule.NextExpiry, HasRoom ? _schedule.NextProbe : null) ?? TimeSpan.MaxValue;
+
+    /// <summary>Whether another probe may begin. Each takes up to two descriptors, and half of all stay for the API, gossip and Raft.</summary>
+    private bool HasRoom => _underWay < Math.Min(UnderWayMax, _settings.OpenFilesMax / 4 ?? UnderWayMax);
 
     private static TimeSpan? Min(TimeSpan? one, TimeSpan? other) => one is null || other < one ? other : one;
 

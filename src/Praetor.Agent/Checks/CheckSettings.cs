@@ -19,4 +19,7 @@ internal sealed record CheckSettings
 
     /// <summary>How often the agent looks for services that have to be removed.</summary>
     public required TimeSpan ReapInterval { get; init; }
+
+    /// <summary>How many file descriptors the process may have; null for no limit.</summary>
+    public int? OpenFilesMax { get; init; }
 }

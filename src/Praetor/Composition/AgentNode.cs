@@ -362,6 +362,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
             Pools = pools,
             Disk = _config.DevMode ? null : data.Disk,
             Probes = CheckProbes.All(TimeProvider.System, () => CheckTls.Of(_config, certificates)),
+            OpenFilesMax = OpenFileLimit.Current,
             Commands = new CommandRunner(),
             Time = TimeProvider.System,
             Random = new Random(),

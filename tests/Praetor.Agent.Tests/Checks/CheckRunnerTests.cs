@@ -13,6 +13,15 @@ public sealed class CheckRunnerTests
 {
     private static readonly CheckType EachSecond = new() { Tcp = "h:1", Interval = GoDuration.FromSeconds(1) };
 
+    private static readonly CheckSettings Settings = new()
+    {
+        UpdateInterval = TimeSpan.Zero,
+        OutputMax = 4096,
+        DiscardOutput = false,
+        RemovalMin = TimeSpan.FromMinutes(1),
+        ReapInterval = TimeSpan.FromSeconds(30),
+    };
+
     private readonly SimWorld _world = new(seed: 3);
     private readonly LocalState _local = new();
     private readonly ScriptedProbe _probe;
@@ -21,21 +30,7 @@ public sealed class CheckRunnerTests
     public CheckRunnerTests()
     {
         _probe = new ScriptedProbe(_world);
-        _runner = new CheckRunner(
-            _local,
-            [_probe],
-            new CheckSettings
-            {
-                UpdateInterval = TimeSpan.Zero,
-                OutputMax = 4096,
-                DiscardOutput = false,
-                RemovalMin = TimeSpan.FromMinutes(1),
-                ReapInterval = TimeSpan.FromSeconds(30),
-            },
-            _world,
-            new Random(3),
-            NullLogger<CheckRunner>.Instance
-        );
+        _runner = new CheckRunner(_local, [_probe], Settings, _world, new Random(3), NullLogger<CheckRunner>.Instance);
     }
 
     [Fact]
@@ -198,6 +193,22 @@ public sealed class CheckRunnerTests
     [InlineData("aé", 2, "a ... (captured 2 of 3 bytes)")]
     public void Long_reports_are_cut_with_a_note(string output, int max, string kept) =>
         Assert.Equal(kept, CheckOutput.Shorten(output, max));
+
+    /// <summary>Bug: probes of a service that hung took all descriptors, and the API refused connections.</summary>
+    [Fact]
+    public void Probes_take_only_a_part_of_the_file_descriptors() =>
+        Run(async () =>
+        {
+            _runner.Configure(Settings with { OpenFilesMax = 100 });
+            _probe.Takes = TimeSpan.FromSeconds(3);
+            for (var i = 0; i < 100; i++)
+            {
+                Start("c" + i, EachSecond);
+            }
+
+            await Task.Delay(TimeSpan.FromSeconds(10), _world);
+            Assert.Equal(25, _probe.UnderWayMax);
+        });
 
     private void Run(Func<Task> scenario) =>
         _world.Run(
