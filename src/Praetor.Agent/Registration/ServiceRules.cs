@@ -43,7 +43,9 @@ internal static class ServiceRules
             return RegistrationFault.Invalid($"Validation failed: {MultiError.Format(faults)}");
         }
 
-        return CheckFault(definition, "Invalid check: ");
+        return StoredNesting.IsTooDeep(WireRecords.Encode(new RegisterRequest { Service = service }))
+            ? RegistrationFault.Invalid(StoredNesting.Refusal)
+            : CheckFault(definition, "Invalid check: ");
     }
 
     /// <summary>Why the checks of a service are not valid; null if they are.</summary>

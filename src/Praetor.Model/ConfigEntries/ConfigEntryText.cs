@@ -1,6 +1,8 @@
 using System.Diagnostics.CodeAnalysis;
+using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Hcl;
 using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries;
 
@@ -31,7 +33,18 @@ public static class ConfigEntryText
     )
     {
         var fields = text with { Entries = [.. text.Entries.Where(field => !IsKind(field) && !IsIndex(field))] };
-        entry = kind.Read(fields, out var errors);
+        DecodeErrors errors;
+        try
+        {
+            entry = kind.Read(fields, out errors);
+        }
+        catch (WireFormatException)
+        {
+            // The fields are converted by way of msgpack, and their depth is all that its reader can refuse.
+            (entry, fault) = (null, StoredNesting.Refusal);
+            return false;
+        }
+
         fault =
             errors.WrongValuesText is { Length: > 0 } wrong ? wrong
             : errors.UnknownKeys is { Count: > 0 } unknown ? MultiError.Format([.. unknown.Select(RefuseKey)])

@@ -16,6 +16,12 @@ internal static class EntryDecision
             return RpcError.Of(ConfigEntryKinds.RefuseWrite(entry.Kind));
         }
 
+        // In its command the entry is a raw string, so the check of all proposals does not see its levels.
+        if (StoredNesting.IsTooDeep(entry.Content.Encoded))
+        {
+            return RpcError.Invalid(StoredNesting.Refusal);
+        }
+
         ConfigEntry normalized;
         string? fault;
         try

@@ -42,6 +42,11 @@ internal sealed class Proposals(RaftNode raft)
         CancellationToken cancellationToken
     )
     {
+        if (StoredNesting.IsTooDeep(command.Span[1..]))
+        {
+            return RpcError.Invalid(StoredNesting.Refusal);
+        }
+
         var outcome =
             command.Length <= CommandChunks.BytesMax
                 ? await raft.ProposeAsync(command, LogEntryType.Command, cancellationToken)
