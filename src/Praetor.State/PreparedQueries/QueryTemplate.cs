@@ -12,6 +12,10 @@ namespace Praetor.State.PreparedQueries;
 /// </summary>
 public sealed class QueryTemplate
 {
+    // The most characters that the expressions of a template may yield: thousands of them with the longest name of DNS. Beyond it the
+    // template or the name is refused; a long name in many expressions would take gigabytes, also while the log is applied.
+    private const int RenderedMax = 1024 * 1024;
+
     private readonly PreparedQuery _query;
     private readonly GoPattern? _pattern;
 
@@ -64,7 +68,8 @@ public sealed class QueryTemplate
         [NotNullWhen(false)] out string? fault
     )
     {
-        var renderer = new Renderer(ScopeOf(name, segment));
+        var valueLengthMax = Math.Max(_query.Name.Length, Math.Max(name.Length, segment.Length));
+        var renderer = new Renderer(ScopeOf(name, segment), valueLengthMax);
         var service = renderer.Service(_query.Service);
         if (_query.Template.RemoveEmptyTags)
         {
@@ -95,8 +100,10 @@ public sealed class QueryTemplate
     }
 
     /// <summary>Renders each text of a service, and notes the first fault.</summary>
-    private sealed class Renderer(InterpolationScope scope)
+    private sealed class Renderer(InterpolationScope scope, int valueLengthMax)
     {
+        private long _expressions;
+
         public string? Fault { get; private set; }
 
         public ServiceQuery Service(ServiceQuery service) =>
@@ -146,6 +153,13 @@ public sealed class QueryTemplate
             if (!text.Contains("${", StringComparison.Ordinal))
             {
                 return text;
+            }
+
+            _expressions += text.AsSpan().Count("${");
+            if (_expressions * valueLengthMax > RenderedMax)
+            {
+                Fault ??= "The name is too long for a template with so many expressions";
+                return "";
             }
 
             if (InterpolatedText.TryRender(text, scope, out var rendered, out var fault))

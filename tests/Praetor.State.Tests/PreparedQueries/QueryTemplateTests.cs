@@ -108,6 +108,22 @@ public sealed class QueryTemplateTests
         );
     }
 
+    /// <summary>Bug: servers ran out of memory, for a long name of the template itself while they applied the log.</summary>
+    [Fact]
+    public void A_long_name_in_many_expressions_is_refused()
+    {
+        var name = new string('a', 2000);
+        var query = Query(string.Concat(Enumerable.Repeat("${name.prefix}${name.suffix}", 500))) with
+        {
+            Template = new QueryTemplateOptions { Type = QueryTemplateOptions.NamePrefixMatch },
+        };
+
+        Assert.False(QueryTemplate.TryRead(query with { Name = name }, out _, out _));
+        Assert.True(QueryTemplate.TryRead(query, out var template, out _));
+        Assert.False(template.TryRender(name, "", out _, out var fault));
+        Assert.Equal("The name is too long for a template with so many expressions", fault);
+    }
+
     private static void AssertSame(ServiceQuery expected, ServiceQuery actual) =>
         Assert.Equal(JsonOf(expected), JsonOf(actual));
 
