@@ -38,18 +38,28 @@ public sealed class LogFile : IDisposable
     private string Current => Path.Combine(_folder, _stem + _extension);
 
     /// <summary>Appends text.</summary>
-    /// <exception cref="IOException">The disk is full or fails. The next write tries again.</exception>
+    /// <exception cref="IOException">The disk is full or fails, or the file cannot be replaced. The next write tries again.</exception>
     public void Write(string text)
     {
         // Asked each time, and not counted: another program may have truncated the file.
         var length = RandomAccess.GetLength(_file.SafeFileHandle);
-        if (_time.GetUtcNow() - _opened >= _settings.AgeMax || (_settings.SizeMax > 0 && length >= _settings.SizeMax))
+        try
         {
-            Replace();
-            length = 0;
-        }
+            if (
+                _time.GetUtcNow() - _opened >= _settings.AgeMax
+                || (_settings.SizeMax > 0 && length >= _settings.SizeMax)
+            )
+            {
+                Replace();
+                length = 0;
+            }
 
-        RandomAccess.Write(_file.SafeFileHandle, Encoding.UTF8.GetBytes(text), length);
+            RandomAccess.Write(_file.SafeFileHandle, Encoding.UTF8.GetBytes(text), length);
+        }
+        catch (UnauthorizedAccessException denied)
+        {
+            throw new IOException(denied.Message, denied);
+        }
     }
 
     public void Dispose() => _file.Dispose();

@@ -71,7 +71,6 @@ internal sealed class AgentCommand : ICommand
         using var output = new StreamWriter(Console.OpenStandardOutput()) { AutoFlush = false };
         try
         {
-            using var processId = config.Node.PidFile.Length > 0 ? new ProcessIdFile(config.Node.PidFile) : null;
             // Whatever happens, it is written out before an error text.
             using var log = new AgentLog(output, config.Logging, TimeProvider.System);
             var source = new ConfigSource(
@@ -81,8 +80,9 @@ internal sealed class AgentCommand : ICommand
             );
             await using var node = new AgentNode(config, source, signals, log);
             await node.StartAsync();
-            Banner.Write(output, config, node.NodeId, node.IsGossipEncrypted);
-            log.Open();
+            using var banner = new StringWriter();
+            Banner.Write(banner, config, node.NodeId, node.IsGossipEncrypted);
+            log.Open(banner.ToString());
             await node.EndedAsync();
             return await node.StopAsync();
         }

@@ -47,6 +47,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private readonly AgentWatches _watches;
     private readonly NodeTelemetry _telemetry;
     private DataDirectory? _data;
+    private ProcessIdFile? _processId;
     private AgentPools? _pools;
     private IAgentRole? _role;
     private LocalAgent? _agent;
@@ -86,6 +87,8 @@ internal sealed partial class AgentNode : IAsyncDisposable
 
         // 1. The data directory, and the node's ID in it.
         _data = new DataDirectory(_config);
+        // Only with the lock of the directory: a second agent must not replace the file of the one that runs.
+        _processId = _config.Node.PidFile.Length > 0 ? new ProcessIdFile(_config.Node.PidFile) : null;
         NodeId = await NodeIdentity.ResolveAsync(_config.Node, _data.Disk, _ids);
 
         // Before anything listens: certificates that cannot be used must not leave an agent without TLS.
@@ -248,6 +251,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
             await _pools.DisposeAsync();
         }
 
+        _processId?.Dispose();
         _data?.Dispose();
         _telemetry.Dispose();
         _stopping.Dispose();

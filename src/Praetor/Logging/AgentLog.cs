@@ -56,18 +56,13 @@ internal sealed class AgentLog : ILoggerProvider
     /// <summary>Takes the level of a reloaded configuration.</summary>
     public void Apply(LoggingConfig config) => _levelMin = LogLevels.Find(config.Level) ?? LogLevel.Information;
 
-    /// <summary>Writes what was held back, and from now on at once.</summary>
-    public void Open()
+    /// <summary>Writes the banner and what was held back, and from now on at once.</summary>
+    public void Open(string banner)
     {
         lock (_gate)
         {
-            foreach (var line in _held ?? [])
-            {
-                _output.Write(line);
-            }
-
+            Print(banner + string.Concat(_held ?? []));
             _held = null;
-            _output.Flush();
         }
     }
 
@@ -75,7 +70,7 @@ internal sealed class AgentLog : ILoggerProvider
 
     public void Dispose()
     {
-        Open();
+        Open(banner: "");
         _file?.Dispose();
         _syslog?.Dispose();
     }
@@ -156,8 +151,7 @@ internal sealed class AgentLog : ILoggerProvider
     {
         if (_held is null)
         {
-            _output.Write(line);
-            _output.Flush();
+            Print(line);
             return;
         }
 
@@ -167,6 +161,19 @@ internal sealed class AgentLog : ILoggerProvider
         }
 
         _held.Enqueue(line);
+    }
+
+    private void Print(string text)
+    {
+        try
+        {
+            _output.Write(text);
+            _output.Flush();
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            // Standard output is closed, or a file on a full disk. The text is lost; the loop that logs must go on.
+        }
     }
 
     /// <summary>Consul's choice: its levels are one step higher in syslog, where few rules keep debug messages.</summary>

@@ -87,4 +87,64 @@ public sealed class ProcessKeyTests
 
         Assert.Contains(line, agent.Process.Output, StringComparison.Ordinal);
     }
+
+    /// <summary>Bug: the file was written before the data directory was locked.</summary>
+    [Fact]
+    public async Task A_second_agent_leaves_the_process_ID_of_the_first()
+    {
+        await using var agent = new AgentProcess(static agent => new JsonObject
+        {
+            ["pid_file"] = Path.Combine(agent.Folder, "agent.pid"),
+        });
+        await agent.StartAsync();
+
+        await using var second = Program.Start(Repository.Binary, ["agent", "-config-dir", agent.ConfigFolder]);
+        await second.ExitedAsync(TimeSpan.FromSeconds(60));
+
+        Assert.Equal($"{agent.Process.Id}", await File.ReadAllTextAsync(Path.Combine(agent.Folder, "agent.pid")));
+    }
+
+    /// <summary>Bug: each loop that logged ended, and the agent went on without it.</summary>
+    [Fact]
+    public async Task Checks_go_on_while_standard_output_is_full()
+    {
+        await using var agent = new AgentProcess();
+        await agent.StartAsync("/bin/sh", "-c", "exec \"$0\" \"$@\" > /dev/full");
+
+        await ExpireCheckAsync(agent);
+    }
+
+    [Fact]
+    public async Task Checks_go_on_while_the_log_file_may_not_be_replaced()
+    {
+        await using var agent = new AgentProcess(static agent => new JsonObject
+        {
+            ["log_file"] = agent.Folder + "/",
+            ["log_rotate_bytes"] = 1,
+        });
+        // Root ignores the mode of a folder while it has this capability.
+        await agent.StartAsync(
+            Environment.IsPrivilegedProcess ? ["setpriv", "--inh-caps=-all", "--bounding-set=-dac_override"] : []
+        );
+        await Program.RunAsync("chmod", "u-w", agent.Folder);
+
+        await ExpireCheckAsync(agent);
+        await Eventually.HoldsAsync(
+            "the loss is reported",
+            () => Task.FromResult(agent.Process.Output),
+            static output => output.Contains("Log entries are missing in log_file", StringComparison.Ordinal)
+        );
+        await Program.RunAsync("chmod", "u+w", agent.Folder);
+    }
+
+    /// <summary>The loop of the checks logs an expiry before it changes the status.</summary>
+    private static async Task ExpireCheckAsync(AgentProcess agent)
+    {
+        await agent.PutAsync("/v1/agent/check/register", """{"Name":"c","TTL":"100ms","Status":"passing"}""");
+        await Eventually.HoldsAsync(
+            "the check expires",
+            () => agent.Http.GetStringAsync("/v1/agent/checks"),
+            static checks => checks.Contains("TTL expired", StringComparison.Ordinal)
+        );
+    }
 }
