@@ -68,11 +68,19 @@ public sealed class CommandHandler(
         }
 
         await process.WaitForExitAsync(cancellationToken);
+        var text = string.Concat(await output);
+        if (recordsOutput)
+        {
+            // Disposing the process does not close them.
+            process.StandardOutput.Close();
+            process.StandardError.Close();
+        }
+
         return new HandlerOutcome(
             process.ExitCode == 0
                 ? null
                 : string.Create(CultureInfo.InvariantCulture, $"exit status {process.ExitCode}"),
-            string.Concat(await output)
+            text
         );
     }
 

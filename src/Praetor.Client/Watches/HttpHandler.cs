@@ -48,7 +48,11 @@ public sealed class HttpHandler(WatchWebhook settings, HttpMessageInvoker networ
         foreach (var (name, values) in settings.Headers)
         {
             // Some headers belong to the body; each is accepted in one of the two places only.
-            request.Content.Headers.Remove(name);
+            if (request.Content.Headers.NonValidated.Contains(name))
+            {
+                request.Content.Headers.Remove(name);
+            }
+
             if (!request.Headers.TryAddWithoutValidation(name, values))
             {
                 request.Content.Headers.TryAddWithoutValidation(name, values);

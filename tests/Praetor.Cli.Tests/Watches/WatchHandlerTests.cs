@@ -66,6 +66,8 @@ public sealed class WatchHandlerTests
             Headers = new SortedList<string, IReadOnlyList<string>>
             {
                 ["X-A"] = ["1", "2"],
+                // Bug: a header that .NET knows as one of requests ended the watch, and the agent at its next reload.
+                ["Authorization"] = ["Bearer x"],
                 ["Content-Type"] = ["text/x"],
             },
         };
@@ -73,6 +75,7 @@ public sealed class WatchHandlerTests
         var outcome = await new HttpHandler(settings, network).RunAsync(Change, TestContext.Current.CancellationToken);
 
         Assert.Empty(server.Surprises);
+        Assert.Equal("Bearer x", server.LastHeaders["Authorization"]);
         Assert.Equal((failure, "answer"), (outcome.Failure, outcome.Output));
         Assert.Equal(("7", "1, 2"), (server.LastHeaders["X-Consul-Index"], server.LastHeaders["X-A"]));
     }

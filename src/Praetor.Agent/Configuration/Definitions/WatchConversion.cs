@@ -128,7 +128,7 @@ internal static class WatchConversion
             // As in Consul, 0 is the default too.
             Timeout =
                 GoDuration.TryParse(timeout, out var given, out _) && given > GoDuration.Zero
-                    ? given.ToTimeSpan()
+                    ? given.ToTimeout()
                     : webhook.Timeout,
             Headers = Headers(settings.Inner("header")),
             SkipsCertificateCheck = settings.Truth("tls_skip_verify"),
