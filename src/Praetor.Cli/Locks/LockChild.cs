@@ -45,27 +45,9 @@ internal sealed class LockChild : IDisposable
     }
 
     /// <summary>Asks it to end, and kills it if it does not.</summary>
-    /// <param name="requestEnd">Asks a process and its children to end.</param>
-    /// <param name="time">The clock.</param>
-    public async Task EndAsync(Action<int> requestEnd, TimeProvider time)
-    {
-        if (_process.HasExited)
-        {
-            return;
-        }
-
-        requestEnd(_process.Id);
-        using var slow = new CancellationTokenSource(EndTimeMax, time);
-        try
-        {
-            await _process.WaitForExitAsync(slow.Token);
-        }
-        catch (OperationCanceledException)
-        {
-            _process.Kill(entireProcessTree: true);
-            await _process.WaitForExitAsync(CancellationToken.None);
-        }
-    }
+    /// <param name="end">Does so for a process and its descendants.</param>
+    public Task EndAsync(Func<Process, TimeSpan, Task> end) =>
+        _process.HasExited ? Task.CompletedTask : end(_process, EndTimeMax);
 
     public void Dispose() => _process.Dispose();
 }

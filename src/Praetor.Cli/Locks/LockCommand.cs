@@ -10,6 +10,9 @@ namespace Praetor.Cli.Locks;
 /// <summary>Runs a command while it holds a lock or a place in a semaphore: <c>lock</c>.</summary>
 internal sealed class LockCommand : AgentAskingCommand
 {
+    // For an agent that hangs. After the TTL of the session the servers may free the lock themselves.
+    private static readonly TimeSpan ReleaseMax = TimeSpan.FromSeconds(15);
+
     private readonly GoFlag<bool> _childExitCode;
     private readonly GoFlag<long> _limit;
     private readonly GoFlag<long> _monitorRetry;
@@ -111,7 +114,7 @@ internal sealed class LockCommand : AgentAskingCommand
         var timeout = _timeout.Value == GoDuration.Zero ? _try.Value : _timeout.Value;
         if (timeout > GoDuration.Zero)
         {
-            slow.CancelAfter(timeout.ToTimeSpan());
+            slow.CancelAfter(timeout.ToTimeout());
         }
 
         try
@@ -143,10 +146,11 @@ internal sealed class LockCommand : AgentAskingCommand
         Explain(context, "Child terminated, releasing lock");
         try
         {
-            await taken.ReleaseAsync();
-            Explain(context, await taken.CleanUpAsync() ? "Cleanup succeeded" : "Cleanup aborted, lock in use");
+            await taken.ReleaseAsync().WaitAsync(ReleaseMax, context.Clock, CancellationToken.None);
+            var isClean = await taken.CleanUpAsync().WaitAsync(ReleaseMax, context.Clock, CancellationToken.None);
+            Explain(context, isClean ? "Cleanup succeeded" : "Cleanup aborted, lock in use");
         }
-        catch (ApiException refused)
+        catch (Exception refused) when (refused is ApiException or TimeoutException)
         {
             return Fail(context, $"Lock release failed: {refused.Message}");
         }
@@ -176,7 +180,7 @@ internal sealed class LockCommand : AgentAskingCommand
             {
                 var reason = ended.IsCancellationRequested ? "Shutdown triggered" : "Lock lost";
                 Explain(context, $"{reason}, killing child");
-                await child.EndAsync(context.RequestProcessEnd, context.Clock);
+                await child.EndAsync(context.EndProcess);
             }
 
             over.Cancel();

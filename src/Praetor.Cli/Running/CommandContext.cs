@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Praetor.Cli.Output;
 
 namespace Praetor.Cli.Running;
@@ -28,6 +29,9 @@ public sealed class CommandContext
 
     /// <summary>Asks the process with this ID, and those that it has started, to end.</summary>
     public required Action<int> RequestProcessEnd { get; init; }
+
+    /// <summary>Asks a process and those that it has started to end, waits for all of them, and kills those that are left after the time.</summary>
+    public required Func<Process, TimeSpan, Task> EndProcess { get; init; }
 
     /// <summary>Replaces the network in tests; otherwise null.</summary>
     public HttpMessageHandler? Network { get; init; }

@@ -71,6 +71,27 @@ public abstract class DistributedLock : IAsyncDisposable
     /// </summary>
     public async Task WaitUntilLostAsync(CancellationToken cancellationToken)
     {
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        // A blocking query to an agent that hangs looks like one for a lock that does not change. Only the renewals show the difference.
+        Task[] waits =
+        [
+            MonitorAsync(over.Token),
+            Session.WaitUntilOverdueAsync(MonitorPause * _settings.MonitorRetries, over.Token),
+        ];
+        await Task.WhenAny(waits);
+        over.Cancel();
+        try
+        {
+            await Task.WhenAll(waits);
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            // One of them has found the loss, and the other was cancelled above.
+        }
+    }
+
+    private async Task MonitorAsync(CancellationToken cancellationToken)
+    {
         var (index, failures) = (0UL, 0);
         while (true)
         {
@@ -119,7 +140,9 @@ public abstract class DistributedLock : IAsyncDisposable
 
     /// <summary>The ID of the session.</summary>
     /// <exception cref="InvalidOperationException">The lock was never taken, or is disposed.</exception>
-    private protected string Holder => _session?.Id ?? throw new InvalidOperationException("The lock has no session");
+    private protected string Holder => Session.Id;
+
+    private LockSession Session => _session ?? throw new InvalidOperationException("The lock has no session");
 
     /// <summary>Called once, before the first attempt.</summary>
     private protected virtual Task EnterAsync(string session) => Task.CompletedTask;

@@ -6,6 +6,7 @@ namespace Praetor.Client.Locks;
 internal sealed class LockSession : IAsyncDisposable
 {
     private const int TtlSeconds = 15;
+    private static readonly TimeSpan Ttl = TimeSpan.FromSeconds(TtlSeconds);
     private static readonly TimeSpan RenewEvery = TimeSpan.FromSeconds(TtlSeconds / 3.0);
 
     private readonly ApiClient _client;
@@ -13,9 +14,13 @@ internal sealed class LockSession : IAsyncDisposable
     private readonly CancellationTokenSource _disposed = new();
     private readonly Task _renewing;
 
+    // The timestamp of the last renewal that the servers confirmed. Written by the loop that renews, read by the holder.
+    private long _renewed;
+
     private LockSession(ApiClient client, string id, TimeProvider time)
     {
         (_client, Id, _time) = (client, id, time);
+        _renewed = time.GetTimestamp();
         _renewing = RenewAsync();
     }
 
@@ -43,6 +48,21 @@ internal sealed class LockSession : IAsyncDisposable
         return new LockSession(client, await client.Sessions.CreateAsync(definition, cancellationToken), time);
     }
 
+    /// <summary>Completes when no renewal was confirmed for the TTL and the given time.</summary>
+    public async Task WaitUntilOverdueAsync(TimeSpan tolerance, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            var rest = Ttl + tolerance - _time.GetElapsedTime(Volatile.Read(ref _renewed));
+            if (rest <= TimeSpan.Zero)
+            {
+                return;
+            }
+
+            await Task.Delay(rest < Ttl ? rest : Ttl, _time, cancellationToken);
+        }
+    }
+
     public async ValueTask DisposeAsync()
     {
         _disposed.Cancel();
@@ -50,9 +70,10 @@ internal sealed class LockSession : IAsyncDisposable
         _disposed.Dispose();
         try
         {
-            await _client.Sessions.DestroyAsync(Id, CancellationToken.None);
+            using var slow = new CancellationTokenSource(Ttl, _time);
+            await _client.Sessions.DestroyAsync(Id, slow.Token);
         }
-        catch (ApiException)
+        catch (Exception failure) when (failure is ApiException or OperationCanceledException)
         {
             // It ends by its TTL.
         }
@@ -78,7 +99,13 @@ internal sealed class LockSession : IAsyncDisposable
     {
         try
         {
-            return await _client.Sessions.RenewAsync(Id, _disposed.Token);
+            var exists = await _client.Sessions.RenewAsync(Id, _disposed.Token);
+            if (exists)
+            {
+                Volatile.Write(ref _renewed, _time.GetTimestamp());
+            }
+
+            return exists;
         }
         catch (ApiException)
         {

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
 using Praetor.Platform.Machine;
@@ -7,28 +8,53 @@ namespace Praetor.Platform.Processes;
 /// <summary>A process and those that it has started.</summary>
 public static partial class ProcessTree
 {
+    private const int ForcedEnd = 9;
     private const int Terminate = 15;
+
+    // Only a parent can wait for the end of a process; the others are polled.
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
     /// <summary>
     /// Asks a process and its descendants to end: a shell does not forward SIGTERM to the command that it runs. Does nothing on Windows, where no
     /// such request exists.
     /// </summary>
     /// <param name="id">The process. It must not have been waited for, or the number may be that of another one.</param>
-    public static void RequestEnd(int id)
+    public static void RequestEnd(int id) => Signal(TreeOf(id), Terminate);
+
+    /// <summary>
+    /// Asks a process and its descendants to end, and waits for all of them: a shell ends at once, while the command that it runs may need
+    /// time or ignore the request. Those that are left after the timeout are killed.
+    /// </summary>
+    public static async Task EndAsync(Process process, TimeSpan timeout)
     {
-        if (OperatingSystem.IsWindows())
+        var running = TreeOf(process.Id);
+        Signal(running, Terminate);
+        using var slow = new CancellationTokenSource(timeout);
+        while ((running.Count > 0 || !process.HasExited) && !slow.IsCancellationRequested)
         {
-            return;
+            await Task.Delay(PollInterval, CancellationToken.None);
+            running.RemoveAll(HasEnded);
         }
 
-        // Read before the signal: the children of a process that has ended are no longer known as its own.
-        var children = ChildrenOf(id);
-        _ = Kill(id, Terminate);
-        foreach (var child in children)
+        Signal([.. running.SelectMany(TreeOf)], ForcedEnd);
+        if (!process.HasExited)
         {
-            RequestEnd(child);
+            process.Kill(entireProcessTree: true);
+        }
+
+        await process.WaitForExitAsync(CancellationToken.None);
+    }
+
+    private static void Signal(List<int> ids, int signal)
+    {
+        if (!OperatingSystem.IsWindows())
+        {
+            ids.ForEach(id => _ = Kill(id, signal));
         }
     }
+
+    // Read before a signal: the children of a process that has ended are no longer known as its own.
+    private static List<int> TreeOf(int id) => [id, .. ChildrenOf(id).SelectMany(TreeOf)];
 
     // Linux only; elsewhere there is no such file, and just the process itself is asked.
     private static List<int> ChildrenOf(int id) =>
@@ -38,6 +64,9 @@ public static partial class ProcessTree
                 .Split(' ', StringSplitOptions.RemoveEmptyEntries)
                 .Select(static child => int.Parse(child, CultureInfo.InvariantCulture)),
         ];
+
+    // The state follows the name, which is in parentheses. A zombie (Z) has ended and was not waited for yet.
+    private static bool HasEnded(int id) => KernelFile.Text($"/proc/{id}/stat").Split(')')[^1] is "" or [' ', 'Z', ..];
 
     [LibraryImport("libc", EntryPoint = "kill")]
     private static partial int Kill(int id, int signal);

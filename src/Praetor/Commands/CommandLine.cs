@@ -29,6 +29,7 @@ internal static class CommandLine
             Clock = TimeProvider.System,
             OnEndSignal = static ended => new EndSignals(ended),
             RequestProcessEnd = ProcessTree.RequestEnd,
+            EndProcess = ProcessTree.EndAsync,
         };
         // Ctrl-C ends the process, as it does a client of Consul; the agent has its own way with signals.
         return await new CommandRunner(table).RunAsync(context, args, CancellationToken.None);

@@ -25,6 +25,7 @@ public sealed class KvRawOutputTests
             Clock = TimeProvider.System,
             OnEndSignal = static _ => Stream.Null,
             RequestProcessEnd = static _ => { },
+            EndProcess = static (_, _) => Task.CompletedTask,
             Network = agent,
         };
 

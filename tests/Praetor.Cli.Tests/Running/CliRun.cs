@@ -16,7 +16,9 @@ internal sealed partial record CliRun(int Exit, string Output, string Error, Fak
         IReadOnlyList<string> line,
         IReadOnlyList<Exchange>? script = null,
         IReadOnlyDictionary<string, string>? environment = null,
-        string input = ""
+        string input = "",
+        HttpMessageHandler? network = null,
+        TimeProvider? clock = null
     )
     {
         using var output = new MemoryStream();
@@ -30,10 +32,15 @@ internal sealed partial record CliRun(int Exit, string Output, string Error, Fak
             Input = stdin,
             Environment = name => environment?.GetValueOrDefault(name),
             Program = "/usr/bin/praetor",
-            Clock = TimeProvider.System,
+            Clock = clock ?? TimeProvider.System,
             OnEndSignal = static _ => Stream.Null,
             RequestProcessEnd = static _ => { },
-            Network = agent,
+            EndProcess = static (process, _) =>
+            {
+                process.Kill(entireProcessTree: true);
+                return process.WaitForExitAsync();
+            },
+            Network = network ?? agent,
         };
         var exit = await new CommandRunner(Commands.With([])).RunAsync(
             context,

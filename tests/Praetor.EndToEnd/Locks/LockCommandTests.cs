@@ -78,6 +78,23 @@ public sealed class LockCommandTests : IAsyncLifetime
         Assert.True(next.ExitCode == 0, next.Errors);
     }
 
+    /// <summary>Bug: only the shell was waited for, and the program ran on beside the next holder.</summary>
+    [Fact]
+    public async Task A_program_below_the_shell_that_ignores_the_request_to_end_is_killed()
+    {
+        var file = Path.Combine(_agent.Folder, "in-use");
+        await using var holder = Lock(
+            "jobs/four",
+            $"flock {file} sh -c 'trap \"\" TERM; echo runs; exec sleep 120'; true"
+        );
+        await holder.WritesAsync("runs");
+
+        await holder.SignalAsync("TERM");
+
+        // The file stays locked as long as the program runs.
+        await Program.RunAsync("flock", file, "true");
+    }
+
     private Program Lock(params string[] arguments) =>
         Program.Start(Repository.Binary, ["lock", $"-http-addr=127.0.0.1:{_agent.HttpPort}", .. arguments]);
 }

@@ -1,0 +1,60 @@
+using System.Net;
+using Praetor.Cli.Tests.Running;
+using Praetor.TestKit.Clocks;
+using Xunit;
+
+namespace Praetor.Cli.Tests.Locks;
+
+public sealed class HangingAgentTests
+{
+    /// <summary>Bug: the command ran on after its session had ended, beside that of the next holder.</summary>
+    [Fact]
+    public async Task A_lock_is_lost_when_its_agent_confirms_no_renewal()
+    {
+        var clock = new TimerClock();
+        using var agent = new HangingAgent();
+        var running = CliRun.OfAsync(["lock", "-verbose", "job", "exec sleep 60"], network: agent, clock: clock);
+        while (!running.IsCompleted)
+        {
+            await Task.Delay(10, TestContext.Current.CancellationToken);
+            clock.Advance(TimeSpan.FromSeconds(1));
+            Assert.True(clock.GetElapsedTime(0) < TimeSpan.FromHours(1), "The command has not ended");
+        }
+
+        var run = await running;
+        Assert.Contains("Lock lost, killing child", run.Output, StringComparison.Ordinal);
+        Assert.StartsWith("Lock release failed", run.Error, StringComparison.Ordinal);
+        Assert.Equal(1, run.Exit);
+    }
+
+    /// <summary>Gives a session and a free lock, and then answers nothing.</summary>
+    private sealed class HangingAgent : HttpMessageHandler
+    {
+        private volatile bool _hangs;
+
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request,
+            CancellationToken cancellationToken
+        )
+        {
+            if (_hangs)
+            {
+                await Task.Delay(Timeout.Infinite, cancellationToken);
+            }
+
+            var acquires = $"{request.RequestUri}".Contains("acquire=", StringComparison.Ordinal);
+            if (acquires)
+            {
+                _hangs = true;
+            }
+
+            return new HttpResponseMessage(
+                request.Method == HttpMethod.Get ? HttpStatusCode.NotFound : HttpStatusCode.OK
+            )
+            {
+                Content = new StringContent(acquires ? "true" : """{"ID":"s"}"""),
+                Headers = { { "X-Consul-Index", "1" } },
+            };
+        }
+    }
+}
