@@ -9,6 +9,9 @@ internal sealed class MetricFamily
     // long makes room.
     private const int SeriesMax = 2048;
 
+    // Clients choose some labels, up to the length of a URL. Measurements with more characters than a packet of statsd holds are dropped.
+    private const int LabelsLengthMax = 1024;
+
     private static readonly MetricLabels.Comparer ByContent = new();
 
     private readonly double _scale;
@@ -97,7 +100,7 @@ internal sealed class MetricFamily
         }
     }
 
-    /// <summary>The series of the labels; null if there are too many.</summary>
+    /// <summary>The series of the labels; null if there are too many series, or the labels are too long.</summary>
     private MetricSeries? Find(ReadOnlySpan<KeyValuePair<string, object?>> tags)
     {
         if (tags.IsEmpty)
@@ -123,6 +126,11 @@ internal sealed class MetricFamily
             }
 
             var labels = ByContent.Create(tags);
+            if (labels.Pairs.Sum(static pair => pair.Value.Length) > LabelsLengthMax)
+            {
+                return null;
+            }
+
             var series = NewSeries(labels);
             _series = new Dictionary<MetricLabels, MetricSeries>(_series, ByContent) { [labels] = series };
             return series;

@@ -29,12 +29,13 @@ public sealed class MetricSocket(string address, bool usesTcp) : IDisposable
         }
 
         var isPath = address.StartsWith(UnixPrefix, StringComparison.Ordinal);
-        var socket =
-            isPath ? new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified)
-            : usesTcp ? new Socket(SocketType.Stream, ProtocolType.Tcp)
-            : new Socket(SocketType.Dgram, ProtocolType.Udp);
+        Socket? socket = null;
         try
         {
+            socket =
+                isPath ? new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified)
+                : usesTcp ? new Socket(SocketType.Stream, ProtocolType.Tcp)
+                : new Socket(SocketType.Dgram, ProtocolType.Udp);
             if (isPath)
             {
                 var path = new UnixDomainSocketEndPoint(address[UnixPrefix.Length..]);
@@ -52,11 +53,15 @@ public sealed class MetricSocket(string address, bool usesTcp) : IDisposable
         {
             throw new IOException($"dial {address}: {SocketErrors.Of(refused)}", refused);
         }
+        catch (ArgumentException invalid)
+        {
+            throw new IOException($"dial {address}: invalid address", invalid);
+        }
         finally
         {
             if (_socket is null)
             {
-                socket.Dispose();
+                socket?.Dispose();
             }
         }
     }
@@ -97,7 +102,9 @@ public sealed class MetricSocket(string address, bool usesTcp) : IDisposable
     /// at 127.0.0.1 alone.
     /// </summary>
     private static async ValueTask<IPAddress[]> ResolveAsync(string host, CancellationToken cancellationToken) =>
-        [.. (await Dns.GetHostAddressesAsync(host, cancellationToken)).OrderBy(static it => it.AddressFamily)];
+        IPAddress.TryParse(host, out var literal)
+            ? [literal]
+            : [.. (await Dns.GetHostAddressesAsync(host, cancellationToken)).OrderBy(static it => it.AddressFamily)];
 
     private static (string Host, int Port) Parse(string text)
     {

@@ -18,7 +18,13 @@ public sealed class OtlpEndpoint(Uri address) : IDisposable
         content.Headers.ContentType = ContentType;
         try
         {
-            using var answer = await _http.PostAsync(address, content, cancellationToken);
+            using var message = new HttpRequestMessage(HttpMethod.Post, address) { Content = content };
+            // Only the status counts, and the body may be of any length.
+            using var answer = await _http.SendAsync(
+                message,
+                HttpCompletionOption.ResponseHeadersRead,
+                cancellationToken
+            );
             if (!answer.IsSuccessStatusCode)
             {
                 throw new IOException($"POST {address}: status {(int)answer.StatusCode}");

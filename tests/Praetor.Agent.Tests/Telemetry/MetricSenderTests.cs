@@ -105,6 +105,19 @@ public sealed class MetricSenderTests
             Assert.Equal(["consul.rpc.query:1|c"], Take(_statsd));
         });
 
+    /// <summary>Bug: a hundred requests for services with huge names kept 200 MB.</summary>
+    [Fact]
+    public void A_measurement_with_huge_labels_is_dropped() =>
+        Run(async meter =>
+        {
+            var requests = meter.CreateCounter<long>("rpc.request");
+            requests.Add(1, KeyValuePair.Create<string, object?>("service", new string('a', 2000)));
+            requests.Add(1, KeyValuePair.Create<string, object?>("service", "web"));
+            await PassAsync(seconds: 1);
+
+            Assert.Equal(["consul.rpc.request.web:1|c"], Take(_statsd));
+        });
+
     private static List<string> Take(List<string> packets)
     {
         var lines = packets

@@ -10,11 +10,13 @@ public sealed class MetricSocketTests
 {
     private static readonly byte[] Line = Encoding.UTF8.GetBytes("a:1|c\n");
 
-    [Fact]
-    public async Task Packets_arrive_at_a_host_and_port()
+    [Theory]
+    [InlineData("localhost")]
+    [InlineData("0.0.0.0")]
+    public async Task Packets_arrive_at_a_host_and_port(string host)
     {
         using var server = new UdpClient(new IPEndPoint(IPAddress.Loopback, 0));
-        using var socket = new MetricSocket($"localhost:{PortOf(server.Client)}", usesTcp: false);
+        using var socket = new MetricSocket($"{host}:{PortOf(server.Client)}", usesTcp: false);
         await socket.SendAsync(Line, CancellationToken.None);
 
         Assert.Equal(Line, (await server.ReceiveAsync()).Buffer);
@@ -70,6 +72,15 @@ public sealed class MetricSocketTests
             await socket.SendAsync(Line, CancellationToken.None)
         );
         Assert.Equal($"dial {address}: connection refused", refused.Message);
+    }
+
+    /// <summary>Bug: another type of exception ended the agent.</summary>
+    [Fact]
+    public async Task A_path_that_is_too_long_is_a_failure_to_connect()
+    {
+        using var socket = new MetricSocket("unix:///" + new string('a', 200), usesTcp: false);
+
+        await Assert.ThrowsAsync<IOException>(async () => await socket.SendAsync(Line, CancellationToken.None));
     }
 
     private static int PortOf(Socket socket) => ((IPEndPoint)socket.LocalEndPoint!).Port; // It is bound.
