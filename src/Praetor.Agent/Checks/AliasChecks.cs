@@ -23,6 +23,9 @@ internal sealed class AliasChecks(
     WakeSignal wake
 )
 {
+    // Four times the usual output of a check; more is cut. Two nodes whose checks alias each other add to the output in every round.
+    private const int RemoteOutputMax = 16 * 1024;
+
     /// <summary>Updates the alias checks until stopping.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
@@ -56,7 +59,10 @@ internal sealed class AliasChecks(
     {
         foreach (var entry in view.AliasChecks)
         {
-            if (ResultOf(view, entry) is { } result)
+            var found = IsRemote(entry)
+                ? RemoteResultOf(entry)
+                : AliasHealth.ResultOf(view, entry.Check.CheckID, TypeOf(entry), InnerResultOf);
+            if (found is { } result)
             {
                 runner.Publish(entry.Check.CheckID, entry.Registration, result.Status, result.Output, runner.Now);
             }
@@ -64,10 +70,20 @@ internal sealed class AliasChecks(
     }
 
     /// <summary>The result; null while nothing is known about the other node.</summary>
-    private ProbeResult? ResultOf(LocalView view, CheckEntry entry) =>
-        !IsRemote(entry) ? AliasHealth.ResultOf(view, entry.Check.CheckID, TypeOf(entry))
-        : nodes.Find(NodeOf(entry)) is { } health ? AliasHealth.ResultOf(health, TypeOf(entry))
-        : null;
+    private ProbeResult? RemoteResultOf(CheckEntry entry)
+    {
+        if (nodes.Find(NodeOf(entry)) is not { } health)
+        {
+            return null;
+        }
+
+        var result = AliasHealth.ResultOf(health, TypeOf(entry));
+        return result with { Output = CheckOutput.Shorten(result.Output, RemoteOutputMax) };
+    }
+
+    /// <summary>How an alias of another node counts for an alias of this node; null if it names this node too.</summary>
+    private ProbeResult? InnerResultOf(CheckEntry entry) =>
+        IsRemote(entry) ? RemoteResultOf(entry) ?? new ProbeResult(entry.Check.Status, entry.Check.Output) : null;
 
     private bool IsRemote(CheckEntry entry) =>
         TypeOf(entry).AliasNode is { Length: > 0 } name && !name.Equals(nodeName, StringComparison.OrdinalIgnoreCase);

@@ -12,7 +12,13 @@ internal static class AliasHealth
     /// counts with the checks that it aliases, and not with its own latest result: two that alias each other would never recover, and
     /// would add to each other's output in every round. Each check counts once, so that the search ends.
     /// </summary>
-    public static ProbeResult ResultOf(LocalView view, string aliasId, CheckType type)
+    /// <remarks>An alias of another node is the exception: <paramref name="remote"/> gives its result, and null for one of this node.</remarks>
+    public static ProbeResult ResultOf(
+        LocalView view,
+        string aliasId,
+        CheckType type,
+        Func<CheckEntry, ProbeResult?>? remote = null
+    )
     {
         ProbeResult? warning = null;
         var counted = new HashSet<string>(StringComparer.Ordinal) { aliasId };
@@ -35,9 +41,16 @@ internal static class AliasHealth
 
                 if (entry is { IsAlias: true, Type: { } inner })
                 {
-                    aliases.Enqueue((inner, PrefixOf(alias.Prefix, check)));
+                    if (remote?.Invoke(entry) is not { } result)
+                    {
+                        aliases.Enqueue((inner, PrefixOf(alias.Prefix, check)));
+                        continue;
+                    }
+
+                    check = check with { Status = result.Status, Output = result.Output };
                 }
-                else if (check.Status == HealthStatus.Critical)
+
+                if (check.Status == HealthStatus.Critical)
                 {
                     return Failing(alias.Prefix, check);
                 }

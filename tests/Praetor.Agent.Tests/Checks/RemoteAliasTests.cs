@@ -119,6 +119,34 @@ public sealed class RemoteAliasTests : IServerLink
             Assert.Equal(HealthStatus.Critical, StateOf("a").Status);
         });
 
+    /// <summary>Bug: the service of the other node was looked for on this one.</summary>
+    [Fact]
+    public void An_alias_of_this_node_follows_an_alias_of_another_among_its_checks() =>
+        Run(async () =>
+        {
+            Set("web-check", "web", HealthStatus.Passing);
+            Add("inner", "web");
+            Add("a", "", node: "own");
+            await Task.Delay(TimeSpan.FromSeconds(1), _world);
+            Assert.Equal(HealthStatus.Passing, StateOf("a").Status);
+
+            Set("web-check", "web", HealthStatus.Warning);
+            await Task.Delay(TimeSpan.FromSeconds(1), _world);
+            Assert.Equal(HealthStatus.Warning, StateOf("a").Status);
+        });
+
+    /// <summary>Bug: between two nodes that alias each other it grew with every write.</summary>
+    [Fact]
+    public void The_output_of_an_alias_is_bounded() =>
+        Run(async () =>
+        {
+            Set("node", "", HealthStatus.Critical);
+            _checks[0] = _checks[0] with { Output = new string('a', 100_000) };
+            Add("a", "");
+            await Task.Delay(TimeSpan.FromSeconds(1), _world);
+            Assert.InRange(StateOf("a").Output.Length, 16_000, 17_000);
+        });
+
     public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
@@ -169,13 +197,13 @@ public sealed class RemoteAliasTests : IServerLink
         _waiting.ForEach(static changed => changed.TrySetResult());
     }
 
-    private void Add(string id, string service) =>
+    private void Add(string id, string service, string node = "other") =>
         _local.Change(view =>
             view.With(
                 new CheckEntry
                 {
                     Check = AntiEntropySimulation.Check(id, ""),
-                    Type = new CheckType { AliasNode = "other", AliasService = service },
+                    Type = new CheckType { AliasNode = node, AliasService = service },
                 }
             )
         );
