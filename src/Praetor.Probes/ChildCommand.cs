@@ -23,6 +23,11 @@ internal static class ChildCommand
         CancellationToken cancellationToken
     )
     {
+        if (args[0].Length == 0)
+        {
+            return CommandResult.Failed("exec: no command");
+        }
+
         using var limit = new CancellationTokenSource(timeout.ToTimeSpan(), time);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
         using var process = new Process { StartInfo = StartOf(args) };
@@ -35,13 +40,16 @@ internal static class ChildCommand
             return CommandResult.Failed(Describe(args[0], failure));
         }
 
+        // Disposing the process does not close them.
+        await using var printed = process.StandardOutput.BaseStream;
+        await using var errors = process.StandardError.BaseStream;
         var output = new TailBuffer(outputMax);
         try
         {
             process.StandardInput.Close();
             await Task.WhenAll(
-                output.AddAllAsync(process.StandardOutput.BaseStream, ended.Token),
-                output.AddAllAsync(process.StandardError.BaseStream, ended.Token),
+                output.AddAllAsync(printed, ended.Token),
+                output.AddAllAsync(errors, ended.Token),
                 process.WaitForExitAsync(ended.Token)
             );
         }
@@ -49,6 +57,7 @@ internal static class ChildCommand
         {
             // With all its descendants. Otherwise a check that hangs would leave a process behind at each run.
             process.Kill(entireProcessTree: true);
+            OrphanedWriters.Kill(printed, errors);
             cancellationToken.ThrowIfCancellationRequested();
             return CommandResult.TimedOut(timeout);
         }

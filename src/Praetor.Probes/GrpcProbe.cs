@@ -70,7 +70,7 @@ public sealed class GrpcProbe(TimeProvider time, Func<AgentTls?> agent) : ICheck
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
         try
         {
-            return await CallAsync(type, target, service, ended.Token);
+            return await CallAsync(type, target with { Host = target.HostToDial }, service, ended.Token);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {

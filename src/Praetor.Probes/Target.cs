@@ -9,6 +9,9 @@ namespace Praetor.Probes;
 /// <param name="Port">The port.</param>
 internal readonly record struct Target(string Host, int Port)
 {
+    /// <summary>Go takes an empty host for the local one.</summary>
+    public string HostToDial => Host.Length > 0 ? Host : "localhost";
+
     /// <summary>Parses <c>host:port</c>. False with an error text if it is not valid.</summary>
     public static bool TryParse(string text, out Target target, out string fault)
     {
@@ -49,8 +52,7 @@ internal readonly record struct Target(string Host, int Port)
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {
-            // Go takes an empty host for the local one.
-            await socket.ConnectAsync(Host.Length > 0 ? Host : "localhost", Port, cancellationToken);
+            await socket.ConnectAsync(HostToDial, Port, cancellationToken);
             return socket;
         }
         catch

@@ -74,4 +74,14 @@ public sealed class GrpcProbeTests
             await Probing.RunAsync(_probe, new CheckType { Grpc = address })
         );
     }
+
+    [Fact]
+    public async Task An_empty_host_is_this_machine()
+    {
+        var (_, output) = await Probing.RunAsync(
+            new GrpcProbe(TimeProvider.System, static () => null),
+            new CheckType { Grpc = ":1" }
+        );
+        Assert.Contains("dial tcp localhost:1", output, StringComparison.Ordinal);
+    }
 }

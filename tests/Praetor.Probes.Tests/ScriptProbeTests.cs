@@ -28,6 +28,7 @@ public sealed class ScriptProbeTests
 
     [Theory]
     [InlineData("/nonexistent/prog", "fork/exec /nonexistent/prog: no such file or directory")]
+    [InlineData("", "exec: no command")]
     [InlineData("nosuchprogram", "exec: \"nosuchprogram\": executable file not found in $PATH")]
     public async Task A_program_that_is_not_there_is_critical(string program, string output) =>
         Assert.Equal(
@@ -42,16 +43,17 @@ public sealed class ScriptProbeTests
             await Probing.RunAsync(_probe, Shell("sleep 1000") with { Timeout = GoDuration.FromMilliseconds(300) })
         );
 
-    [Fact]
-    public async Task A_command_that_is_ended_takes_all_it_started_along()
+    /// <summary>Bug in the second case: a process whose parent had ended stayed, one more at each run.</summary>
+    [Theory]
+    [InlineData("sleep 1000 & echo $! > $f; wait")]
+    [InlineData("(sleep 1000 & echo $! > $f.new); mv $f.new $f")]
+    public async Task A_command_that_is_ended_takes_all_it_started_along(string script)
     {
         var file = Path.GetTempFileName();
         try
         {
             using var given = new CancellationTokenSource();
-            var probe = _probe
-                .ProbeAsync(new ProbeRequest(Shell($"sleep 1000 & echo $! > {file}; wait"), 4096), given.Token)
-                .AsTask();
+            var probe = _probe.ProbeAsync(new ProbeRequest(Shell($"f={file}; {script}"), 4096), given.Token).AsTask();
             var child = await UntilAsync(() => File.ReadAllText(file).Trim(), static text => text.Length > 0);
             given.Cancel();
             await Assert.ThrowsAnyAsync<OperationCanceledException>(() => probe);
@@ -61,6 +63,26 @@ public sealed class ScriptProbeTests
         {
             File.Delete(file);
         }
+    }
+
+    [Fact]
+    public async Task A_timeout_may_be_longer_than_timers_allow() =>
+        Assert.Equal(
+            (HealthStatus.Passing, ""),
+            await Probing.RunAsync(_probe, Shell("true") with { Timeout = GoDuration.From(TimeSpan.FromDays(400)) })
+        );
+
+    /// <summary>Bug: they stayed open until the next garbage collection.</summary>
+    [Fact]
+    public async Task The_pipes_of_a_command_are_closed_after_its_run()
+    {
+        var (_, pipe) = await Probing.RunAsync(_probe, Shell("readlink -n /proc/self/fd/1"));
+
+        Assert.StartsWith("pipe:", pipe, StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            pipe,
+            Directory.GetFiles("/proc/self/fd").Select(static it => new FileInfo(it).LinkTarget)
+        );
     }
 
     private static string StateOf(string id)

@@ -27,4 +27,16 @@ public sealed class UdpProbeTests
         Assert.Equal(HealthStatus.Critical, status);
         Assert.Contains("connection refused", output, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public async Task An_empty_host_is_this_machine()
+    {
+        using var server = new UdpClient(new IPEndPoint(IPAddress.Loopback, 0));
+        var type = new CheckType
+        {
+            Udp = $"{server.Client.LocalEndPoint}"["127.0.0.1".Length..],
+            Timeout = GoDuration.FromMilliseconds(50),
+        };
+        Assert.Equal(HealthStatus.Passing, (await Probing.RunAsync(_probe, type)).Status);
+    }
 }

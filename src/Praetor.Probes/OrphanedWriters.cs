@@ -1,0 +1,56 @@
+using System.ComponentModel;
+using System.Diagnostics;
+using System.Globalization;
+using System.IO.Pipes;
+
+namespace Praetor.Probes;
+
+/// <summary>
+/// Ends the processes that a command has left in the background and that keep its output open. Once their parent has ended they are
+/// no longer its descendants, and .NET cannot start a command in a process group of its own. Linux only.
+/// </summary>
+internal static class OrphanedWriters
+{
+    /// <summary>Kills each process whose standard output or standard error is one of these pipes.</summary>
+    public static void Kill(params Stream[] outputs)
+    {
+        if (!OperatingSystem.IsLinux())
+        {
+            return;
+        }
+
+        var pipes = outputs
+            .OfType<PipeStream>()
+            .Select(static pipe => TargetOf("/proc/self", pipe.SafePipeHandle.DangerousGetHandle()))
+            .Where(static name => name is not null)
+            .ToList();
+        foreach (var folder in Directory.EnumerateDirectories("/proc"))
+        {
+            if (
+                int.TryParse(Path.GetFileName(folder), CultureInfo.InvariantCulture, out var id)
+                && id != Environment.ProcessId
+                && (pipes.Contains(TargetOf(folder, 1)) || pipes.Contains(TargetOf(folder, 2)))
+            )
+            {
+                Kill(id);
+            }
+        }
+    }
+
+    /// <summary>What a descriptor refers to: both ends of a pipe are <c>pipe:[INODE]</c>. Null if the process is gone or another user's.</summary>
+    private static string? TargetOf(string process, nint descriptor) =>
+        new FileInfo($"{process}/fd/{descriptor}").LinkTarget;
+
+    private static void Kill(int id)
+    {
+        try
+        {
+            using var process = Process.GetProcessById(id);
+            process.Kill();
+        }
+        catch (Exception failure) when (failure is ArgumentException or Win32Exception)
+        {
+            // It has ended meanwhile, or has become another user's.
+        }
+    }
+}
