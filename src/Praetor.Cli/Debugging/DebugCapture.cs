@@ -93,6 +93,11 @@ internal sealed class DebugCapture(
             await using var stream = new FileStream(whole, FileMode.CreateNew);
             await client.Debug.CopyAsync(path, stream, ended);
         }
+        catch (ApiException broken) when (new FileInfo(whole).Length > 0)
+        {
+            // The agent has ended, and its last lines may say why.
+            report($"Captured in part: {file}: {broken.Message}");
+        }
         catch (ApiException refused)
         {
             report($"Not captured: {file}: {refused.Message}");

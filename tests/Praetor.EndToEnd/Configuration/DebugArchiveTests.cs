@@ -55,4 +55,33 @@ public sealed class DebugArchiveTests
         Assert.Contains("members.json", names);
         Assert.Contains("0/heap.prof", names);
     }
+
+    /// <summary>Bug: the file was deleted.</summary>
+    [Fact]
+    public async Task The_log_is_kept_when_the_agent_ends_during_the_recording()
+    {
+        await using var agent = new AgentProcess();
+        await agent.StartAsync();
+        var log = Path.Combine(agent.Folder, "out", "consul.log");
+        await using var debug = Program.Start(
+            Repository.Binary,
+            ["debug", $"-http-addr=127.0.0.1:{agent.HttpPort}", "-capture=logs", "-archive=false", "-output=out"],
+            agent.Folder
+        );
+        await Eventually.HoldsAsync(
+            "the lines of reloads are recorded",
+            async () => await agent.PutAsync("/v1/agent/reload", "") && File.Exists(log) ? new FileInfo(log).Length : 0,
+            static length => length > 0
+        );
+
+        await agent.KillAsync();
+        await Eventually.HoldsAsync(
+            "the end is reported",
+            () => Task.FromResult(debug.Output),
+            static output => output.Contains("consul.log", StringComparison.Ordinal)
+        );
+
+        Assert.Contains("Captured in part: consul.log", debug.Output, StringComparison.Ordinal);
+        Assert.NotEmpty(await File.ReadAllTextAsync(log));
+    }
 }
