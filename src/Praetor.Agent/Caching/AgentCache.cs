@@ -21,6 +21,9 @@ public sealed class AgentCache(IServerLink link, Func<CacheSettings> settings, I
     /// <summary>As many as <see cref="ServiceViews"/> has. At the limit the reply that was not used for longest is dropped.</summary>
     private const int EntriesMax = 8000;
 
+    /// <summary>Each entry keeps its request. One of more bytes, twice the longest filter that people were seen to use, goes to a server.</summary>
+    private const int RequestLengthMax = 8 * 1024;
+
     private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(10);
 
     private readonly ChildTasks _following = new();
@@ -68,7 +71,15 @@ public sealed class AgentCache(IServerLink link, Func<CacheSettings> settings, I
         where TRequest : QueryOptions
         where TReply : QueryMeta
     {
-        var cached = await Follow(method, request).ReadAsync(cancellationToken);
+        var key = KeyOf(method, request);
+        if (key.Request.Length > RequestLengthMax)
+        {
+            _metrics.Bypassed();
+            var direct = (TRequest)(request with { UseCache = false });
+            return new CachedReply<TReply>(await link.CallAsync(method, direct, cancellationToken), Age: null);
+        }
+
+        var cached = await Follow(key, method, request).ReadAsync(cancellationToken);
         if (!cached.Result.TryGet(out var reply, out _))
         {
             return cached;
@@ -108,7 +119,7 @@ public sealed class AgentCache(IServerLink link, Func<CacheSettings> settings, I
         }
 
         var result = await FetchAsync(method, request, cancellationToken);
-        if (result.TryGet(out var reply, out _))
+        if (result.TryGet(out var reply, out _) && key.Request.Length <= RequestLengthMax)
         {
             lock (_gate)
             {
@@ -119,11 +130,14 @@ public sealed class AgentCache(IServerLink link, Func<CacheSettings> settings, I
         return new CachedReply<TReply>(result, Age: null);
     }
 
-    private FollowedReply<TReply> Follow<TRequest, TReply>(RpcMethod<TRequest, TReply> method, TRequest request)
+    private FollowedReply<TReply> Follow<TRequest, TReply>(
+        CacheKey key,
+        RpcMethod<TRequest, TReply> method,
+        TRequest request
+    )
         where TRequest : QueryOptions
         where TReply : QueryMeta
     {
-        var key = KeyOf(method, request);
         lock (_gate)
         {
             if (_entries.GetValueOrDefault(key) is FollowedReply<TReply> known && known.TryUse())

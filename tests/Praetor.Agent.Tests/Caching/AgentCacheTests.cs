@@ -164,6 +164,18 @@ public sealed class AgentCacheTests : IAsyncDisposable
         Assert.Equal(2, (await NamesAsync()).Result.Value?.Count);
     }
 
+    /// <summary>Bug: a hundred of them kept 145 MB for three days.</summary>
+    [Fact]
+    public async Task Reply_to_a_huge_request_is_not_kept()
+    {
+        for (var round = 0; round < 2; round++)
+        {
+            var asked = AskAsync(new string('a', 10_000));
+            (await _servers.NextAsync()).Answer(Services(5));
+            Assert.Equal((5UL, null), IndexAndAge(await asked));
+        }
+    }
+
     public async ValueTask DisposeAsync()
     {
         _stop.Cancel();
