@@ -223,14 +223,15 @@ internal sealed partial class AgentNode : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        // After a start that failed half way some loops still run; nothing that they use may be closed before they end.
-        _stopping.Cancel();
-        await _background.StoppedAsync();
+        // First, because its loops end by a token of their own.
         if (_dns is not null)
         {
             await _dns.DisposeAsync();
         }
 
+        // After a start that failed half way some loops still run; nothing that they use may be closed before they end.
+        _stopping.Cancel();
+        await _background.StoppedAsync();
         if (_http is not null)
         {
             await _http.DisposeAsync();
