@@ -124,7 +124,14 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
 
         foreach (var old in List().Skip(retained))
         {
-            Delete(old);
+            try
+            {
+                Delete(old);
+            }
+            catch (StorageException failure) when (failure.IsInUse)
+            {
+                // A follower or a client still reads it. It is deleted after the next snapshot.
+            }
         }
     }
 
@@ -230,6 +237,8 @@ internal sealed class SnapshotWriter : IDisposable
             Size = _file.Length,
             Checksum = _checksum.Value,
         };
+        // Windows renames no folder in which a file is open.
+        _file.Dispose();
         using (var file = _disk.OpenAppend($"{_temporary}/meta.json"))
         {
             file.Append(meta.ToJson());

@@ -49,6 +49,7 @@ public interface IDisk
     void DeleteDirectory(string path);
 
     /// <summary>Gives a file or folder another name, in one step that a crash cannot halve; an existing target file is replaced.</summary>
+    /// <remarks>Close the target, and the files of a folder, first: Windows refuses otherwise (<see cref="StorageException.IsInUse"/>).</remarks>
     void Rename(string source, string destination);
 
     /// <summary>Makes the creations, renames and removals in a folder durable.</summary>

@@ -11,6 +11,9 @@ public sealed class StorageException(string message, Exception? inner = null) : 
     /// <summary>There is no space left. Nothing that was durable is lost, and the same write may succeed later.</summary>
     public bool IsFull { get; init; }
 
+    /// <summary>Windows refused the change as it does while a file is open. Nothing has changed.</summary>
+    public bool IsInUse { get; init; }
+
     /// <summary>What is on disk is not what was written: a person must decide what to do.</summary>
     public bool IsCorrupt { get; init; }
 }

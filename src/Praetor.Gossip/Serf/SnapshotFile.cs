@@ -21,7 +21,9 @@ internal sealed class SnapshotFile : IDisposable
     private readonly IDisk _disk;
     private readonly string _path;
     private readonly bool _rejoinsAfterLeave;
-    private IDiskFile _file;
+
+    // Null after a compaction that failed when the old file was already closed.
+    private IDiskFile? _file;
 
     // A write failed in the middle of a line or of a compaction: nothing may be appended after that.
     private bool _isBehind;
@@ -76,7 +78,7 @@ internal sealed class SnapshotFile : IDisposable
             text.Append(line).Append('\n');
         }
 
-        if (_isBehind)
+        if (_isBehind || _file is null)
         {
             Compact();
             return;
@@ -95,7 +97,7 @@ internal sealed class SnapshotFile : IDisposable
 
     /// <summary>Whether many of its lines are outdated.</summary>
     public bool IsCompactionDue =>
-        _file.Length > Math.Max(CompactBytesMin, CompactFactor * MemberBytes * State.Members.Count);
+        _file is null || _file.Length > Math.Max(CompactBytesMin, CompactFactor * MemberBytes * State.Members.Count);
 
     /// <summary>Rewrites the file without outdated lines.</summary>
     /// <exception cref="StorageException">The disk failed.</exception>
@@ -115,19 +117,20 @@ internal sealed class SnapshotFile : IDisposable
             file.Append(Encoding.UTF8.GetBytes(text.ToString()));
         }
 
+        // Windows replaces no file that is open.
+        _file?.Dispose();
+        _file = null;
         _disk.Rename(fresh, _path);
-        var renamed = _disk.OpenAppend(_path);
-        _file.Dispose();
-        _file = renamed;
+        _file = _disk.OpenAppend(_path);
         _isBehind = false;
     }
 
     /// <summary>Makes what was appended durable.</summary>
     /// <exception cref="StorageException">The disk failed.</exception>
-    public ValueTask SyncAsync() => _file.SyncAsync();
+    public ValueTask SyncAsync() => (_file ??= _disk.OpenAppend(_path)).SyncAsync();
 
     /// <inheritdoc/>
-    public void Dispose() => _file.Dispose();
+    public void Dispose() => _file?.Dispose();
 
     private static (string Text, bool IsWhole) Read(IDisk disk, string path)
     {

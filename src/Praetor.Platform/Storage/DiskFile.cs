@@ -122,9 +122,14 @@ internal static class DiskFailure
     private const int WouldBlockOnMacOS = 35;
     private const int SharingViolationOnWindows = unchecked((int)0x80070020);
 
-    // ENOSPC and EDQUOT of Linux; the first is the same on macOS.
+    // ERROR_ACCESS_DENIED, which is also the answer to renaming a folder in which a file is open.
+    private const int AccessDeniedOnWindows = unchecked((int)0x80070005);
+
+    // ENOSPC, ERROR_DISK_FULL, ERROR_HANDLE_DISK_FULL and EDQUOT.
     private const int NoSpace = 28;
-    private const int QuotaExceeded = 122;
+    private const int DiskFullOnWindows = unchecked((int)0x80070070);
+    private const int HandleDiskFullOnWindows = unchecked((int)0x80070027);
+    private static readonly int QuotaExceeded = OperatingSystem.IsMacOS() ? 69 : 122;
 
     /// <summary>Whether the file could not be opened because another holds its lock.</summary>
     public static bool IsHeldByAnother(IOException failure) =>
@@ -139,6 +144,10 @@ internal static class DiskFailure
         new($"{what} {fullPath}: {failure.Message}", failure)
         {
             IsMissing = failure is FileNotFoundException or DirectoryNotFoundException,
-            IsFull = failure is IOException { HResult: NoSpace or QuotaExceeded },
+            IsFull =
+                failure.HResult is NoSpace or DiskFullOnWindows or HandleDiskFullOnWindows
+                || failure.HResult == QuotaExceeded,
+            IsInUse =
+                OperatingSystem.IsWindows() && failure.HResult is SharingViolationOnWindows or AccessDeniedOnWindows,
         };
 }

@@ -4,59 +4,96 @@ using Microsoft.Win32.SafeHandles;
 namespace Praetor.Platform.Storage;
 
 /// <summary>
-/// The two calls the framework does not offer on Unix: fdatasync, which spares the write of the file's times that fsync
-/// makes each time, and the sync of a folder.
+/// Makes files and folders durable with the call that each system has for it. On Linux that is fdatasync for a file, which spares the write
+/// of its times. On macOS it is F_FULLFSYNC, because fsync leaves the data in the drive's cache. On Windows it is FlushFileBuffers.
 /// </summary>
 internal static partial class DurableWrites
 {
-    // O_RDONLY | O_CLOEXEC, as Linux numbers them.
-    private const int OpenReadOnlyCloseOnExec = 0x80000;
     private const int InterruptedCall = 4;
+    private const int FullSyncOnMacOS = 51;
+
+    // GENERIC_WRITE, which flushing needs, and FILE_FLAG_BACKUP_SEMANTICS, which opening a folder needs.
+    private const uint WriteOnWindows = 0x40000000;
+    private const uint FolderOnWindows = 0x02000000;
+
+    // O_RDONLY | O_CLOEXEC.
+    private static readonly int OpenReadOnlyCloseOnExec = OperatingSystem.IsMacOS() ? 0x1000000 : 0x80000;
 
     /// <exception cref="IOException">The kernel could not write all of it.</exception>
-    public static void SyncFile(SafeFileHandle handle)
-    {
-        if (!OperatingSystem.IsLinux())
-        {
-            RandomAccess.FlushToDisk(handle);
-            return;
-        }
-
-        // EINTR is the only error after which the call may be repeated: it did nothing yet.
-        while (DataSync(handle) != 0)
-        {
-            ThrowUnlessInterrupted("fdatasync");
-        }
-    }
+    public static void SyncFile(SafeFileHandle handle) => Flush(handle, "fdatasync", DataSync);
 
     /// <exception cref="IOException">The folder is not there, or could not be written.</exception>
     public static void SyncDirectory(string fullPath)
     {
-        if (!OperatingSystem.IsLinux())
+        // The framework opens no folders.
+        var descriptor = OperatingSystem.IsWindows()
+            ? CreateFile(
+                fullPath,
+                WriteOnWindows,
+                FileShare.ReadWrite | FileShare.Delete,
+                security: 0,
+                FileMode.Open,
+                FolderOnWindows,
+                template: 0
+            )
+            : OpenDirectory(fullPath, OpenReadOnlyCloseOnExec);
+        if (descriptor == -1)
         {
-            return; // Elsewhere the file system orders folder changes itself, and folders cannot be opened.
-        }
-
-        var descriptor = OpenDirectory(fullPath, OpenReadOnlyCloseOnExec);
-        if (descriptor < 0)
-        {
-            throw new IOException(Marshal.GetLastPInvokeErrorMessage(), Marshal.GetLastPInvokeError());
+            var error = Marshal.GetLastPInvokeError();
+            throw new IOException(Marshal.GetPInvokeErrorMessage(error), error);
         }
 
         using var handle = new SafeFileHandle(descriptor, ownsHandle: true);
-        while (Sync(handle) != 0)
+        Flush(handle, "fsync", Sync);
+    }
+
+    private static void Flush(SafeFileHandle handle, string nameOnLinux, Func<SafeFileHandle, int> callOnLinux)
+    {
+        if (OperatingSystem.IsWindows())
         {
-            ThrowUnlessInterrupted("fsync");
+            RandomAccess.FlushToDisk(handle);
+        }
+        else if (OperatingSystem.IsMacOS())
+        {
+            Call(handle, "F_FULLFSYNC", static file => Control(file, FullSyncOnMacOS));
+        }
+        else
+        {
+            Call(handle, nameOnLinux, callOnLinux);
         }
     }
 
-    private static void ThrowUnlessInterrupted(string call)
+    private static void Call(SafeFileHandle handle, string name, Func<SafeFileHandle, int> call)
     {
-        if (Marshal.GetLastPInvokeError() != InterruptedCall)
+        while (call(handle) == -1)
         {
-            throw new IOException($"{call}: {Marshal.GetLastPInvokeErrorMessage()}");
+            // EINTR is the only error after which the call may be repeated: it did nothing yet.
+            if (Marshal.GetLastPInvokeError() != InterruptedCall)
+            {
+                throw new IOException($"{name}: {Marshal.GetLastPInvokeErrorMessage()}");
+            }
         }
     }
+
+    [LibraryImport(
+        "kernel32",
+        EntryPoint = "CreateFileW",
+        SetLastError = true,
+        StringMarshalling = StringMarshalling.Utf16
+    )]
+    private static partial nint CreateFile(
+        string path,
+        uint access,
+        FileShare share,
+        nint security,
+        FileMode mode,
+        uint flags,
+        nint template
+    );
+
+    // fcntl and open get their fixed arguments only: macOS on arm64 passes the variable ones in a way that .NET does not.
+    [LibraryImport("libc", EntryPoint = "fcntl", SetLastError = true)]
+    private static partial int Control(SafeFileHandle handle, int command);
 
     [LibraryImport("libc", EntryPoint = "fdatasync", SetLastError = true)]
     private static partial int DataSync(SafeFileHandle handle);

@@ -66,7 +66,7 @@ public sealed class FileDisk : IDisk
         }
     }
 
-    // FileShare.None is an exclusive flock(2) here, which the kernel drops with the process.
+    // FileShare.None is an exclusive flock(2), or a sharing mode on Windows, which the kernel drops with the process.
     private FileStream OpenLocked(string full)
     {
         try

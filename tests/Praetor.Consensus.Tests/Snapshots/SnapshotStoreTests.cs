@@ -112,6 +112,21 @@ public sealed class SnapshotStoreTests
     }
 
     [Fact]
+    public async Task On_Windows_an_old_snapshot_stays_while_it_is_read_and_new_ones_are_completed()
+    {
+        var store = new SnapshotStore(new SimDisk(new Random(1)) { RenamesAsWindows = true }, "raft", retained: 1);
+        store.Prepare();
+        using (store.Open(await TakeAsync(store, 1, "first")))
+        {
+            await TakeAsync(store, 2, "second");
+            Assert.Equal(2, store.List().Count);
+        }
+
+        var third = await TakeAsync(store, 3, "third");
+        Assert.Equal(third, Assert.Single(store.List()));
+    }
+
+    [Fact]
     [FuzzTarget(typeof(SnapshotMeta))]
     public void Broken_meta_is_read_or_refused() =>
         DecoderFuzz.Run<JsonException>(

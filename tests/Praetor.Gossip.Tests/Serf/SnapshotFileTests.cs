@@ -2,6 +2,7 @@ using System.Text;
 using Praetor.Foundation.Storage;
 using Praetor.Gossip.Serf;
 using Praetor.TestKit.Gossip;
+using Praetor.TestKit.Storage;
 using Xunit;
 
 namespace Praetor.Gossip.Tests.Serf;
@@ -95,6 +96,22 @@ public sealed class SnapshotFileTests
         Assert.InRange(onDisk.Length, 1, 128 * 1024 + 100);
         Assert.Equal(10, again.State.Members.Count);
         Assert.Equal(20_000ul, again.State.TimeOf(SnapshotClock.Events));
+    }
+
+    [Fact]
+    public void On_Windows_a_compaction_that_a_reader_prevents_is_repeated_with_the_next_line()
+    {
+        var disk = new SimDisk(new Random(1)) { RenamesAsWindows = true };
+        using var file = SnapshotFile.Open(disk, FileName, rejoinsAfterLeave: false);
+        using (disk.OpenRead(FileName))
+        {
+            Assert.Throws<StorageException>(file.Compact);
+        }
+
+        file.Append([new SnapshotLine.Alive("n3", GossipMember.AddressOf(3))]);
+
+        using var again = SnapshotFile.Open(disk, FileName, rejoinsAfterLeave: false);
+        Assert.Equal(["n3"], again.State.Members.Keys);
     }
 
     private static MemoryDisk DiskWith(byte[] bytes)

@@ -15,6 +15,7 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
     private SortedDictionary<string, SimFile?> _durableNames = new(StringComparer.Ordinal);
     private readonly List<(string Folder, Action<SortedDictionary<string, SimFile?>> Change)> _unsynced = [];
     private readonly SortedSet<string> _locks = new(StringComparer.Ordinal);
+    private readonly List<string> _openPaths = [];
     private readonly TimeProvider? _time = time;
     private int _life;
     private bool _isDead;
@@ -41,6 +42,9 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
 
     /// <summary>How many files are open.</summary>
     public int OpenFiles { get; private set; }
+
+    /// <summary>Whether it refuses, as Windows does, to replace an open file and to rename a folder in which a file is open.</summary>
+    public bool RenamesAsWindows { get; init; }
 
     /// <summary>The power fails and comes back: files opened before are useless, and locks are free.</summary>
     public void Crash()
@@ -69,6 +73,7 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
         _isDead = false;
         ChangesUntilPowerFails = null;
         OpenFiles = 0;
+        _openPaths.Clear();
         _locks.Clear();
     }
 
@@ -146,6 +151,11 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
         if (!_names.ContainsKey(source))
         {
             throw new StorageException($"renaming to {destination} {source}: no such file") { IsMissing = true };
+        }
+
+        if (_openPaths.Any(open => open == destination || open.StartsWith(source + "/", StringComparison.Ordinal)))
+        {
+            throw new StorageException($"renaming to {destination} {source}: access denied") { IsInUse = true };
         }
 
         Change(
@@ -230,6 +240,11 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
     {
         var file = File(path, "opening");
         OpenFiles++;
+        if (RenamesAsWindows)
+        {
+            _openPaths.Add(path);
+        }
+
         return new OpenFile(this, path, file, _life);
     }
 
@@ -300,6 +315,7 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
             if (!_isClosed && life == disk._life)
             {
                 disk.OpenFiles--;
+                disk._openPaths.Remove(path);
             }
 
             _isClosed = true;
