@@ -1,31 +1,68 @@
 #!/usr/bin/env bash
-# Makes OUTDIR/praetor: one self-contained file for linux-x64.
+# Makes Praetor as one self-contained file. Runs on linux-x64.
 #
-#   eng/publish.sh OUTDIR          the form that is shipped
-#   eng/publish.sh OUTDIR aot|r2r  NativeAOT, or trimmed ReadyToRun
+#   eng/publish.sh OUTDIR            OUTDIR/praetor for linux-x64, in the form that is shipped
+#   eng/publish.sh OUTDIR aot|r2r    the same as NativeAOT, or as trimmed ReadyToRun
+#   eng/publish.sh OUTDIR packages   the first, with a .deb, an .rpm and SHA256SUMS
+#   eng/publish.sh OUTDIR RUNTIME    for linux-arm64, linux-musl-x64, osx-arm64 or win-x64
+#   eng/publish.sh OUTDIR all        OUTDIR/RUNTIME/ for every runtime, the packages, and OUTDIR/SHA256SUMS
 #
-# It restores and builds in a folder of its own with locks of its own (eng/locks), so that the locked restore of the repository is
-# never disturbed.
+# It restores and builds in a folder of its own with locks of its own, so that the locked restore of the repository is never disturbed.
+# All runtimes share that folder, so the libraries are compiled once.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-out=${1:?usage: eng/publish.sh OUTDIR [aot|r2r]}
-form=${2:-aot}
-mkdir -p "$out"
-work=$(pwd)/artifacts/publish-$form
+usage="usage: eng/publish.sh OUTDIR [aot|r2r|packages|all|linux-x64|linux-arm64|linux-musl-x64|osx-arm64|win-x64]"
+out=${1:?$usage}
+target=${2:-linux-x64}
+work=$(pwd)/artifacts/publishing
 
-case "$form" in aot | r2r) ;; *)
-  echo "unknown form $form: aot or r2r" >&2
+# require COMPILER PACKAGES
+require() {
+  command -v "$1" >/dev/null && return
+  echo "NativeAOT needs a C toolchain: apt-get install -y $2" >&2
+  exit 1
+}
+
+# publish RUNTIME FORM [OPTION...]
+publish() {
+  local runtime=$1 form=$2 file=praetor locks=$work/locks/$1
+  shift 2
+  [ "$runtime" != win-x64 ] || file=praetor.exe
+  # One set of locks is committed. The others differ from it by the packs of the SDK only.
+  [ "$runtime $form" != "linux-x64 aot" ] || locks=$(pwd)/eng/locks
+  mkdir -p "$out" "$locks"
+  dotnet publish src/Praetor/Praetor.csproj -c Release -r "$runtime" --self-contained \
+    --artifacts-path "$work" -p:ArtifactsPath="$work" -p:PublishForm="$form" -p:PublishLocks="$locks" \
+    -o "$work/out/$runtime-$form" -v quiet -clp:ErrorsOnly "$@"
+  install -m 0755 "$work/out/$runtime-$form/$file" "$out/$file"
+  ls -l "$out/$file" | awk '{printf "%s: %.1f MB\n", $NF, $5 / 1e6}'
+}
+
+case "$target" in
+linux-x64 | aot)
+  command -v clang >/dev/null || require gcc "gcc zlib1g-dev"
+  publish linux-x64 aot
+  ;;
+r2r) publish linux-x64 r2r ;;
+linux-arm64)
+  require aarch64-linux-gnu-gcc "gcc-aarch64-linux-gnu libc6-dev-arm64-cross"
+  publish linux-arm64 aot -p:CppCompilerAndLinker=aarch64-linux-gnu-gcc -p:ObjCopyName=aarch64-linux-gnu-objcopy
+  ;;
+# NativeAOT links with the libraries of the target system, which this one does not have.
+linux-musl-x64 | osx-arm64 | win-x64) publish "$target" r2r ;;
+packages)
+  eng/publish.sh "$out"
+  eng/package.sh "$out"
+  ;;
+all)
+  eng/publish.sh "$out/linux-x64" packages
+  for runtime in linux-arm64 linux-musl-x64 osx-arm64 win-x64; do
+    eng/publish.sh "$out/$runtime" "$runtime"
+  done
+  (cd "$out" && sha256sum -- */praetor* | tee SHA256SUMS)
+  ;;
+*)
+  echo "$usage" >&2
   exit 2
   ;;
 esac
-
-if [ "$form" = aot ] && ! command -v clang >/dev/null && ! command -v gcc >/dev/null; then
-  echo "NativeAOT needs a C toolchain: apt-get install -y gcc zlib1g-dev, or publish with r2r" >&2
-  exit 1
-fi
-
-dotnet publish src/Praetor/Praetor.csproj -c Release -r linux-x64 --self-contained \
-  --artifacts-path "$work" -p:ArtifactsPath="$work" \
-  -p:PublishForm="$form" -o "$work/out" -v quiet -clp:ErrorsOnly
-install -m 0755 "$work/out/praetor" "$out/praetor"
-ls -l "$out/praetor" | awk '{printf "%s: %.1f MB\n", $NF, $5 / 1e6}'
