@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using Praetor.Agent.RemoteExecution;
+using Praetor.Foundation.Processes;
 using Praetor.Model.RemoteExecution;
 
 namespace Praetor.Probes;
@@ -20,13 +21,17 @@ public sealed class CommandRunner : ICommandRunner
         if (job.Script is not { Length: > 0 } script)
         {
             return await RunAsync(
-                job.Args is { Count: > 0 } args ? args : ["/bin/sh", "-c", job.Command],
+                job.Args is { Count: > 0 } args
+                    ? ShellCommand.StartInfo(args, usesShell: false)
+                    : ShellCommand.StartInfo([job.Command], usesShell: true),
                 output,
                 cancellationToken
             );
         }
 
-        var file = Path.Combine(Path.GetTempPath(), $"rexec-{Guid.NewGuid():N}");
+        // Windows knows a script by its extension.
+        var extension = OperatingSystem.IsWindows() ? ".cmd" : "";
+        var file = Path.Combine(Path.GetTempPath(), $"rexec-{Guid.NewGuid():N}{extension}");
         try
         {
             var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
@@ -41,7 +46,7 @@ public sealed class CommandRunner : ICommandRunner
             }
 
             // The shell runs a script without an interpreter line itself.
-            return await RunAsync(["/bin/sh", "-c", file], output, cancellationToken);
+            return await RunAsync(ShellCommand.StartInfo([$"\"{file}\""], usesShell: true), output, cancellationToken);
         }
         finally
         {
@@ -50,17 +55,14 @@ public sealed class CommandRunner : ICommandRunner
     }
 
     private static async Task<int> RunAsync(
-        IReadOnlyList<string> args,
+        ProcessStartInfo info,
         Func<ReadOnlyMemory<byte>, CancellationToken, ValueTask> output,
         CancellationToken cancellationToken
     )
     {
-        var info = new ProcessStartInfo(args[0], args.Skip(1))
-        {
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
+        info.RedirectStandardInput = true;
+        info.RedirectStandardOutput = true;
+        info.RedirectStandardError = true;
         using var process = new Process { StartInfo = info };
         try
         {
@@ -68,7 +70,7 @@ public sealed class CommandRunner : ICommandRunner
         }
         catch (Win32Exception failure)
         {
-            throw new IOException($"{args[0]}: {failure.Message}", failure);
+            throw new IOException($"{info.FileName}: {failure.Message}", failure);
         }
 
         try

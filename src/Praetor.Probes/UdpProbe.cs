@@ -34,6 +34,10 @@ public sealed class UdpProbe(TimeProvider time) : ICheckProbe
             await socket.SendAsync(new byte[] { (byte)' ' }, ended.Token);
             await socket.ReceiveAsync(new byte[1], ended.Token);
         }
+        catch (SocketException cut) when (cut.SocketErrorCode == SocketError.MessageSize)
+        {
+            // Windows reports an answer that is longer than the buffer as an error: passing.
+        }
         catch (SocketException refused)
         {
             return new ProbeResult(HealthStatus.Critical, target.Describe("udp", refused));

@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
-using Praetor.Client.Watches;
+using Praetor.Foundation.Processes;
 
 namespace Praetor.Cli.Locks;
 

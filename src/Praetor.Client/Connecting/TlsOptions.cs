@@ -2,6 +2,7 @@ using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Client.Connecting;
 
@@ -51,7 +52,7 @@ internal static class TlsOptions
         Reading(
             "Error loading client certificate",
             settings.CertificateFile,
-            () => X509Certificate2.CreateFromPemFile(settings.CertificateFile, settings.KeyFile)
+            () => TlsKeyPair.FromPem(File.ReadAllText(settings.CertificateFile), File.ReadAllText(settings.KeyFile))
         );
 
     private static X509Certificate2Collection Authorities(ClientTlsSettings settings) =>

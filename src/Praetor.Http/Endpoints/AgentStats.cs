@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using Praetor.Agent;
+using Praetor.Foundation.Text;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Model;
@@ -32,12 +33,12 @@ internal static class AgentStats
                 ("version_metadata", "")
             ),
             ["runtime"] = Group(
-                ("arch", RuntimeInformation.OSArchitecture == Architecture.Arm64 ? "arm64" : "amd64"),
+                ("arch", GoPlatform.Processor),
                 ("cpu_count", Number(Environment.ProcessorCount)),
                 // Graphs of Consul agents have this number. What runs our work are threads.
                 ("goroutines", Number(ThreadPool.ThreadCount)),
                 ("max_procs", Number(Environment.ProcessorCount)),
-                ("os", "linux"),
+                ("os", GoPlatform.OS),
                 ("version", RuntimeInformation.FrameworkDescription)
             ),
             ["serf_lan"] = Pool(agent.Pools.Lan.View),

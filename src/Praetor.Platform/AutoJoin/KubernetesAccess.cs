@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Platform.AutoJoin;
 
@@ -83,7 +84,7 @@ public sealed record KubernetesAccess(
             server,
             authority,
             user.TextAt("token"),
-            certificate.Length > 0 ? X509Certificate2.CreateFromPem(certificate, Decode(user, "client-key-data")) : null
+            certificate.Length > 0 ? TlsKeyPair.FromPem(certificate, Decode(user, "client-key-data")) : null
         );
     }
 

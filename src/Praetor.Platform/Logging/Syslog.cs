@@ -20,16 +20,16 @@ public enum SyslogSeverity
 /// </summary>
 /// <param name="facility">The number of the facility, see <see cref="Foundation.Logging.SyslogFacility"/>.</param>
 /// <param name="time">The clock of the messages.</param>
-/// <param name="socketPath">The daemon's socket.</param>
-public sealed class Syslog(int facility, TimeProvider time, string socketPath = Syslog.DefaultSocket) : IDisposable
+/// <param name="socketPath">The daemon's socket; null for the system's usual one.</param>
+public sealed class Syslog(int facility, TimeProvider time, string? socketPath = null) : IDisposable
 {
-    private const string DefaultSocket = "/dev/log";
-
     // The name by which rules of syslog daemons know the agent.
     private const string Tag = "consul";
 
     // RFC 3164 has 1,024; present daemons take at least this much, and the kernel refuses far larger datagrams.
     private const int LengthMax = 8192;
+
+    private static readonly string DefaultSocket = OperatingSystem.IsMacOS() ? "/var/run/syslog" : "/dev/log";
 
     private Socket? _socket;
 
@@ -64,7 +64,7 @@ public sealed class Syslog(int facility, TimeProvider time, string socketPath = 
         var socket = new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified) { Blocking = false };
         try
         {
-            socket.Connect(new UnixDomainSocketEndPoint(socketPath));
+            socket.Connect(new UnixDomainSocketEndPoint(socketPath ?? DefaultSocket));
             return socket;
         }
         catch

@@ -27,7 +27,30 @@ internal readonly partial record struct DiskUsage(
     public double PercentOfFiles => Percent(Files - FilesFree, Files);
 
     /// <summary>The file system of a path; null if there is none.</summary>
-    public static DiskUsage? Of(string path) => Find(path, out var usage) == 0 ? usage : null;
+    public static DiskUsage? Of(string path) =>
+        !OperatingSystem.IsLinux() ? OfDrive(path)
+        : Find(path, out var usage) == 0 ? usage
+        : null;
+
+    /// <summary>What the framework knows on every system: bytes, but no count of files.</summary>
+    private static DiskUsage? OfDrive(string path)
+    {
+        try
+        {
+            var drive = new DriveInfo(Path.GetFullPath(path));
+            return new DiskUsage
+            {
+                FragmentSize = 1,
+                Blocks = drive.TotalSize,
+                BlocksFree = drive.TotalFreeSpace,
+                BlocksAvailable = drive.AvailableFreeSpace,
+            };
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            return null;
+        }
+    }
 
     private static double Percent(double part, double whole) => whole > 0 ? part / whole * 100 : 0;
 

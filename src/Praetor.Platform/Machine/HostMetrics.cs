@@ -23,6 +23,21 @@ public sealed class HostMetrics : IDisposable
     public HostMetrics(IMeterFactory meters, string disk)
     {
         (_meter, _disk) = (meters.Create("praetor.host"), disk);
+        AddDisk("size", "Bytes of the disk", static disk => disk.BytesTotal);
+        AddDisk("used", "Bytes in use on the disk", static disk => disk.BytesUsed);
+        AddDisk("available", "Bytes that are free on the disk", static disk => disk.BytesAvailable);
+        AddDisk("used_percent", "Percent of the disk in use", static disk => disk.PercentUsed);
+        AddDisk("inodes_percent", "Percent of the disk's files in use", static disk => disk.PercentOfFiles);
+        if (OperatingSystem.IsLinux())
+        {
+            AddKernelGauges();
+        }
+    }
+
+    public void Dispose() => _meter.Dispose();
+
+    private void AddKernelGauges()
+    {
         // The first of them reads the times, for the others too: gauges are read in the order in which they were created.
         Add(
             "host.cpu.total",
@@ -46,19 +61,12 @@ public sealed class HostMetrics : IDisposable
             "Percent of the memory that programs use",
             static memory => (1 - (memory("MemAvailable") / memory("MemTotal"))) * 100
         );
-        AddDisk("size", "Bytes of the disk", static disk => disk.BytesTotal);
-        AddDisk("used", "Bytes in use on the disk", static disk => disk.BytesUsed);
-        AddDisk("available", "Bytes that are free on the disk", static disk => disk.BytesAvailable);
-        AddDisk("used_percent", "Percent of the disk in use", static disk => disk.PercentUsed);
-        AddDisk("inodes_percent", "Percent of the disk's files in use", static disk => disk.PercentOfFiles);
         Add(
             "host.uptime",
             "Seconds since the machine was started",
             static () => KernelFile.Number(KernelFile.Text("/proc/uptime"))
         );
     }
-
-    public void Dispose() => _meter.Dispose();
 
     private void Add(string name, string description, Func<double> level) =>
         _meter.CreateObservableGauge(name, level, unit: null, description);

@@ -10,13 +10,17 @@ internal static class KernelFile
     {
         try
         {
-            return File.ReadAllText(path).Trim();
+            return OperatingSystem.IsLinux() ? File.ReadAllText(path).Trim() : "";
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
             return "";
         }
     }
+
+    /// <summary>The paths of what is in a folder; none on a system without it.</summary>
+    public static string[] Entries(string folder) =>
+        OperatingSystem.IsLinux() && Directory.Exists(folder) ? Directory.GetFileSystemEntries(folder) : [];
 
     /// <summary>The values of lines such as <c>MemTotal: 24 kB</c> or <c>ID="debian"</c>, by name.</summary>
     public static SortedList<string, string> Fields(string text, char separator)

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
+using Praetor.Foundation.Text;
 
 namespace Praetor.Platform.Machine;
 
@@ -9,7 +10,9 @@ namespace Praetor.Platform.Machine;
 /// </summary>
 public static class MachineReport
 {
-    private const string DiskPath = "/";
+    private static readonly string DiskPath = OperatingSystem.IsWindows()
+        ? Directory.GetDirectoryRoot(Environment.SystemDirectory)
+        : "/";
 
     // Those of gopsutil, with the names of /proc/meminfo, in KiB.
     private static readonly (string Name, string Field)[] Memory =
@@ -125,9 +128,9 @@ public static class MachineReport
         json.WriteNumber("bootTime", (long)KernelFile.Number(booted));
         json.WriteNumber(
             "procs",
-            Directory.GetDirectories("/proc").Count(static path => char.IsDigit(path["/proc/".Length]))
+            KernelFile.Entries("/proc").Count(static path => char.IsDigit(path["/proc/".Length]))
         );
-        json.WriteString("os", "linux");
+        json.WriteString("os", GoPlatform.OS);
         json.WriteString("platform", id);
         json.WriteString("platformFamily", release.GetValueOrDefault("ID_LIKE", id));
         json.WriteString("platformVersion", release.GetValueOrDefault("VERSION_ID", ""));

@@ -57,7 +57,7 @@ public sealed class ProcessMetrics : IDisposable
         Level(
             "process_open_fds",
             "Open file descriptors",
-            static () => Directory.GetFileSystemEntries("/proc/self/fd").Length
+            static () => OnLinux(KernelFile.Entries("/proc/self/fd").Length)
         );
         Level("process_resident_memory_bytes", "Memory in use", static () => Environment.WorkingSet);
         Level("process_start_time_seconds", "When it started, in seconds since 1970", () => started);
@@ -65,7 +65,7 @@ public sealed class ProcessMetrics : IDisposable
         Level(
             "process_virtual_memory_bytes",
             "Address space in use",
-            static () => KernelFile.Number(KernelFile.Text("/proc/self/statm")) * Environment.SystemPageSize
+            static () => OnLinux(KernelFile.Number(KernelFile.Text("/proc/self/statm"))) * Environment.SystemPageSize
         );
         Level("process_virtual_memory_max_bytes", "Most address space that it may use", static () => double.NaN);
     }
@@ -100,7 +100,11 @@ public sealed class ProcessMetrics : IDisposable
                 return ThreadPool.ThreadCount;
             }
         );
-        Level("go_threads", "Threads of the process", static () => Directory.GetDirectories("/proc/self/task").Length);
+        Level(
+            "go_threads",
+            "Threads of the process",
+            static () => OnLinux(KernelFile.Entries("/proc/self/task").Length)
+        );
         Level(
             "go_memstats_alloc_bytes",
             "Bytes of objects",
@@ -149,6 +153,8 @@ public sealed class ProcessMetrics : IDisposable
             Count(name, "Only the runtime of Go has this number", static () => double.NaN);
         }
     }
+
+    private static double OnLinux(double level) => OperatingSystem.IsLinux() ? level : double.NaN;
 
     private void Level(string name, string description, Func<double> level) =>
         _meter.CreateObservableGauge(name, level, unit: null, description);

@@ -3,7 +3,7 @@ using Praetor.Foundation.Diagnostics;
 
 namespace Praetor.Platform.Machine;
 
-/// <summary>The threads of this process, from <c>/proc/self/task</c>.</summary>
+/// <summary>The threads of this process, from <c>/proc/self/task</c>; none outside of Linux.</summary>
 public static class ThreadUses
 {
     // USER_HZ: Linux counts in these for programs, whatever the kernel's own clock does.
@@ -12,8 +12,8 @@ public static class ThreadUses
     /// <summary>All threads now; those that end meanwhile are left out.</summary>
     public static IReadOnlyList<ThreadUse> Read() =>
         [
-            .. Directory
-                .GetDirectories("/proc/self/task")
+            .. KernelFile
+                .Entries("/proc/self/task")
                 .Select(static folder => Parse(KernelFile.Text(folder + "/stat")))
                 .OfType<ThreadUse>()
                 .OrderBy(static thread => thread.Id),

@@ -26,7 +26,7 @@ public sealed class MachineNetwork : INetworkFacts
                 addresses.Add(
                     new InterfaceAddress(
                         found.Name,
-                        IndexOf(properties),
+                        IndexOf(found, properties),
                         WithoutScope(address.Address),
                         address.PrefixLength,
                         // Linux does not know the state of virtual interfaces; those that have an address are in use.
@@ -43,18 +43,11 @@ public sealed class MachineNetwork : INetworkFacts
         return addresses;
     }
 
-    private static int IndexOf(IPInterfaceProperties properties)
-    {
-        try
-        {
-            return properties.GetIPv4Properties().Index;
-        }
-        catch (NetworkInformationException)
-        {
-            // The interface has no IPv4 side: its number is that of the other.
-            return properties.GetIPv6Properties().Index;
-        }
-    }
+    // For a protocol that the interface lacks, the framework throws or returns null, depending on the system.
+    private static int IndexOf(NetworkInterface found, IPInterfaceProperties properties) =>
+        found.Supports(NetworkInterfaceComponent.IPv4)
+            ? properties.GetIPv4Properties().Index
+            : properties.GetIPv6Properties().Index;
 
     private static IPAddress WithoutScope(IPAddress address) =>
         address.IsIPv6LinkLocal ? new IPAddress(address.GetAddressBytes()) : address;

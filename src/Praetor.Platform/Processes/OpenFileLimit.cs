@@ -8,12 +8,12 @@ namespace Praetor.Platform.Processes;
 /// </summary>
 public static partial class OpenFileLimit
 {
-    // RLIMIT_NOFILE of Linux.
-    private const int OpenFiles = 7;
+    // RLIMIT_NOFILE.
+    private static readonly int OpenFiles = OperatingSystem.IsMacOS() ? 8 : 7;
 
     /// <summary>The limit in force; null where there is none, or none that we know how to read.</summary>
     public static int? Current =>
-        OperatingSystem.IsLinux() && GetLimit(OpenFiles, out var limit) == 0
+        !OperatingSystem.IsWindows() && GetLimit(OpenFiles, out var limit) == 0
             ? (int)Math.Min(limit.Soft, int.MaxValue)
             : null;
 
@@ -23,7 +23,7 @@ public static partial class OpenFileLimit
     /// </summary>
     public static void Raise()
     {
-        if (OperatingSystem.IsLinux() && GetLimit(OpenFiles, out var limit) == 0 && limit.Soft < limit.Hard)
+        if (!OperatingSystem.IsWindows() && GetLimit(OpenFiles, out var limit) == 0 && limit.Soft < limit.Hard)
         {
             _ = SetLimit(OpenFiles, limit with { Soft = limit.Hard });
         }

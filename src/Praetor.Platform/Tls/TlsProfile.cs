@@ -213,7 +213,7 @@ public sealed class TlsProfile
         try
         {
             var text = files.TextOf(settings.CertificateFile);
-            var certificate = X509Certificate2.CreateFromPem(text, files.TextOf(settings.KeyFile));
+            var certificate = TlsKeyPair.FromPem(text, files.TextOf(settings.KeyFile));
             var all = new X509Certificate2Collection();
             all.ImportFromPem(text);
             return SslStreamCertificateContext.Create(certificate, all, offline: true);
@@ -263,8 +263,10 @@ public sealed class TlsProfile
     }
 
     // OpenSSL takes one list for all versions, and a list without suites of TLS 1.3 would turn that version off.
-#pragma warning disable CA1416 // The agent runs on Linux.
     private static CipherSuitesPolicy PolicyOf(IReadOnlyList<TlsCipherSuite> suites) =>
-        new([.. NewestSuites, .. suites]);
-#pragma warning restore CA1416
+        OperatingSystem.IsLinux() || OperatingSystem.IsMacOS()
+            ? new([.. NewestSuites, .. suites])
+            : throw new TlsFileException(
+                "tls_cipher_suites: Windows sets cipher suites for the whole machine; remove this key"
+            );
 }

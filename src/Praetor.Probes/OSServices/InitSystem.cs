@@ -25,9 +25,9 @@ internal abstract class InitSystem
     /// <summary>What the exit code and the output of that command say.</summary>
     public abstract ProbeResult ResultOf(string service, int exitCode, string output);
 
-    protected static ProbeResult Running(string service) =>
+    public static ProbeResult Running(string service) =>
         new(HealthStatus.Passing, $"Service {GoQuote.Quote(service)} is healthy");
 
-    protected static ProbeResult NotRunning(string status, string service, string state) =>
+    public static ProbeResult NotRunning(string status, string service, string state) =>
         new(status, $"Service {GoQuote.Quote(service)} is {state}");
 }

@@ -18,8 +18,10 @@ public sealed class OSServiceProbe : ICheckProbe
     public CheckKind Kind => CheckKind.OSService;
 
     /// <summary>The probe for this machine; null if it has no init system, as most containers.</summary>
-    public static OSServiceProbe? OfThisMachine(TimeProvider time) =>
-        InitSystem.OfThisMachine() is { } system ? new OSServiceProbe(time, system) : null;
+    public static ICheckProbe? OfThisMachine(TimeProvider time) =>
+        OperatingSystem.IsWindows() ? new WindowsServiceProbe()
+        : InitSystem.OfThisMachine() is { } system ? new OSServiceProbe(time, system)
+        : null;
 
     /// <inheritdoc/>
     public async ValueTask<ProbeResult> ProbeAsync(ProbeRequest request, CancellationToken cancellationToken)

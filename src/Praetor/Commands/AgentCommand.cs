@@ -18,15 +18,20 @@ internal sealed class AgentCommand : ICommand
 
     public IEnumerable<string> FlagNames => new AgentFlags().Set.Flags.Select(static flag => flag.Name);
 
-    public Task<int> RunAsync(
+    public async Task<int> RunAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,
         CancellationToken cancellationToken
-    ) => RunAsync(arguments);
-
-    private async Task<int> RunAsync(IReadOnlyList<string> args)
+    )
     {
         using var signals = new AgentSignals();
+        return OperatingSystem.IsWindows()
+            ? await WindowsService.RunAsync(() => RunAsync(arguments, signals), signals.Interrupt)
+            : await RunAsync(arguments, signals);
+    }
+
+    private async Task<int> RunAsync(IReadOnlyList<string> args, AgentSignals signals)
+    {
         OpenFileLimit.Raise();
         var flags = new AgentFlags();
         switch (flags.Set.Parse(args))

@@ -31,9 +31,10 @@ internal sealed class AgentSignals : IDisposable
         SignalDispositions.RestoreDefaults();
         _registrations =
         [
-            On(PosixSignal.SIGHUP, () => _reloads.Writer.TryWrite(true)),
-            On(PosixSignal.SIGINT, () => End(_leavesOnInterrupt)),
-            On(PosixSignal.SIGTERM, () => End(_leavesOnTerminate)),
+            // On Windows this signal means that the console was closed.
+            On(PosixSignal.SIGHUP, OperatingSystem.IsWindows() ? Terminate : () => _reloads.Writer.TryWrite(true)),
+            On(PosixSignal.SIGINT, Interrupt),
+            On(PosixSignal.SIGTERM, Terminate),
         ];
     }
 
@@ -53,6 +54,9 @@ internal sealed class AgentSignals : IDisposable
         _leavesOnTerminate = config.LeaveOnTerminate;
     }
 
+    /// <summary>Does what SIGINT does. Stopping the Windows service has this effect too.</summary>
+    public void Interrupt() => End(_leavesOnInterrupt);
+
     public void Dispose()
     {
         foreach (var registration in _registrations)
@@ -63,6 +67,8 @@ internal sealed class AgentSignals : IDisposable
         _leave.Dispose();
         _stop.Dispose();
     }
+
+    private void Terminate() => End(_leavesOnTerminate);
 
     private void End(bool leaves)
     {

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Praetor.Platform.Processes;
 
 namespace Praetor.Composition;
@@ -47,7 +48,11 @@ internal sealed class MemoryTrim(TimeProvider time)
 
             if (_hasUnusedCode)
             {
-                ExecutablePages.Release();
+                // NativeAOT only: the other runtime loads assemblies from the executable at any time, and writes to their pages.
+                if (!RuntimeFeature.IsDynamicCodeSupported)
+                {
+                    ExecutablePages.Release();
+                }
                 _hasUnusedCode = false;
             }
 

@@ -14,6 +14,8 @@ internal static class Unsupported
         {
             { Acl.Enabled: true } =>
                 "acl.enabled: this version of Praetor has no access control yet, and will not run as if it had",
+            { Logging.EnableSyslog: true } when OperatingSystem.IsWindows() =>
+                "enable_syslog: Windows has no syslog; use log_file",
             _ => null,
         };
 }

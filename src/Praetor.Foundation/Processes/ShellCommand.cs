@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace Praetor.Client.Watches;
+namespace Praetor.Foundation.Processes;
 
 /// <summary>A command that an operator gave, run by a shell or directly.</summary>
 public static class ShellCommand
@@ -16,8 +16,9 @@ public static class ShellCommand
         }
 
         var line = string.Join(' ', command);
+        // cmd does not read the escapes of an argument list. With /S it removes the outer quotes and leaves the line as it is.
         return OperatingSystem.IsWindows()
-            ? new ProcessStartInfo("cmd", ["/C", line])
+            ? new ProcessStartInfo("cmd", $"/S /C \"{line}\"")
             : new ProcessStartInfo("/bin/sh", ["-c", line]);
     }
 }
