@@ -263,10 +263,15 @@ public sealed class TlsProfile
     }
 
     // OpenSSL takes one list for all versions, and a list without suites of TLS 1.3 would turn that version off.
-    private static CipherSuitesPolicy PolicyOf(IReadOnlyList<TlsCipherSuite> suites) =>
-        OperatingSystem.IsLinux() || OperatingSystem.IsMacOS()
-            ? new([.. NewestSuites, .. suites])
-            : throw new TlsFileException(
+    private static CipherSuitesPolicy PolicyOf(IReadOnlyList<TlsCipherSuite> suites)
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            throw new TlsFileException(
                 "tls_cipher_suites: Windows sets cipher suites for the whole machine; remove this key"
             );
+        }
+
+        return new CipherSuitesPolicy([.. NewestSuites, .. suites]);
+    }
 }
