@@ -14,11 +14,7 @@ internal static class CriticalServices
         var overdue = new SortedSet<string>(StringComparer.Ordinal);
         foreach (var entry in view.LiveChecks)
         {
-            if (
-                entry is { CriticalSince: { } since, Type.DeregisterCriticalServiceAfter: { Nanoseconds: > 0 } after }
-                && entry.Check.ServiceID.Length > 0
-                && now - since > Later(after.ToTimeSpan(), settings.RemovalMin)
-            )
+            if (IsOverdue(entry, settings, now))
             {
                 overdue.Add(entry.Check.ServiceID);
             }
@@ -26,6 +22,12 @@ internal static class CriticalServices
 
         return [.. overdue];
     }
+
+    /// <summary>Whether a check is a reason to remove its service.</summary>
+    public static bool IsOverdue(CheckEntry entry, CheckSettings settings, TimeSpan now) =>
+        entry is { CriticalSince: { } since, Type.DeregisterCriticalServiceAfter: { Nanoseconds: > 0 } after }
+        && entry.Check.ServiceID.Length > 0
+        && now - since > Later(after.ToTimeSpan(), settings.RemovalMin);
 
     private static TimeSpan Later(TimeSpan left, TimeSpan right) => left > right ? left : right;
 }

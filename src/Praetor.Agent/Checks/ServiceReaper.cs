@@ -22,17 +22,23 @@ internal sealed partial class ServiceReaper(
             await Task.Delay(settings.ReapInterval, time, stopping);
             foreach (var id in CriticalServices.Overdue(local.View, settings, runner.Now))
             {
-                if (await registrar.DeregisterServiceAsync(id, stopping) is { } fault)
+                // Each removal waits for the catalog, without a leader for seconds. The next service may recover meanwhile.
+                var isOverdue = false;
+                var fault = await registrar.DeregisterServiceIfAsync(id, () => isOverdue = IsOverdue(id), stopping);
+                if (fault is not null)
                 {
                     LogNotRemoved(logger, id, fault.Text);
                 }
-                else
+                else if (isOverdue)
                 {
                     LogRemoved(logger, id);
                 }
             }
         }
     }
+
+    private bool IsOverdue(string id) =>
+        local.View.ChecksOf(id).Any(check => CriticalServices.IsOverdue(check, settings, runner.Now));
 
     [LoggerMessage(
         EventId = 11303,

@@ -143,6 +143,13 @@ public sealed class Registrar
             cancellationToken
         );
 
+    /// <summary>Removes a service if a condition holds when the requests before this one are done.</summary>
+    internal ValueTask<RegistrationFault?> DeregisterServiceIfAsync(
+        string id,
+        Func<bool> condition,
+        CancellationToken cancellationToken
+    ) => ChangeAsync(() => ValueTask.FromResult(condition() ? _services.Remove(id) : null), cancellationToken);
+
     /// <summary>Processes requests until stopping.</summary>
     internal Task RunAsync(CancellationToken stopping) => _queue.RunAsync(stopping);
 

@@ -13,6 +13,15 @@ namespace Praetor.Agent.Tests.Registration;
 /// <summary>A registrar on a disk, in a simulated world: one life of an agent.</summary>
 internal sealed class RegistrarWorld
 {
+    private static readonly CheckSettings Settings = new()
+    {
+        UpdateInterval = TimeSpan.Zero,
+        OutputMax = 4096,
+        DiscardOutput = false,
+        RemovalMin = TimeSpan.FromMinutes(1),
+        ReapInterval = TimeSpan.FromSeconds(30),
+    };
+
     private readonly SimWorld _world = new(seed: 5);
 
     public RegistrarWorld(IDisk? disk = null, bool allowScripts = false)
@@ -20,14 +29,7 @@ internal sealed class RegistrarWorld
         Runner = new CheckRunner(
             Local,
             [new ScriptedProbe(_world)],
-            new CheckSettings
-            {
-                UpdateInterval = TimeSpan.Zero,
-                OutputMax = 4096,
-                DiscardOutput = false,
-                RemovalMin = TimeSpan.FromMinutes(1),
-                ReapInterval = TimeSpan.FromSeconds(30),
-            },
+            Settings,
             _world,
             new Random(5),
             NullLogger<CheckRunner>.Instance
@@ -44,7 +46,7 @@ internal sealed class RegistrarWorld
                 SidecarPortMin = 21000,
                 SidecarPortMax = 21001,
             },
-            static _ => ValueTask.CompletedTask,
+            _ => new ValueTask(WaitAsync(CatalogTakes)),
             _world
         );
     }
@@ -54,6 +56,14 @@ internal sealed class RegistrarWorld
     public CheckRunner Runner { get; }
 
     public Registrar Registrar { get; }
+
+    /// <summary>How long a change waits for the catalog.</summary>
+    public TimeSpan CatalogTakes { get; set; }
+
+    public Task ReapAsync(CancellationToken stopping) =>
+        new ServiceReaper(Local, Registrar, Runner, Settings, _world, NullLogger<ServiceReaper>.Instance).RunAsync(
+            stopping
+        );
 
     /// <summary>Starts the agent with what files define, and lives the scenario.</summary>
     public void Live(Func<Registrar, Task> scenario, params ServiceDefinition[] defined) =>
