@@ -123,18 +123,8 @@ internal sealed partial class CheckRunner
     }
 
     /// <summary>Writes a result to the local state.</summary>
-    public void Publish(string id, long? registration, string status, string output, TimeSpan now)
-    {
-        string kept;
-        TimeSpan delay;
-        lock (_gate)
-        {
-            kept = _settings.DiscardOutput ? "" : output;
-            delay = _settings.UpdateInterval * (0.5 + _random.NextDouble());
-        }
-
-        _local.Change(view => view.WithResult(id, registration, status, kept, now, delay));
-    }
+    public void Publish(string id, long? registration, string status, string output, TimeSpan now) =>
+        _local.Change(ChangeOf(id, registration, status, output, now));
 
     /// <summary>Runs checks until stopping, then waits for the probes under way.</summary>
     public async Task RunAsync(CancellationToken stopping)
@@ -153,8 +143,7 @@ internal sealed partial class CheckRunner
                     }
                     else
                     {
-                        LogExpired(_logger, due.Id);
-                        Publish(due.Id, due.Registration, HealthStatus.Critical, due.Expiry, Now);
+                        Expire(due);
                     }
                 }
 
@@ -164,6 +153,39 @@ internal sealed partial class CheckRunner
         finally
         {
             await Task.WhenAll(running);
+        }
+    }
+
+    private Func<LocalView, LocalView> ChangeOf(
+        string id,
+        long? registration,
+        string status,
+        string output,
+        TimeSpan now
+    )
+    {
+        lock (_gate)
+        {
+            var kept = _settings.DiscardOutput ? "" : output;
+            var delay = _settings.UpdateInterval * (0.5 + _random.NextDouble());
+            return view => view.WithResult(id, registration, status, kept, now, delay);
+        }
+    }
+
+    private void Expire(DueCheck due)
+    {
+        LogExpired(_logger, due.Id);
+        var expire = ChangeOf(due.Id, due.Registration, HealthStatus.Critical, due.Expiry, Now);
+        // A report renews first and publishes then: either it is seen here, or its result follows this one. That takes _gate within the
+        // lock of the local state; no code takes them in the other order.
+        _local.Change(view => IsRenewed(due.Id) ? view : expire(view));
+    }
+
+    private bool IsRenewed(string id)
+    {
+        lock (_gate)
+        {
+            return _schedule.IsRenewed(id);
         }
     }
 

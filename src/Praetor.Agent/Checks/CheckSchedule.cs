@@ -86,6 +86,9 @@ internal sealed class CheckSchedule(Random random)
             ? new DueCheck(check.Id, check.Registration, null, ExpiryOf(check.LastOutput))
             : null;
 
+    /// <summary>Whether a TTL check has a deadline: false from its expiry until the next report.</summary>
+    public bool IsRenewed(string id) => _checks.TryGetValue(id, out var check) && _expiries.Contains(check);
+
     /// <summary>
     /// Removes and returns the probe that has been due for longest; null if none is. Its result sets a new deadline.
     /// </summary>

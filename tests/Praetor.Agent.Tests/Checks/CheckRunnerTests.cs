@@ -1,15 +1,16 @@
-using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Logging;
 using Praetor.Agent.Checks;
 using Praetor.Agent.Local;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Services;
+using Praetor.TestKit.Logging;
 using Praetor.TestKit.Simulation;
 using Xunit;
 
 namespace Praetor.Agent.Tests.Checks;
 
-public sealed class CheckRunnerTests
+public sealed class CheckRunnerTests : IDisposable
 {
     private static readonly CheckType EachSecond = new() { Tcp = "h:1", Interval = GoDuration.FromSeconds(1) };
 
@@ -24,13 +25,14 @@ public sealed class CheckRunnerTests
 
     private readonly SimWorld _world = new(seed: 3);
     private readonly LocalState _local = new();
+    private readonly LogRecorder _log = new();
     private readonly ScriptedProbe _probe;
     private readonly CheckRunner _runner;
 
     public CheckRunnerTests()
     {
         _probe = new ScriptedProbe(_world);
-        _runner = new CheckRunner(_local, [_probe], Settings, _world, new Random(3), NullLogger<CheckRunner>.Instance);
+        _runner = new CheckRunner(_local, [_probe], Settings, _world, new Random(3), _log.CreateLogger<CheckRunner>());
     }
 
     [Fact]
@@ -209,6 +211,19 @@ public sealed class CheckRunnerTests
             await Task.Delay(TimeSpan.FromSeconds(10), _world);
             Assert.Equal(25, _probe.UnderWayMax);
         });
+
+    /// <summary>Bug: the expiry was published after the report, and the check was critical until the next one.</summary>
+    [Fact]
+    public void A_report_that_arrives_while_the_expiry_is_logged_is_kept() =>
+        Run(async () =>
+        {
+            _log.Logged = () => _runner.TryReport("c", HealthStatus.Passing, "alive");
+            Start("c", new CheckType { Ttl = GoDuration.FromSeconds(10) });
+            await Task.Delay(TimeSpan.FromSeconds(11), _world);
+            Assert.Equal((HealthStatus.Passing, "alive"), StateOf("c"));
+        });
+
+    public void Dispose() => _log.Dispose();
 
     private void Run(Func<Task> scenario) =>
         _world.Run(

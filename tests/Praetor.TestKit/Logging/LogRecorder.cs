@@ -15,6 +15,9 @@ public sealed class LogRecorder : ILoggerFactory
     private readonly Lock _gate = new();
     private readonly List<RecordedLine> _lines = [];
 
+    /// <summary>Called after each line by the code that logs it, for tests of what happens at that moment.</summary>
+    public Action? Logged { get; set; }
+
     /// <summary>Everything so far, in order.</summary>
     public IReadOnlyList<RecordedLine> Lines
     {
@@ -43,6 +46,8 @@ public sealed class LogRecorder : ILoggerFactory
         {
             _lines.Add(line);
         }
+
+        Logged?.Invoke();
     }
 
     private sealed class Recording(LogRecorder recorder) : ILogger
