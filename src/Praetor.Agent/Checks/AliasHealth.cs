@@ -21,7 +21,8 @@ internal static class AliasHealth
     )
     {
         ProbeResult? warning = null;
-        var counted = new HashSet<string>(StringComparer.Ordinal) { aliasId };
+        var hasChecks = false;
+        var owners = new HashSet<string>(StringComparer.Ordinal);
         var aliases = new Queue<(CheckType Type, string Prefix)>([(type, "")]);
         while (aliases.TryDequeue(out var alias))
         {
@@ -31,14 +32,16 @@ internal static class AliasHealth
                 return Missing(alias.Type, alias.Prefix);
             }
 
-            foreach (var entry in view.ChecksFor(serviceId))
+            // The checks of the service and of the node, unless they were read for an earlier alias.
+            foreach (var entry in new[] { serviceId, "" }.Where(owners.Add).SelectMany(view.ChecksOf))
             {
                 var check = entry.Check;
-                if (!counted.Add(check.CheckID))
+                if (check.CheckID == aliasId)
                 {
                     continue;
                 }
 
+                hasChecks = true;
                 if (entry is { IsAlias: true, Type: { } inner })
                 {
                     if (remote?.Invoke(entry) is not { } result)
@@ -61,7 +64,7 @@ internal static class AliasHealth
             }
         }
 
-        return warning ?? Passing(counted.Count > 1);
+        return warning ?? Passing(hasChecks);
     }
 
     /// <summary>The result of an alias check of another node, whose alias checks count with their latest results.</summary>

@@ -124,6 +124,20 @@ public sealed class AliasChecksTests
         Assert.Empty(CriticalServices.Overdue(recovered, settings, TimeSpan.FromSeconds(1_000)));
     }
 
+    [Fact]
+    public void An_alias_among_many_of_the_node_finds_the_failing_service_of_the_last()
+    {
+        var view = LocalView
+            .Empty.With(new ServiceEntry { Service = AntiEntropySimulation.Service("web") })
+            .With(new ServiceEntry { Service = AntiEntropySimulation.Service("db") });
+        view = Enumerable.Range(0, 250).Aggregate(view, static (rest, i) => WithAlias(rest, $"a{i}", "", "web"));
+        view = With(WithAlias(view, "z", "", "db"), "db-check", "db", HealthStatus.Critical);
+        Assert.Equal(
+            new ProbeResult(HealthStatus.Critical, "Aliased check \"z\" failing: Aliased check \"db-check\" failing: "),
+            AliasHealth.ResultOf(view, "a0", AliasOfWeb)
+        );
+    }
+
     private static LocalView With(LocalView view, string id, string serviceId, string status) =>
         view.With(new CheckEntry { Check = AntiEntropySimulation.Check(id, serviceId, status) });
 
