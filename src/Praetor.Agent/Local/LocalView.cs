@@ -260,7 +260,8 @@ public sealed record LocalView
 
     /// <summary>A registration makes a new record, even if it says the same.</summary>
     private static bool IsSameProxy(ServiceEntry? before, ServiceEntry after) =>
-        ReferenceEquals(before?.RegisteredProxy, after.RegisteredProxy) && before?.IsDeleted == after.IsDeleted;
+        ReferenceEquals(before?.RegisteredProxy, after.RegisteredProxy)
+        && (after.RegisteredProxy is null || before?.IsDeleted == after.IsDeleted);
 
     private static bool IsSameHealth(CheckEntry before, CheckEntry after) =>
         before.IsDeleted == after.IsDeleted

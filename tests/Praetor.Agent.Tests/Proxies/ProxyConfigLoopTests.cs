@@ -35,6 +35,13 @@ public sealed class ProxyConfigLoopTests : IServerLink
         );
 
     [Fact]
+    public void A_service_that_is_no_proxy_does_not_have_the_proxies_merged_again()
+    {
+        var view = LocalView.Empty.With(new ServiceEntry { Service = AntiEntropySimulation.Service("web") });
+        Assert.Equal(LocalView.Empty.ProxyVersion, view.WithoutService("web").ProxyVersion);
+    }
+
+    [Fact]
     public void A_proxy_follows_the_configuration_entries() =>
         Run(async () =>
         {
