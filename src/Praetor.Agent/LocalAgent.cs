@@ -55,7 +55,13 @@ public sealed class LocalAgent
             new Random(seams.Random.Next()),
             seams.Loggers.CreateLogger<CheckRunner>()
         );
-        Cache = new AgentCache(seams.Server, () => _config.Limits.Cache, seams.Telemetry, seams.Time);
+        Cache = new AgentCache(
+            seams.Server,
+            () => _config.Limits.Cache,
+            seams.Telemetry,
+            seams.Time,
+            seams.Loggers.CreateLogger<AgentCache>()
+        );
         var aliasWake = new WakeSignal(seams.Time);
         _aliases = new AliasChecks(
             Local,

@@ -19,5 +19,5 @@ public static class Invariant
     }
 }
 
-/// <summary>A programmer's mistake or corrupted state. Never caught except by the process's last handler.</summary>
+/// <summary>A programmer's mistake or corrupted state. It ends the process, or at the boundary of a connection or request only that.</summary>
 public sealed class InvariantException(string message) : Exception(message);

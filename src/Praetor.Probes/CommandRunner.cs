@@ -68,8 +68,9 @@ public sealed class CommandRunner : ICommandRunner
         {
             process.Start();
         }
-        catch (Win32Exception failure)
+        catch (Exception failure) when (failure is Win32Exception or InvalidOperationException)
         {
+            // The program cannot be run, or its name is empty.
             throw new IOException($"{info.FileName}: {failure.Message}", failure);
         }
 

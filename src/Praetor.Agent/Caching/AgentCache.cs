@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Diagnostics.Metrics;
+using Microsoft.Extensions.Logging;
 using Praetor.Agent.Streaming;
 using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Loops;
@@ -16,7 +17,14 @@ namespace Praetor.Agent.Caching;
 /// <param name="settings">How often a reply may be fetched; asked each time, since it can be reloaded.</param>
 /// <param name="meters">Where measurements go.</param>
 /// <param name="time">The clock.</param>
-public sealed class AgentCache(IServerLink link, Func<CacheSettings> settings, IMeterFactory meters, TimeProvider time)
+/// <param name="logger">For unexpected exceptions.</param>
+public sealed class AgentCache(
+    IServerLink link,
+    Func<CacheSettings> settings,
+    IMeterFactory meters,
+    TimeProvider time,
+    ILogger<AgentCache> logger
+)
 {
     /// <summary>As many as <see cref="ServiceViews"/> has. At the limit the reply that was not used for longest is dropped.</summary>
     private const int EntriesMax = 8000;
@@ -26,7 +34,7 @@ public sealed class AgentCache(IServerLink link, Func<CacheSettings> settings, I
 
     private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(10);
 
-    private readonly ChildTasks _following = new();
+    private readonly ChildTasks _following = new(logger);
     private readonly CacheMetrics _metrics = new(meters);
 
     // Guards the entries, and their LastUse.
@@ -165,9 +173,12 @@ public sealed class AgentCache(IServerLink link, Func<CacheSettings> settings, I
     private async Task RunAsync<TReply>(CacheKey key, FollowedReply<TReply> entry, CancellationToken stopping)
         where TReply : QueryMeta
     {
-        using (entry)
+        try
         {
             await entry.RunAsync(stopping);
+        }
+        finally
+        {
             lock (_gate)
             {
                 if (_entries.GetValueOrDefault(key) == entry)
@@ -176,6 +187,8 @@ public sealed class AgentCache(IServerLink link, Func<CacheSettings> settings, I
                     _metrics.Dropped();
                 }
             }
+
+            entry.Dispose();
         }
     }
 

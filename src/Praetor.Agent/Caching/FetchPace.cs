@@ -11,6 +11,10 @@ internal sealed class FetchPace
     /// <summary>The pause doubles this often, to a minute.</summary>
     private const int DoublingsMax = 6;
 
+    // A lower rate or a larger burst counts as these: a timer waits for 49 days at most, and their product must fit a TimeSpan.
+    private const int IntervalSecondsMax = 24 * 60 * 60;
+    private const int BurstMax = 1_000_000;
+
     private static readonly TimeSpan PauseMax = TimeSpan.FromMinutes(1);
 
     // When all fetches so far would have been made at the configured rate. The burst is how far that may be ahead of the time.
@@ -32,8 +36,8 @@ internal sealed class FetchPace
             return pause;
         }
 
-        var interval = TimeSpan.FromSeconds(1 / settings.FetchesPerSecond);
-        var wait = _earned - (interval * (Math.Max(settings.BurstMax, 1) - 1)) - now;
+        var interval = TimeSpan.FromSeconds(Math.Min(1 / settings.FetchesPerSecond, IntervalSecondsMax));
+        var wait = _earned - (interval * (Math.Clamp(settings.BurstMax, 1, BurstMax) - 1)) - now;
         pause = wait > pause ? wait : pause;
         var at = now + pause;
         _earned = (_earned > at ? _earned : at) + interval;

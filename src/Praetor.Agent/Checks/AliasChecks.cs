@@ -44,7 +44,7 @@ internal sealed class AliasChecks(
                 }
 
                 seen = current;
-                await nodes.FollowAsync(view.AliasChecks.Where(IsRemote).Select(NodeOf).ToHashSet(), stopping);
+                nodes.Follow(view.AliasChecks.Where(IsRemote).Select(NodeOf).ToHashSet(), stopping);
                 Update(view);
             }
         }

@@ -1,3 +1,4 @@
+using System.Runtime.ExceptionServices;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.Loops;
@@ -22,17 +23,17 @@ internal sealed class QueryWatches<TKey, TAnswer>(
     private readonly Dictionary<TKey, RunningWatch> _watches = [];
     private readonly List<RunningWatch> _ending = [];
     private long _version;
+    private volatile ExceptionDispatchInfo? _failure;
 
     /// <summary>Counts the answers and errors about all things.</summary>
     public long Version => Interlocked.Read(ref _version);
 
     /// <summary>Watches these things from now on, and no others.</summary>
     /// <exception cref="Exception">A watch failed with it.</exception>
-    public async ValueTask FollowAsync(IReadOnlySet<TKey> things, CancellationToken stopping)
+    public void Follow(IReadOnlySet<TKey> things, CancellationToken stopping)
     {
-        foreach (
-            var (thing, watch) in _watches.Where(it => !things.Contains(it.Key) || it.Value.Ended.IsFaulted).ToList()
-        )
+        _failure?.Throw();
+        foreach (var (thing, watch) in _watches.Where(it => !things.Contains(it.Key)).ToList())
         {
             watch.Watch.End();
             _watches.Remove(thing);
@@ -43,13 +44,12 @@ internal sealed class QueryWatches<TKey, TAnswer>(
         {
             _ending.Remove(ended);
             ended.Watch.Dispose();
-            await ended.Ended;
         }
 
         foreach (var thing in things.Where(thing => !_watches.ContainsKey(thing)))
         {
             var watch = new QueryWatch<TKey, TAnswer>(thing, ask, OnChanged, failed, time);
-            _watches.Add(thing, new RunningWatch(watch, watch.RunAsync(stopping)));
+            _watches.Add(thing, new RunningWatch(watch, ObserveAsync(watch, stopping)));
         }
     }
 
@@ -71,6 +71,20 @@ internal sealed class QueryWatches<TKey, TAnswer>(
         {
             await watch.Ended;
             watch.Watch.Dispose();
+        }
+    }
+
+    private async Task ObserveAsync(QueryWatch<TKey, TAnswer> watch, CancellationToken stopping)
+    {
+        try
+        {
+            await watch.RunAsync(stopping);
+        }
+        catch (Exception unexpected)
+        {
+            // The loop is woken and gets it from Follow: it must not go on with an answer that is no longer updated.
+            _failure = ExceptionDispatchInfo.Capture(unexpected);
+            OnChanged();
         }
     }
 

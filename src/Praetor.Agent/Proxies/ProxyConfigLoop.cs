@@ -55,7 +55,7 @@ internal sealed partial class ProxyConfigLoop(
                     id => QueryOf(view.Services[id]),
                     StringComparer.Ordinal
                 );
-                await answers.FollowAsync(queries.Values.ToHashSet(), stopping);
+                answers.Follow(queries.Values.ToHashSet(), stopping);
                 foreach (var (id, query) in queries)
                 {
                     if ((answers.Find(query) ?? WithoutAnswer(answers.ErrorOf(query))) is { } central)

@@ -64,7 +64,7 @@ internal sealed partial class RemoteExecutor(
                 running.RemoveAll(static job => job.IsCompletedSuccessfully);
                 if (running.Count == JobsMax)
                 {
-                    // Awaited twice: an unexpected exception must end the agent, not this wait again and again.
+                    // Awaited twice: a job that was cancelled by stopping must end the loop, not this wait again and again.
                     await await Task.WhenAny(running);
                 }
                 else if (_requests.Reader.TryRead(out var request))
@@ -105,6 +105,11 @@ internal sealed partial class RemoteExecutor(
         {
             // The session has ended, and with it the operator's command.
             LogNotReported(logger, request.Session);
+        }
+        catch (Exception unexpected) when (unexpected is not OperationCanceledException)
+        {
+            // The boundary of a request: one job goes to all agents, and must not end them.
+            LogJobFailed(logger, request.Session, unexpected);
         }
     }
 
@@ -167,4 +172,11 @@ internal sealed partial class RemoteExecutor(
         Message = "The command of a remote execution cannot be started: error={Reason}"
     )]
     private static partial void LogNotStarted(ILogger logger, string reason);
+
+    [LoggerMessage(
+        EventId = 11908,
+        Level = LogLevel.Error,
+        Message = "Unexpected exception in a remote execution; this is a bug, please report it: session={Session}"
+    )]
+    private static partial void LogJobFailed(ILogger logger, string session, Exception unexpected);
 }

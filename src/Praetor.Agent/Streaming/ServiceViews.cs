@@ -31,7 +31,7 @@ public sealed class ServiceViews(
     /// <summary>As many streams as a server allows on a connection; queries for further services wait at a server.</summary>
     private const int ViewsMax = 8000;
 
-    private readonly ChildTasks _following = new();
+    private readonly ChildTasks _following = new(logger);
     private readonly CancellationTokenSource _leaving = new();
 
     // Guards _views and random.
@@ -91,9 +91,12 @@ public sealed class ServiceViews(
 
     private async Task RunAsync(ServiceView view, CancellationToken stopping)
     {
-        using (view)
+        try
         {
             await view.RunAsync(stopping);
+        }
+        finally
+        {
             lock (_gate)
             {
                 if (_views.GetValueOrDefault(view.Key) == view)
@@ -101,6 +104,8 @@ public sealed class ServiceViews(
                     _views.Remove(view.Key);
                 }
             }
+
+            view.Dispose();
         }
     }
 

@@ -28,8 +28,9 @@ public sealed class CommandHandler(
         {
             process.Start();
         }
-        catch (Win32Exception failure)
+        catch (Exception failure) when (failure is Win32Exception or InvalidOperationException)
         {
+            // The program cannot be run, or its name is empty.
             return new HandlerOutcome($"fork/exec {command[0]}: {failure.Message}");
         }
 

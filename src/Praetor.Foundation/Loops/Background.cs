@@ -53,24 +53,34 @@ public sealed partial class Background(ILogger<Background> logger, Action<string
         {
             // We asked for it.
         }
-        catch (StorageException failure)
+        catch (Exception failure)
         {
-            // A failure of the environment, not a bug: the operator needs to know what to repair, and no stack trace.
-            if (failure.IsCorrupt)
+            try
             {
-                LogDiskCorrupt(logger, failure.Message, name);
+                LogFailure(name, failure);
             }
-            else
+            finally
             {
-                LogDiskFailed(logger, failure.Message, name);
+                // Also if logging fails, as it may without memory.
+                onFailure(name, failure);
             }
-
-            onFailure(name, failure);
         }
-        catch (Exception unexpected)
+    }
+
+    /// <summary>A failure of the disk is not a bug: the operator needs to know what to repair, and no stack trace.</summary>
+    private void LogFailure(string name, Exception failure)
+    {
+        switch (failure)
         {
-            LogLoopDied(logger, name, unexpected);
-            onFailure(name, unexpected);
+            case StorageException { IsCorrupt: true }:
+                LogDiskCorrupt(logger, failure.Message, name);
+                break;
+            case StorageException:
+                LogDiskFailed(logger, failure.Message, name);
+                break;
+            default:
+                LogLoopDied(logger, name, failure);
+                break;
         }
     }
 

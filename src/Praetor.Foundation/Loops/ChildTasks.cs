@@ -1,12 +1,14 @@
 using System.Threading.Channels;
+using Microsoft.Extensions.Logging;
 
 namespace Praetor.Foundation.Loops;
 
 /// <summary>
 /// Tasks that others begin at any time and one loop owns: it runs them until they end or the loop stops. An unexpected exception in one of
-/// them ends the loop.
+/// them is logged and ends only that task: each works for a request, and no client may end the process. A task must clean up in a
+/// <c>finally</c>, so that the next request begins another.
 /// </summary>
-public sealed class ChildTasks
+public sealed partial class ChildTasks(ILogger logger)
 {
     // Holds what was begun since the loop last looked.
     private readonly Channel<Func<CancellationToken, Task>> _begun = Channel.CreateUnbounded<
@@ -27,7 +29,7 @@ public sealed class ChildTasks
                 running.RemoveAll(static ended => ended.IsCompleted);
                 while (_begun.Reader.TryRead(out var run))
                 {
-                    running.Add(run(stopping));
+                    running.Add(ObserveAsync(run, stopping));
                 }
             }
         }
@@ -36,4 +38,28 @@ public sealed class ChildTasks
             await Task.WhenAll(running);
         }
     }
+
+    private async Task ObserveAsync(Func<CancellationToken, Task> run, CancellationToken stopping)
+    {
+        try
+        {
+            await run(stopping);
+        }
+        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
+        {
+            // The loop stops.
+        }
+        catch (Exception unexpected)
+        {
+            // The boundary of a request.
+            LogTaskFailed(logger, unexpected);
+        }
+    }
+
+    [LoggerMessage(
+        EventId = 1005,
+        Level = LogLevel.Error,
+        Message = "Unexpected exception in a task that a request began; this is a bug, please report it"
+    )]
+    private static partial void LogTaskFailed(ILogger logger, Exception unexpected);
 }

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
 using Microsoft.Extensions.Logging;
-using Praetor.Foundation;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Wire;
 using Praetor.Rpc.Calls;
@@ -131,7 +130,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         {
             LogConnectionFailed(logger, client, broken.Message);
         }
-        catch (Exception fault) when (fault is not InvariantException)
+        catch (Exception fault)
         {
             // The boundary of a connection: no peer may end the server.
             LogConnectionFaulted(logger, client, fault);
@@ -239,7 +238,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
             {
                 LogStreamFailed(logger, broken.Message);
             }
-            catch (Exception fault) when (fault is not InvariantException)
+            catch (Exception fault)
             {
                 // The boundary of a request: the caller gets no answer, and others are served.
                 LogStreamFaulted(logger, fault);

@@ -107,6 +107,11 @@ internal sealed partial class AgentWatches(ILogger<AgentWatches> logger) : IDisp
             // The certificate files of the agent's own HTTPS listener were removed. The next reload tries again.
             LogNotRead(logger, type, unusable.Message);
         }
+        catch (Exception unexpected)
+        {
+            // Ending the process would not help: the next start runs the same watch, and the agent would never stay up.
+            LogEnded(logger, type, unexpected);
+        }
     }
 
     private IWatchHandler HandlerOf(WatchDefinition watch) =>
@@ -126,4 +131,11 @@ internal sealed partial class AgentWatches(ILogger<AgentWatches> logger) : IDisp
 
     [LoggerMessage(EventId = 12532, Level = LogLevel.Debug, Message = "Watch handler ran: type={Type} output={Output}")]
     private static partial void LogHandled(ILogger logger, string type, string output);
+
+    [LoggerMessage(
+        EventId = 12533,
+        Level = LogLevel.Error,
+        Message = "Unexpected exception in a watch, which is stopped until the next reload; this is a bug, please report it: type={Type}"
+    )]
+    private static partial void LogEnded(ILogger logger, string type, Exception unexpected);
 }

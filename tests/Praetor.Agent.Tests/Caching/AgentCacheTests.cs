@@ -1,9 +1,11 @@
 using System.Threading.Channels;
+using Microsoft.Extensions.Logging;
 using Praetor.Agent.Caching;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 using Praetor.TestKit.Clocks;
+using Praetor.TestKit.Logging;
 using Praetor.TestKit.Metrics;
 using Xunit;
 
@@ -20,6 +22,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
     private readonly TimerClock _clock = new();
     private readonly Measurements _measurements = new();
     private readonly CancellationTokenSource _stop = new();
+    private readonly LogRecorder _log = new();
     private readonly AgentCache _cache;
     private readonly Task _running;
 
@@ -29,7 +32,8 @@ public sealed class AgentCacheTests : IAsyncDisposable
             _servers,
             static () => new CacheSettings(double.PositiveInfinity, 2),
             _measurements,
-            _clock
+            _clock,
+            _log.CreateLogger<AgentCache>()
         );
         _running = _cache.RunAsync(_stop.Token);
     }
@@ -176,10 +180,29 @@ public sealed class AgentCacheTests : IAsyncDisposable
         }
     }
 
+    /// <summary>Bug: the disposed entry stayed, and every later request for it was an internal error.</summary>
+    [Fact]
+    public async Task Reply_is_fetched_anew_after_an_unexpected_exception()
+    {
+        var logged = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _log.Logged = logged.SetResult;
+        var first = AskAsync("web");
+        (await _servers.NextAsync()).Answer(Services(5));
+        await first;
+        (await _servers.NextAsync()).Answered.SetException(new InvalidOperationException("bug"));
+        await logged.Task.WaitAsync(Limit);
+
+        var second = AskAsync("web");
+        (await _servers.NextAsync()).Answer(Services(6));
+
+        Assert.Equal((6UL, null), IndexAndAge(await second));
+    }
+
     public async ValueTask DisposeAsync()
     {
         _stop.Cancel();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => _running.WaitAsync(Limit));
+        _log.Dispose();
         _stop.Dispose();
     }
 

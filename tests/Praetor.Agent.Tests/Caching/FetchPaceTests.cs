@@ -36,4 +36,16 @@ public sealed class FetchPaceTests
             return pause.TotalSeconds;
         }
     }
+
+    /// <summary>Bug: the pause was longer than a timer can wait, or overflowed.</summary>
+    [Theory]
+    [InlineData(1e-8, 1, 24)]
+    [InlineData(1e-300, 1, 24)]
+    [InlineData(1e-8, int.MaxValue, 0)]
+    public void A_tiny_rate_pauses_for_a_day_at_most(double rate, int burst, int hours)
+    {
+        var (pace, settings) = (new FetchPace(), new CacheSettings(rate, burst));
+        pace.Next(TimeSpan.Zero, failures: 0, settings);
+        Assert.Equal(TimeSpan.FromHours(hours), pace.Next(TimeSpan.Zero, failures: 0, settings));
+    }
 }

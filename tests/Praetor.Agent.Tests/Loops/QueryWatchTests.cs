@@ -37,4 +37,25 @@ public sealed class QueryWatchTests
             return new(new WatchedAnswer<string>(5, "answer"));
         }
     }
+
+    /// <summary>Bug: the loop slept on, and used the last answer until something else changed.</summary>
+    [Fact]
+    public async Task An_unexpected_exception_in_a_watch_wakes_its_loop_and_ends_it()
+    {
+        var isWoken = false;
+        var watches = new QueryWatches<string, string>(
+            static (_, _, _) => throw new InvalidOperationException("bug"),
+            () => isWoken = true,
+            static (_, _) => { },
+            new TimerClock()
+        );
+        HashSet<string> things = ["web"];
+
+        watches.Follow(things, CancellationToken.None);
+
+        Assert.True(isWoken);
+        Assert.NotEqual(0, watches.Version);
+        Assert.Throws<InvalidOperationException>(() => watches.Follow(things, CancellationToken.None));
+        await watches.StopAsync();
+    }
 }

@@ -4,7 +4,7 @@ using Praetor.Model.RemoteExecution;
 
 namespace Praetor.Agent.Tests.RemoteExecution;
 
-/// <summary>A command that writes its own command line and fails with 3.</summary>
+/// <summary>A command that writes its own command line and fails with 3. An empty line throws.</summary>
 internal sealed class FakeCommand : ICommandRunner
 {
     public async Task<int> RunAsync(
@@ -13,6 +13,7 @@ internal sealed class FakeCommand : ICommandRunner
         CancellationToken cancellationToken
     )
     {
+        ArgumentException.ThrowIfNullOrEmpty(job.Command);
         await output(Encoding.UTF8.GetBytes(job.Command), cancellationToken);
         return 3;
     }

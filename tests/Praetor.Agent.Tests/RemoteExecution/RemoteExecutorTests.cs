@@ -1,10 +1,12 @@
 using System.Collections.Concurrent;
 using System.Text;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Agent.RemoteExecution;
 using Praetor.Model.Events;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
+using Praetor.TestKit.Logging;
 using Xunit;
 
 namespace Praetor.Agent.Tests.RemoteExecution;
@@ -44,6 +46,24 @@ public sealed class RemoteExecutorTests : IServerLink
         Assert.Single(_store);
     }
 
+    /// <summary>Bug: nothing was logged, and 32 such jobs ended the agent.</summary>
+    [Fact]
+    public async Task An_unexpected_exception_in_a_job_is_logged_and_ends_only_the_job()
+    {
+        _store["_rexec/s/job"] = """{"Command":""}""";
+        var logged = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        using var log = new LogRecorder();
+        log.Logged = () =>
+        {
+            if (log.Lines[^1] is { Level: LogLevel.Error, Exception: ArgumentException })
+            {
+                logged.SetResult();
+            }
+        };
+
+        await RunAsync(isEnabled: true, logged.Task, log.CreateLogger<RemoteExecutor>());
+    }
+
     public ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
@@ -69,14 +89,14 @@ public sealed class RemoteExecutorTests : IServerLink
         return ValueTask.FromResult<RpcResult<TReply>>((TReply)reply);
     }
 
-    private async Task RunAsync(bool isEnabled, Task until)
+    private async Task RunAsync(bool isEnabled, Task until, ILogger<RemoteExecutor>? logger = null)
     {
         var executor = new RemoteExecutor(
             isEnabled,
             new RemoteReports("web-1", "dc1", static () => "", this),
             new FakeCommand(),
             TimeProvider.System,
-            NullLogger<RemoteExecutor>.Instance
+            logger ?? NullLogger<RemoteExecutor>.Instance
         );
         using var stop = new CancellationTokenSource();
         var running = executor.RunAsync(stop.Token);

@@ -119,6 +119,17 @@ public sealed class ServiceViewsTests : IAsyncDisposable
         Assert.Equal((99UL, 0, true), (reply.Index, reply.Backend, reply.KnownLeader));
     }
 
+    [Fact]
+    public async Task An_unexpected_exception_in_a_subscription_ends_only_its_view()
+    {
+        var waiting = Ask(1);
+        var broken = await _servers.SubscribedAsync();
+        broken.Events.Writer.Complete(new InvalidOperationException("bug"));
+
+        // DisposeAsync asserts that the loop did not fail.
+        Assert.Equal(99UL, (await waiting.WaitAsync(Limit)).Index);
+    }
+
     public async ValueTask DisposeAsync()
     {
         _stop.Cancel();

@@ -26,6 +26,15 @@ public sealed class WatchHandlerTests
         Assert.Equal(output ?? new string('x', 4096), outcome.Output);
     }
 
+    /// <summary>Bug: it threw. An agent's watch ended without a log line, and the next reload ended the agent.</summary>
+    [Fact]
+    public async Task A_command_without_a_name_is_a_failure_of_the_handler()
+    {
+        var handler = new CommandHandler([""], usesShell: false, recordsOutput: true);
+        var outcome = await handler.RunAsync(Change, TestContext.Current.CancellationToken);
+        Assert.StartsWith("fork/exec : ", outcome.Failure, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_command_that_does_not_exist_is_a_failure()
     {

@@ -71,6 +71,15 @@ public sealed class BackgroundTests : IDisposable
         Assert.Empty(_surprises);
     }
 
+    [Fact]
+    public async Task The_process_ends_also_if_the_exception_cannot_be_logged()
+    {
+        var bug = new InvariantException("Two and two are four.");
+        _log.Logged = static () => throw new IOException("no log");
+        await Record.ExceptionAsync(() => RunAsync(_ => throw bug));
+        Assert.Equal(("raft", bug), Assert.Single(_surprises));
+    }
+
     private async Task RunAsync(Func<CancellationToken, Task> work)
     {
         var background = NewBackground();
