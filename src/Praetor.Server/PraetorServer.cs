@@ -102,6 +102,9 @@ public sealed partial class PraetorServer : IAsyncDisposable
         new CatalogReadMethods(_queries, _store, directory, settings, seams.Servers, _metrics.Lookups).AddTo(methods);
         new CatalogWriteMethods(proposals, _store).AddTo(methods);
         new HealthMethods(_queries, settings).AddTo(methods);
+        new DumpMethods(_queries).AddTo(methods);
+        new OverviewMethods(_store, seams.Time).AddTo(methods);
+        new DiscoveryChainMethods(_queries, settings).AddTo(methods);
         var pending = new PendingCoordinates(settings.CoordinateBatchSize * settings.CoordinateBatchesMax);
         new CoordinateMethods(pending, _queries, seams.Servers).AddTo(methods);
         new EventMethods(seams.Lan, _raft).AddTo(methods);

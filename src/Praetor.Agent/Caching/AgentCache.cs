@@ -42,6 +42,7 @@ public sealed class AgentCache(IServerLink link, Func<CacheSettings> settings, I
         method == ServerMethods.CatalogListServices
         || method == ServerMethods.CatalogServiceNodes
         || method == ServerMethods.HealthServiceNodes
+        || method == ServerMethods.DiscoveryChainGet
         || method == ServerMethods.PreparedQueryExecute;
 
     /// <summary>Answers from the cache. The first request for a reply waits until a server has answered.</summary>

@@ -354,11 +354,11 @@ internal sealed partial class PoolLoop
         {
             Place = _core.Coordinates?.Place,
             Places = _core.Places,
+            Suspects = _core.Swim.Claims.SuspectNames,
             Numbers = new PoolNumbers
             {
                 IsEncrypted = _options.Layers is { Keyring: not null, VerifiesOutgoing: true },
                 HealthScore = _core.Swim.Awareness.Score,
-                Suspects = _core.Swim.Claims.SuspectCount,
                 MemberTime = _core.Clock.Time,
                 EventTime = _core.Events.Clock.Time,
                 QueryTime = _core.Queries.Clock.Time,

@@ -20,6 +20,9 @@ public sealed record PoolView
     /// <summary>The network coordinates of other members, from their last answers to pings of this member.</summary>
     public required ImmutableSortedDictionary<string, Coordinate> Places { get; init; }
 
+    /// <summary>The names of the members that did not answer a probe and are not declared failed yet, sorted.</summary>
+    public required IReadOnlyCollection<string> Suspects { get; init; }
+
     /// <summary>Numbers about the pool.</summary>
     public required PoolNumbers Numbers { get; init; }
 
@@ -38,9 +41,6 @@ public readonly record struct PoolNumbers
 
     /// <summary>Lifeguard's health score of this member: 0 is healthy, 7 the worst.</summary>
     public int HealthScore { get; init; }
-
-    /// <summary>Members that do not answer, and have time left to refute that.</summary>
-    public int Suspects { get; init; }
 
     public ulong MemberTime { get; init; }
 

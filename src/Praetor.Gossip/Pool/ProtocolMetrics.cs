@@ -134,7 +134,7 @@ internal sealed class ProtocolMetrics
     private static IEnumerable<(string Name, int Count)> StatesOf(PoolView view)
     {
         var (failed, left) = (view.CountOf(Serf.MemberStatus.Failed), view.CountOf(Serf.MemberStatus.Left));
-        var suspect = view.Numbers.Suspects;
+        var suspect = view.Suspects.Count;
         return
         [
             ("alive", Math.Max(0, view.Members.Length - failed - left - suspect)),

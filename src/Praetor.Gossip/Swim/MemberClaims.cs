@@ -174,8 +174,8 @@ internal sealed class MemberClaims(SwimCore core)
         core.Application.Updated(self.ToMember());
     }
 
-    /// <summary>How many nodes are under suspicion.</summary>
-    public int SuspectCount => _suspects.Count;
+    /// <summary>The names of the members that are suspected now, sorted.</summary>
+    public IReadOnlyCollection<string> SuspectNames => _suspects.Names;
 
     /// <summary>Marks nodes as dead whose suspicion has timed out.</summary>
     public void Tick()

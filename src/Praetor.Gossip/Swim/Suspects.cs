@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace Praetor.Gossip.Swim;
 
 /// <summary>The suspicions by node, and in the order in which they end: none is looked at before its time.</summary>
@@ -13,8 +15,9 @@ internal sealed class Suspects
     /// <summary>When the next one times out.</summary>
     public TimeSpan NextDeadline => _byEnd.Count == 0 ? TimeSpan.MaxValue : _byEnd.Min.EndsAt;
 
-    /// <summary>How many nodes are under suspicion.</summary>
-    public int Count => _byNode.Count;
+    /// <summary>Immutable, so that each view of the pool can have it without a copy.</summary>
+    public ImmutableSortedSet<string> Names { get; private set; } =
+        ImmutableSortedSet.Create<string>(StringComparer.Ordinal);
 
     public Suspicion? Find(string node) => _byNode.GetValueOrDefault(node);
 
@@ -22,6 +25,7 @@ internal sealed class Suspects
     public void Add(string node, Suspicion suspicion)
     {
         _byNode.Add(node, suspicion);
+        Names = Names.Add(node);
         _byEnd.Add((suspicion.Deadline, node));
     }
 
@@ -45,6 +49,7 @@ internal sealed class Suspects
         if (_byNode.Remove(node, out var suspicion))
         {
             _byEnd.Remove((suspicion.Deadline, node));
+            Names = Names.Remove(node);
         }
     }
 

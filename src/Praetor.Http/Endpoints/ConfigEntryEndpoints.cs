@@ -2,7 +2,6 @@ using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 using Praetor.Foundation.Hcl;
 using Praetor.Foundation.Text;
-using Praetor.Foundation.Wire;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Routing;
 using Praetor.Http.Serving;
@@ -83,16 +82,14 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent peers)
 
     private async ValueTask ApplyAsync(ApiExchange exchange)
     {
-        var body = await exchange.ReadBodyAsync(settings.BodySizeMax);
-        if (body.Bytes is null)
+        if (await TreeBody.ReadAsync(exchange, settings) is not { } body)
         {
-            await exchange.AnswerTooLargeAsync(body, settings.BodySizeMax);
             return;
         }
 
-        if (!TryRead(body.Bytes, out var entry, out var fault))
+        if (!TryRead(body, out var entry, out var fault))
         {
-            await exchange.AnswerBadRequestAsync($"Request decoding failed: {fault}");
+            await TreeBody.RefuseAsync(exchange, fault);
             return;
         }
 
@@ -161,20 +158,9 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent peers)
         );
     }
 
-    private static bool TryRead(byte[] body, out ConfigEntry entry, out string fault)
+    private static bool TryRead(ValueNode text, out ConfigEntry entry, out string fault)
     {
         entry = new ConfigEntry("", EncodedRecord.Empty);
-        ValueNode text;
-        try
-        {
-            text = JsonTree.ReadFirst(body);
-        }
-        catch (JsonFormatException malformed)
-        {
-            fault = malformed.Message;
-            return false;
-        }
-
         if (!ConfigEntryText.TryReadKind(text, out var kind, out var refusal))
         {
             fault = refusal;

@@ -19,6 +19,7 @@ internal static class Reads
     /// <param name="headers">Sets the headers for the answer's index and freshness.</param>
     /// <param name="answer">Writes the answer.</param>
     /// <param name="marksErrors">Whether errors have these headers too; Consul's health queries of services do without.</param>
+    /// <param name="fallsBackToStale">Whether any server may answer when there is no leader.</param>
     public static async ValueTask ReadAsync<TRequest, TReply>(
         ApiExchange exchange,
         ApiAgent peers,
@@ -26,7 +27,8 @@ internal static class Reads
         Func<string, TRequest> request,
         Action<IHeaderDictionary, QueryMeta> headers,
         Func<ApiExchange, TReply, ValueTask> answer,
-        bool marksErrors = true
+        bool marksErrors = true,
+        bool fallsBackToStale = false
     )
         where TRequest : QueryOptions
         where TReply : QueryMeta
@@ -39,6 +41,15 @@ internal static class Reads
 
         var asked = options.With(peers.Agent.Config.Http, exchange).ApplyTo(request(options.Datacenter));
         var result = await AskAsync(exchange, peers, method, asked);
+        if (
+            fallsBackToStale
+            && result.Error?.Kind == RpcErrorKind.NoLeader
+            && asked is { AllowStale: false, RequireConsistent: false }
+        )
+        {
+            result = await AskAsync(exchange, peers, method, (TRequest)(asked with { AllowStale = true }));
+        }
+
         if (!result.TryGet(out var reply, out var error))
         {
             if (marksErrors)

@@ -82,6 +82,16 @@ internal sealed partial class ApiExchange
         return WriteAsync(answer.Json);
     }
 
+    /// <summary>Answers a client that takes gzip with bytes that are compressed already.</summary>
+    public ValueTask AnswerGzipAsync(ReadOnlyMemory<byte> compressed, string contentType)
+    {
+        _response.StatusCode = 200;
+        _response.Headers.ContentType = contentType;
+        _response.Headers.ContentEncoding = "gzip";
+        _response.Headers.ContentLength = compressed.Length;
+        return WriteAsync(compressed);
+    }
+
     private ValueTask SendBufferAsync(int status, string contentType) =>
         SendAsync(status, contentType, _buffer.Written);
 

@@ -112,7 +112,7 @@ internal sealed partial class ApiApplication(
         }
 
         var route = routes.Find(path, out var addSlash);
-        if (addSlash)
+        if (addSlash || (route is null && settings.Console?.LacksSlash(target.Path.ToString()) == true))
         {
             return exchange.RedirectAsync(PathCleaning.Escape(path) + "/");
         }

@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using System.Net;
 using Praetor.Foundation.Network;
+using Praetor.Http.Consoles;
 
 namespace Praetor.Http.Serving;
 

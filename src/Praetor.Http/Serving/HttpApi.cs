@@ -1,5 +1,6 @@
 using System.Net;
 using Microsoft.Extensions.Logging;
+using Praetor.Http.Consoles;
 using Praetor.Http.Endpoints;
 using Praetor.Http.Routing;
 
@@ -61,6 +62,10 @@ public static class HttpApi
             new UsageEndpoints(peers).Routes,
             new SnapshotEndpoints(peers).Routes,
             new ProfileEndpoints(peers).Routes,
+            new GossipEndpoints(peers).Routes,
+            new DiscoveryChainEndpoints(settings, peers).Routes,
+            new ConsoleEndpoints(peers).Routes,
+            new MetricsProxyEndpoints(settings, peers).Routes,
             AclEndpoints.Routes,
         ];
         return groups.SelectMany(static group => group);

@@ -1,5 +1,6 @@
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
+using Praetor.Model.Chains;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Coordinates;
 using Praetor.Model.Events;
@@ -99,6 +100,42 @@ public static class ServerMethods
         ServiceSpecificRequest,
         IndexedGatewayServices
     >("Catalog.GatewayServices");
+
+    /// <summary>All nodes with their services and checks.</summary>
+    public static readonly RpcMethod<DCSpecificRequest, IndexedNodeDump> InternalNodeDump = Record<
+        DCSpecificRequest,
+        IndexedNodeDump
+    >("Internal.NodeDump");
+
+    /// <summary>One node with its services and checks.</summary>
+    public static readonly RpcMethod<NodeSpecificRequest, IndexedNodeDump> InternalNodeInfo = Record<
+        NodeSpecificRequest,
+        IndexedNodeDump
+    >("Internal.NodeInfo");
+
+    /// <summary>The instances of all services.</summary>
+    public static readonly RpcMethod<ServiceDumpRequest, ServiceDump> InternalServiceDump = Record<
+        ServiceDumpRequest,
+        ServiceDump
+    >("Internal.ServiceDump");
+
+    /// <summary>The instances of the services behind a gateway.</summary>
+    public static readonly RpcMethod<ServiceSpecificRequest, GatewayServiceDump> InternalGatewayServiceDump = Record<
+        ServiceSpecificRequest,
+        GatewayServiceDump
+    >("Internal.GatewayServiceDump");
+
+    /// <summary>The numbers of nodes, instances and checks by status.</summary>
+    public static readonly RpcMethod<DCSpecificRequest, CatalogOverview> InternalCatalogOverview = Record<
+        DCSpecificRequest,
+        CatalogOverview
+    >("Internal.CatalogOverview");
+
+    /// <summary>Where the traffic for a service goes.</summary>
+    public static readonly RpcMethod<DiscoveryChainRequest, DiscoveryChainReply> DiscoveryChainGet = Record<
+        DiscoveryChainRequest,
+        DiscoveryChainReply
+    >("DiscoveryChain.Get");
 
     /// <summary>The virtual address of a service, or nothing.</summary>
     public static readonly RpcMethod<ServiceSpecificRequest, string> CatalogVirtualIPForService = Declare<

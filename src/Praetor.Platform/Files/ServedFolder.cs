@@ -7,7 +7,8 @@ public sealed class ServedFolder(string root)
     // Far above any file of a console: a log or a device that was put there by mistake does not fill the memory.
     private const long SizeMax = 64 * 1024 * 1024;
 
-    private readonly string _root = Path.GetFullPath(root) + Path.DirectorySeparatorChar;
+    private readonly string _root =
+        Path.TrimEndingDirectorySeparator(Path.GetFullPath(root)) + Path.DirectorySeparatorChar;
 
     /// <summary>The content of a file; null if there is none that may be read.</summary>
     /// <param name="name">Its path in the folder, from a request.</param>

@@ -4,7 +4,6 @@ using Microsoft.Extensions.Logging;
 using Praetor.Agent.Configuration;
 using Praetor.Http.Endpoints;
 using Praetor.Http.Serving;
-using Praetor.Platform.Files;
 using Praetor.Platform.Tls;
 
 namespace Praetor.Composition;
@@ -23,6 +22,7 @@ internal static partial class HttpInterface
             SettingsOf(config, loggers) with
             {
                 Https = HttpsOf(config, certificates, loggers),
+                Console = config.Ui.IsServed ? WebConsole.Create(agent.Agent, loggers) : null,
             },
             agent,
             loggers
@@ -65,17 +65,8 @@ internal static partial class HttpInterface
             BlockedPrefixes = config.Http.BlockEndpoints,
             WritersFrom = config.Http.WriterNetworks,
             ConnectionsPerClientMax = config.Limits.HttpMaxConnectionsPerClient,
-            Console = ConsoleOf(config.Ui),
             Descriptors = ConnectionDescriptors.LimitOf(loggers),
         };
-
-    private static ConsoleFiles? ConsoleOf(UiConfig ui)
-    {
-        var path = ui.ContentPath.Trim('/') is { Length: > 0 } inner ? $"/{inner}/" : "/";
-        return ui.Directory.Length > 0 ? new ConsoleFiles(path, new ServedFolder(ui.Directory).ReadAsync)
-            : ui.Enabled ? new ConsoleFiles(path, read: null)
-            : null;
-    }
 
     [LoggerMessage(
         EventId = 12510,

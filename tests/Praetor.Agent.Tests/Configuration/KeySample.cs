@@ -47,6 +47,7 @@ internal sealed record KeySample(string Path, string Type, string Note)
         ["tls_min_version"] = "\"tls12\"",
         ["ui_config.content_path"] = "\"/x/\"",
         ["ui_content_path"] = "\"/x/\"",
+        ["ui_config.metrics_proxy.base_url"] = "\"http://x\"",
         ["ui_config.metrics_provider_options_json"] = "\"{}\"",
         ["checks[].status"] = "\"passing\"",
         ["checks[].failures_before_warning"] = "0",

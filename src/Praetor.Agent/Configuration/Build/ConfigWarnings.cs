@@ -37,11 +37,6 @@ internal static class ConfigWarnings
             yield return "ports.https: no client can connect, because tls.https.cert_file and tls.https.key_file are not set";
         }
 
-        if (config.Ui.Enabled && !config.DevMode)
-        {
-            yield return "ui_config.enabled: this version of Praetor has no web console; ui_config.dir serves one from a folder";
-        }
-
         foreach (var rule in config.Telemetry.PrefixRules.Where(static rule => !PrefixFilter.IsRule(rule)))
         {
             yield return rule.Length == 0

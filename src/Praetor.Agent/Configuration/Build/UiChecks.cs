@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.RegularExpressions;
 using Praetor.Foundation.Text;
 
@@ -30,12 +31,36 @@ internal static partial class UiChecks
             );
         }
 
-        if (ui.MetricsProviderOptions.Length > 0 && !ui.MetricsProviderOptions.TrimStart().StartsWith('{'))
+        if (ui.MetricsProviderOptions.Length > 0 && !IsJsonObject(ui.MetricsProviderOptions))
         {
             yield return new(
                 "ui_config.metrics_provider_options_json must be empty or a string containing a valid JSON object.",
                 "ui_config.metrics_provider_options_json"
             );
+        }
+
+        if (ui.MetricsProxyUrl.Length > 0 && !IsHttpUrl(ui.MetricsProxyUrl))
+        {
+            yield return new(
+                "ui_config.metrics_proxy.base_url must be a valid http or https URL.",
+                "ui_config.metrics_proxy.base_url"
+            );
+        }
+    }
+
+    private static bool IsHttpUrl(string text) =>
+        Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https";
+
+    private static bool IsJsonObject(string text)
+    {
+        try
+        {
+            using var document = JsonDocument.Parse(text);
+            return document.RootElement.ValueKind == JsonValueKind.Object;
+        }
+        catch (JsonException)
+        {
+            return false;
         }
     }
 

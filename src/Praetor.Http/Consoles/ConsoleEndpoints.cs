@@ -1,0 +1,140 @@
+using Microsoft.AspNetCore.Http;
+using Praetor.Http.Endpoints;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Routing;
+using Praetor.Model.Catalog;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Http.Consoles;
+
+/// <summary>The catalog as consoles show it: <c>/v1/internal/ui/</c>.</summary>
+internal sealed class ConsoleEndpoints(ApiAgent api)
+{
+    public IEnumerable<Route> Routes =>
+        [
+            new Route("/v1/internal/ui/nodes", ["GET"], NodesAsync),
+            new Route("/v1/internal/ui/node/", ["GET"], NodeAsync),
+            new Route("/v1/internal/ui/services", ["GET"], ServicesAsync),
+            new Route("/v1/internal/ui/gateway-services-nodes/", ["GET"], GatewayServicesAsync),
+            new Route("/v1/internal/ui/catalog-overview", ["GET"], OverviewAsync),
+        ];
+
+    private ValueTask NodesAsync(ApiExchange exchange) =>
+        ReadAsync(
+            exchange,
+            ServerMethods.InternalNodeDump,
+            static datacenter => new DCSpecificRequest { Datacenter = datacenter },
+            static (it, reply) =>
+                it.AnswerJsonListAsync<NodeDump>(
+                    [.. reply.Dump ?? [], .. reply.ImportedDump ?? []],
+                    static (json, node) => WithLists(node).WriteJson(json)
+                )
+        );
+
+    private ValueTask NodeAsync(ApiExchange exchange) =>
+        exchange.PathRest.IsEmpty
+            ? exchange.AnswerBadRequestAsync("Missing node name")
+            : Reads.ReadAsync(
+                exchange,
+                api,
+                ServerMethods.InternalNodeInfo,
+                datacenter => new NodeSpecificRequest
+                {
+                    Datacenter = datacenter,
+                    Node = exchange.PathRestText(),
+                    PeerName = exchange.Query.Get("peer"),
+                },
+                headers: static (_, _) => { },
+                AnswerNodeAsync,
+                fallsBackToStale: true
+            );
+
+    private static ValueTask AnswerNodeAsync(ApiExchange exchange, IndexedNodeDump reply)
+    {
+        if (reply.Dump is not [var node, ..])
+        {
+            MetaHeaders.SetAfterStatus(exchange, reply);
+            return exchange.AnswerAsync(StatusCodes.Status404NotFound);
+        }
+
+        MetaHeaders.Set(exchange.Headers, reply);
+        return exchange.AnswerJsonAsync(WithLists(node));
+    }
+
+    private static NodeDump WithLists(NodeDump node) =>
+        node with
+        {
+            Services = node.Services ?? [],
+            Checks = node.Checks ?? [],
+        };
+
+    private ValueTask ServicesAsync(ApiExchange exchange) =>
+        ReadAsync(
+            exchange,
+            ServerMethods.InternalServiceDump,
+            datacenter => new ServiceDumpRequest { Datacenter = datacenter, PeerName = exchange.Query.Get("peer") },
+            static (it, reply) =>
+                it.AnswerJsonListAsync(
+                    ServiceSummaries.Of(reply),
+                    static (json, service) => service.Write(json, withConnections: true)
+                )
+        );
+
+    private ValueTask GatewayServicesAsync(ApiExchange exchange) =>
+        exchange.PathRest.IsEmpty
+            ? exchange.AnswerBadRequestAsync("Missing gateway name")
+            : ReadAsync(
+                exchange,
+                ServerMethods.InternalGatewayServiceDump,
+                datacenter => new ServiceSpecificRequest
+                {
+                    Datacenter = datacenter,
+                    ServiceName = exchange.PathRestText(),
+                },
+                (it, reply) =>
+                    it.AnswerJsonListAsync(
+                        ServiceSummaries.Of(reply, IngressZones(it)),
+                        static (json, service) => service.Write(json, withConnections: false)
+                    )
+            );
+
+    private string[] IngressZones(ApiExchange exchange)
+    {
+        var datacenter = ReadOptions.DatacenterOf(exchange.Query, api.Datacenter);
+        string[] domains = [api.Agent.Config.Node.Domain, api.Agent.Config.Node.AltDomain];
+        return
+        [
+            .. domains
+                .Where(static domain => domain.Length > 0)
+                .Select(domain => $"ingress.{datacenter}.{domain.Trim('.')}"),
+        ];
+    }
+
+    private async ValueTask OverviewAsync(ApiExchange exchange)
+    {
+        if (!ReadOptions.TryRead(exchange, api.Datacenter, out var options, out var refusal))
+        {
+            await exchange.AnswerBadRequestAsync(refusal);
+            return;
+        }
+
+        var request = options.ApplyTo(new DCSpecificRequest { Datacenter = options.Datacenter });
+        var result = await api.Server.CallAsync(ServerMethods.InternalCatalogOverview, request, exchange.Aborted);
+        await (
+            result.TryGet(out var overview, out var error)
+                ? exchange.AnswerJsonAsync(overview)
+                : exchange.AnswerErrorAsync(error)
+        );
+    }
+
+    /// <summary>People open a console when there is no leader, too: these reads are then answered by any server.</summary>
+    private ValueTask ReadAsync<TRequest, TReply>(
+        ApiExchange exchange,
+        RpcMethod<TRequest, TReply> method,
+        Func<string, TRequest> request,
+        Func<ApiExchange, TReply, ValueTask> answer
+    )
+        where TRequest : QueryOptions
+        where TReply : QueryMeta =>
+        Reads.ReadAsync(exchange, api, method, request, MetaHeaders.Set, answer, fallsBackToStale: true);
+}

@@ -1,0 +1,105 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging;
+using Praetor.Acl.Authorizer;
+using Praetor.Agent.Configuration;
+using Praetor.Http.Endpoints;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Routing;
+using Praetor.Http.Serving;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Http.Consoles;
+
+/// <summary>
+/// Passes a console's queries to the metrics backend of <c>ui_config.metrics_proxy</c>. Only path and parameters are passed on: no
+/// header of the client, so neither its token nor its cookies.
+/// </summary>
+internal sealed partial class MetricsProxyEndpoints(ApiSettings settings, ApiAgent api)
+{
+    private readonly AgentRights _rights = new(api);
+
+    public IEnumerable<Route> Routes => [new Route("/v1/internal/ui/metrics-proxy/", ["GET"], ProxyAsync)];
+
+    private async ValueTask ProxyAsync(ApiExchange exchange)
+    {
+        var ui = api.Agent.Config.Ui;
+        if (settings.Console is null)
+        {
+            await exchange.AnswerTextAsync(StatusCodes.Status404NotFound, "UI is not enabled");
+        }
+        else if (ui.MetricsProxyUrl.Length == 0)
+        {
+            await exchange.AnswerTextAsync(StatusCodes.Status404NotFound, "Metrics proxy is not enabled");
+        }
+        else if (await _rights.ResolveAsync(exchange) is { } rights)
+        {
+            await (
+                !ReadsAll(rights) ? exchange.AnswerErrorAsync(RpcError.PermissionDenied)
+                : UrlOf(exchange, ui) is not { } url ? exchange.AnswerBadRequestAsync("Invalid path.")
+                : ui.MetricsProxyPaths is [] || ui.MetricsProxyPaths.Contains("/" + exchange.PathRestText())
+                    ? ForwardAsync(exchange, url, ui, settings.Console.Sources)
+                : exchange.AnswerAsync(StatusCodes.Status403Forbidden)
+            );
+        }
+    }
+
+    private static bool ReadsAll(Authorizer rights) =>
+        rights.AllowsPrefix(AclResource.Node, AclAccess.Read, [])
+        && rights.AllowsPrefix(AclResource.Service, AclAccess.Read, []);
+
+    /// <summary>Null for a path that a backend could resolve to something outside the base URL, by decoding it again or otherwise.</summary>
+    private static Uri? UrlOf(ApiExchange exchange, UiConfig ui)
+    {
+        var path = exchange.PathRest.Span;
+        if (path.IndexOf(".."u8) >= 0 || path.ContainsAny("%\\?#"u8))
+        {
+            return null;
+        }
+
+        var query = string.Join(
+            '&',
+            exchange.Target.Query.Split('&').Where(static pair => Uri.UnescapeDataString(pair.Split('=')[0]) != "token")
+        );
+        var text =
+            $"{ui.MetricsProxyUrl.TrimEnd('/')}/{PathCleaning.Escape(path)}{(query.Length > 0 ? "?" : "")}{query}";
+        return Uri.TryCreate(text, UriKind.Absolute, out var url) ? url : null;
+    }
+
+    private static async ValueTask ForwardAsync(ApiExchange exchange, Uri url, UiConfig ui, ConsoleSources sources)
+    {
+        try
+        {
+            using var answer = await sources.AskMetricsBackend(url, ui.MetricsProxyHeaders, exchange.Aborted);
+            await AnswerAsync(exchange, answer);
+        }
+        catch (HttpRequestException failure)
+        {
+            LogBackendFailed(sources.Logger, failure.Message);
+            await exchange.AnswerAsync(StatusCodes.Status502BadGateway);
+        }
+    }
+
+    [LoggerMessage(
+        EventId = 9040,
+        Level = LogLevel.Warning,
+        Message = "The metrics backend did not answer: error={Reason}"
+    )]
+    private static partial void LogBackendFailed(ILogger logger, string reason);
+
+    private static async ValueTask AnswerAsync(ApiExchange exchange, HttpResponseMessage answer)
+    {
+        // A page of the backend must not run scripts in the origin of the console, where a token may be stored.
+        exchange.Headers.ContentSecurityPolicy = "sandbox; default-src 'none'";
+        exchange.Headers.XContentTypeOptions = "nosniff";
+        var body = await answer.Content.ReadAsByteArrayAsync(exchange.Aborted);
+        await (
+            body is []
+                ? exchange.AnswerAsync((int)answer.StatusCode)
+                : exchange.AnswerBytesAsync(
+                    (int)answer.StatusCode,
+                    body,
+                    answer.Content.Headers.ContentType?.MediaType ?? ApiExchange.PlainText
+                )
+        );
+    }
+}

@@ -1,0 +1,48 @@
+using Praetor.Foundation.Decoding;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Proxies;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Model.Chains;
+
+/// <summary>Asks for the discovery chain of a service.</summary>
+[WireRecord]
+public sealed partial record DiscoveryChainRequest : QueryOptions, IServerRequest
+{
+    public string Datacenter { get; init; } = "";
+
+    public string Name { get; init; } = "";
+
+    /// <summary>The datacenter of the targets; empty for that of the server.</summary>
+    public string EvaluateInDatacenter { get; init; } = "";
+
+    public string EvaluateInNamespace { get; init; } = "";
+
+    public string EvaluateInPartition { get; init; } = "";
+
+    public MeshGatewayConfig OverrideMeshGateway { get; init; } = MeshGatewayConfig.Empty;
+
+    public string OverrideProtocol { get; init; } = "";
+
+    public GoDuration OverrideConnectTimeout { get; init; }
+}
+
+/// <summary>The body of <c>POST /v1/discovery-chain/</c>: what takes precedence over configuration entries.</summary>
+[WireRecord]
+[ShapedRecord]
+public sealed partial record ChainOverrides
+{
+    public MeshGatewayConfig OverrideMeshGateway { get; init; } = MeshGatewayConfig.Empty;
+
+    public string OverrideProtocol { get; init; } = "";
+
+    public GoDuration OverrideConnectTimeout { get; init; }
+}
+
+/// <summary>Answers <c>DiscoveryChain.Get</c>.</summary>
+[WireRecord]
+public sealed partial record DiscoveryChainReply : QueryMeta
+{
+    public DiscoveryChain? Chain { get; init; }
+}

@@ -1,0 +1,50 @@
+namespace Praetor.Platform.Network;
+
+/// <summary>The HTTP client of the console's metrics proxy. It is created by the first request.</summary>
+public static class MetricsBackend
+{
+    // A chart's data is some kilobytes. A larger or slower answer fails, and further requests wait for a connection.
+    private const int AnswerBytesMax = 8 * 1024 * 1024;
+    private const int ConnectionsMax = 8;
+    private static readonly TimeSpan AnswerTimeMax = TimeSpan.FromSeconds(30);
+
+    private static readonly Lazy<HttpClient> Client = new(static () =>
+        new HttpClient(
+            new SocketsHttpHandler
+            {
+                // A redirect would send the configured headers to a place that the operator did not name.
+                AllowAutoRedirect = false,
+                UseCookies = false,
+                MaxConnectionsPerServer = ConnectionsMax,
+            }
+        )
+        {
+            MaxResponseContentBufferSize = AnswerBytesMax,
+            Timeout = AnswerTimeMax,
+        }
+    );
+
+    /// <summary>Sends a GET and reads the whole answer.</summary>
+    /// <exception cref="HttpRequestException">No whole answer came within the limits.</exception>
+    public static async Task<HttpResponseMessage> GetAsync(
+        Uri url,
+        IReadOnlyList<KeyValuePair<string, string>> headers,
+        CancellationToken cancellationToken
+    )
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, url);
+        foreach (var (name, value) in headers)
+        {
+            request.Headers.TryAddWithoutValidation(name, value);
+        }
+
+        try
+        {
+            return await Client.Value.SendAsync(request, cancellationToken);
+        }
+        catch (OperationCanceledException timeout) when (!cancellationToken.IsCancellationRequested)
+        {
+            throw new HttpRequestException("timeout", timeout);
+        }
+    }
+}

@@ -1,0 +1,26 @@
+using Praetor.Model.Operations;
+using Praetor.State.Tables;
+using Praetor.State.Watches;
+
+namespace Praetor.State;
+
+public sealed partial class StateView
+{
+    /// <summary>The ID of the cluster in the names of the mesh; null without a certificate authority.</summary>
+    public string? ClusterId => Schema.CAConfiguration.Find(_view, [])?.Text("ClusterID"u8);
+
+    /// <summary>The virtual addresses of one of our own services; null if it has none.</summary>
+    public ServiceVirtualIP? VirtualIPs(WatchSet? watch, string service)
+    {
+        var key = Keys.Of("", service);
+        watch?.AddKey(this, Schema.VirtualIPs.Tree, key);
+        return Schema.VirtualIPs.Find(_view, key);
+    }
+
+    /// <summary>When the services of any gateway changed last.</summary>
+    public ulong GatewayServicesIndex(WatchSet? watch)
+    {
+        WatchIndex(watch, IndexTable.GatewayServices);
+        return IndexTable.Max(_view, IndexTable.GatewayServices);
+    }
+}
