@@ -1,0 +1,76 @@
+import { setTimeout } from 'node:timers/promises';
+
+export interface Agent {
+  name: string;
+  address: string;
+  pid: number;
+}
+
+export const urlOf = (agent: Agent) => `http://${agent.address}:8500`;
+
+/** The running agents: server-1 to server-3 and the client app-1 in dc1, and dr-1, the server of dc2. */
+export class Estate {
+  constructor(readonly agents: Agent[]) {}
+
+  /** The client agent, which serves the console in the tests. */
+  get url() {
+    return urlOf(this.agent('app-1'));
+  }
+
+  agent(name: string): Agent {
+    const agent = this.agents.find((candidate) => candidate.name === name);
+    if (!agent) throw new Error(`The estate has no agent ${name}.`);
+    return agent;
+  }
+
+  async get<T>(target: string): Promise<T> {
+    return JSON.parse(await this.send('GET', target));
+  }
+
+  put(target: string, body?: unknown) {
+    return this.send('PUT', target, body);
+  }
+
+  /** Sends a string as it is and anything else as JSON. Throws unless the status is 2xx. */
+  async send(method: string, target: string, body?: unknown): Promise<string> {
+    const response = await fetch(new URL(target, this.url), {
+      method,
+      body: typeof body === 'string' ? body : JSON.stringify(body),
+    });
+    const text = await response.text();
+    if (!response.ok) throw new Error(`${method} ${target}: ${response.status} ${text}`);
+    return text;
+  }
+
+  /** Applies any number of operations, in transactions of the largest size that the API takes. */
+  async transact(operations: unknown[]) {
+    for (let start = 0; start < operations.length; start += 128)
+      await this.put('/v1/txn', operations.slice(start, start + 128));
+  }
+
+  putKeys(entries: [key: string, value: string][]) {
+    return this.transact(
+      entries.map(([Key, value]) => ({ KV: { Verb: 'set', Key, Value: Buffer.from(value).toString('base64') } })),
+    );
+  }
+
+  async leader(): Promise<Agent> {
+    const address = await this.get<string>('/v1/status/leader');
+    const leader = this.agents.find((agent) => address === `${agent.address}:8300`);
+    if (!leader) throw new Error('dc1 has no leader.');
+    return leader;
+  }
+}
+
+/** Waits until a condition holds. An error counts as "not yet", and the last one is reported. */
+export async function until(what: string, condition: () => Promise<unknown>) {
+  let cause: unknown;
+  for (const deadline = Date.now() + 180_000; Date.now() < deadline; await setTimeout(200)) {
+    try {
+      if (await condition()) return;
+    } catch (error) {
+      cause = error;
+    }
+  }
+  throw new Error(`Timed out waiting until ${what}.`, { cause });
+}

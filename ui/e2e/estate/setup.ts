@@ -1,0 +1,88 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { randomInt } from 'node:crypto';
+import { mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { type Agent, Estate, until } from './Estate';
+import { seed } from './seed';
+
+const artifacts = resolve(import.meta.dirname, '../../../artifacts');
+
+/** Logs and data stay here until the next run. */
+const folder = join(artifacts, 'console/estate');
+
+/** Each run has loopback addresses of its own, so every agent can use the default ports. */
+const network = `127.${randomInt(100, 250)}.${randomInt(1, 250)}`;
+const metricsAddress = `${network}.9:8428`;
+const children: ChildProcess[] = [];
+
+/** Starts the estate once for all tests, and returns the function that stops it. */
+export default async function setup() {
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true });
+  process.on('exit', stop);
+
+  const servers = [1, 2, 3].map((host) => `${network}.${host}`);
+  const estate = new Estate([
+    ...[1, 2, 3].map((host) =>
+      startAgent(`server-${host}`, host, { server: true, bootstrap_expect: 3, retry_join: servers }),
+    ),
+    startAgent('app-1', 4, { retry_join: servers }),
+    startAgent('dr-1', 5, { datacenter: 'dc2', server: true, bootstrap_expect: 1, retry_join_wan: servers }),
+  ]);
+  start('metrics', 'victoria-metrics', [
+    `-httpListenAddr=${metricsAddress}`,
+    `-storageDataPath=${folder}/metrics`,
+    '-search.disableCache',
+  ]);
+
+  await until(
+    'the agents of dc1 are in the catalog',
+    async () => (await estate.get<unknown[]>('/v1/health/state/passing')).length === 4,
+  );
+  await until('dc2 has a leader', () => estate.get('/v1/status/leader?dc=dc2'));
+  await until('the metrics server answers', () => fetch(`http://${metricsAddress}/health`));
+  await seed(estate, `http://${metricsAddress}`);
+  process.env.PRAETOR_ESTATE = JSON.stringify(estate.agents);
+  return stop;
+}
+
+function startAgent(name: string, host: number, role: object): Agent {
+  const address = `${network}.${host}`;
+  const directory = process.env.PRAETOR_UI_DIR;
+  const config = {
+    node_name: name,
+    datacenter: 'dc1',
+    primary_datacenter: 'dc1',
+    data_dir: join(folder, name),
+    bind_addr: address,
+    client_addr: address,
+    retry_interval: '1s',
+    retry_interval_wan: '1s',
+    node_meta: { zone: `eu-west-1${'abc'[host % 3]}` },
+    ui_config: {
+      ...(directory ? { dir: resolve(directory) } : { enabled: true }),
+      metrics_provider: 'prometheus',
+      metrics_proxy: { base_url: `http://${metricsAddress}` },
+      dashboard_url_templates: {
+        service: 'https://grafana.example.com/d/1?service={{Service.Name}}&dc={{Datacenter}}',
+      },
+    },
+    ...role,
+  };
+  const file = join(folder, `${name}.json`);
+  writeFileSync(file, JSON.stringify(config));
+  const binary = process.env.PRAETOR_BINARY ?? join(artifacts, 'bin/Praetor/debug/praetor');
+  return { name, address, pid: start(name, binary, ['agent', '-config-file', file]) };
+}
+
+function start(name: string, program: string, parameters: string[]): number {
+  const log = openSync(join(folder, `${name}.log`), 'w');
+  const child = spawn(program, parameters, { stdio: ['ignore', log, log] });
+  if (!child.pid) throw new Error(`${program} could not be started.`);
+  children.push(child);
+  return child.pid;
+}
+
+function stop() {
+  for (const child of children) child.kill('SIGKILL');
+}

@@ -1,0 +1,49 @@
+import { AxeBuilder } from '@axe-core/playwright';
+import { test as base, expect, type Page } from '@playwright/test';
+import { Estate } from './estate/Estate';
+
+export { expect };
+
+/** Every test fails on an exception, a console error (which a violation of the CSP is) or a request to another host. */
+export const test = base.extend<{ estate: Estate }>({
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the dependencies of a fixture from this pattern.
+  estate: ({}, use) => use(new Estate(JSON.parse(process.env.PRAETOR_ESTATE ?? '[]'))),
+  baseURL: ({ estate }, use) => use(`${estate.url}/ui/`),
+  context: async ({ context, estate }, use) => {
+    const faults: string[] = [];
+    context.on('weberror', (error) => faults.push(String(error.error().stack)));
+    context.on('console', (message) => {
+      // Chromium logs every answer of the API that is not 2xx, such as the 404 of a key that does not exist.
+      const isApiStatus =
+        message.text().startsWith('Failed to load resource') && message.location().url.includes('/v1/');
+      if (message.type() === 'error' && !isApiStatus) faults.push(message.text());
+    });
+    context.on('request', (request) => {
+      const { hostname } = new URL(request.url());
+      if (hostname && !estate.agents.some((agent) => agent.address === hostname))
+        faults.push(`request to ${request.url()}`);
+    });
+    await use(context);
+    expect(faults).toEqual([]);
+  },
+});
+
+export async function expectLoaded(page: Page) {
+  await expect(page.locator('h1')).toBeVisible();
+  await expect(page.locator('[aria-busy="true"]')).toHaveCount(0);
+}
+
+/** axe finds nothing serious, and the page is no wider than the window. */
+export async function expectAccessible(page: Page) {
+  await expectLoaded(page);
+  // Preloading would fetch the style sheets again; the legacy mode saves a second page for each run.
+  const { violations } = await new AxeBuilder({ page })
+    .setLegacyMode()
+    .options({ preload: false, resultTypes: ['violations'] })
+    .analyze();
+  const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
+  expect(
+    serious.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.html}: ${node.failureSummary}`)),
+  ).toEqual([]);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
+}

@@ -1,0 +1,17 @@
+/** Every page, with a text that shows that its data has arrived. The accessibility test and the screenshots visit each. */
+export const pages = [
+  { name: 'overview', path: 'dc1/overview', text: 'connection refused' },
+  { name: 'services', path: 'dc1/services', text: 'payments' },
+  { name: 'service', path: 'dc1/services/payments', text: 'Requests a second' },
+  { name: 'instance', path: 'dc1/services/payments/instances/app-3/payments-2', text: 'connection refused' },
+  { name: 'nodes', path: 'dc1/nodes', text: 'db-1' },
+  { name: 'node', path: 'dc1/nodes/app-1', text: 'Heartbeat' },
+  { name: 'node-services', path: 'dc1/nodes/app-3/service-instances', text: 'payments-2' },
+  { name: 'node-sessions', path: 'dc1/nodes/db-1/lock-sessions', text: 'postgres-leader' },
+  { name: 'node-round-trips', path: 'dc1/nodes/db-1/round-trip-time', text: 'db-2' },
+  { name: 'node-metadata', path: 'dc1/nodes/app-1/metadata', text: 'eu-west' },
+  { name: 'servers', path: 'dc1/servers', text: 'edge-1' },
+  { name: 'datacenters', path: 'dc1/datacenters', text: 'dc2' },
+  { name: 'unreachable', path: 'dc9/services', text: 'Datacenter unreachable' },
+  { name: 'not-found', path: 'dc1/nothing', text: 'Page not found' },
+];

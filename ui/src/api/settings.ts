@@ -1,0 +1,22 @@
+/** What the agent that serves the console writes into index.html. */
+interface Settings {
+  ContentPath: string;
+  LocalDatacenter: string;
+  PrimaryDatacenter: string;
+  NodeName: string;
+  Version: string;
+  DnsDomain: string;
+  DnsPort: number;
+  AclsEnabled: boolean;
+  MeshEnabled: boolean;
+  MetricsProvider: string;
+  MetricsProxyEnabled: boolean;
+  DashboardUrlTemplates: { service?: string } | null;
+}
+
+const meta = (name: string) => document.querySelector<HTMLMetaElement>(`meta[name="${name}"]`)?.content ?? '';
+
+export const settings: Settings = JSON.parse(meta('praetor-settings'));
+
+/** The Content-Security-Policy accepts only those <style> elements that carry this value. */
+export const cspNonce = meta('csp-nonce');

@@ -1,0 +1,36 @@
+import { defineMessages } from '../i18n/messages';
+
+export const useText = defineMessages(
+  {
+    title: 'Datacenters',
+    summary: 'Each has its own servers, catalog and keys.',
+    datacenter: 'Datacenter',
+    switch: 'Switch datacenter',
+    state: 'State',
+    asking: 'Asking…',
+    reachable: 'Reachable',
+    noLeader: 'No leader',
+    unreachable: 'Unreachable',
+    local: 'Local',
+    primary: 'Primary',
+    servers: 'Servers',
+    roundTrip: (dc: string) => `Round trip from ${dc}`,
+    join: 'To add a datacenter, run this on one of the servers:',
+  },
+  {
+    title: '数据中心',
+    summary: '每个数据中心都有自己的服务器、目录和键。',
+    datacenter: '数据中心',
+    switch: '切换数据中心',
+    state: '状态',
+    asking: '查询中…',
+    reachable: '可达',
+    noLeader: '没有领导者',
+    unreachable: '不可达',
+    local: '本地',
+    primary: '主',
+    servers: '服务器',
+    roundTrip: (dc) => `与 ${dc} 的往返时间`,
+    join: '要添加数据中心，请在任一服务器上运行：',
+  },
+);

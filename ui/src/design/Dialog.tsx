@@ -1,0 +1,45 @@
+import { X } from 'lucide-react';
+import { type ReactNode, useLayoutEffect, useRef } from 'react';
+import { useText } from './messages';
+
+interface Props {
+  title: string;
+  isWide?: boolean;
+  onClose: () => void;
+  children: ReactNode;
+}
+
+/** A modal dialog, open while it is rendered. The browser keeps the focus inside and returns it afterwards. */
+export function Dialog({ title, isWide, onClose, children }: Props) {
+  const t = useText();
+  const ref = useRef<HTMLDialogElement>(null);
+  useLayoutEffect(() => {
+    const dialog = ref.current;
+    dialog?.showModal();
+    dialog?.querySelector<HTMLElement>('input, textarea')?.focus();
+    return () => dialog?.close();
+  }, []);
+  return (
+    <dialog
+      ref={ref}
+      className={isWide ? 'wide' : undefined}
+      aria-label={title}
+      onCancel={(event) => {
+        // A file input sends the same event when its chooser is dismissed.
+        if (event.target !== event.currentTarget) return;
+        event.preventDefault();
+        onClose();
+      }}
+    >
+      <div className="stack">
+        <div className="row">
+          <h2 className="grow">{title}</h2>
+          <button type="button" className="icon-button" aria-label={t.close} onClick={onClose}>
+            <X />
+          </button>
+        </div>
+        {children}
+      </div>
+    </dialog>
+  );
+}

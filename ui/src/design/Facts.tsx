@@ -1,0 +1,17 @@
+import { Fragment, type ReactNode } from 'react';
+
+/** Names with their values. `empty` is shown when there are none. */
+export function Facts({ facts, empty }: { facts: Record<string, ReactNode> | null | undefined; empty?: string }) {
+  const entries = Object.entries(facts ?? {});
+  if (entries.length === 0) return <p className="padded muted">{empty}</p>;
+  return (
+    <dl className="facts padded">
+      {entries.map(([name, value]) => (
+        <Fragment key={name}>
+          <dt>{name}</dt>
+          <dd>{value === '' ? '–' : (value ?? '–')}</dd>
+        </Fragment>
+      ))}
+    </dl>
+  );
+}

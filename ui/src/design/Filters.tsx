@@ -1,0 +1,69 @@
+import { Search, SearchX } from 'lucide-react';
+import { Link } from '../routing/Link';
+import { useLocation } from '../routing/location';
+import { Empty } from './Empty';
+import { useText } from './messages';
+
+interface Props {
+  label: string;
+  value: string;
+  onChange: (value: string) => void;
+}
+
+/** More choices than a person reads in a menu; the search finds the others. */
+const choicesMax = 300;
+
+/** The search field of a page. The `/` key moves the focus to it. */
+export function SearchField({ label, value, onChange }: Props) {
+  return (
+    <div className="search">
+      <Search />
+      <input
+        type="search"
+        aria-label={label}
+        aria-keyshortcuts="/"
+        placeholder={label}
+        value={value}
+        onChange={(event) => onChange(event.target.value)}
+      />
+    </div>
+  );
+}
+
+export function Filter({
+  label,
+  value,
+  onChange,
+  choices,
+  names,
+}: Props & { choices: readonly string[]; names?: Map<string, string> }) {
+  const t = useText();
+  const offered = [...new Set([...choices.slice(0, choicesMax), value])].filter(Boolean);
+  if (offered.length === 0) return null;
+  return (
+    <select
+      className={`filter ${value && 'is-set'}`}
+      aria-label={label}
+      value={value}
+      onChange={(event) => onChange(event.target.value)}
+    >
+      <option value="">{t.all(label)}</option>
+      {offered.map((choice) => (
+        <option key={choice} value={choice}>
+          {names?.get(choice) ?? choice}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+export function NoMatch() {
+  const t = useText();
+  return (
+    <Empty icon={SearchX} title={t.noMatch}>
+      <Link className="button" to={useLocation().path}>
+        {t.clearFilters}
+      </Link>
+    </Empty>
+  );
+}

@@ -1,0 +1,50 @@
+import { type ReactNode, useEffect } from 'react';
+import { SameQuestion } from '../question/SameQuestion';
+import type { Question } from '../question/snippets';
+import { Link } from '../routing/Link';
+import { useText } from './messages';
+
+interface Props {
+  title: string;
+  badges?: ReactNode;
+  summary?: ReactNode;
+  crumbs?: { label: string; to: string }[];
+  actions?: ReactNode;
+  /** The request that gives what the page shows. */
+  question?: Question;
+  children: ReactNode;
+}
+
+export function Page({ title, badges, summary, crumbs, actions, question, children }: Props) {
+  const t = useText();
+  useEffect(() => {
+    document.title = `${title} · Praetor`;
+  }, [title]);
+  return (
+    <div className="stack">
+      <header className="page-header">
+        <div>
+          {crumbs && (
+            <nav className="crumbs" aria-label={t.breadcrumbs}>
+              {crumbs.map(({ label, to }) => (
+                <Link key={to} to={to}>
+                  {label}
+                </Link>
+              ))}
+            </nav>
+          )}
+          <div className="row">
+            <h1>{title}</h1>
+            {badges}
+          </div>
+          {summary && <p className="muted">{summary}</p>}
+        </div>
+        <div className="row">
+          {actions}
+          {question && <SameQuestion question={question} />}
+        </div>
+      </header>
+      {children}
+    </div>
+  );
+}

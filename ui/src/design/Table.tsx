@@ -1,0 +1,86 @@
+import { ArrowDown, ArrowUp } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useSearchParam } from '../routing/location';
+import { useVisibleRows } from './useVisibleRows';
+
+export interface Column<T> {
+  id: string;
+  title: string;
+  cell: (row: T) => ReactNode;
+  /** Makes the column sortable. */
+  compare?: (a: T, b: T) => number;
+  width?: number | string;
+  /** Leaves the column out on phones (`wide`), or on tablets too (`desktop`). */
+  only?: 'wide' | 'desktop';
+}
+
+interface Props<T> {
+  label: string;
+  rows: readonly T[];
+  columns: Column<T>[];
+  keyOf: (row: T) => string;
+  /** The id of the column that sorts until the reader chooses another. */
+  sortedBy?: string;
+}
+
+const rowHeight = 44;
+
+/** A table of any length: only the rows near the window are rendered. The order is kept in the address. */
+export function Table<T>({ label, rows, columns, keyOf, sortedBy }: Props<T>) {
+  const [chosen, setSort] = useSearchParam('sort');
+  const [id, direction] = (chosen || sortedBy || '').split(':');
+  const compare = columns.find((column) => column.id === id)?.compare;
+  const isDescending = direction === 'desc';
+  const sorted = compare ? rows.toSorted(isDescending ? (a, b) => compare(b, a) : compare) : rows;
+  return (
+    <table className="table" aria-label={label} aria-rowcount={rows.length + 1}>
+      <thead>
+        <tr aria-rowindex={1}>
+          {columns.map((column) => (
+            <th
+              key={column.id}
+              className={classOf(column)}
+              style={{ width: column.width }}
+              aria-sort={column.id === id ? (isDescending ? 'descending' : 'ascending') : undefined}
+            >
+              {column.compare ? (
+                <button
+                  type="button"
+                  onClick={() => setSort(column.id === id && !isDescending ? `${id}:desc` : column.id)}
+                >
+                  {column.title}
+                  {column.id === id && (isDescending ? <ArrowDown /> : <ArrowUp />)}
+                </button>
+              ) : (
+                column.title
+              )}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <Rows rows={sorted} columns={columns} keyOf={keyOf} />
+    </table>
+  );
+}
+
+/** A component of its own, so that scrolling does not sort again. */
+function Rows<T>({ rows, columns, keyOf }: Omit<Props<T>, 'label'>) {
+  const { ref, start, end, before, after } = useVisibleRows<HTMLTableSectionElement>(rows.length, rowHeight);
+  return (
+    <tbody ref={ref}>
+      {before > 0 && <tr style={{ height: before, overflowAnchor: 'none' }} />}
+      {rows.slice(start, end).map((row, offset) => (
+        <tr key={keyOf(row)} aria-rowindex={start + offset + 2} style={{ height: rowHeight }}>
+          {columns.map((column) => (
+            <td key={column.id} className={classOf(column)}>
+              {column.cell(row)}
+            </td>
+          ))}
+        </tr>
+      ))}
+      {after > 0 && <tr style={{ height: after, overflowAnchor: 'none' }} />}
+    </tbody>
+  );
+}
+
+const classOf = ({ only }: { only?: string }) => only && `${only}-only`;

@@ -1,0 +1,14 @@
+import { failureOf, messageOf } from '../api/ApiError';
+import { useText } from './messages';
+
+/** Why an action failed, and what to do about it. */
+export function ActionError({ error }: { error: unknown }) {
+  const t = useText();
+  const failure = failureOf(error);
+  return (
+    <div className="notice critical" role="alert">
+      <strong>{t[failure]}</strong> {t[`${failure}Advice`]}
+      <p className="mono">{messageOf(error)}</p>
+    </div>
+  );
+}

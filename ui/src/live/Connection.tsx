@@ -1,0 +1,49 @@
+import { useMemo } from 'react';
+import { failureOf } from '../api/ApiError';
+import { formatTime } from '../i18n/format';
+import { useStore } from '../state/store';
+import { useText } from './messages';
+import { isOutdated } from './queries';
+import { useLive } from './useLive';
+
+/** The leader's address, empty when there is none. Polled, it also detects a connection that has stopped silently. */
+export const useLeader = (dc: string) => useLive<string>('/v1/status/leader', { dc }, 3);
+
+function useConnection(dc: string) {
+  const leader = useLeader(dc);
+  const hasOldAnswers = useStore(isOutdated);
+  if (leader.error) {
+    const failure = failureOf(leader.error);
+    return failure === 'other' || failure === 'denied' ? 'outdated' : failure;
+  }
+  if (leader.data === undefined) return 'connecting';
+  if (leader.data === '') return 'noLeader';
+  return hasOldAnswers ? 'outdated' : 'live';
+}
+
+export function ConnectionState({ dc }: { dc: string }) {
+  const t = useText();
+  const state = useConnection(dc);
+  const tone = state === 'live' ? 'passing' : state === 'connecting' ? '' : 'warning';
+  return (
+    <span className={`connection ${tone}`} role="status" aria-label={t.connection}>
+      <i className="dot" />
+      {t[state]}
+    </span>
+  );
+}
+
+/** Lies over the page instead of in it, so that the page does not move when the connection fails. */
+export function ConnectionBanner({ dc }: { dc: string }) {
+  const t = useText();
+  const state = useConnection(dc);
+  const hasOldAnswers = useStore(isOutdated);
+  const isWell = state === 'live' || state === 'connecting';
+  const since = useMemo(() => (isWell ? 0 : Date.now()), [isWell]);
+  if (isWell || !hasOldAnswers) return null;
+  return (
+    <p className="notice warning connection-banner" role="alert">
+      <strong>{t.outdatedSince(formatTime(since))}</strong> {t[`${state}Advice`]}
+    </p>
+  );
+}

@@ -1,0 +1,56 @@
+import { CloudOff, KeyRound, SearchX } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { isTokenDialogOpen } from '../access/TokenDialog';
+import { failureOf, messageOf } from '../api/ApiError';
+import { Empty } from '../design/Empty';
+import type { Live } from './follow';
+import { useText } from './messages';
+import { refresh } from './queries';
+
+interface Props<T> {
+  live: Live<T>;
+  /** Shown for a 404. */
+  missing?: ReactNode;
+  children: (data: T) => ReactNode;
+}
+
+/** Shows the answer of a query or, while there is none, that it is loading or why it failed. */
+export function Loaded<T>({ live, missing, children }: Props<T>) {
+  const t = useText();
+  if (live.data === null) return missing ?? <Empty icon={SearchX} title={t.missing} />;
+  if (live.data === undefined) return live.error ? <Failed error={live.error} /> : <Loading />;
+  return (
+    <>
+      {live.isFiltered && <p className="notice">{t.filtered}</p>}
+      {children(live.data)}
+    </>
+  );
+}
+
+export function Loading() {
+  return (
+    <div className="loading" role="status" aria-busy="true">
+      {useText().loading}
+    </div>
+  );
+}
+
+export function Failed({ error }: { error: unknown }) {
+  const t = useText();
+  const failure = failureOf(error);
+  return (
+    <Empty icon={failure === 'denied' ? KeyRound : CloudOff} title={t[failure]}>
+      <p>{t[`${failure}Advice`]}</p>
+      <pre>{messageOf(error)}</pre>
+      {failure === 'denied' ? (
+        <button type="button" className="button primary" onClick={() => isTokenDialogOpen.set(true)}>
+          {t.enterToken}
+        </button>
+      ) : (
+        <button type="button" className="button" onClick={refresh}>
+          {t.retry}
+        </button>
+      )}
+    </Empty>
+  );
+}

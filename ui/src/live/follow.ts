@@ -1,0 +1,64 @@
+import { failureOf } from '../api/ApiError';
+import { request } from '../api/client';
+import type { Store } from '../state/store';
+import { nextIndex, pauseAfterAnswer, pauseAfterFailures } from './pacing';
+
+export interface Live<T> {
+  /** The last answer, which stays through errors. Undefined before the first answer, null after a 404. */
+  data?: T | null;
+  error?: unknown;
+  /** The answer came from a server that knows no leader. */
+  isStale?: boolean;
+  /** The token's permissions removed entries from the answer. */
+  isFiltered?: boolean;
+}
+
+const waitSeconds = 50; // Below the 60 s after which common reverse proxies end an idle request.
+const answerSecondsMax = 20; // Above the 7 s for which a server holds a request during an election.
+const pollSecondsWithoutIndex = 5;
+
+/** Keeps `state` equal to the answer of `url` until `stop`: by blocking queries, or by polling if `pollSeconds` is not 0. */
+export async function follow(url: string, pollSeconds: number, state: Store<Live<unknown>>, stop: AbortSignal) {
+  let index = 0;
+  let failures = 0;
+  let previous: Awaited<ReturnType<typeof read>> | undefined;
+  while (!stop.aborted) {
+    try {
+      const answer = await read(url, index, stop);
+      if (stop.aborted) return;
+      const { text, isStale, isFiltered } = answer;
+      if (text !== previous?.text || isStale !== previous.isStale)
+        state.set({ data: JSON.parse(text), isStale, isFiltered });
+      previous = answer;
+      failures = 0;
+      // The end of an election does not wake a blocking query, so a stale answer is polled.
+      const seconds = pollSeconds || (isStale || !answer.index ? pollSecondsWithoutIndex : 0);
+      index = seconds ? 0 : nextIndex(index, answer.index);
+      await pause(Math.max(seconds * 1000, pauseAfterAnswer(text.length)));
+    } catch (error) {
+      if (stop.aborted) return;
+      state.set({ data: failureOf(error) === 'denied' ? undefined : state.get().data, error });
+      previous = undefined;
+      index = 0;
+      await pause(pauseAfterFailures(++failures));
+    }
+  }
+}
+
+async function read(url: string, index: number, stop: AbortSignal) {
+  const timeout = AbortSignal.timeout((answerSecondsMax + (index ? waitSeconds : 0)) * 1000);
+  const response = await request('GET', url, {
+    query: index ? { index, wait: `${waitSeconds}s` } : {},
+    signal: AbortSignal.any([stop, timeout]),
+    accept: [404],
+  });
+  const text = await response.text();
+  return {
+    text: response.ok ? text : 'null',
+    index: Number(response.headers.get('X-Consul-Index')),
+    isStale: response.headers.get('X-Consul-KnownLeader') === 'false',
+    isFiltered: response.headers.get('X-Consul-Results-Filtered-By-ACLs') === 'true',
+  };
+}
+
+const pause = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds));

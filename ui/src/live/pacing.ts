@@ -1,0 +1,10 @@
+/** The index for the next blocking query. An index that went back (a restored snapshot) starts over at 0. */
+export function nextIndex(previous: number, answered: number): number {
+  return answered < previous ? 0 : answered;
+}
+
+/** Milliseconds before the next request: a busy catalog costs at most four answers or 2 MB a second. */
+export const pauseAfterAnswer = (bytes: number) => Math.max(250, bytes / 2000);
+
+/** Milliseconds before a retry. */
+export const pauseAfterFailures = (failures: number) => Math.min(5000, 250 * 2 ** failures);

@@ -1,0 +1,88 @@
+import { token } from '../api/token';
+import { createStore, type Store } from '../state/store';
+import { follow, type Live } from './follow';
+
+/** Answers kept without a reader, so that the Back button shows a page at once. The oldest is dropped. */
+const unreadMax = 16;
+
+const queries = new Map<string, LiveQuery>();
+
+/** Whether a query that has a reader shows an answer that may no longer be true. */
+export const isOutdated = createStore(false);
+
+/** One URL, shared by its readers. It holds a connection only while it has a reader and the tab is visible. */
+class LiveQuery {
+  readonly state: Store<Live<unknown>> = createStore({});
+  readers = 0;
+  private running?: AbortController;
+
+  constructor(
+    private readonly url: string,
+    private readonly pollSeconds: number,
+  ) {
+    this.state.subscribe(publishOutdated);
+  }
+
+  readonly subscribe = (listener: () => void) => {
+    const unsubscribe = this.state.subscribe(listener);
+    this.readers++;
+    this.reconcile();
+    return () => {
+      unsubscribe();
+      this.readers--;
+      // Deferred, so that a query continues when the next page reads it too.
+      queueMicrotask(() => {
+        this.reconcile();
+        dropUnread();
+      });
+    };
+  };
+
+  reconcile() {
+    if (this.readers === 0 || document.hidden) this.stop();
+    else if (!this.running) {
+      this.running = new AbortController();
+      void follow(this.url, this.pollSeconds, this.state, this.running.signal);
+    }
+    publishOutdated();
+  }
+
+  stop() {
+    this.running?.abort();
+    this.running = undefined;
+  }
+}
+
+export function liveQuery(url: string, pollSeconds: number): LiveQuery {
+  const key = `${pollSeconds} ${url}`;
+  const query = queries.get(key) ?? new LiveQuery(url, pollSeconds);
+  queries.delete(key);
+  queries.set(key, query);
+  return query;
+}
+
+/** Asks every open query again at once. */
+export function refresh() {
+  for (const query of queries.values()) {
+    query.stop();
+    query.reconcile();
+  }
+}
+
+function dropUnread() {
+  const unread = [...queries].filter(([, query]) => query.readers === 0);
+  for (const [key] of unread.slice(0, -unreadMax)) queries.delete(key);
+}
+
+function publishOutdated() {
+  const shown = [...queries.values()].filter((query) => query.readers > 0).map((query) => query.state.get());
+  isOutdated.set(shown.some((live) => live.data !== undefined && (live.error || live.isStale)));
+}
+
+document.addEventListener('visibilitychange', refresh);
+
+// What one token was allowed to read must not be shown under another.
+token.subscribe(() => {
+  for (const query of [...queries.values()]) query.state.set({});
+  refresh();
+});

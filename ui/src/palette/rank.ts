@@ -1,0 +1,22 @@
+/** How well a name matches, both in lower case: lower is better, and undefined is no match. */
+function distance(name: string, typed: string): number | undefined {
+  const at = name.indexOf(typed);
+  if (at >= 0) return name === typed ? 0 : at === 0 ? 1 : 2;
+  let position = 0;
+  for (const letter of typed.replaceAll(' ', '')) {
+    position = name.indexOf(letter, position) + 1;
+    if (position === 0) return undefined;
+  }
+  return 3;
+}
+
+/** The best matches: the name itself, names that begin with the text, contain it, or contain its letters in order. */
+export function rank<T extends { name: string }>(entries: readonly T[], text: string, countMax: number): T[] {
+  const typed = text.trim().toLowerCase();
+  const groups: T[][] = [[], [], [], []];
+  for (const entry of entries) {
+    const group = groups[distance(entry.name.toLowerCase(), typed) ?? groups.length];
+    if (group && group.length < countMax) group.push(entry);
+  }
+  return groups.flat().slice(0, countMax);
+}

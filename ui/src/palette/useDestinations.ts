@@ -1,0 +1,54 @@
+import { Boxes, FileText, Globe, type LucideIcon, Server } from 'lucide-react';
+import { useMemo } from 'react';
+import { useDatacenters } from '../datacenters/useDatacenters';
+import { useLive } from '../live/useLive';
+import { paths } from '../routing/paths';
+import { useText } from '../shell/messages';
+import { sections } from '../shell/sections';
+
+export interface Destination {
+  name: string;
+  kind: 'page' | 'service' | 'node' | 'key' | 'datacenter';
+  icon: LucideIcon;
+  pathOf: (dc: string, name: string) => string;
+}
+
+/** The names are read each time the palette opens, which is rarely open for longer than this. */
+const pollSeconds = 60;
+
+export function useDestinations(dc: string) {
+  const t = useText();
+  const services = useLive<Record<string, unknown>>('/v1/catalog/services', { dc }, pollSeconds);
+  const nodes = useLive<{ Node: string }[]>('/v1/catalog/nodes', { dc }, pollSeconds);
+  const keys = useLive<string[]>('/v1/kv/', { dc, keys: true }, pollSeconds);
+  const datacenters = useDatacenters();
+  const destinations = useMemo(
+    () => [
+      ...sections.flatMap(({ id, icon }) =>
+        named([t[id]], { kind: 'page', icon, pathOf: (dc) => paths.section(dc, id) }),
+      ),
+      ...named(Object.keys(services.data ?? {}), { kind: 'service', icon: Boxes, pathOf: paths.service }),
+      ...named(
+        nodes.data?.map((node) => node.Node),
+        { kind: 'node', icon: Server, pathOf: paths.node },
+      ),
+      ...named(datacenters.data, {
+        kind: 'datacenter',
+        icon: Globe,
+        pathOf: (_, name) => paths.section(name, 'overview'),
+      }),
+      ...named(keys.data, { kind: 'key', icon: FileText, pathOf: paths.key }),
+    ],
+    [t, services.data, nodes.data, keys.data, datacenters.data],
+  );
+  const sources = [services, nodes, keys];
+  return {
+    destinations,
+    isLoading: sources.some((source) => source.data === undefined && !source.error),
+    hasFailed: sources.some((source) => source.error),
+  };
+}
+
+function named(names: string[] | null | undefined, common: Omit<Destination, 'name'>): Destination[] {
+  return (names ?? []).map((name) => ({ name, ...common }));
+}

@@ -1,0 +1,41 @@
+import { Terminal } from 'lucide-react';
+import { useState } from 'react';
+import { settings } from '../api/settings';
+import { token } from '../api/token';
+import { Copyable } from '../design/Copyable';
+import { Dialog } from '../design/Dialog';
+import { useStore } from '../state/store';
+import { useText } from './messages';
+import { csharp, curl, dig, type Question } from './snippets';
+
+/** Shows how a script or a program gets what the page shows. */
+export function SameQuestion({ question }: { question: Question }) {
+  const t = useText();
+  const [isOpen, setOpen] = useState(false);
+  const hasToken = useStore(token) !== '';
+  const url = location.origin + question.http;
+  return (
+    <>
+      <button type="button" className="button" title={t.title} onClick={() => setOpen(true)}>
+        <Terminal />
+        curl · C# · dig
+      </button>
+      {isOpen && (
+        <Dialog title={t.title} isWide onClose={() => setOpen(false)}>
+          <div className="stack tight">
+            <h3>curl</h3>
+            <Copyable text={curl(url, hasToken)} />
+            <h3>C#</h3>
+            <Copyable text={csharp(url, hasToken)} />
+            <h3>dig</h3>
+            {question.dns && settings.DnsPort > 0 ? (
+              <Copyable text={dig(location.hostname, settings.DnsPort, question.dns)} />
+            ) : (
+              <p className="muted">{question.dns ? t.dnsOff : t.noDns}</p>
+            )}
+          </div>
+        </Dialog>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,31 @@
+export interface Question {
+  /** Path and query of the GET request, encoded. */
+  http: string;
+  /** Absent where DNS has no such answer. The name is complete, with the domain. */
+  dns?: { name: string; type: string };
+}
+
+/** One argument for a POSIX shell. Names come from the catalog, and must not become commands when they are pasted. */
+export function quote(argument: string): string {
+  return /^[\w@%+=:,./-]+$/.test(argument) ? argument : `'${argument.replaceAll("'", `'\\''`)}'`;
+}
+
+/** The token is named by its environment variable, so that a snippet can be shared. */
+export function curl(url: string, hasToken: boolean): string {
+  return `curl ${hasToken ? '-H "X-Consul-Token: $CONSUL_HTTP_TOKEN" ' : ''}${quote(url)}`;
+}
+
+export function csharp(url: string, hasToken: boolean): string {
+  const header =
+    'http.DefaultRequestHeaders.Add("X-Consul-Token",\n    Environment.GetEnvironmentVariable("CONSUL_HTTP_TOKEN"));';
+  return [
+    'using var http = new HttpClient();',
+    ...(hasToken ? [header] : []),
+    `var answer = await http.GetStringAsync(\n    ${JSON.stringify(url)});`,
+    'Console.WriteLine(answer);',
+  ].join('\n');
+}
+
+export function dig(host: string, port: number, { name, type }: NonNullable<Question['dns']>): string {
+  return `dig @${host.replace(/[[\]]/g, '')} -p ${port} ${quote(name)} ${type}`;
+}

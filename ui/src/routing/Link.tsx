@@ -1,0 +1,12 @@
+import type { ComponentProps, MouseEvent } from 'react';
+import { hrefOf, navigate } from './location';
+
+/** A link to a page of the console; `to` comes from `paths`. */
+export function Link({ to, ...rest }: { to: string } & Omit<ComponentProps<'a'>, 'href' | 'onClick'>) {
+  function open(event: MouseEvent) {
+    if (event.metaKey || event.ctrlKey || event.shiftKey || event.altKey) return;
+    event.preventDefault();
+    navigate(to);
+  }
+  return <a {...rest} href={hrefOf(to)} onClick={open} />;
+}

@@ -1,0 +1,33 @@
+import { settings } from '../api/settings';
+import { DatacenterPicker } from '../datacenters/DatacenterPicker';
+import { Link } from '../routing/Link';
+import { paths } from '../routing/paths';
+import logo from './logo.svg';
+import { useText } from './messages';
+import { sections } from './sections';
+
+export function Sidebar({ dc, section }: { dc: string; section: string }) {
+  const t = useText();
+  return (
+    <aside className="sidebar">
+      <Link className="brand" to={paths.section(dc, 'overview')}>
+        <img src={logo} alt="" width={26} height={26} />
+        Praetor
+      </Link>
+      <DatacenterPicker dc={dc} section={section} />
+      <nav aria-label={t.navigation}>
+        {sections.map(({ id, icon: Icon }) => (
+          <Link key={id} to={paths.section(dc, id)} aria-current={id === section ? 'page' : undefined}>
+            <Icon />
+            {t[id]}
+          </Link>
+        ))}
+      </nav>
+      <p className="muted small wide-only">
+        {t.servedBy(settings.NodeName)}
+        <br />
+        {settings.Version}
+      </p>
+    </aside>
+  );
+}

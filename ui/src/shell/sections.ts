@@ -1,0 +1,27 @@
+import {
+  ArrowRightLeft,
+  Boxes,
+  Crown,
+  FolderTree,
+  Globe,
+  LayoutDashboard,
+  Network,
+  Server,
+  ShieldCheck,
+} from 'lucide-react';
+import { settings } from '../api/settings';
+
+const all = [
+  { id: 'overview', icon: LayoutDashboard, isShown: true },
+  { id: 'services', icon: Boxes, isShown: true },
+  { id: 'nodes', icon: Server, isShown: true },
+  { id: 'kv', icon: FolderTree, isShown: true },
+  { id: 'servers', icon: Crown, isShown: true },
+  { id: 'datacenters', icon: Globe, isShown: true },
+  { id: 'intentions', icon: ArrowRightLeft, isShown: settings.MeshEnabled },
+  { id: 'peers', icon: Network, isShown: settings.MeshEnabled },
+  { id: 'acls', icon: ShieldCheck, isShown: settings.AclsEnabled },
+] as const;
+
+/** The entries of the navigation. An id is the segment of the address and the name of the text. */
+export const sections = all.filter((section) => section.isShown);

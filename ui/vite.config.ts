@@ -1,0 +1,13 @@
+import { defineConfig } from 'vitest/config';
+
+export default defineConfig({
+  // The agent chooses the path at run time, through the <base> element of index.html.
+  base: './',
+  build: {
+    // The first versions with light-dark() and AbortSignal.any().
+    target: ['chrome123', 'firefox124', 'safari17.5'],
+    modulePreload: { polyfill: false },
+    license: { fileName: 'licenses.txt' },
+  },
+  test: { include: ['src/**/*.test.ts'], isolate: false, testTimeout: 60_000 },
+});
