@@ -1,6 +1,14 @@
-/** Every page, with a text that shows that its data has arrived. The accessibility test and the screenshots visit each. */
+/**
+ * Every page, with a text that shows that its data has arrived, and dialogs with the button that opens them.
+ * The accessibility test and the screenshots visit each.
+ */
 export const pages = [
   { name: 'overview', path: 'dc1/overview', text: 'connection refused' },
+  { name: 'palette', path: 'dc1/overview', button: 'Jump to', text: 'Enter to open' },
+  { name: 'question', path: 'dc1/services/web', button: 'curl', text: 'HttpClient' },
+  { name: 'token', path: 'dc1/services', button: 'Token', text: 'Secret ID' },
+  { name: 'maintenance', path: 'dc1/nodes/server-1', button: 'Start maintenance', text: 'praetor maint' },
+  { name: 'restore', path: 'dc1/servers', button: 'Restore', text: 'Snapshot file' },
   { name: 'services', path: 'dc1/services', text: 'payments' },
   { name: 'service', path: 'dc1/services/payments', text: 'Requests a second' },
   { name: 'instance', path: 'dc1/services/payments/instances/app-3/payments-2', text: 'connection refused' },

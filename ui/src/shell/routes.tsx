@@ -1,5 +1,13 @@
 import type { ReactNode } from 'react';
+import { DatacentersPage } from '../datacenters/DatacentersPage';
+import { NodePage } from '../nodes/NodePage';
+import { NodesPage } from '../nodes/NodesPage';
+import { OverviewPage } from '../overview/OverviewPage';
 import { match } from '../routing/match';
+import { ServersPage } from '../servers/ServersPage';
+import { InstancePage } from '../services/InstancePage';
+import { ServicePage } from '../services/ServicePage';
+import { ServicesPage } from '../services/ServicesPage';
 import { NoPage } from './NoPage';
 
 /** The values of a pattern; a route reads only those that its pattern names. */
@@ -7,9 +15,19 @@ type Values = Record<'dc' | 'name' | 'node' | 'id' | 'rest', string>;
 
 /** The first pattern that matches gives the page. */
 const routes: Record<string, (values: Values) => ReactNode> = {
-  // The catalog
+  // The catalog. A key keeps the timeline and the dialogs of one subject from continuing on the page of the next.
+  ':dc/services': ({ dc }) => <ServicesPage dc={dc} />,
+  ':dc/services/:name/instances/:node/:id/*': ({ dc, name, node, id }) => (
+    <InstancePage key={`${node}/${id}`} dc={dc} name={name} node={node} id={id} />
+  ),
+  ':dc/services/:name/*': ({ dc, name }) => <ServicePage key={name} dc={dc} name={name} />,
+  ':dc/nodes': ({ dc }) => <NodesPage dc={dc} />,
+  ':dc/nodes/:name/*': ({ dc, name, rest }) => <NodePage key={name} dc={dc} name={name} segment={rest} />,
 
   // The cluster
+  ':dc/overview/*': ({ dc }) => <OverviewPage dc={dc} />,
+  ':dc/servers/*': ({ dc }) => <ServersPage dc={dc} />,
+  ':dc/datacenters/*': ({ dc }) => <DatacentersPage dc={dc} />,
 
   // The key/value store
 

@@ -1,0 +1,34 @@
+import { type ReactNode, useState } from 'react';
+import { useText } from './messages';
+
+interface Props<T> {
+  items: readonly T[];
+  keyOf: (item: T) => string;
+  /** How many are shown before the reader asks for more. */
+  first: number;
+  empty: string;
+  children: (item: T) => ReactNode;
+}
+
+const step = 50;
+
+/** A list whose entries differ in height. A long one is shown in steps. */
+export function Items<T>({ items, keyOf, first, empty, children }: Props<T>) {
+  const t = useText();
+  const [count, setCount] = useState(first);
+  if (items.length === 0) return <p className="padded muted">{empty}</p>;
+  return (
+    <ul className="items">
+      {items.slice(0, count).map((item) => (
+        <li key={keyOf(item)}>{children(item)}</li>
+      ))}
+      {items.length > count && (
+        <li>
+          <button type="button" className="button small" onClick={() => setCount(count + step)}>
+            {t.more(items.length - count)}
+          </button>
+        </li>
+      )}
+    </ul>
+  );
+}

@@ -1,0 +1,40 @@
+import { checkKey, hasAgent } from '../catalog/instances';
+import type { Check } from '../catalog/types';
+import { Card } from '../design/Card';
+import { Items } from '../design/Items';
+import { CheckSubject } from './CheckSubject';
+import { compareStates, countStates, stateOfCheck } from './health';
+import { useText } from './messages';
+import { StateBadge } from './StateBadge';
+import { Timeline } from './Timeline';
+
+/** Checks of one node with their output, the failing ones first. */
+export function Checks({ dc, checks }: { dc: string; checks: readonly Check[] }) {
+  const t = useText();
+  const sorted = checks.toSorted((a, b) => compareStates(stateOfCheck(a), stateOfCheck(b)));
+  return (
+    <Card
+      title={t.checks}
+      aside={checks[0] && (hasAgent(checks) ? t.reportedBy(checks[0].Node) : t.reportedExternally)}
+    >
+      <Items items={sorted} keyOf={checkKey} first={30} empty={t.noChecks}>
+        {(check) => (
+          <div className="stack tight">
+            <div className="row">
+              <StateBadge state={stateOfCheck(check)} />
+              <h3>{check.Name || check.CheckID}</h3>
+              <CheckSubject dc={dc} check={check} />
+              <span className="grow wide-only" />
+              <span className="muted small">
+                {[check.CheckID, check.Type, check.Interval && t.every(check.Interval)].filter(Boolean).join(' · ')}
+              </span>
+            </div>
+            {check.Notes && <p>{check.Notes}</p>}
+            {check.Output && <pre>{check.Output}</pre>}
+            <Timeline counts={countStates([stateOfCheck(check)])} isThin />
+          </div>
+        )}
+      </Items>
+    </Card>
+  );
+}

@@ -1,0 +1,42 @@
+import type { Check } from '../catalog/types';
+
+/** In the order in which they need attention. */
+export const states = ['critical', 'warning', 'maintenance', 'passing'] as const;
+
+export type State = (typeof states)[number];
+export type Counts = Record<State, number>;
+
+export const compareStates = (a: State, b: State) => states.indexOf(a) - states.indexOf(b);
+
+/** The check that stands for maintenance of an instance or, without an id, of the node. */
+export const maintenanceCheckId = (serviceId?: string) =>
+  serviceId ? `_service_maintenance:${serviceId}` : '_node_maintenance';
+
+export function stateOfCheck(check: Check): State {
+  if (check.Status === 'passing' || check.Status === 'warning') return check.Status;
+  return check.CheckID === maintenanceCheckId(check.ServiceID) ? 'maintenance' : 'critical';
+}
+
+/** The check that explains why something is not passing. Maintenance comes first: failures are expected during it. */
+export function decidingCheck(checks: readonly Check[]): Check | undefined {
+  const first = (state: State) => checks.find((check) => stateOfCheck(check) === state);
+  return first('maintenance') ?? first('critical') ?? first('warning');
+}
+
+/** Without checks the state is passing, as it is for DNS. */
+export function stateOf(checks: readonly Check[]): State {
+  const check = decidingCheck(checks);
+  return check ? stateOfCheck(check) : 'passing';
+}
+
+export const reasonOf = (check: Check) => check.Output || check.Notes || check.Name;
+
+export function countStates(all: readonly State[]): Counts {
+  const counts = { critical: 0, warning: 0, maintenance: 0, passing: 0 };
+  for (const state of all) counts[state]++;
+  return counts;
+}
+
+export const totalOf = (counts: Counts) => states.reduce((sum, state) => sum + counts[state], 0);
+
+export const worstOf = (counts: Counts): State => states.find((state) => counts[state] > 0) ?? 'passing';

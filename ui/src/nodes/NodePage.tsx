@@ -1,0 +1,113 @@
+import { SearchX } from 'lucide-react';
+import { path } from '../api/url';
+import { dnsName, dnsQuestion } from '../catalog/dns';
+import { instancesOf, nodeChecksOf } from '../catalog/instances';
+import { useNode } from '../catalog/queries';
+import type { NodeDump } from '../catalog/types';
+import { NodeRoundTrips } from '../coordinates/NodeRoundTrips';
+import { Card } from '../design/Card';
+import { Empty } from '../design/Empty';
+import { Facts } from '../design/Facts';
+import { Page } from '../design/Page';
+import { Checks } from '../health/Checks';
+import { stateOf } from '../health/health';
+import { StateBadge } from '../health/StateBadge';
+import { Loaded } from '../live/Loaded';
+import { Maintenance } from '../registration/Maintenance';
+import { Link } from '../routing/Link';
+import { paths } from '../routing/paths';
+import { HowToRegister } from '../services/HowToRegister';
+import { InstanceList } from '../services/InstanceList';
+import { useText } from './messages';
+import { roleOf, versionOf } from './role';
+import { Sessions } from './Sessions';
+
+interface TabProps {
+  dc: string;
+  node: NodeDump;
+}
+
+const tabs = [
+  { segment: 'health-checks', text: 'checks', api: '/v1/health/node', Content: NodeChecks },
+  { segment: 'service-instances', text: 'instances', api: '/v1/catalog/node-services', Content: NodeInstances },
+  { segment: 'lock-sessions', text: 'sessions', api: '/v1/session/node', Content: Sessions },
+  { segment: 'round-trip-time', text: 'roundTrips', api: '/v1/coordinate/node', Content: NodeRoundTrips },
+  { segment: 'metadata', text: 'metadata', api: '/v1/catalog/node', Content: Metadata },
+] as const;
+
+export function NodePage({ dc, name, segment }: { dc: string; name: string; segment: string }) {
+  const t = useText();
+  const live = useNode(dc, name);
+  const node = live.data;
+  const open = tabs.find((tab) => tab.segment === segment) ?? tabs[0];
+  return (
+    <Page
+      title={name}
+      crumbs={[{ label: t.nodes, to: paths.section(dc, 'nodes') }]}
+      badges={node && <StateBadge state={stateOf(nodeChecksOf(node))} />}
+      summary={node && [t[roleOf(node)], node.Address, versionOf(node)].filter(Boolean).join(' · ')}
+      actions={
+        node && (
+          <Maintenance subject={{ dc, node, checks: nodeChecksOf(node) }} instances={node.Services?.length ?? 0} />
+        )
+      }
+      question={{ http: open.api + path`/${name}?dc=${dc}`, dns: dnsQuestion(dc, 'node', name) }}
+    >
+      <Loaded
+        live={live}
+        missing={
+          <Empty icon={SearchX} title={t.noNode(name, dc)}>
+            {t.howToJoin}
+          </Empty>
+        }
+      >
+        {(found) => (
+          <>
+            <nav className="tabs" aria-label={t.node}>
+              {tabs.map((tab) => (
+                <Link
+                  key={tab.segment}
+                  to={`${paths.node(dc, name)}/${tab.segment}`}
+                  aria-current={tab === open ? 'page' : undefined}
+                >
+                  {t[tab.text]}
+                </Link>
+              ))}
+            </nav>
+            <open.Content dc={dc} node={found} />
+          </>
+        )}
+      </Loaded>
+    </Page>
+  );
+}
+
+function NodeChecks({ dc, node }: TabProps) {
+  return <Checks dc={dc} checks={node.Checks ?? []} />;
+}
+
+function NodeInstances({ dc, node }: TabProps) {
+  const t = useText();
+  if (!node.Services?.length) return <HowToRegister title={t.noInstances} name="web" />;
+  return <InstanceList dc={dc} instances={instancesOf(node)} beside="service" />;
+}
+
+function Metadata({ dc, node }: TabProps) {
+  const t = useText();
+  const identity = {
+    ID: node.ID,
+    DNS: dnsName(dc, 'node', node.Node.split('.')),
+    [t.address]: node.Address,
+    ...node.TaggedAddresses,
+  };
+  return (
+    <div className="columns">
+      <Card title={t.metadata}>
+        <Facts facts={node.Meta} empty={t.noMetadata} />
+      </Card>
+      <Card title={t.identity}>
+        <Facts facts={identity} />
+      </Card>
+    </div>
+  );
+}

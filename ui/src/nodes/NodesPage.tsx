@@ -1,0 +1,161 @@
+import { Server } from 'lucide-react';
+import { useMemo } from 'react';
+import { path } from '../api/url';
+import { instancesOf, nodeChecksOf } from '../catalog/instances';
+import { useCatalog } from '../catalog/queries';
+import { distinct, matches, pairsOf } from '../catalog/search';
+import type { NodeDump } from '../catalog/types';
+import { Empty } from '../design/Empty';
+import { Filter, NoMatch, SearchField } from '../design/Filters';
+import { Page } from '../design/Page';
+import { type Column, Table } from '../design/Table';
+import { Tags } from '../design/Tags';
+import { countStates, stateOf, totalOf } from '../health/health';
+import { StateBar } from '../health/StateBar';
+import { StateFilter, useStateColumn } from '../health/stateControls';
+import { compareNames } from '../i18n/format';
+import { useLeader } from '../live/Connection';
+import { Loaded } from '../live/Loaded';
+import { Link } from '../routing/Link';
+import { useSearchParam } from '../routing/location';
+import { paths } from '../routing/paths';
+import { LeaderBadge } from '../servers/ServerTable';
+import { useText } from './messages';
+import { leads, roleOf, roles, versionOf } from './role';
+
+type Row = ReturnType<typeof rowOf>;
+
+export function NodesPage({ dc }: { dc: string }) {
+  const t = useText();
+  const catalog = useCatalog(dc);
+  return (
+    <Page
+      title={t.nodes}
+      summary={catalog.data && t.nodesIn(catalog.data.length, dc)}
+      question={{ http: path`/v1/catalog/nodes?dc=${dc}` }}
+    >
+      <Loaded live={catalog}>
+        {(nodes) =>
+          nodes.length > 0 ? (
+            <NodeList dc={dc} nodes={nodes} />
+          ) : (
+            <Empty icon={Server} title={t.noNodes}>
+              {t.howToJoin}
+            </Empty>
+          )
+        }
+      </Loaded>
+    </Page>
+  );
+}
+
+function NodeList({ dc, nodes }: { dc: string; nodes: NodeDump[] }) {
+  const t = useText();
+  const columns = useColumns(dc);
+  const [search, setSearch] = useSearchParam('filter');
+  const [state, setState] = useSearchParam('status');
+  const [role, setRole] = useSearchParam('role');
+  const [version, setVersion] = useSearchParam('version');
+  const rows = useMemo(() => nodes.map(rowOf).sort((a, b) => compareNames(a.name, b.name)), [nodes]);
+  const shown = rows.filter(
+    (row) =>
+      matches(search, [row.name, row.node.Address, ...row.meta]) &&
+      (!state || row.state === state) &&
+      (!role || row.role === role) &&
+      (!version || row.version === version),
+  );
+  return (
+    <>
+      <div className="row">
+        <SearchField label={t.search} value={search} onChange={setSearch} />
+        <StateFilter value={state} onChange={setState} />
+        <Filter
+          label={t.role}
+          value={role}
+          onChange={setRole}
+          choices={roles}
+          names={new Map(roles.map((each) => [each, t[each]]))}
+        />
+        <Filter
+          label={t.version}
+          value={version}
+          onChange={setVersion}
+          choices={distinct(rows.map((row) => row.version))}
+        />
+      </div>
+      <div className="card">
+        {shown.length === 0 ? (
+          <NoMatch />
+        ) : (
+          <Table label={t.nodes} rows={shown} columns={columns} keyOf={({ name }) => name} sortedBy="state" />
+        )}
+      </div>
+    </>
+  );
+}
+
+function rowOf(node: NodeDump) {
+  return {
+    node,
+    name: node.Node,
+    state: stateOf(nodeChecksOf(node)),
+    role: roleOf(node),
+    version: versionOf(node),
+    meta: pairsOf(node.Meta),
+    counts: countStates(instancesOf(node).map((instance) => stateOf(instance.Checks))),
+  };
+}
+
+function useColumns(dc: string): Column<Row>[] {
+  const t = useText();
+  const leader = useLeader(dc).data;
+  return [
+    {
+      id: 'name',
+      title: t.node,
+      compare: (a, b) => compareNames(a.name, b.name),
+      cell: ({ name }) => (
+        <Link className="name" title={name} to={paths.node(dc, name)}>
+          {name}
+        </Link>
+      ),
+    },
+    useStateColumn(),
+    {
+      id: 'role',
+      title: t.role,
+      width: 104,
+      compare: (a, b) => roles.indexOf(a.role) - roles.indexOf(b.role),
+      cell: ({ node, role }) => (leads(node, leader) ? <LeaderBadge /> : t[role]),
+    },
+    {
+      id: 'address',
+      title: t.address,
+      only: 'wide',
+      width: 146,
+      cell: ({ node }) => <code title={node.Address}>{node.Address}</code>,
+    },
+    {
+      id: 'instances',
+      title: t.instances,
+      only: 'desktop',
+      width: 146,
+      compare: (a, b) => totalOf(a.counts) - totalOf(b.counts),
+      cell: ({ counts }) => (
+        <>
+          <StateBar counts={counts} />
+          {counts.passing}/{totalOf(counts)}
+        </>
+      ),
+    },
+    {
+      id: 'version',
+      title: t.version,
+      only: 'desktop',
+      width: 90,
+      compare: (a, b) => compareNames(a.version, b.version),
+      cell: ({ version }) => <span className="muted">{version || '–'}</span>,
+    },
+    { id: 'meta', title: t.metadata, only: 'desktop', cell: ({ meta }) => <Tags tags={meta} shownMax={2} /> },
+  ];
+}

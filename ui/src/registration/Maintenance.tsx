@@ -1,0 +1,71 @@
+import { Wrench } from 'lucide-react';
+import { useState } from 'react';
+import { Confirm } from '../design/Confirm';
+import { toast } from '../design/Toasts';
+import { maintenanceCheckId } from '../health/health';
+import { ownerOf, type Subject, setMaintenance } from './changes';
+import { useText } from './messages';
+import { OtherAgentDialog } from './OtherAgentDialog';
+
+type Change = 'start' | 'end';
+
+export function Maintenance({ subject, instances }: { subject: Subject; instances: number }) {
+  const t = useText();
+  const offered = subject.checks.some((check) => check.CheckID === maintenanceCheckId(subject.serviceId))
+    ? 'end'
+    : 'start';
+  // Fixed when the dialog opens, so that a live update cannot turn the question into its opposite.
+  const [asked, setAsked] = useState<Change>();
+  return (
+    <>
+      <button type="button" className="button" onClick={() => setAsked(offered)}>
+        <Wrench />
+        {t[offered]}
+      </button>
+      {asked && (
+        <MaintenanceDialog subject={subject} instances={instances} change={asked} onClose={() => setAsked(undefined)} />
+      )}
+    </>
+  );
+}
+
+function MaintenanceDialog({
+  subject,
+  instances,
+  change,
+  onClose,
+}: {
+  subject: Subject;
+  instances: number;
+  change: Change;
+  onClose: () => void;
+}) {
+  const t = useText();
+  const [reason, setReason] = useState('');
+  const { node, serviceId } = subject;
+  const name = serviceId ? t.instanceOn(serviceId, node.Node) : node.Node;
+  const title = t[`${change}Title`](name);
+  const isStart = change === 'start';
+
+  if (ownerOf(subject) === 'otherAgent') {
+    const command = ['maint', isStart ? '-enable' : '-disable', ...(serviceId ? [`-service=${serviceId}`] : [])];
+    return <OtherAgentDialog title={title} node={node} command={command} onClose={onClose} />;
+  }
+
+  async function apply() {
+    await setMaintenance(subject, isStart, reason);
+    toast(t[`${change}Done`](name));
+  }
+
+  return (
+    <Confirm title={title} action={t[change]} onConfirm={apply} onClose={onClose}>
+      <p>{t[`${change}Effect`](instances)}</p>
+      {isStart && (
+        <label className="field">
+          {t.reason}
+          <input value={reason} maxLength={500} onChange={(event) => setReason(event.target.value)} />
+        </label>
+      )}
+    </Confirm>
+  );
+}

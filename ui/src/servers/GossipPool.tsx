@@ -1,0 +1,63 @@
+import { settings } from '../api/settings';
+import { Card } from '../design/Card';
+import { Facts } from '../design/Facts';
+import { Items } from '../design/Items';
+import { StateBadge } from '../health/StateBadge';
+import { formatNumber } from '../i18n/format';
+import { Loaded } from '../live/Loaded';
+import { useLive } from '../live/useLive';
+import { Link } from '../routing/Link';
+import { paths } from '../routing/paths';
+import { useText } from './messages';
+
+const memberStatus = { alive: 1, failed: 4 };
+
+/** The LAN pool as the agent that serves the console sees it. */
+export function GossipPool({ dc }: { dc: string }) {
+  const t = useText();
+  // A suspicion lasts only a few seconds.
+  const gossip = useLive<{ HealthScore: number; Suspects: { Name: string; Address: string }[] }>(
+    '/v1/praetor/gossip',
+    {},
+    1,
+  );
+  const members = useLive<{ Name: string; Addr: string; Status: number }[]>('/v1/agent/members', {}, 5).data;
+  const alive = members?.filter(({ Status }) => Status === memberStatus.alive);
+  const failed = members?.filter(({ Status }) => Status === memberStatus.failed) ?? [];
+  const doubtful = [
+    ...(gossip.data?.Suspects ?? []).map(({ Name, Address }) => ({ Name, Address, hasFailed: false })),
+    ...failed.map(({ Name, Addr }) => ({ Name, Address: Addr, hasFailed: true })),
+  ];
+  return (
+    <Card title={t.gossip} aside={t.seenBy(settings.NodeName)}>
+      <Loaded live={gossip}>
+        {({ HealthScore }) => (
+          <>
+            <Facts
+              facts={{
+                [t.alive]: alive && formatNumber(alive.length),
+                [t.probes]: HealthScore ? t.probesLate(HealthScore) : t.probesInTime,
+              }}
+            />
+            <Items
+              items={doubtful}
+              keyOf={({ Name, hasFailed }) => `${hasFailed} ${Name}`}
+              first={6}
+              empty={t.noSuspects}
+            >
+              {({ Name, Address, hasFailed }) => (
+                <div className="row">
+                  <StateBadge state={hasFailed ? 'critical' : 'warning'} label={hasFailed ? t.failed : t.suspected} />
+                  <Link className="name" to={paths.node(dc, Name)}>
+                    {Name}
+                  </Link>
+                  <code className="muted">{Address}</code>
+                </div>
+              )}
+            </Items>
+          </>
+        )}
+      </Loaded>
+    </Card>
+  );
+}

@@ -1,0 +1,60 @@
+import { Card } from '../design/Card';
+import { Facts } from '../design/Facts';
+import { useLeader } from '../live/Connection';
+import { Loaded } from '../live/Loaded';
+import { useLive } from '../live/useLive';
+import { useAutopilot } from './autopilot';
+import { useText } from './messages';
+import { ServerTable, Verdict } from './ServerTable';
+
+export function RaftGroup({ dc }: { dc: string }) {
+  return useLeader(dc).data === '' ? <WithoutLeader dc={dc} /> : <WithLeader dc={dc} />;
+}
+
+function WithLeader({ dc }: { dc: string }) {
+  const t = useText();
+  const live = useAutopilot(dc);
+  return (
+    <Card
+      title={t.servers}
+      aside={
+        live.data && (
+          <>
+            {t.tolerates(live.data.FailureTolerance)}
+            <Verdict isHealthy={live.data.Healthy} />
+          </>
+        )
+      }
+    >
+      <Loaded live={live}>{(state) => <ServerTable dc={dc} state={state} />}</Loaded>
+    </Card>
+  );
+}
+
+/** Autopilot's last state would still name a leader. Any server can say which servers are needed for an election. */
+function WithoutLeader({ dc }: { dc: string }) {
+  const t = useText();
+  const live = useLive<{ Servers: { Node: string; Address: string; Voter: boolean }[] | null }>(
+    '/v1/operator/raft/configuration',
+    { dc },
+    5,
+  );
+  return (
+    <Card title={t.servers} aside={<Verdict isHealthy={false} />}>
+      <Loaded live={live}>
+        {({ Servers }) => {
+          const voters = (Servers ?? []).filter(({ Voter }) => Voter);
+          const needed = (voters.length >> 1) + 1;
+          return (
+            <>
+              <p className="padded name">{voters.length > 0 ? t.quorum(needed) : t.notBootstrapped}</p>
+              {voters.length > 0 && (
+                <Facts facts={Object.fromEntries(voters.map(({ Node, Address }) => [Address, Node]))} />
+              )}
+            </>
+          );
+        }}
+      </Loaded>
+    </Card>
+  );
+}

@@ -1,0 +1,41 @@
+import { settings } from '../api/settings';
+import { path } from '../api/url';
+import { dnsQuestion } from '../catalog/dns';
+import { serversService } from '../catalog/instances';
+import { RoundTripMap } from '../coordinates/RoundTripMap';
+import { Card } from '../design/Card';
+import { Page } from '../design/Page';
+import { useLeader } from '../live/Connection';
+import { Snapshots } from '../snapshots/Snapshots';
+import { leaderOf, serversOf, useAutopilot } from './autopilot';
+import { GossipPool } from './GossipPool';
+import { useText } from './messages';
+import { RaftGroup } from './RaftGroup';
+
+export function ServersPage({ dc }: { dc: string }) {
+  const t = useText();
+  const state = useAutopilot(dc).data;
+  const leader = useLeader(dc).data && state && leaderOf(state);
+  return (
+    <Page
+      title={t.servers}
+      summary={leader ? t.leads(leader.Name, dc, leader.LastTerm) : dc}
+      question={{ http: path`/v1/operator/autopilot/state?dc=${dc}`, dns: dnsQuestion(dc, 'service', serversService) }}
+    >
+      <RaftGroup dc={dc} />
+      <div className="columns">
+        <RoundTripMap dc={dc} serverNames={serversOf(state).map(({ Name }) => Name)} />
+        <div className="stack">
+          {dc === settings.LocalDatacenter ? (
+            <GossipPool dc={dc} />
+          ) : (
+            <Card title={t.gossip}>
+              <p className="padded muted">{t.otherPool(dc)}</p>
+            </Card>
+          )}
+          <Snapshots dc={dc} />
+        </div>
+      </div>
+    </Page>
+  );
+}

@@ -1,0 +1,113 @@
+import { useMemo } from 'react';
+import { addressOf, instanceKey } from '../catalog/instances';
+import { distinct, matches, pairsOf } from '../catalog/search';
+import type { Check, Instance } from '../catalog/types';
+import { Filter, NoMatch, SearchField } from '../design/Filters';
+import { type Column, Table } from '../design/Table';
+import { Tags } from '../design/Tags';
+import { decidingCheck, reasonOf, stateOf } from '../health/health';
+import { StateFilter, useStateColumn } from '../health/stateControls';
+import { compareNames } from '../i18n/format';
+import { Link } from '../routing/Link';
+import { useSearchParam } from '../routing/location';
+import { paths } from '../routing/paths';
+import { useText } from './messages';
+
+/** What is named beside each instance: its node on the page of a service, its service on the page of a node. */
+type Beside = 'node' | 'service';
+
+type Row = ReturnType<typeof rowOf>;
+
+export function InstanceList({ dc, instances, beside }: { dc: string; instances: Instance[]; beside: Beside }) {
+  const t = useText();
+  const columns = useColumns(dc, beside);
+  const [search, setSearch] = useSearchParam('filter');
+  const [state, setState] = useSearchParam('status');
+  const [tag, setTag] = useSearchParam('tag');
+  const rows = useMemo(() => instances.map(rowOf).sort((a, b) => compareNames(a.id, b.id)), [instances]);
+  const shown = rows.filter(
+    (row) =>
+      matches(search, [row.id, row[beside], row.address, ...row.tags, ...row.meta]) &&
+      (!state || row.state === state) &&
+      (!tag || row.tags.includes(tag)),
+  );
+  return (
+    <>
+      <div className="row">
+        <SearchField label={t.searchInstances} value={search} onChange={setSearch} />
+        <StateFilter value={state} onChange={setState} />
+        <Filter label={t.tag} value={tag} onChange={setTag} choices={distinct(rows.flatMap((row) => row.tags))} />
+      </div>
+      <div className="card">
+        {shown.length === 0 ? (
+          <NoMatch />
+        ) : (
+          <Table label={t.instances} rows={shown} columns={columns} keyOf={({ key }) => key} sortedBy="state" />
+        )}
+      </div>
+    </>
+  );
+}
+
+function rowOf(instance: Instance) {
+  const { Node, Service, Checks } = instance;
+  return {
+    key: instanceKey(instance),
+    id: Service.ID,
+    service: Service.Service,
+    node: Node.Node,
+    address: addressOf(instance),
+    tags: Service.Tags ?? [],
+    meta: pairsOf(Service.Meta),
+    checks: Checks,
+    state: stateOf(Checks),
+  };
+}
+
+function useColumns(dc: string, beside: Beside): Column<Row>[] {
+  const t = useText();
+  return [
+    {
+      id: 'id',
+      title: t.instance,
+      compare: (a, b) => compareNames(a.id, b.id),
+      cell: ({ id, service, node }) => (
+        <Link className="name" title={id} to={paths.instance(dc, service, node, id)}>
+          {id}
+        </Link>
+      ),
+    },
+    useStateColumn(),
+    {
+      id: beside,
+      title: t[beside],
+      compare: (a, b) => compareNames(a[beside], b[beside]),
+      cell: (row) => (
+        <Link title={row[beside]} to={paths[beside](dc, row[beside])}>
+          {row[beside]}
+        </Link>
+      ),
+    },
+    {
+      id: 'address',
+      title: t.address,
+      only: 'wide',
+      width: 170,
+      cell: ({ address }) => <code title={address}>{address}</code>,
+    },
+    { id: 'tags', title: t.tags, only: 'desktop', cell: ({ tags }) => <Tags tags={tags} shownMax={2} /> },
+    { id: 'checks', title: t.checks, only: 'desktop', width: '32%', cell: ({ checks }) => <Verdict checks={checks} /> },
+  ];
+}
+
+function Verdict({ checks }: { checks: Check[] }) {
+  const t = useText();
+  const check = decidingCheck(checks);
+  return check ? (
+    <span className="small" title={reasonOf(check)}>
+      {reasonOf(check)}
+    </span>
+  ) : (
+    <span className="muted small">{t.allPass(checks.length)}</span>
+  );
+}

@@ -1,0 +1,96 @@
+import { SearchX } from 'lucide-react';
+import { path } from '../api/url';
+import { dnsQuestion } from '../catalog/dns';
+import { addressOf, instancesOf, serversService } from '../catalog/instances';
+import { useNode } from '../catalog/queries';
+import type { Instance } from '../catalog/types';
+import { Card } from '../design/Card';
+import { Empty } from '../design/Empty';
+import { Facts } from '../design/Facts';
+import { Page } from '../design/Page';
+import { Tags } from '../design/Tags';
+import { Checks } from '../health/Checks';
+import { stateOf } from '../health/health';
+import { StateBadge } from '../health/StateBadge';
+import { formatAddress } from '../i18n/format';
+import { Loaded } from '../live/Loaded';
+import { Deregister } from '../registration/Deregister';
+import { Maintenance } from '../registration/Maintenance';
+import { Link } from '../routing/Link';
+import { navigate } from '../routing/location';
+import { paths } from '../routing/paths';
+import { useText } from './messages';
+
+export function InstancePage({ dc, name, node, id }: { dc: string; name: string; node: string; id: string }) {
+  const t = useText();
+  const live = useNode(dc, node);
+  const instance = live.data && instancesOf(live.data).find(({ Service }) => Service.ID === id);
+  const filter = `Node.Node == ${JSON.stringify(node)} and Service.ID == ${JSON.stringify(id)}`;
+  const missing = (
+    <Empty icon={SearchX} title={t.noInstance(id, node)}>
+      <Link className="button" to={paths.service(dc, name)}>
+        {t.otherInstances}
+      </Link>
+    </Empty>
+  );
+  return (
+    <Page
+      title={id}
+      crumbs={[
+        { label: t.services, to: paths.section(dc, 'services') },
+        { label: name, to: paths.service(dc, name) },
+      ]}
+      badges={instance && <StateBadge state={stateOf(instance.Checks)} />}
+      summary={instance && `${node} · ${addressOf(instance)}`}
+      actions={instance && name !== serversService && <Actions dc={dc} instance={instance} />}
+      question={{
+        http: path`/v1/health/service/${name}?dc=${dc}&filter=${filter}`,
+        dns: dnsQuestion(dc, 'service', name),
+      }}
+    >
+      <Loaded live={live} missing={missing}>
+        {() => (instance ? <Details dc={dc} instance={instance} /> : missing)}
+      </Loaded>
+    </Page>
+  );
+}
+
+function Actions({ dc, instance }: { dc: string; instance: Instance }) {
+  const subject = { dc, node: instance.Node, serviceId: instance.Service.ID, checks: instance.Checks };
+  return (
+    <>
+      <Maintenance subject={subject} instances={1} />
+      <Deregister subject={subject} onDone={() => navigate(paths.service(dc, instance.Service.Service))} />
+    </>
+  );
+}
+
+function Details({ dc, instance }: { dc: string; instance: Instance }) {
+  const t = useText();
+  const { Node, Service } = instance;
+  const tagged = Object.entries(Service.TaggedAddresses ?? {}).map(([tag, { Address, Port }]) => [
+    `${t.address} (${tag})`,
+    formatAddress(Address, Port),
+  ]);
+  const facts = {
+    [t.node]: <Link to={paths.node(dc, Node.Node)}>{Node.Node}</Link>,
+    [t.address]: addressOf(instance),
+    ...Object.fromEntries(tagged),
+    [t.tags]: <Tags tags={Service.Tags} shownMax={Infinity} />,
+    [t.kind]: Service.Kind || 'service',
+    [t.weights]: Service.Weights && t.weightsOf(Service.Weights.Passing, Service.Weights.Warning),
+  };
+  return (
+    <>
+      <Checks dc={dc} checks={instance.Checks} />
+      <div className="columns">
+        <Card title={t.registration}>
+          <Facts facts={facts} />
+        </Card>
+        <Card title={t.metadata}>
+          <Facts facts={Service.Meta} empty={t.noMetadata} />
+        </Card>
+      </div>
+    </>
+  );
+}

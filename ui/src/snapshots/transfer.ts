@@ -1,0 +1,25 @@
+import { ApiError } from '../api/ApiError';
+import { authorization } from '../api/client';
+import { type Query, withQuery } from '../api/url';
+
+/** Downloads a snapshot or, given a file, restores it. Not by `fetch`, which reports no progress of an upload. */
+export async function transferSnapshot(
+  query: Query,
+  file: File | undefined,
+  onProgress: (bytes: number) => void,
+): Promise<Blob> {
+  const request = new XMLHttpRequest();
+  request.open(file ? 'PUT' : 'GET', withQuery('/v1/snapshot', query));
+  for (const [name, value] of Object.entries(authorization())) request.setRequestHeader(name, value);
+  request.responseType = 'blob';
+  (file ? request.upload : request).addEventListener('progress', (event) =>
+    onProgress((event as ProgressEvent).loaded),
+  );
+  await new Promise((resolve) => {
+    request.onloadend = resolve;
+    request.send(file);
+  });
+  const answer: Blob = request.response ?? new Blob();
+  if (request.status !== 200) throw new ApiError(request.status, await answer.text());
+  return answer;
+}
