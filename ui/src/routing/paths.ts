@@ -1,4 +1,5 @@
 import { path } from '../api/url';
+import { encodeName, fitsInPath, isFolder } from '../kv/store/names';
 
 /** The addresses of pages. They have the shapes of Consul's console, so that bookmarks keep working. */
 export const paths = {
@@ -8,11 +9,11 @@ export const paths = {
     path`${dc}/services/${name}/instances/${node}/${id}`,
   node: (dc: string, name: string) => path`${dc}/nodes/${name}`,
   /** A key, or a folder if it is empty or ends with a slash. */
-  key: (dc: string, key: string) => path`${dc}/kv/` + encodeKey(key) + (key === '' || key.endsWith('/') ? '' : '/edit'),
+  key: (dc: string, key: string) => kv(dc, isFolder(key) ? key : `${key}/edit`),
+  kv,
 };
 
-/** Slashes stay readable unless the key has a segment that a browser or a server would remove from a path. */
-function encodeKey(key: string): string {
-  const encoded = encodeURIComponent(key);
-  return /(^|\/)(\/|\.\.?(\/|$))/.test(key) ? encoded : encoded.replaceAll('%2F', '/');
+/** What the agent would redirect or refuse in a path is given as a parameter. */
+function kv(dc: string, rest: string): string {
+  return path`${dc}/kv/` + (fitsInPath(rest) ? '' : '?path=') + encodeName(rest);
 }

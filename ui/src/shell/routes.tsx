@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { lazy, type ReactNode } from 'react';
 import { DatacentersPage } from '../datacenters/DatacentersPage';
 import { NodePage } from '../nodes/NodePage';
 import { NodesPage } from '../nodes/NodesPage';
@@ -9,6 +9,8 @@ import { InstancePage } from '../services/InstancePage';
 import { ServicePage } from '../services/ServicePage';
 import { ServicesPage } from '../services/ServicesPage';
 import { NoPage } from './NoPage';
+
+const KvPage = lazy(() => import('../kv/KvPage'));
 
 /** The values of a pattern; a route reads only those that its pattern names. */
 type Values = Record<'dc' | 'name' | 'node' | 'id' | 'rest', string>;
@@ -30,6 +32,7 @@ const routes: Record<string, (values: Values) => ReactNode> = {
   ':dc/datacenters/*': ({ dc }) => <DatacentersPage dc={dc} />,
 
   // The key/value store
+  ':dc/kv/*': ({ dc, rest }) => <KvPage dc={dc} rest={rest} />,
 
   // Everything else
   ':dc/:name/*': ({ dc, name }) => <NoPage dc={dc} section={name} />,

@@ -1,0 +1,222 @@
+import { readFileSync } from 'node:fs';
+import type { Locator, Page } from '@playwright/test';
+import type { Estate } from './estate/Estate';
+import { expect, expectAccessible, test } from './fixtures';
+
+const flagsMax = '18446744073709551615';
+
+const editor = (page: Page) => page.getByRole('textbox', { name: 'Value' });
+const row = (page: Page, name: string) => page.getByRole('treeitem', { name, exact: true });
+const press = (within: Page | Locator, name: string) => within.getByRole('button', { name, exact: true }).click();
+const numbered = (count: number) =>
+  Array.from({ length: count }, (_, n): [string, string] => [`t/a/${1000 + n}`, `${n}`]);
+
+async function confirm(page: Page, action: string) {
+  await press(page.getByRole('dialog'), action);
+  await expect(page.getByRole('dialog')).toBeHidden();
+}
+
+async function type(page: Page, text: string) {
+  await editor(page).press('Control+a');
+  await page.keyboard.insertText(text);
+  await expect(editor(page)).toHaveText(text);
+}
+
+async function save(page: Page) {
+  await press(page, 'Review and save');
+  await confirm(page, 'Save');
+}
+
+async function undo(page: Page) {
+  await press(page, 'Undo');
+  await expect(page.getByRole('button', { name: 'Undo' })).toBeHidden();
+}
+
+async function downloaded(page: Page, button: string) {
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
+  return readFileSync(await download.path());
+}
+
+const choose = (page: Page, buffer: Buffer) =>
+  page.locator('[type="file"]').setInputFiles({ name: 'file', mimeType: 'text/plain', buffer });
+
+/** The keys of these tests, with one character for each byte of a value. */
+async function stored(estate: Estate): Promise<Record<string, string>> {
+  const { Results } = JSON.parse(await estate.put('/v1/txn', [{ KV: { Verb: 'get-tree', Key: 't/' } }]));
+  return Object.fromEntries(
+    (Results ?? []).map(({ KV }: { KV: { Key: string; Value?: string } }) => [KV.Key, atob(KV.Value ?? '')]),
+  );
+}
+
+test.afterEach(({ estate }) => estate.send('DELETE', '/v1/kv/t/?recurse'));
+
+test('a key is created, validated, saved after a diff, and restored', async ({ page, estate }) => {
+  await page.goto('dc1/kv/t/');
+  await page.getByRole('link', { name: 'New key' }).click();
+  await page.getByRole('textbox', { name: 'Key' }).fill('t/app.json');
+  await type(page, '{"n": }');
+  await expect(page.getByText('Invalid JSON in line 1')).toBeVisible();
+  await page.keyboard.press('Control+s');
+  await expect(page.getByRole('button', { name: 'Save with errors' })).toBeVisible();
+  await confirm(page, 'Cancel');
+  await type(page, '{"n": 1}');
+  await save(page);
+  await expect(page.getByText('Not locked')).toBeVisible();
+
+  await type(page, '{"n": 2}');
+  await press(page, 'Review and save');
+  await expect(page.locator('del, ins')).toHaveText(['{"n": 1}', '{"n": 2}']);
+  await confirm(page, 'Save');
+  expect(await stored(estate)).toEqual({ 't/app.json': '{"n": 2}' });
+  await undo(page);
+  await expect(editor(page)).toHaveText('{"n": 1}');
+});
+
+test('of two people who edit one key, neither overwrites the other unseen', async ({ page, context, estate }) => {
+  await estate.putKeys([['t/k', 'first']]);
+  const other = await context.newPage();
+  for (const person of [page, other]) await person.goto('dc1/kv/t/k/edit');
+  await type(page, 'mine');
+  await type(other, 'theirs');
+  await save(other);
+  await expect(page.getByText('while you were editing')).toBeVisible();
+
+  await press(page, 'Review and save');
+  await press(page, 'Save');
+  await expect(page.locator('del, ins')).toHaveText(['first', 'theirs', 'theirs', 'mine']);
+  await expectAccessible(page);
+  await estate.putKeys([['t/k', 'third']]);
+  await press(page, 'Overwrite with mine');
+  await expect(page.locator('del, ins')).toHaveText(['first', 'third', 'third', 'mine']);
+  await confirm(page, 'Overwrite with mine');
+  await expect(editor(other)).toHaveText('mine');
+
+  await press(other, 'Undo');
+  await expect(other.getByText('their change was kept')).toBeVisible();
+  expect(await stored(estate)).toEqual({ 't/k': 'mine' });
+});
+
+test('a new key does not replace one that exists, and leaving an edit asks first', async ({ page, estate }) => {
+  await estate.putKeys([['t/k', 'there']]);
+  await page.goto('dc1/kv/t/create');
+  await page.getByRole('textbox', { name: 'Key' }).fill('t/k');
+  await type(page, 'new');
+  await Promise.all([page.waitForEvent('dialog').then((question) => question.dismiss()), row(page, 't/k').click()]);
+  await press(page, 'Review and save');
+  await press(page, 'Save');
+  await confirm(page, 'Discard mine');
+  await expect(editor(page)).toHaveText('there');
+});
+
+test('keys with odd names are opened, reloaded and saved with their line ends', async ({ page, estate }) => {
+  const values = { 't//a': 'a\r\nb', 't/../a': 'a\rb\n\r\n', 't/键 ?#%2F+/edit': 'a' };
+  await estate.putKeys(Object.entries(values));
+  await page.goto('dc1/kv');
+  for (const [key, value] of Object.entries(values)) {
+    await page.getByRole('searchbox').fill(key);
+    await row(page, key).click();
+    await page.reload();
+    await editor(page).press('Control+End');
+    await page.keyboard.type('!');
+    await save(page);
+    expect((await stored(estate))[key]).toBe(`${value}!`);
+  }
+});
+
+test('a binary value too large for a transaction keeps its bytes and flags', async ({ page, estate }) => {
+  const bytes = Buffer.alloc(500_000, 'ff00c3', 'hex');
+  await estate.put(`/v1/kv/t/a?flags=${flagsMax}`, 'text');
+  await page.goto('dc1/kv/t/a/edit');
+  await choose(page, bytes);
+  await save(page);
+  await press(page, 'Move');
+  await page.getByLabel('Destination').fill('t/b');
+  await confirm(page, 'Move 1 key');
+  await expect(page.locator('h1')).toHaveText('b');
+  await expect(page.getByLabel('Flags')).toHaveValue(flagsMax);
+  expect((await downloaded(page, 'Download the value')).equals(bytes)).toBe(true);
+  expect(Object.keys(await stored(estate))).toEqual(['t/b']);
+});
+
+test('deleting a folder counts its keys, spares a later one, and is undone', async ({ page, estate }) => {
+  await estate.putKeys([...numbered(150), ['t/ab', 'beside']]);
+  const before = await stored(estate);
+  await page.goto('dc1/kv/t/a/');
+  await press(page, 'Delete');
+  await page.getByLabel('Type “150” to confirm').fill('150');
+  await estate.putKeys([['t/a/later', 'x']]);
+  await confirm(page, 'Delete 150 keys');
+  expect(await stored(estate)).toEqual({ 't/ab': 'beside', 't/a/later': 'x' });
+  await undo(page);
+  expect(await stored(estate)).toEqual({ ...before, 't/a/later': 'x' });
+});
+
+test('a move that is stopped or meets a change loses nothing, continues, and is undone', async ({ page, estate }) => {
+  await estate.putKeys(numbered(100));
+  const before = await stored(estate);
+  await page.goto('dc1/kv/t/a/');
+  await press(page, 'Move');
+  await page.getByLabel('Destination').fill('t/b');
+  await page.route('**/v1/txn*', (route) => press(page, 'Stop').then(() => route.continue()), { times: 1 });
+  await press(page, 'Move 100 keys');
+  await expect(page.getByText('Stopped after 42 of 100 keys')).toBeVisible();
+  expect(Object.values(await stored(estate)).sort()).toEqual(Object.values(before).sort());
+
+  await expect(page.getByRole('button', { name: 'Move 58 keys' })).toBeEnabled();
+  await estate.putKeys([['t/a/1099', 'changed']]);
+  await press(page, 'Move 58 keys');
+  await expect(page.getByText('their change was kept')).toBeVisible();
+  await confirm(page, 'Move 16 keys');
+  expect(await estate.get('/v1/kv/t/?keys&separator=/')).toEqual(['t/b/']);
+  await undo(page);
+  expect(await stored(estate)).toEqual({ ...before, 't/a/1099': 'changed' });
+});
+
+test('rows selected with the keyboard are copied, over existing keys only if asked', async ({ page, estate }) => {
+  await estate.putKeys([...numbered(3), ['t/b/1001', 'old']]);
+  await page.goto('dc1/kv/t/');
+  await expect(row(page, 't/a/')).toBeVisible();
+  for (const key of ['ArrowDown', 'ArrowRight', 'ArrowRight', 'Space', 'Shift+ArrowDown'])
+    await page.getByRole('tree').press(key);
+  await press(page.getByRole('region', { name: 'Keys', exact: true }), 'Copy');
+  await page.getByLabel('Destination').fill('t/b/');
+  await expect(page.getByRole('button', { name: 'Copy 1 key' })).toBeEnabled();
+  await page.getByLabel('Replace 1 key').check();
+  await expectAccessible(page);
+  await confirm(page, 'Copy 2 keys');
+  expect(await stored(estate)).toEqual({ ...Object.fromEntries(numbered(3)), 't/b/1000': '0', 't/b/1001': '1' });
+});
+
+test('an import is exported again byte for byte', async ({ page, estate }) => {
+  const file = `[\n\t{\n\t\t"key": "t/a",\n\t\t"flags": ${flagsMax},\n\t\t"value": "/wA="\n\t}\n]\n`;
+  await page.goto('dc1/kv/t/');
+  await press(page, 'Import');
+  await choose(page, Buffer.from('[{"key": "a", "value": "?"}]'));
+  await expect(page.getByText('not a valid export')).toBeVisible();
+  await choose(page, Buffer.from(file));
+  await expectAccessible(page);
+  await confirm(page, 'Import 1 key');
+  expect(await stored(estate)).toEqual({ 't/a': '\xff\0' });
+  expect(String(await downloaded(page, 'Export'))).toBe(file);
+});
+
+test('a locked key shows its session, which can be invalidated', async ({ page, estate }) => {
+  const { ID } = JSON.parse(await estate.put('/v1/session/create', { Name: 'holder', NodeChecks: [] }));
+  await estate.put(`/v1/kv/t/lock?acquire=${ID}`, 'x');
+  await page.goto('dc1/kv/t/lock/edit');
+  await press(page, 'Invalidate session');
+  await expect(page.getByRole('dialog')).toContainText('holder');
+  await confirm(page, 'Invalidate session');
+  await expect(page.getByText('Not locked')).toBeVisible();
+});
+
+test('of 5,000 rows few are rendered, and the keyboard reaches the last', async ({ page }) => {
+  await page.goto('dc1/kv');
+  await page.getByRole('searchbox').fill('FLAG tenants');
+  await expect(page.getByText('5,000 keys')).toBeVisible();
+  await page.getByRole('tree').press('End');
+  await expect(row(page, 'tenants/t9/flag-98')).toBeInViewport();
+  expect(await page.getByRole('treeitem').count()).toBeLessThan(100);
+  await page.keyboard.press('Enter');
+  await expect(page.locator('h1')).toHaveText('flag-99');
+});

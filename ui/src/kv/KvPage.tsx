@@ -1,0 +1,77 @@
+import './kv.css';
+import { Plus, Upload } from 'lucide-react';
+import { lazy, Suspense } from 'react';
+import { withQuery } from '../api/url';
+import { Page } from '../design/Page';
+import { Loaded, Loading } from '../live/Loaded';
+import { Link } from '../routing/Link';
+import { useSearchParam } from '../routing/location';
+import { paths } from '../routing/paths';
+import { ActionDialog, pendingAction } from './actions/ActionDialog';
+import { UndoBar } from './actions/UndoBar';
+import { FolderPanel } from './FolderPanel';
+import { useText } from './messages';
+import { apiPathOf, asFolder, fitsInPath, foldersIn, lastPartOf, parentOf } from './store/names';
+import { TreePanel } from './tree/TreePanel';
+import { useKeys } from './useKeys';
+
+// These two load the editor and the parsers.
+const KeyPanel = lazy(() => import('./editor/KeyPanel'));
+const NewKeyPanel = lazy(() => import('./editor/NewKeyPanel'));
+
+/** The tree beside a folder (`a/`), a key (`a/b/edit`) or the form for a new key (`a/create`). */
+export default function KvPage({ dc, rest }: { dc: string; rest: string }) {
+  const t = useText();
+  const { view, name } = placeOf(useSearchParam('path')[0] || rest);
+  const { live, keys } = useKeys(dc);
+  const folder = view === 'key' ? parentOf(name) : name;
+  const crumbs = ['', ...foldersIn(parentOf(name))].map((it) => ({
+    label: it ? lastPartOf(it).slice(0, -1) || '/' : t.title,
+    to: paths.key(dc, it),
+  }));
+  const actions = (
+    <>
+      <Link className={`button ${view === 'folder' ? 'primary' : ''}`} to={paths.kv(dc, `${folder}create`)}>
+        <Plus />
+        {t.newKey}
+      </Link>
+      <button type="button" className="button" onClick={() => pendingAction.set({ kind: 'import', names: [folder] })}>
+        <Upload />
+        {t.import}
+      </button>
+    </>
+  );
+  const http = withQuery(apiPathOf(name), { dc, keys: view !== 'key', raw: view === 'key' });
+
+  return (
+    <Page
+      title={lastPartOf(name) || t.title}
+      crumbs={name ? crumbs : undefined}
+      actions={actions}
+      question={fitsInPath(name) ? { http } : undefined}
+    >
+      <UndoBar dc={dc} />
+      <Loaded live={live.data === null ? { data: keys } : live}>
+        {() => (
+          <div className={`kv-panels shows-${view}`}>
+            {keys.length > 0 && <TreePanel dc={dc} keys={keys} current={name} />}
+            <div className="stack grow">
+              <Suspense key={name} fallback={<Loading />}>
+                {view === 'folder' && <FolderPanel dc={dc} keys={keys} folder={name} />}
+                {view === 'key' && <KeyPanel dc={dc} name={name} />}
+                {view === 'new' && <NewKeyPanel dc={dc} folder={name} />}
+              </Suspense>
+            </div>
+          </div>
+        )}
+      </Loaded>
+      <ActionDialog dc={dc} current={name} />
+    </Page>
+  );
+}
+
+function placeOf(rest: string) {
+  if (rest.endsWith('/edit')) return { view: 'key', name: parentOf(rest).slice(0, -1) } as const;
+  if (lastPartOf(rest) === 'create') return { view: 'new', name: parentOf(rest) } as const;
+  return { view: 'folder', name: asFolder(rest) } as const;
+}

@@ -1,0 +1,33 @@
+import { useEffect } from 'react';
+import { navigate } from '../../routing/location';
+import { paths } from '../../routing/paths';
+import { createStore, useStore } from '../../state/store';
+import { DeleteDialog } from './DeleteDialog';
+import { ImportDialog } from './ImportDialog';
+import { TransferDialog } from './TransferDialog';
+
+interface Action {
+  kind: 'copy' | 'move' | 'delete' | 'import';
+  names: string[];
+  onDone?: () => void;
+}
+
+/** Kept outside the button that asked for it, which disappears with the keys that the action removes. */
+export const pendingAction = createStore<Action | undefined>(undefined);
+
+const close = () => pendingAction.set(undefined);
+
+export function ActionDialog({ dc, current }: { dc: string; current: string }) {
+  const action = useStore(pendingAction);
+  useEffect(() => close, []);
+  if (!action) return null;
+
+  const { kind, names } = action;
+  function onDone(next: string) {
+    action?.onDone?.();
+    if (names.includes(current)) navigate(paths.key(dc, next));
+  }
+  if (kind === 'import') return <ImportDialog dc={dc} folder={names[0] ?? ''} onClose={close} />;
+  if (kind === 'delete') return <DeleteDialog dc={dc} names={names} onDone={onDone} onClose={close} />;
+  return <TransferDialog dc={dc} kind={kind} names={names} onDone={onDone} onClose={close} />;
+}

@@ -1,0 +1,43 @@
+import { Confirm } from '../../design/Confirm';
+import { commonFolder } from '../store/names';
+import { deletionOf } from '../store/steps';
+import { KeySample } from './KeySample';
+import { useText } from './messages';
+import { useSources } from './useSources';
+import { useUndoableWork } from './useWork';
+
+interface Props {
+  dc: string;
+  names: string[];
+  onDone: (next: string) => void;
+  onClose: () => void;
+}
+
+/** From this many keys on, their number must be typed. */
+const manyKeys = 100;
+
+/** Deletes exactly the keys that it has counted: a key that is added meanwhile stays. */
+export function DeleteDialog({ dc, names, onDone, onClose }: Props) {
+  const t = useText();
+  const work = useUndoableWork(dc, 'delete');
+  const { entries, notice } = useSources(dc, names, work.failures, true);
+  async function confirm() {
+    await work.run(entries.map((entry) => [deletionOf(entry)]));
+    onDone(commonFolder(names));
+  }
+  return (
+    <Confirm
+      title={t.titleOf(t.delete, names, dc)}
+      action={`${t.delete} ${t.keyCount(entries.length)}`}
+      isDestructive
+      isDisabled={entries.length === 0}
+      word={entries.length >= manyKeys ? String(entries.length) : undefined}
+      onConfirm={confirm}
+      onClose={onClose}
+    >
+      {notice}
+      <KeySample entries={entries} />
+      {work.bar ?? <p className="muted">{t.undoHint}</p>}
+    </Confirm>
+  );
+}

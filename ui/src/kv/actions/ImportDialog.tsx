@@ -1,0 +1,64 @@
+import { useMemo, useState } from 'react';
+import { messageOf } from '../../api/ApiError';
+import { Confirm } from '../../design/Confirm';
+import { formatBytes } from '../../i18n/format';
+import { NameField } from '../NameField';
+import type { NamedContent } from '../store/entry';
+import { readExport } from '../store/exportFormat';
+import { asFolder, fitsInPath } from '../store/names';
+import { useText } from './messages';
+import { useUndoableWork } from './useWork';
+import { useWrites } from './useWrites';
+
+/** The tab holds the file several times over. The command line imports larger ones. */
+const fileBytesMax = 128 * 1024 ** 2;
+
+export function ImportDialog({ dc, folder, onClose }: { dc: string; folder: string; onClose: () => void }) {
+  const t = useText();
+  const [entries, setEntries] = useState<NamedContent[]>([]);
+  const [fault, setFault] = useState('');
+  const [prefix, setPrefix] = useState(folder);
+  const work = useUndoableWork(dc, 'import');
+  const writes = useMemo(
+    () => entries.map((entry) => ({ ...entry, key: asFolder(prefix) + entry.key })),
+    [entries, prefix],
+  );
+  const { count, preview, plan } = useWrites(dc, writes);
+
+  async function read(file: File | undefined) {
+    setEntries([]);
+    setFault('');
+    if (!file) return;
+    if (file.size > fileBytesMax) return setFault(t.fileTooLarge(formatBytes(fileBytesMax)));
+    try {
+      const found = readExport(await file.text());
+      setEntries(found);
+      // An export has whole names: one of this folder goes back to where it came from.
+      if (prefix === folder && found.every(({ key }) => key.startsWith(folder))) setPrefix('');
+    } catch (error) {
+      setFault(t.noExport(messageOf(error)));
+    }
+  }
+
+  return (
+    <Confirm
+      title={t.importTitle(dc)}
+      action={`${t.import} ${t.keyCount(count)}`}
+      isDisabled={count === 0 || !fitsInPath(prefix)}
+      onConfirm={async () => work.run(await plan())}
+      onClose={onClose}
+    >
+      <label className="field">
+        {t.file}
+        <input type="file" onChange={(event) => read(event.target.files?.[0])} />
+      </label>
+      {fault && (
+        <p className="notice critical" role="alert">
+          {fault}
+        </p>
+      )}
+      <NameField label={t.prefix} value={prefix} onChange={setPrefix} />
+      {work.bar ?? preview}
+    </Confirm>
+  );
+}

@@ -1,0 +1,55 @@
+import { useMemo, useState } from 'react';
+import { Confirm } from '../../design/Confirm';
+import { NameField } from '../NameField';
+import { fitsInPath } from '../store/names';
+import { useText } from './messages';
+import { destinationOf, originOf, renamed } from './transfer';
+import { useSources } from './useSources';
+import { useUndoableWork } from './useWork';
+import { useWrites } from './useWrites';
+
+interface Props {
+  dc: string;
+  kind: 'copy' | 'move';
+  names: string[];
+  onDone: (next: string) => void;
+  onClose: () => void;
+}
+
+export function TransferDialog({ dc, kind, names, onDone, onClose }: Props) {
+  const t = useText();
+  const isMove = kind === 'move';
+  const origin = useMemo(() => originOf(names), [names]);
+  const [typed, setTyped] = useState(origin);
+  const destination = destinationOf(origin, typed);
+  const work = useUndoableWork(dc, kind);
+  const { entries, notice } = useSources(dc, names, work.failures, isMove);
+  const writes = useMemo(
+    () =>
+      renamed(entries, origin, destination)?.map(({ source, key }) => ({
+        ...source,
+        key,
+        movedFrom: isMove ? source : undefined,
+      })),
+    [entries, origin, destination, isMove],
+  );
+  const { count, preview, plan } = useWrites(dc, writes ?? []);
+  async function confirm() {
+    await work.run(await plan());
+    onDone(destination);
+  }
+  return (
+    <Confirm
+      title={t.titleOf(t[kind], names, dc)}
+      action={`${t[kind]} ${t.keyCount(writes ? count : entries.length)}`}
+      isDisabled={count === 0 || !fitsInPath(typed)}
+      onConfirm={confirm}
+      onClose={onClose}
+    >
+      <NameField label={t.destination} value={typed} onChange={setTyped} />
+      {notice}
+      {!writes && <p className="muted">{destination === origin ? t.enterDestination : t.overlap}</p>}
+      {work.bar ?? preview}
+    </Confirm>
+  );
+}

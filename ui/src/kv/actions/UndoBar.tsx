@@ -1,0 +1,44 @@
+import { Undo2, X } from 'lucide-react';
+import { useState } from 'react';
+import { toast } from '../../design/Toasts';
+import { ActionError } from '../../live/ActionError';
+import { useStore } from '../../state/store';
+import { lastChange } from './lastChange';
+import { useText } from './messages';
+import { useWork } from './useWork';
+
+/** Says what was just changed, and takes it back unless somebody has changed the same keys since. */
+export function UndoBar({ dc }: { dc: string }) {
+  const t = useText();
+  const change = useStore(lastChange);
+  const [failure, setFailure] = useState<{ error: unknown; change: unknown }>();
+  const work = useWork(dc, ({ length }) => {
+    if (change && lastChange.get() === change) lastChange.set({ ...change, undo: change.undo.slice(length) });
+  });
+  const first = change?.undo[0]?.[0];
+  if (change?.dc !== dc || !first) return null;
+
+  const undo = () =>
+    work.run(change.undo).then(
+      () => toast(t.undone),
+      (error) => setFailure({ error, change: lastChange.get() }),
+    );
+  return (
+    <div className="stack tight">
+      <div className="notice accent row kv-undo">
+        <span className="grow" role="status">
+          {t[`${change.kind}Done`](change.undo.length === 1 ? first.key : t.keyCount(change.undo.length))}
+        </span>
+        <button type="button" className="button small" disabled={Boolean(work.bar)} onClick={undo}>
+          <Undo2 />
+          {t.undo}
+        </button>
+        <button type="button" className="icon-button" aria-label={t.dismiss} onClick={() => lastChange.set(undefined)}>
+          <X />
+        </button>
+      </div>
+      {work.bar}
+      {failure?.change === change && <ActionError error={failure.error} />}
+    </div>
+  );
+}

@@ -1,0 +1,18 @@
+import type { Entry } from '../store/entry';
+import { asFolder, commonFolder, isFolder, lastPartOf } from '../store/names';
+
+/** The beginning of the keys that a copy or move replaces: the one name itself, or the folder that contains several. */
+export const originOf = (names: string[]) => (names.length === 1 ? (names[0] ?? '') : commonFolder(names));
+
+/** A folder goes to a folder. A key that goes to a folder keeps its name. */
+export function destinationOf(origin: string, typed: string): string {
+  if (isFolder(origin)) return asFolder(typed);
+  return isFolder(typed) ? typed + lastPartOf(origin) : typed;
+}
+
+/** Each entry with its new key; undefined if one would lose its name or overwrite another of the entries. */
+export function renamed(entries: Entry[], origin: string, destination: string) {
+  const sources = new Set(entries.map(({ key }) => key));
+  const pairs = entries.map((source) => ({ source, key: destination + source.key.slice(origin.length) }));
+  return pairs.some(({ key }) => key === '' || sources.has(key)) ? undefined : pairs;
+}

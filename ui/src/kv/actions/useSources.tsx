@@ -1,0 +1,24 @@
+import { useCallback } from 'react';
+import { ActionError } from '../../live/ActionError';
+import { Loading } from '../../live/Loaded';
+import type { Entry } from '../store/entry';
+import { isGarbled } from '../store/names';
+import { readAll } from '../store/requests';
+import { useAnswer } from '../useAnswer';
+import { useText } from './messages';
+
+const none: Entry[] = [];
+
+/** The entries that an action applies to, with what the reader must know about them. They are read again after a failure. */
+export function useSources(dc: string, names: string[], failures: number, areRemoved: boolean) {
+  const t = useText();
+  const read = useCallback(async () => ({ failures, entries: await readAll(dc, names) }), [dc, names, failures]);
+  const { data: answer, error } = useAnswer(read);
+  const data = answer?.failures === failures && answer.entries;
+  if (!data) return { entries: none, notice: error ? <ActionError error={error} /> : <Loading /> };
+
+  const garbled = data.find(({ key }) => isGarbled(key));
+  if (garbled) return { entries: none, notice: <p className="notice critical">{t.garbled(garbled.key)}</p> };
+  const locks = areRemoved ? data.filter((entry) => entry.session).length : 0;
+  return { entries: data, notice: locks > 0 && <p className="notice warning">{t.locksLost(locks)}</p> };
+}

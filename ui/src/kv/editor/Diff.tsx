@@ -1,0 +1,55 @@
+import { useMemo } from 'react';
+import { formatBytes } from '../../i18n/format';
+import { decodeText, sizeOf } from '../store/bytes';
+import type { Content } from '../store/entry';
+import { diffLines } from './diffLines';
+import { useText } from './messages';
+
+/** More than a person reviews; the number of the others is shown. */
+const linesMax = 2000;
+
+const elements = { added: 'ins', removed: 'del', same: 'span', gap: 'span' } as const;
+
+export function Diff({ title, before, after }: { title: string; before: Content | null; after: Content }) {
+  const t = useText();
+  const { value, flags } = before ?? { value: '', flags: '0' };
+  return (
+    <section className="stack tight" aria-label={title}>
+      <h3>{title}</h3>
+      {value === after.value ? (
+        <p className="muted">{before ? t.sameValue : t.emptyValue}</p>
+      ) : (
+        <ValueDiff before={value} after={after.value} />
+      )}
+      {flags !== after.flags && (
+        <p className="notice">
+          {t.flags}: {flags} → {after.flags}
+        </p>
+      )}
+    </section>
+  );
+}
+
+function ValueDiff({ before, after }: { before: string; after: string }) {
+  const t = useText();
+  const lines = useMemo(() => {
+    const [old, fresh] = [decodeText(before), decodeText(after)];
+    return old === undefined || fresh === undefined ? undefined : diffLines(old, fresh);
+  }, [before, after]);
+  if (!lines)
+    return <p className="notice">{t.binary(`${formatBytes(sizeOf(before))} → ${formatBytes(sizeOf(after))}`)}</p>;
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it.
+    <div className="kv-diff mono" tabIndex={0}>
+      {lines.slice(0, linesMax).map(({ kind, text, number }) => {
+        const Line = elements[kind];
+        return (
+          <Line key={kind + number} data-number={kind === 'gap' ? '' : number}>
+            {text}
+          </Line>
+        );
+      })}
+      {lines.length > linesMax && <span>{t.moreLines(lines.length - linesMax)}</span>}
+    </div>
+  );
+}

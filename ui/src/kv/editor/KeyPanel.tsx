@@ -1,0 +1,87 @@
+import { SearchX } from 'lucide-react';
+import { useState } from 'react';
+import { Card } from '../../design/Card';
+import { Empty } from '../../design/Empty';
+import { Facts } from '../../design/Facts';
+import { formatBytes } from '../../i18n/format';
+import { Failed, Loading } from '../../live/Loaded';
+import { useLeaveGuard } from '../../routing/location';
+import { Actions } from '../actions/Actions';
+import { sizeOf } from '../store/bytes';
+import { type Content, type Entry, isSameContent } from '../store/entry';
+import { isFolder, isGarbled } from '../store/names';
+import { LockCard } from './LockCard';
+import { useText } from './messages';
+import { SaveDialog } from './SaveDialog';
+import { useEntry } from './useEntry';
+import { ValueForm } from './ValueForm';
+
+/** A key's value, which follows the store until the reader edits it. */
+export default function KeyPanel({ dc, name }: { dc: string; name: string }) {
+  const t = useText();
+  const [{ data: entry, error }, show] = useEntry(dc, name);
+  const [draft, setDraft] = useState<{ base: Entry; content: Content }>();
+  const [review, setReview] = useState<{ problem: string }>();
+  useLeaveGuard(draft && t.leave);
+
+  const base = draft?.base ?? entry;
+  if (base === undefined) return error ? <Failed error={error} /> : <Loading />;
+  if (base === null)
+    return (
+      <div className="card">
+        <Empty icon={SearchX} title={t.missing}>
+          {isGarbled(name) ? t.garbled : t.missingAdvice}
+        </Empty>
+      </div>
+    );
+
+  function finish(stored: Entry | null) {
+    show(stored);
+    setDraft(undefined);
+  }
+  return (
+    <>
+      <Card
+        title={t.value}
+        aside={
+          draft ? (
+            <span className="badge warning">{t.unsaved}</span>
+          ) : (
+            !isFolder(name) && <Actions dc={dc} names={[name]} />
+          )
+        }
+      >
+        <ValueForm
+          name={name}
+          content={draft?.content ?? base}
+          original={base.value}
+          canSave={Boolean(draft)}
+          onChange={(content) => setDraft(isSameContent(content, base) ? undefined : { base, content })}
+          onDiscard={draft && (() => setDraft(undefined))}
+          onReview={(problem) => setReview({ problem })}
+        />
+      </Card>
+      {!review && entry?.index !== base.index && (
+        <p className="notice warning" role="alert">
+          {t.changedMeanwhile}
+        </p>
+      )}
+      {entry?.session && <LockCard key={entry.session} dc={dc} id={entry.session} />}
+      {entry && (
+        <Card title={t.details}>
+          <Facts
+            facts={{
+              [t.key]: <code>{name}</code>,
+              [t.size]: formatBytes(sizeOf(entry.value)),
+              [t.modifyIndex]: entry.index,
+              [t.lock]: entry.session ? t.locked : t.notLocked,
+            }}
+          />
+        </Card>
+      )}
+      {review && draft && (
+        <SaveDialog dc={dc} name={name} {...draft} {...review} onDone={finish} onClose={() => setReview(undefined)} />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,81 @@
+import { useRef, useState } from 'react';
+import { Confirm } from '../../design/Confirm';
+import { refresh } from '../../live/queries';
+import { lastChange } from '../actions/lastChange';
+import { apply } from '../store/apply';
+import type { Content, Entry } from '../store/entry';
+import { Conflict, readKey } from '../store/requests';
+import { Diff } from './Diff';
+import { useText } from './messages';
+
+interface Props {
+  dc: string;
+  name: string;
+  /** The entry on which the edit began; null for a new key. */
+  base: Entry | null;
+  content: Content;
+  problem: string;
+  /** The edit was saved or given up. The argument is what the store has now. */
+  onDone: (stored: Entry | null) => void;
+  onClose: () => void;
+}
+
+/** Shows what a save changes. It replaces only the version that it shows: any other is a conflict, which is shown in turn. */
+export function SaveDialog({ dc, name, base, content, problem, onDone, onClose }: Props) {
+  const t = useText();
+  const [conflict, setConflict] = useState<{ theirs: Entry | null }>();
+  const before = conflict ? conflict.theirs : base;
+  const staysOpen = useRef(false);
+
+  async function save() {
+    try {
+      for await (const undo of apply(dc, [[{ key: name, before, after: content }]])) {
+        lastChange.set({ dc, kind: 'save', undo });
+        onDone(undo[0]?.[0]?.before ?? null);
+      }
+      refresh();
+    } catch (error) {
+      if (!(error instanceof Conflict)) throw error;
+      setConflict({ theirs: await readKey(dc, name) });
+      staysOpen.current = true;
+    }
+  }
+
+  function close() {
+    if (!staysOpen.current) onClose();
+    staysOpen.current = false;
+  }
+
+  return (
+    // A new dialog for each conflict moves the focus away from the button, so that a second Enter overwrites nothing.
+    <Confirm
+      key={before?.index}
+      title={conflict ? t.conflictTitle(name) : t.saveTitle(name)}
+      action={conflict ? t.overwrite : problem ? t.saveAnyway : t.save}
+      isWide
+      isDestructive={Boolean(conflict || problem)}
+      onConfirm={save}
+      onClose={close}
+    >
+      {conflict && (
+        <div className="notice warning row" role="alert">
+          <span className="grow">{!before ? t.conflictDeleted : base ? t.conflictChanged : t.conflictExists}</span>
+          <button
+            type="button"
+            className="button small"
+            onClick={() => {
+              onDone(before);
+              onClose();
+            }}
+          >
+            {t.keepTheirs}
+          </button>
+        </div>
+      )}
+      {problem && <p className="notice critical">{problem}</p>}
+      {before?.session && <p className="notice warning">{t.lockedAdvice}</p>}
+      {conflict?.theirs && base && <Diff title={t.theirChange} before={base} after={conflict.theirs} />}
+      <Diff title={t.yourChange} before={before} after={content} />
+    </Confirm>
+  );
+}

@@ -1,0 +1,54 @@
+import { Download, Upload } from 'lucide-react';
+import { useRef } from 'react';
+import { download } from '../../design/download';
+import { toast } from '../../design/Toasts';
+import { formatBytes } from '../../i18n/format';
+import { base64Of, bytesOf } from '../store/bytes';
+import { lastPartOf } from '../store/names';
+import { useText } from './messages';
+
+/** Sixteen times the default of `limits.kv_max_value_size`. The agent applies its own limit. */
+const fileBytesMax = 8 * 1024 ** 2;
+
+/** Saves a value as a file, and takes one from a file. */
+export function ValueFile({
+  name,
+  value,
+  onChange,
+}: {
+  name: string;
+  value: string;
+  onChange: (value: string) => void;
+}) {
+  const t = useText();
+  const input = useRef<HTMLInputElement>(null);
+  async function read(chooser: HTMLInputElement) {
+    const file = chooser.files?.[0];
+    if (file && file.size > fileBytesMax) toast(t.fileTooLarge(formatBytes(fileBytesMax)), 'critical');
+    else if (file) onChange(base64Of(new Uint8Array(await file.arrayBuffer())));
+    chooser.value = '';
+  }
+  return (
+    <div className="row">
+      <button
+        type="button"
+        className="icon-button"
+        title={t.download}
+        aria-label={t.download}
+        onClick={() => download(lastPartOf(name), new Blob([bytesOf(value)], { type: 'application/octet-stream' }))}
+      >
+        <Download />
+      </button>
+      <button
+        type="button"
+        className="icon-button"
+        title={t.upload}
+        aria-label={t.upload}
+        onClick={() => input.current?.click()}
+      >
+        <Upload />
+      </button>
+      <input ref={input} type="file" hidden onChange={(event) => read(event.target)} />
+    </div>
+  );
+}

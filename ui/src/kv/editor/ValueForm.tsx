@@ -1,0 +1,118 @@
+import './editor.css';
+import { Binary } from 'lucide-react';
+import { type KeyboardEvent, useDeferredValue, useMemo, useState } from 'react';
+import { Empty } from '../../design/Empty';
+import { formatBytes } from '../../i18n/format';
+import { decodeText, encodeText, sizeOf } from '../store/bytes';
+import { areValidFlags, type Content } from '../store/entry';
+import { CodeEditor } from './CodeEditor';
+import { type Format, formatOf, formats, problemOf } from './formats';
+import { useText } from './messages';
+import { ValueFile } from './ValueFile';
+
+interface Props {
+  name: string;
+  content: Content;
+  /** The value before editing. It decides the format, so that a typing error at the beginning does not end validation. */
+  original?: string;
+  canSave: boolean;
+  onChange: (content: Content) => void;
+  onDiscard?: () => void;
+  /** The argument says why the value is not valid; it is empty for a valid one. */
+  onReview: (problem: string) => void;
+}
+
+export function ValueForm({ name, content, original, canSave, onChange, onDiscard, onReview }: Props) {
+  const t = useText();
+  const text = useMemo(() => decodeText(content.value), [content.value]);
+  const originalText = useMemo(() => decodeText(original ?? ''), [original]);
+  const [chosen, setFormat] = useState<Format>();
+  const format = text === undefined ? 'text' : (chosen ?? formatOf(name, originalText || text));
+  const checked = useDeferredValue(text);
+  const problem = useMemo(() => (checked ? problemOf(format, checked) : undefined), [format, checked]);
+  const isReady = canSave && areValidFlags(content.flags);
+  const setValue = (value: string) => onChange({ ...content, value });
+
+  function review() {
+    const found = problemOf(format, text ?? '');
+    if (isReady) onReview(found ? t.invalid(format, found.line, found.detail) : '');
+  }
+
+  function onKeyDown(event: KeyboardEvent) {
+    if (event.key !== 's' || !(event.ctrlKey || event.metaKey)) return;
+    event.preventDefault();
+    review();
+  }
+
+  return (
+    <form
+      onKeyDown={onKeyDown}
+      onSubmit={(event) => {
+        event.preventDefault();
+        review();
+      }}
+    >
+      {text === undefined ? (
+        <Empty icon={Binary} title={t.binary(formatBytes(sizeOf(content.value)))}>
+          {t.binaryAdvice}
+        </Empty>
+      ) : (
+        <CodeEditor label={t.value} text={text} format={format} onChange={(edited) => setValue(encodeText(edited))} />
+      )}
+      <p className={`notice small kv-verdict ${problem ? 'critical' : ''}`} role="status">
+        {problem
+          ? t.invalid(format, problem.line, problem.detail)
+          : format === 'text' || !checked
+            ? t.notChecked
+            : t.valid(format)}
+      </p>
+      {!areValidFlags(content.flags) && (
+        <p className="notice small kv-verdict critical" role="alert">
+          {t.badFlags}
+        </p>
+      )}
+      <div className="row padded">
+        <select
+          aria-label={t.format}
+          value={format}
+          disabled={text === undefined}
+          onChange={(event) => setFormat(event.target.value as Format)}
+        >
+          {formats.map((it) => (
+            <option key={it} value={it}>
+              {it === 'text' ? t.plainText : it}
+            </option>
+          ))}
+        </select>
+        <label className="row">
+          {t.flags}
+          <input
+            className="mono"
+            inputMode="numeric"
+            maxLength={20}
+            size={Math.max(3, content.flags.length)}
+            value={content.flags}
+            onChange={(event) => onChange({ ...content, flags: event.target.value })}
+          />
+        </label>
+        <ValueFile name={name} value={content.value} onChange={setValue} />
+        <div className="row kv-submit">
+          {onDiscard && (
+            <button type="button" className="button" onClick={onDiscard}>
+              {t.discard}
+            </button>
+          )}
+          <button
+            type="submit"
+            className="button primary"
+            title="Ctrl+S"
+            aria-keyshortcuts="Control+S"
+            disabled={!isReady}
+          >
+            {t.review}
+          </button>
+        </div>
+      </div>
+    </form>
+  );
+}

@@ -1,0 +1,38 @@
+import { diffArrays } from 'diff';
+
+export interface DiffLine {
+  kind: 'same' | 'added' | 'removed' | 'gap';
+  text: string;
+  /** In the old text for a removed line, otherwise in the new one. */
+  number: number;
+}
+
+const contextLines = 3;
+
+/** The search is quadratic in the number of edits. With more, all lines are shown as replaced. */
+const editsMax = 1000;
+
+/** The changed lines with their neighbours, and a gap for each run of other lines. */
+export function diffLines(before: string, after: string): DiffLine[] {
+  const [old, fresh] = [linesOf(before), linesOf(after)];
+  const parts = diffArrays(old, fresh, { maxEditLength: editsMax }) ?? [
+    { value: old, removed: true, added: false },
+    { value: fresh, removed: false, added: true },
+  ];
+  let [oldNumber, newNumber] = [0, 0];
+  const lines = parts.flatMap(({ value, added, removed }) =>
+    value.map((text): DiffLine => {
+      if (!added) oldNumber++;
+      if (removed) return { kind: 'removed', text, number: oldNumber };
+      return { kind: added ? 'added' : 'same', text, number: ++newNumber };
+    }),
+  );
+  const isShown = (position: number) =>
+    lines.slice(Math.max(0, position - contextLines), position + contextLines + 1).some(({ kind }) => kind !== 'same');
+  return lines.flatMap((line, position): DiffLine[] => {
+    if (isShown(position)) return [line];
+    return position === 0 || isShown(position - 1) ? [{ ...line, kind: 'gap', text: '⋯' }] : [];
+  });
+}
+
+const linesOf = (text: string) => (text === '' ? [] : text.split('\n'));

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { diffLines } from './diffLines';
+import { type Format, formatOf, problemOf } from './formats';
+
+test.each<[Format, string, number | undefined]>([
+  ['JSON', '{"a": [1]}', undefined],
+  ['JSON', '{\n"a": x\n}', 2],
+  ['YAML', 'a: 1\n---\na: [2]', undefined],
+  ['YAML', 'a: 1\na: 2', 2],
+  ['HCL', '# c\njob "a" {\n n = -1.5 /* c */\n l = ["a", {b = 1},\n]\n t = <<EOF\n"{\nEOF\n}', undefined],
+  ['HCL', `a = "\${f("x")} $5"\nb = [for x in var.l : f(x)[0] if x != ""]\nc { d = 1 e = x ? 1 : 2 }`, undefined],
+  ['HCL', 'a = 1\nb = "x\n', 2],
+  ['HCL', 'a = [\n"x"\n"y"]', 3],
+  ['HCL', 'a {\nb = 1\n', 3],
+  ['HCL', 'a =\nb = 1', 1],
+  ['HCL', 'a = 1\n}', 2],
+  ['HCL', 'a = 1\n/* b', 2],
+])('%s %j has a problem in line %s', (format, text, line) => {
+  expect(problemOf(format, text)?.line).toBe(line);
+});
+
+test('deep nesting is a problem and no exception', () => {
+  expect(problemOf('HCL', `a = ${'['.repeat(100_000)}`)).toBeDefined();
+});
+
+test('the extension decides the format before the text does', () => {
+  expect([formatOf('a.yml', '{}'), formatOf('a', '{}'), formatOf('a', '[section]'), formatOf('a', 'a: 1\n')]).toEqual([
+    'YAML',
+    'JSON',
+    'text',
+    'YAML',
+  ]);
+});
+
+test('a diff has the changed lines, three around them, and one gap for the others', () => {
+  const lines = diffLines([...'abcdefg'].join('\n'), [...'abcdeXg'].join('\n'));
+  expect(lines.map(({ kind, number, text }) => `${kind} ${number}${text}`).join()).toBe(
+    'gap 1⋯,same 3c,same 4d,same 5e,removed 6f,added 6X,same 7g',
+  );
+});

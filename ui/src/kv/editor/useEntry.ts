@@ -1,0 +1,31 @@
+import { useCallback, useMemo, useState } from 'react';
+import { failureOf } from '../../api/ApiError';
+import type { Live } from '../../live/follow';
+import { useLive } from '../../live/useLive';
+import { useStore } from '../../state/store';
+import { lastChange } from '../actions/lastChange';
+import type { Entry } from '../store/entry';
+import { apiPathOf, fitsInPath } from '../store/names';
+import { readKey, readKeyStale } from '../store/requests';
+import { useAnswer } from '../useAnswer';
+
+/**
+ * Follows a key. The blocking query only says when to read, because its parser rounds flags. A key that no path can name is
+ * read again when the list of keys changes. The function that is returned shows an entry until the next read.
+ */
+export function useEntry(dc: string, key: string): [Live<Entry>, (entry: Entry | null) => void] {
+  const hasPath = fitsInPath(key);
+  const watched = useLive(apiPathOf(hasPath ? key : ''), { dc, keys: !hasPath });
+  const change = useStore(lastChange);
+  const read = watched.isStale && hasPath ? readKeyStale : readKey;
+  const answer = useAnswer(
+    useCallback(() => read(dc, key), [read, dc, key]),
+    useMemo(() => [watched, change], [watched, change]),
+  );
+  const [known, setKnown] = useState<{ data: Entry | null; replaces: Live<Entry> }>();
+  const shown = known?.replaces === answer ? known : answer;
+  return [
+    failureOf(answer.error) === 'denied' ? { error: answer.error } : shown,
+    (data) => setKnown({ data, replaces: answer }),
+  ];
+}

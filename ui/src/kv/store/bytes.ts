@@ -1,0 +1,26 @@
+export function bytesOf(base64: string) {
+  const binary = atob(base64);
+  return new Uint8Array(binary.length).map((_, position) => binary.charCodeAt(position));
+}
+
+export function base64Of(bytes: Uint8Array): string {
+  const sliceLength = 8192; // Each byte is an argument, and a call takes a limited number.
+  let binary = '';
+  for (let start = 0; start < bytes.length; start += sliceLength)
+    binary += String.fromCharCode(...bytes.subarray(start, start + sliceLength));
+  return btoa(binary);
+}
+
+export const sizeOf = (base64: string) => atob(base64).length;
+
+export const encodeText = (text: string) => base64Of(new TextEncoder().encode(text));
+
+/** Undefined for a binary value, which an editor could not give back byte for byte. */
+export function decodeText(base64: string): string | undefined {
+  try {
+    const text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytesOf(base64));
+    return text.includes('\0') ? undefined : text;
+  } catch {
+    return undefined;
+  }
+}

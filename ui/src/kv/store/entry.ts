@@ -1,0 +1,31 @@
+/** What a key holds, in forms that lose nothing. */
+export interface Content {
+  /** Base64. */
+  value: string;
+  /** Decimal digits: flags have 64 bits, and a number of JavaScript has 53. */
+  flags: string;
+}
+
+export interface NamedContent extends Content {
+  key: string;
+}
+
+export interface Entry extends NamedContent {
+  /** The index of the last change. */
+  index: number;
+  /** The session that holds the lock. */
+  session?: string;
+}
+
+export const isSameContent = (a: Content, b: Content) => a.value === b.value && a.flags === b.flags;
+
+export const areValidFlags = (flags: string) => /^(0|[1-9]\d{0,19})$/.test(flags) && BigInt(flags) < 2n ** 64n;
+
+// Neither pattern can match inside a string of JSON, where every quotation mark has a backslash before it.
+
+/** Like `JSON.parse`, but flags become strings. */
+export const parseWithFlags = (json: string) => JSON.parse(json.replace(/("flags"\s*:\s*)(\d+)/gi, '$1"$2"'));
+
+/** Like `JSON.stringify`, but flags become numbers. */
+export const stringifyWithFlags = (value: unknown, indent?: string) =>
+  JSON.stringify(value, null, indent).replace(/("flags": ?)"(\d+)"/gi, '$1$2');

@@ -1,0 +1,32 @@
+export const isFolder = (name: string) => name === '' || name.endsWith('/');
+
+export const asFolder = (name: string) => (isFolder(name) ? name : `${name}/`);
+
+/** The folder that contains a key or a folder. */
+export const parentOf = (name: string) => name.slice(0, name.slice(0, -1).lastIndexOf('/') + 1);
+
+export const lastPartOf = (name: string) => name.slice(parentOf(name).length);
+
+/** The folders in a name, outermost first: `a/` and `a/b/` for `a/b/c` and for `a/b/`. */
+export const foldersIn = (name: string) => [...name.matchAll(/\//g)].map(({ index }) => name.slice(0, index + 1));
+
+/** The innermost folder that contains all the names. */
+export function commonFolder(names: readonly string[]): string {
+  let folder = parentOf(names[0] ?? '');
+  for (const name of names) while (!parentOf(name).startsWith(folder)) folder = parentOf(folder);
+  return folder;
+}
+
+/** Leaves out the names that are inside another of them. */
+export const outermost = (names: ReadonlySet<string>) =>
+  [...names].filter((name) => !foldersIn(parentOf(name)).some((folder) => names.has(folder)));
+
+/** False where a path would be redirected to another key (`a//b`, `a/../b`) or refused (characters that do not print). */
+export const fitsInPath = (name: string) => !/(^|\/)(\/|\.\.?(\/|$))|(?! )[\p{C}\p{Z}]/u.test(name);
+
+export const encodeName = (name: string) => encodeURIComponent(name).replaceAll('%2F', '/');
+
+export const apiPathOf = (name: string) => `/v1/kv/${encodeName(name)}`;
+
+/** JSON replaces the bytes of a name that are no UTF-8, so the console does not know the real name. */
+export const isGarbled = (name: string) => name.includes('\uFFFD');

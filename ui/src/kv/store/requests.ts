@@ -1,0 +1,74 @@
+import { ApiError } from '../../api/ApiError';
+import { request } from '../../api/client';
+import type { Query } from '../../api/url';
+import { type Entry, parseWithFlags, stringifyWithFlags } from './entry';
+import { apiPathOf, fitsInPath, isFolder } from './names';
+import { operationsMax } from './steps';
+
+interface ApiEntry {
+  Key: string;
+  Value: string | null;
+  Flags: string;
+  ModifyIndex: number;
+  Session?: string;
+}
+
+/** A key was not as a write expected. */
+export class Conflict extends Error {}
+
+/** Null if the key does not exist. */
+export const readKey = async (dc: string, key: string) => (await read(dc, key, false))[0] ?? null;
+
+/** Those of the keys that exist. */
+export async function readKeys(dc: string, keys: string[]): Promise<Entry[]> {
+  const entries: Entry[] = [];
+  for (let start = 0; start < keys.length; start += operationsMax) {
+    const operations = keys.slice(start, start + operationsMax).map((Key) => ({ Verb: 'get-or-empty', Key }));
+    entries.push(...(await transact(dc, operations)));
+  }
+  return entries.filter((entry) => entry.index > 0);
+}
+
+/** The named keys, and all keys in the named folders. */
+export async function readAll(dc: string, names: readonly string[]): Promise<Entry[]> {
+  const parts = [
+    await readKeys(
+      dc,
+      names.filter((name) => !isFolder(name)),
+    ),
+  ];
+  for (const folder of names.filter(isFolder)) parts.push(await read(dc, folder, true));
+  return parts.flat();
+}
+
+export async function transact(dc: string, operations: object[]): Promise<Entry[]> {
+  const body = stringifyWithFlags(operations.map((KV) => ({ KV })));
+  const response = await request('PUT', '/v1/txn', { query: { dc }, body, accept: [409] });
+  const answer: { Results?: { KV: ApiEntry }[]; Errors?: { What: string }[] } = parseWithFlags(await response.text());
+  if (response.ok) return (answer.Results ?? []).map(({ KV }) => entryOf(KV));
+  const reason = answer.Errors?.[0]?.What ?? '';
+  if (reason.startsWith('failed ')) throw new Conflict(reason);
+  throw new ApiError(reason.startsWith('Permission denied') ? 403 : 409, reason);
+}
+
+/** Prefers a GET, which also works for clients that may not write (`allow_write_http_from`). */
+async function read(dc: string, name: string, recurse: boolean): Promise<Entry[]> {
+  if (!fitsInPath(name)) return recurse ? transact(dc, [{ Verb: 'get-tree', Key: name }]) : readKeys(dc, [name]);
+  return get(name, { dc, recurse });
+}
+
+/** Asks any server, which answers without a leader too. */
+export const readKeyStale = async (dc: string, key: string) => (await get(key, { dc, stale: true }))[0] ?? null;
+
+async function get(name: string, query: Query): Promise<Entry[]> {
+  const response = await request('GET', apiPathOf(name), { query, accept: [404] });
+  return response.ok ? parseWithFlags(await response.text()).map(entryOf) : [];
+}
+
+const entryOf = (entry: ApiEntry): Entry => ({
+  key: entry.Key,
+  value: entry.Value ?? '',
+  flags: entry.Flags,
+  index: entry.ModifyIndex,
+  session: entry.Session,
+});
