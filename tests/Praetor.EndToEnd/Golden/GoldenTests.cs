@@ -9,8 +9,9 @@ namespace Praetor.EndToEnd.Golden;
 public sealed class GoldenTests
 {
     // What has to hold at every push, and what takes minutes more; all owners on demand, with `tests/golden/run.py --all`.
+    // The floor of "console" leaves out two steps that match only in the first ten seconds of a server (catalog-overview).
     private static readonly string[] Owners = Repository.IsFull
-        ? ["store", "gossip", "discovery", "surface", "cluster"]
+        ? ["store", "gossip", "discovery", "surface", "cluster", "console"]
         : ["store", "gossip", "discovery"];
 
     [Fact]
