@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Brings what the tests need and the .NET SDK does not: Debian packages and the npm packages of tests/Praetor.EndToEnd.
+# Brings what the tests need and the .NET SDK does not: Debian packages and the npm packages of tests/Praetor.EndToEnd and ui.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -23,6 +23,9 @@ need nginx nginx-light
 need patroni patroni
 need /usr/share/doc/postgresql postgresql
 need /usr/lib/python3/dist-packages/consul python3-consul
+need chromium chromium
+need /usr/share/doc/fonts-inter fonts-inter
+need /usr/share/doc/fonts-wqy-microhei fonts-wqy-microhei
 need gcc gcc
 need /usr/include/zlib.h zlib1g-dev
 
@@ -48,4 +51,9 @@ fi
 
 if [ -f tests/Praetor.EndToEnd/package-lock.json ] && [ ! -d tests/Praetor.EndToEnd/node_modules ]; then
   npm ci --prefix tests/Praetor.EndToEnd --silent --no-audit --no-fund
+fi
+
+# Also after the lock file has changed: other versions would build another ui/dist.
+if [ ui/package-lock.json -nt ui/node_modules/.package-lock.json ]; then
+  npm ci --prefix ui --loglevel error --no-audit --no-fund
 fi

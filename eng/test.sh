@@ -101,5 +101,13 @@ for project in tests/*/*.csproj; do
   rm -f "$out"
 done
 
+echo "== console"
+out=$(mktemp)
+eng/console.sh 2>&1 | tee "$out" || true
+read -r good bad < <(sed -nE 's/^console: ([0-9]+) ok, ([0-9]+) not ok$/\1 \2/p' "$out") || { good=0 bad=1; }
+passed=$((passed + good))
+failed=$((failed + bad))
+rm -f "$out"
+
 echo "$passed passed, $failed failed"
 [ "$failed" -eq 0 ]

@@ -7,6 +7,8 @@ export default defineConfig({
     // The first versions with light-dark() and AbortSignal.any().
     target: ['chrome123', 'firefox124', 'safari17.5'],
     modulePreload: { polyfill: false },
+    // The icons are marked "use client", which means nothing without server rendering.
+    rolldownOptions: { checks: { moduleLevelDirective: false } },
     license: { fileName: 'licenses.txt' },
   },
   test: { include: ['src/**/*.test.ts'], isolate: false, testTimeout: 60_000 },

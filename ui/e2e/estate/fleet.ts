@@ -1,0 +1,33 @@
+import type { Estate } from './Estate';
+
+/** Registers the service `fleet` with ten checked instances on each node. Returns the function that removes them. */
+export async function registerFleet(estate: Estate, instances: number) {
+  const nodes = Array.from({ length: instances / 10 }, (_, n) => ({
+    Node: `host-${n}`,
+    Address: `10.2.${n >> 8}.${n & 255}`,
+  }));
+  await estate.transact(nodes.map((Node) => ({ Node: { Verb: 'set', Node } })));
+  await estate.transact(
+    Array.from({ length: instances }).flatMap((_, n) => [
+      {
+        Service: {
+          Verb: 'set',
+          Node: nodeOf(n),
+          Service: { ID: `fleet-${n}`, Service: 'fleet', Port: 9000 + (n % 10), Tags: ['v1'] },
+        },
+      },
+      setFleetCheck(n, 'passing'),
+    ]),
+  );
+  return () => estate.transact(nodes.map((Node) => ({ Node: { Verb: 'delete', Node } })));
+}
+
+/** The operation of a transaction that sets the state of instance `n`. */
+export const setFleetCheck = (n: number, Status: string) => ({
+  Check: {
+    Verb: 'set',
+    Check: { Node: nodeOf(n), CheckID: `ready-${n}`, ServiceID: `fleet-${n}`, Name: 'Readiness', Status },
+  },
+});
+
+const nodeOf = (n: number) => `host-${Math.floor(n / 10)}`;

@@ -1,0 +1,62 @@
+import { expect, test } from './fixtures';
+import { button, card, firstColumn, link, row, submit } from './locators';
+
+test('nodes are found by role and metadata, and show their services and round-trip times', async ({ page }) => {
+  await page.goto('dc1/nodes');
+  await expect(row(page, 'Leader')).toContainText(/server-\d/);
+  await page.getByLabel('Role').selectOption('client');
+  await expect(firstColumn(page)).toHaveText(['app-1']);
+  await page.getByLabel('Role').selectOption('');
+  await page.getByRole('searchbox').fill('rack=r4');
+  await expect(firstColumn(page)).toHaveText(['db-1']);
+  await link(page, 'db-1').click();
+  await page.getByRole('main').getByRole('link', { name: 'Services' }).click();
+  await expect(firstColumn(page)).toHaveText(['postgres-1', 'redis-1']);
+  await link(page, 'Round trips').click();
+  await expect(row(page, 'db-2')).toContainText('1.2 ms');
+});
+
+for (const [node, kind] of [
+  ['app-1', 'the node of this agent'],
+  ['app-2', 'a node without an agent'],
+]) {
+  test(`${kind} is put into maintenance and back with the keyboard`, async ({ page, estate }) => {
+    const passing = () => estate.send('GET', '/v1/health/service/web?passing');
+    await page.goto(`dc1/nodes/${node}`);
+    await button(page, 'Start maintenance').press('Enter');
+    await page.keyboard.type('new kernel\n');
+    await expect(card(page, 'Health checks')).toContainText('new kernel');
+    await expect.poll(passing).not.toContain(node);
+    await expect(button(page, 'End maintenance')).toBeFocused();
+    await page.keyboard.press('Enter');
+    await submit(page).press('Enter');
+    await expect.poll(passing).toContain(node);
+  });
+}
+
+test("for another agent's node the console gives the command and a link to that agent", async ({ page, context }) => {
+  await page.goto('dc2/nodes/dr-1');
+  await button(page, 'Start maintenance').click();
+  await expect(page.getByRole('dialog')).toContainText('praetor maint -enable');
+  await expect(submit(page)).toHaveCount(0);
+  const [other] = await Promise.all([
+    context.waitForEvent('page'),
+    page.getByRole('link', { name: 'Open this page on' }).click(),
+  ]);
+  await button(other, 'Start maintenance').click();
+  await expect(submit(other)).toBeEnabled();
+});
+
+test('invalidating a session says that its keys are deleted, and deletes them', async ({ page, estate }) => {
+  const { ID } = JSON.parse(
+    await estate.put('/v1/session/create', { Name: 'nightly', Node: 'db-2', NodeChecks: ['disk'], Behavior: 'delete' }),
+  );
+  await estate.put(`/v1/kv/jobs/nightly?acquire=${ID}`, 'db-2');
+  await page.goto('dc1/nodes/db-2/lock-sessions');
+  await button(page, 'Invalidate').click();
+  await expect(page.getByRole('dialog')).toContainText(/nightly.*is deleted/);
+  await submit(page).click();
+  await expect(page.getByText('No sessions')).toBeVisible();
+  await expect(page.getByRole('log')).toContainText('nightly is invalidated');
+  await expect(estate.get('/v1/kv/jobs/nightly')).rejects.toThrow('404');
+});

@@ -1,0 +1,79 @@
+import { expect, expectAccessible, expectLoaded, test } from './fixtures';
+import { button, firstColumn, link, row, submit } from './locators';
+
+test('the palette jumps to a service, a node and a key', async ({ page }) => {
+  await page.goto('dc1/overview');
+  const jumps = [
+    ['pymnts', 0, 'services/payments'],
+    ['db-', 1, 'nodes/db-2'],
+    ['t49/flag-99', 0, 'kv/tenants/t49/flag-99/edit'],
+  ] as const;
+  for (const [typed, steps, path] of jumps) {
+    await expectLoaded(page);
+    await page.keyboard.press('Control+k');
+    await page.getByRole('dialog').getByRole('combobox').fill(typed);
+    await expectLoaded(page);
+    if (steps) await page.keyboard.press('ArrowDown');
+    await page.keyboard.press('Enter');
+    await expect(page).toHaveURL(`dc1/${path}`);
+  }
+});
+
+test('another datacenter opens in the same section', async ({ page }) => {
+  await page.goto('dc1/services/web');
+  await button(page, 'Datacenter dc1').click();
+  await button(page, 'dc2 Reachable').click();
+  await expect(firstColumn(page)).toHaveText(['backup', 'consul']);
+});
+
+test('theme and language are kept', async ({ page }) => {
+  await page.goto('dc1/services');
+  await button(page, 'Switch to dark theme').click();
+  await button(page, '切换到中文').click();
+  await page.reload();
+  await expect(row(page, 'payments')).toContainText('故障');
+  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans');
+  await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
+});
+
+// The agent does not enforce ACLs yet, so this test answers in its place where the token is missing.
+test('a missing permission asks for a token, which is stored only on request', async ({ page }) => {
+  await page.route('**/v1/internal/ui/nodes*', (route) =>
+    route.request().headers()['x-consul-token'] === 's3cret'
+      ? route.continue()
+      : route.fulfill({ status: 403, body: "Permission denied: token lacks permission 'node:read'" }),
+  );
+  await page.goto('dc1/services');
+  await expect(page.getByRole('main')).toContainText('node:read');
+  await expectAccessible(page);
+  for (const isRemembered of [false, true]) {
+    await button(page, 'Enter a token').click();
+    await page.getByLabel('Secret ID').fill('s3cret');
+    await page.getByLabel('Remember').setChecked(isRemembered);
+    await submit(page).click();
+    await expect(row(page, 'payments')).toBeVisible();
+    expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]).includes('s3cret'))).toBe(
+      isRemembered,
+    );
+    await page.reload();
+  }
+  await expect(row(page, 'payments')).toBeVisible();
+  await button(page, 'Token in use').click();
+  await button(page, 'Forget').click();
+  await expect(button(page, 'Enter a token')).toBeVisible();
+});
+
+test('access control is in the navigation only when the agent has it', async ({ page }) => {
+  await page.goto('dc1/acls/tokens');
+  await expect(page.locator('h1')).toHaveText('Page not found');
+  await expect(link(page, 'Access control')).toHaveCount(0);
+  // Runs after the document is parsed and before its module does.
+  await page.addInitScript(() =>
+    document.addEventListener('readystatechange', () => {
+      const meta = document.querySelector<HTMLMetaElement>('meta[name="praetor-settings"]');
+      if (meta) meta.content = JSON.stringify({ ...JSON.parse(meta.content), AclsEnabled: true });
+    }),
+  );
+  await page.reload();
+  await expect(link(page, 'Access control')).toHaveAttribute('aria-current', 'page');
+});

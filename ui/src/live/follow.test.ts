@@ -1,0 +1,58 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { createStore } from '../state/store';
+import { follow, type Live } from './follow';
+
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+const answer = (value: string, index: number, hasLeader = true) =>
+  Response.json(value, { headers: { 'X-Consul-Index': `${index}`, 'X-Consul-KnownLeader': `${hasLeader}` } });
+
+/** Follows an agent that gives these answers. Returns the index of each request, and each state that was published. */
+async function run(...answers: Response[]) {
+  const stop = new AbortController();
+  const state = createStore<Live<unknown>>({});
+  const indexes: number[] = [];
+  const published: Live<unknown>[] = [];
+  state.subscribe(() => published.push(state.get()));
+  vi.useFakeTimers({ toFake: ['setTimeout'] });
+  vi.stubGlobal('fetch', async (url: string) => {
+    indexes.push(Number(new URL(url, 'http://host').searchParams.get('index')));
+    if (answers.length === 0) stop.abort();
+    return answers.shift() ?? answer('after the stop', 99);
+  });
+  const following = follow('/v1/x', 0, state, stop.signal);
+  while (!stop.signal.aborted) await vi.advanceTimersToNextTimerAsync();
+  await following;
+  return { indexes, published, values: published.map(({ data }) => data) };
+}
+
+test('each request waits at the index of the last answer, and an equal answer is not published', async () => {
+  expect(await run(answer('a', 5), answer('a', 6), answer('b', 7))).toMatchObject({
+    indexes: [0, 5, 6, 7],
+    values: ['a', 'b'],
+  });
+});
+
+test('an index that goes back starts over', async () => {
+  expect((await run(answer('a', 9), answer('b', 3), answer('b', 3))).indexes).toEqual([0, 9, 0, 3]);
+});
+
+test('the last answer stays through an error, and the retry does not block', async () => {
+  const { indexes, values, published } = await run(answer('a', 5), new Response('', { status: 500 }), answer('a', 5));
+  expect(indexes).toEqual([0, 5, 0, 5]);
+  expect(values).toEqual(['a', 'a', 'a']);
+  expect(published.map(({ error }) => !!error)).toEqual([false, true, false]);
+});
+
+test('a denial removes the last answer', async () => {
+  expect((await run(answer('a', 5), new Response('', { status: 403 }))).values).toEqual(['a', undefined]);
+});
+
+test('an answer without a leader is polled until there is one', async () => {
+  const { indexes, published } = await run(answer('a', 5, false), answer('a', 5));
+  expect(indexes).toEqual([0, 0, 5]);
+  expect(published.map(({ isStale }) => isStale)).toEqual([true, false]);
+});
