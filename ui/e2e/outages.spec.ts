@@ -17,8 +17,6 @@ test('the console follows a killed leader, and still shows the catalog when the 
   page,
   estate,
 }) => {
-  // Autopilot would otherwise remove the killed server before the page has shown it.
-  await estate.put('/v1/operator/autopilot/configuration', { CleanupDeadServers: false });
   await page.goto('dc1/servers');
   await expect(card(page, 'Servers')).toContainText('Tolerates the failure of 1 server');
   const first = await estate.leader();

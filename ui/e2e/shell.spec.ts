@@ -26,6 +26,19 @@ test('another datacenter opens in the same section', async ({ page }) => {
   await expect(firstColumn(page)).toHaveText(['backup', 'consul']);
 });
 
+test('a name that the agent would redirect does not show another service', async ({ page, estate }) => {
+  const Node = 'edge-1';
+  await estate.put('/v1/catalog/register', {
+    Node,
+    SkipNodeUpdate: true,
+    Service: { ID: 'dots', Service: 'x/../redis' },
+  });
+  await page.goto('dc1/services');
+  await link(page, 'x/../redis').click();
+  await expect(page.getByRole('main')).toContainText('was redirected');
+  await estate.put('/v1/catalog/deregister', { Node, ServiceID: 'dots' });
+});
+
 test('theme and language are kept', async ({ page }) => {
   await page.goto('dc1/services');
   await button(page, 'Switch to dark theme').click();

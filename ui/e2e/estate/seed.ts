@@ -26,6 +26,7 @@ export async function seed(estate: Estate, metricsUrl: string) {
   await seedNodes(estate);
   await seedServices(estate);
   await seedKeys(estate);
+  await until('the coordinates are written', () => seedCoordinates(estate));
 }
 
 async function seedNodes(estate: Estate) {
@@ -36,9 +37,17 @@ async function seedNodes(estate: Estate) {
       NodeMeta: { zone: `eu-west-1${'abc'[index % 3]}`, rack: `r${index + 1}` },
       Check: { CheckID: 'disk', Name: 'Disk space', Status: 'passing', Output: `${31 + 7 * index}% of /var is used` },
     });
+  }
+}
+
+/** The leader writes coordinates in batches, and loses a batch if it steps down. Returns whether all are written. */
+async function seedCoordinates(estate: Estate) {
+  for (const [index, Node] of hosts.entries()) {
     const Vec = [0.0006 * index, 0.0008 * index, 0, 0, 0, 0, 0, 0];
     await estate.put('/v1/coordinate/update', { Node, Coord: { Vec, Error: 0.2, Adjustment: 0, Height: 0.0001 } });
   }
+  const written = await estate.get<{ Node: string }[]>('/v1/coordinate/nodes');
+  return hosts.every((host) => written.some(({ Node }) => Node === host));
 }
 
 async function seedServices(estate: Estate) {
@@ -97,14 +106,14 @@ async function seedKeys(estate: Estate) {
   await estate.put(`/v1/kv/service/postgres/leader?acquire=${session.ID}`, 'db-1');
 }
 
-/** The counters that a sidecar proxy would have exported over the last 20 minutes. */
+/** The counters that a sidecar proxy would export, from 20 minutes ago until the slowest run has ended. */
 function requestCounts(service: string): string {
   const labels = `consul_source_service="${service}",consul_source_datacenter="dc1",envoy_http_conn_manager_prefix="public_listener"`;
   const counters = { 2: (n: number) => 1800 * n + 900 * Math.sin(n / 3), 5: (n: number) => 60 * Math.max(0, n - 60) };
   return Object.entries(counters)
     .flatMap(([kind, count]) =>
       Array.from(
-        { length: 81 },
+        { length: 560 },
         (_, n) =>
           `envoy_listener_http_downstream_rq_xx{${labels},envoy_response_code_class="${kind}"} ${count(n)} ${Date.now() - (80 - n) * 15_000}\n`,
       ),

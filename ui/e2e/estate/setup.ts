@@ -59,6 +59,9 @@ function startAgent(name: string, host: number, role: object): Agent {
     retry_interval: '1s',
     retry_interval_wan: '1s',
     node_meta: { zone: `eu-west-1${'abc'[host % 3]}` },
+    // A busy machine must not make a member fail or a server unhealthy, and a killed server must stay listed.
+    gossip_lan: { suspicion_mult: 10 },
+    autopilot: { last_contact_threshold: '5s', cleanup_dead_servers: false },
     ui_config: {
       ...(directory ? { dir: resolve(directory) } : { enabled: true }),
       metrics_provider: 'prometheus',

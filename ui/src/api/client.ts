@@ -25,9 +25,16 @@ export async function request(method: string, target: string, options: RequestOp
     signal: options.signal,
     // Also keeps the browser from queueing equal blocking queries of two tabs behind one cache entry.
     cache: 'no-store',
+    // The agent redirects a name such as `a//b` to `a/b`, which is another name.
+    redirect: 'manual',
   }).catch((error) => {
     throw new ApiError(0, messageOf(error));
   });
+  if (response.type === 'opaqueredirect')
+    throw new ApiError(
+      301,
+      'The request was redirected: the name has "//" or "/../" in it, or a proxy asks you to sign in.',
+    );
   if (response.ok || options.accept?.includes(response.status)) return response;
   throw new ApiError(response.status, (await response.text()).trim() || `HTTP ${response.status}`);
 }

@@ -21,7 +21,7 @@ export function DatacenterPicker({ dc, section }: { dc: string; section: string 
   return (
     <>
       <button type="button" className="button" aria-haspopup="dialog" title={dc} onClick={() => setOpen(true)}>
-        <span className="muted small">{t.datacenter}</span>
+        <span className="muted">{t.datacenter}</span>
         <span className="grow truncate">{dc}</span>
         <ChevronsUpDown />
       </button>

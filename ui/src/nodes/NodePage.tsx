@@ -45,7 +45,12 @@ export function NodePage({ dc, name, segment }: { dc: string; name: string; segm
       title={name}
       crumbs={[{ label: t.nodes, to: paths.section(dc, 'nodes') }]}
       badges={node && <StateBadge state={stateOf(nodeChecksOf(node))} />}
-      summary={node && [t[roleOf(node)], node.Address, versionOf(node)].filter(Boolean).join(' · ')}
+      summary={
+        node &&
+        [t[roleOf(node)], node.Address, versionOf(node) && `${t.version} ${versionOf(node)}`]
+          .filter(Boolean)
+          .join(' · ')
+      }
       actions={
         node && (
           <Maintenance subject={{ dc, node, checks: nodeChecksOf(node) }} instances={node.Services?.length ?? 0} />

@@ -152,7 +152,7 @@ function useColumns(dc: string): Column<Row>[] {
       id: 'version',
       title: t.version,
       only: 'desktop',
-      width: 90,
+      width: 104,
       compare: (a, b) => compareNames(a.version, b.version),
       cell: ({ version }) => <span className="muted">{version || '–'}</span>,
     },

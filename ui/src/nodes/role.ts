@@ -14,5 +14,5 @@ export function roleOf(node: NodeDump): (typeof roles)[number] {
 export const leads = (node: NodeDump, leader: string | null | undefined) =>
   !!leader && formatAddress(node.Address, serverOn(node)?.Port) === leader;
 
-/** Empty for a node without an agent. */
+/** The version of Consul that the agent is, or is compatible with. Empty for a node without an agent. */
 export const versionOf = (node: NodeDump) => node.Meta?.['consul-version'] ?? '';

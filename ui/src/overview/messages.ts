@@ -18,7 +18,7 @@ export const useText = defineMessages(
     registered: 'Registered',
     deregistered: 'Deregistered',
     seenAt: (time: string) => `seen ${time}`,
-    earlier: 'earlier',
+    earlier: 'before this visit',
   },
   {
     title: '概览',
@@ -37,6 +37,6 @@ export const useText = defineMessages(
     registered: '已注册',
     deregistered: '已注销',
     seenAt: (time) => `${time} 发现`,
-    earlier: '较早',
+    earlier: '打开本页之前',
   },
 );

@@ -27,6 +27,7 @@ function WithLeader({ dc }: { dc: string }) {
       }
     >
       <Loaded live={live}>{(state) => <ServerTable dc={dc} state={state} />}</Loaded>
+      {live.data?.Healthy === false && <p className="padded muted small">{t.unhealthyMeans}</p>}
     </Card>
   );
 }

@@ -8,6 +8,8 @@ export const useText = defineMessages(
     autopilot: 'Autopilot',
     healthy: 'Healthy',
     unhealthy: 'Unhealthy',
+    unhealthyMeans:
+      'A server is unhealthy if it is not alive in the gossip pool, is in another term, or its last contact or lag is above the limits of “praetor operator autopilot get-config”.',
     role: 'Role',
     leader: 'Leader',
     voter: 'Follower',
@@ -43,6 +45,8 @@ export const useText = defineMessages(
     autopilot: 'Autopilot',
     healthy: '健康',
     unhealthy: '不健康',
+    unhealthyMeans:
+      '服务器在 Gossip 池中未存活、任期不一致，或上次联系时间、落后条目超过“praetor operator autopilot get-config”所示的上限时，即为不健康。',
     role: '角色',
     leader: '领导者',
     voter: '跟随者',

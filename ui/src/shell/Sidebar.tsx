@@ -26,7 +26,7 @@ export function Sidebar({ dc, section }: { dc: string; section: string }) {
       <p className="muted small wide-only">
         {t.servedBy(settings.NodeName)}
         <br />
-        {settings.Version}
+        Praetor {settings.Version}
       </p>
     </aside>
   );
