@@ -178,7 +178,7 @@ test('rows selected with the keyboard are copied, over existing keys only if ask
   await expect(row(page, 't/a/')).toBeVisible();
   for (const key of ['ArrowDown', 'ArrowRight', 'ArrowRight', 'Space', 'Shift+ArrowDown'])
     await page.getByRole('tree').press(key);
-  await press(page.getByRole('region', { name: 'Keys', exact: true }), 'Copy');
+  await press(page.getByRole('region', { name: 'Keys', exact: true }), 'Copy to…');
   await page.getByLabel('Destination').fill('t/b/');
   await expect(page.getByRole('button', { name: 'Copy 1 key' })).toBeEnabled();
   await page.getByLabel('Replace 1 key').check();

@@ -10,6 +10,9 @@ export class ApiError extends Error {
   }
 }
 
+/** Work that ended early although no request failed. The message is for the reader. */
+export class Interruption extends Error {}
+
 /** Sorts an error by what the reader can do about it. */
 export function failureOf(error: unknown): Failure {
   if (!(error instanceof ApiError)) return 'other';

@@ -46,7 +46,7 @@ export default function KvPage({ dc, rest }: { dc: string; rest: string }) {
   return (
     <Page
       title={lastPartOf(name) || t.title}
-      crumbs={name ? crumbs : undefined}
+      crumbs={name ? crumbs : [{ label: dc, to: paths.section(dc, 'overview') }]}
       actions={actions}
       question={fitsInPath(name) ? { http } : undefined}
     >

@@ -1,9 +1,15 @@
-import { failureOf, messageOf } from '../api/ApiError';
+import { failureOf, Interruption, messageOf } from '../api/ApiError';
 import { useText } from './messages';
 
 /** Why an action failed, and what to do about it. */
 export function ActionError({ error }: { error: unknown }) {
   const t = useText();
+  if (error instanceof Interruption)
+    return (
+      <p className="notice warning" role="alert">
+        {error.message}
+      </p>
+    );
   const failure = failureOf(error);
   return (
     <div className="notice critical" role="alert">

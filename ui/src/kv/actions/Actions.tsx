@@ -38,7 +38,7 @@ export function Actions({ dc, names, onDone }: { dc: string; names: string[]; on
             className={`button small ${kind === 'delete' ? 'danger' : ''}`}
             onClick={() => pendingAction.set({ kind, names, onDone })}
           >
-            {t[kind]}
+            {kind === 'copy' ? t.copyTo : t[kind]}
           </button>
         ))}
     </div>

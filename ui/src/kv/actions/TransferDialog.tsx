@@ -26,12 +26,12 @@ export function TransferDialog({ dc, kind, names, onDone, onClose }: Props) {
   const { entries, notice } = useSources(dc, names, work.failures, isMove);
   const writes = useMemo(
     () =>
-      renamed(entries, origin, destination)?.map(({ source, key }) => ({
+      renamed(entries, names, destination)?.map(({ source, key }) => ({
         ...source,
         key,
         movedFrom: isMove ? source : undefined,
       })),
-    [entries, origin, destination, isMove],
+    [entries, names, destination, isMove],
   );
   const { count, preview, plan } = useWrites(dc, writes ?? []);
   async function confirm() {

@@ -4,6 +4,7 @@ import { defineMessages } from '../../i18n/messages';
 export const useText = defineMessages(
   {
     copy: 'Copy',
+    copyTo: 'Copy to…',
     move: 'Move',
     delete: 'Delete',
     import: 'Import',
@@ -20,7 +21,7 @@ export const useText = defineMessages(
     undoHint: 'You can undo this until you make another change, or reload or close this tab.',
     destination: 'Destination',
     enterDestination: 'Enter the new path. Folders are created as needed.',
-    overlap: 'There the keys would overwrite each other, or one would have no name. Choose another destination.',
+    overlap: 'A key would stay inside the source or have no name. Choose a destination outside the source.',
     replace: (count: number) => `Replace ${plural(count, 'key')} already there. Otherwise existing keys are skipped.`,
     importTitle: (dc: string) => `Import keys into ${dc}`,
     file: 'File from “Export” or “consul kv export”',
@@ -43,6 +44,7 @@ export const useText = defineMessages(
   },
   {
     copy: '复制',
+    copyTo: '复制到…',
     move: '移动',
     delete: '删除',
     import: '导入',
@@ -58,7 +60,7 @@ export const useText = defineMessages(
     undoHint: '在进行下一次更改、刷新或关闭此标签页之前，可以撤销此操作。',
     destination: '目标位置',
     enterDestination: '请输入新路径，文件夹会自动创建。',
-    overlap: '这些键在该位置会互相覆盖，或有键将没有名称。请选择其他位置。',
+    overlap: '有键仍会位于源位置之内，或将没有名称。请选择源位置之外的目标。',
     replace: (count) => `替换已存在的 ${formatNumber(count)} 个键，否则将跳过它们。`,
     importTitle: (dc) => `将键导入 ${dc}`,
     file: '由“导出”或“consul kv export”生成的文件',

@@ -6,10 +6,10 @@ test.each([
   [['a/x'], ['a/x'], 'b', ['b']],
   [['a/x'], ['a/x'], 'b/', ['b/x']],
   [['a/x', 'a/y/'], ['a/x', 'a/y/z'], '', ['x', 'y/z']],
-  [['a/'], ['a/x', 'a/b/x'], 'a/b', undefined],
+  [['a/'], ['a/x'], 'a/b', undefined],
   [['a/'], ['a/', 'a/x'], '', undefined],
 ])('%j with the keys %j, moved to %j, gives %j', (names, keys, typed, expected) => {
   const entries = keys.map((key) => ({ key, value: '', flags: '0', index: 1 }));
   const origin = originOf(names);
-  expect(renamed(entries, origin, destinationOf(origin, typed))?.map(({ key }) => key)).toEqual(expected);
+  expect(renamed(entries, names, destinationOf(origin, typed))?.map(({ key }) => key)).toEqual(expected);
 });

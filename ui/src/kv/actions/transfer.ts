@@ -1,5 +1,5 @@
 import type { Entry } from '../store/entry';
-import { asFolder, commonFolder, isFolder, lastPartOf } from '../store/names';
+import { asFolder, commonFolder, foldersIn, isFolder, lastPartOf } from '../store/names';
 
 /** The beginning of the keys that a copy or move replaces: the one name itself, or the folder that contains several. */
 export const originOf = (names: string[]) => (names.length === 1 ? (names[0] ?? '') : commonFolder(names));
@@ -10,9 +10,12 @@ export function destinationOf(origin: string, typed: string): string {
   return isFolder(typed) ? typed + lastPartOf(origin) : typed;
 }
 
-/** Each entry with its new key; undefined if one would lose its name or overwrite another of the entries. */
-export function renamed(entries: Entry[], origin: string, destination: string) {
-  const sources = new Set(entries.map(({ key }) => key));
+/** Each entry with its new key; undefined if one would lose its name or stay within `names`, where a retry would move it again. */
+export function renamed(entries: Entry[], names: string[], destination: string) {
+  const sources = new Set(names);
+  const origin = originOf(names);
   const pairs = entries.map((source) => ({ source, key: destination + source.key.slice(origin.length) }));
-  return pairs.some(({ key }) => key === '' || sources.has(key)) ? undefined : pairs;
+  return pairs.some(({ key }) => key === '' || [key, ...foldersIn(key)].some((name) => sources.has(name)))
+    ? undefined
+    : pairs;
 }

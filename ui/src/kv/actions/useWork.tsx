@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
+import { Interruption } from '../../api/ApiError';
 import { refresh } from '../../live/queries';
 import { apply } from '../store/apply';
 import { Conflict } from '../store/requests';
@@ -24,12 +25,12 @@ export function useWork(dc: string, onApplied: (undo: Step[]) => void) {
       for await (const batch of apply(dc, steps)) {
         undo.push(...batch);
         setProgress({ done: undo.length, total });
-        if (stop.current.signal.aborted && undo.length < total) throw new Error(t.stopped(undo.length, total));
+        if (stop.current.signal.aborted && undo.length < total) throw new Interruption(t.stopped(undo.length, total));
       }
     } catch (error) {
       setFailures(failures + 1);
       throw error instanceof Conflict
-        ? new Error(`${t.stopped(undo.length, total)} ${t.changedMeanwhile} (${error.message})`)
+        ? new Interruption(`${t.stopped(undo.length, total)} ${t.changedMeanwhile} (${error.message})`)
         : error;
     } finally {
       stop.current.abort();

@@ -1,7 +1,7 @@
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
 import { Compartment, EditorState, Transaction } from '@codemirror/state';
-import { EditorView, highlightSpecialChars, keymap, lineNumbers } from '@codemirror/view';
+import { EditorView, highlightSpecialChars, keymap, lineNumbers, placeholder } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
 import { useEffectEvent, useLayoutEffect, useRef } from 'react';
 import { cspNonce } from '../../api/settings';
@@ -53,7 +53,7 @@ export function CodeEditor({ label, text, format, onChange }: Props) {
 
   useLayoutEffect(() => {
     const attributes = EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' });
-    view.current?.dispatch({ effects: options.reconfigure([languages[format], attributes]) });
+    view.current?.dispatch({ effects: options.reconfigure([languages[format], attributes, placeholder(label)]) });
   }, [format, label]);
 
   useLayoutEffect(() => {

@@ -74,7 +74,7 @@ export default function KeyPanel({ dc, name }: { dc: string; name: string }) {
               [t.key]: <code>{name}</code>,
               [t.size]: formatBytes(sizeOf(entry.value)),
               [t.modifyIndex]: entry.index,
-              [t.lock]: entry.session ? t.locked : t.notLocked,
+              ...(entry.session ? { [t.lockIndex]: entry.lockIndex } : { [t.lock]: t.notLocked }),
             }}
           />
         </Card>

@@ -15,6 +15,8 @@ export interface Entry extends NamedContent {
   index: number;
   /** The session that holds the lock. */
   session?: string;
+  /** How often the lock was acquired. */
+  lockIndex?: number;
 }
 
 export const isSameContent = (a: Content, b: Content) => a.value === b.value && a.flags === b.flags;

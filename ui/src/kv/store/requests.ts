@@ -10,6 +10,7 @@ interface ApiEntry {
   Value: string | null;
   Flags: string;
   ModifyIndex: number;
+  LockIndex: number;
   Session?: string;
 }
 
@@ -70,5 +71,6 @@ const entryOf = (entry: ApiEntry): Entry => ({
   value: entry.Value ?? '',
   flags: entry.Flags,
   index: entry.ModifyIndex,
+  lockIndex: entry.LockIndex,
   session: entry.Session,
 });
