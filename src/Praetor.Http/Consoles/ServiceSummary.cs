@@ -64,7 +64,7 @@ internal sealed class ServiceSummary
             json.WriteString("Kind", _kind);
         }
 
-        json.WriteString("Name", Name);
+        json.WriteString(nameof(Name), Name);
         json.WriteString("Datacenter", _datacenter);
         WriteSet(json, "Tags", _tags);
         WriteSet(json, "Nodes", _nodes);
@@ -105,7 +105,7 @@ internal sealed class ServiceSummary
         json.WriteStartObject("GatewayConfig");
         if (AssociatedServiceCount > 0)
         {
-            json.WriteNumber("AssociatedServiceCount", AssociatedServiceCount);
+            json.WriteNumber(nameof(AssociatedServiceCount), AssociatedServiceCount);
         }
 
         if (GatewayAddresses.Count > 0)

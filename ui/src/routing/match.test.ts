@@ -8,7 +8,12 @@ test.each(['a/b', '50%', '%2F', 'a b?c#d', '支付', 'a\\b', 'a/../b'])('the nam
   expect(match(':dc/services/:name', throughBrowser(paths.service('dc1', name)))).toEqual({ dc: 'dc1', name });
 });
 
-test.each(['a/b', 'a/../b', '/a', 'a//b', 'a%2Fb', 'a/.'])('the key %s survives its address', (key) => {
+test.each(['a/../b', '/a', 'a//b&+', 'a/.'])('the key %s, which the agent would redirect, is a parameter', (key) => {
+  const { pathname, searchParams } = new URL(paths.key('dc1', key), 'http://host/');
+  expect([pathname, searchParams.get('path')]).toEqual(['/dc1/kv/', `${key}/edit`]);
+});
+
+test.each(['a/b', 'a%2Fb'])('the key %s survives its address', (key) => {
   expect(match(':dc/kv/*', throughBrowser(paths.key('dc1', key)))?.rest).toBe(`${key}/edit`);
 });
 
