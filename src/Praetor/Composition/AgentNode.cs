@@ -47,6 +47,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private readonly AgentWatches _watches;
     private readonly NodeTelemetry _telemetry;
     private DataDirectory? _data;
+    private ProcessIdFile? _processId;
     private AgentPools? _pools;
     private IAgentRole? _role;
     private LocalAgent? _agent;
@@ -86,6 +87,8 @@ internal sealed partial class AgentNode : IAsyncDisposable
 
         // 1. The data directory, and the node's ID in it.
         _data = new DataDirectory(_config);
+        // Only with the lock of the directory: a second agent must not replace the file of the one that runs.
+        _processId = _config.Node.PidFile.Length > 0 ? new ProcessIdFile(_config.Node.PidFile) : null;
         NodeId = await NodeIdentity.ResolveAsync(_config.Node, _data.Disk, _ids);
 
         // Before anything listens: certificates that cannot be used must not leave an agent without TLS.
@@ -223,14 +226,15 @@ internal sealed partial class AgentNode : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        // After a start that failed half way some loops still run; nothing that they use may be closed before they end.
-        _stopping.Cancel();
-        await _background.StoppedAsync();
+        // First, because its loops end by a token of their own.
         if (_dns is not null)
         {
             await _dns.DisposeAsync();
         }
 
+        // After a start that failed half way some loops still run; nothing that they use may be closed before they end.
+        _stopping.Cancel();
+        await _background.StoppedAsync();
         if (_http is not null)
         {
             await _http.DisposeAsync();
@@ -248,6 +252,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
             await _pools.DisposeAsync();
         }
 
+        _processId?.Dispose();
         _data?.Dispose();
         _telemetry.Dispose();
         _stopping.Dispose();
@@ -362,6 +367,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
             Pools = pools,
             Disk = _config.DevMode ? null : data.Disk,
             Probes = CheckProbes.All(TimeProvider.System, () => CheckTls.Of(_config, certificates)),
+            OpenFilesMax = OpenFileLimit.Current,
             Commands = new CommandRunner(),
             Time = TimeProvider.System,
             Random = new Random(),
