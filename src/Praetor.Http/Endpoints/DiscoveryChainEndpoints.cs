@@ -26,6 +26,12 @@ internal sealed class DiscoveryChainEndpoints(ApiSettings settings, ApiAgent api
             return;
         }
 
+        if (tree is not (ObjectNode or NullNode))
+        {
+            await TreeBody.RefuseAsync(exchange, $"'' expected a map, got '{tree.GoKind}'");
+            return;
+        }
+
         var overrides = WeakDecoder.Read<ChainOverrides>(tree as ObjectNode ?? ObjectNode.Empty, out var errors);
         await (
             errors.WrongValuesText is { Length: > 0 } wrong ? TreeBody.RefuseAsync(exchange, wrong)

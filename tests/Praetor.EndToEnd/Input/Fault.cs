@@ -33,7 +33,10 @@ internal sealed record Fault(string Name, int Status)
         OfBody("half an object", """{"Name":"""),
         OfBody("text", "not json"),
         OfBody("a number", "7"),
-        OfBody("wrong types", """{"ID":{},"Name":[],"Node":7,"Service":"x","Check":[],"Key":{},"Coord":[]}"""),
+        OfBody(
+            "wrong types",
+            """{"ID":{},"Name":[],"Node":7,"Service":"x","Check":[],"Key":{},"Coord":[],"OverrideProtocol":{}}"""
+        ),
         OfBody("10,000 arrays in each other", new string('[', 10_000) + new string(']', 10_000)),
         OfBody("10,000 objects in each other", string.Concat(Enumerable.Repeat("{\"a\":", 10_000))),
         new Fault("5 MB", 413)
