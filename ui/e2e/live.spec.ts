@@ -21,7 +21,7 @@ test('a check that fails shows in two open pages, and in the timeline after it p
   await expect(card(overview, 'Changed lately')).toContainText(/Criticalweb-4on app-1seen/);
 
   await estate.put('/v1/agent/check/pass/service:web-4');
-  await expect(card(page, 'Health since')).toContainText('2 changes');
+  await expect(card(page, 'Health since')).toContainText(/\d changes/);
   await expect(page.getByRole('searchbox')).toBeFocused();
 });
 

@@ -31,4 +31,5 @@ test('a saved snapshot restores its datacenter, and a broken one is refused', as
   await submit(page).click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   expect(await estate.get('/v1/kv/release?dc=dc2&raw')).toBe(1);
+  await estate.send('DELETE', '/v1/kv/release?dc=dc2');
 });

@@ -1,6 +1,7 @@
 import { ArrowDown, ArrowUp } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import { useSearchParam } from '../routing/location';
+import { useSteadyRows } from './useSteadyRows';
 import { useVisibleRows } from './useVisibleRows';
 
 export interface Column<T> {
@@ -66,9 +67,11 @@ export function Table<T>({ label, rows, columns, keyOf, sortedBy }: Props<T>) {
 /** A component of its own, so that scrolling does not sort again. */
 function Rows<T>({ rows, columns, keyOf }: Omit<Props<T>, 'label'>) {
   const { ref, start, end, before, after } = useVisibleRows<HTMLTableSectionElement>(rows.length, rowHeight);
+  const keys = useMemo(() => rows.map(keyOf), [rows, keyOf]);
+  useSteadyRows(ref, keys, rowHeight);
   return (
     <tbody ref={ref}>
-      {before > 0 && <tr style={{ height: before, overflowAnchor: 'none' }} />}
+      {before > 0 && <tr style={{ height: before }} />}
       {rows.slice(start, end).map((row, offset) => (
         <tr key={keyOf(row)} aria-rowindex={start + offset + 2} style={{ height: rowHeight }}>
           {columns.map((column) => (
@@ -78,7 +81,7 @@ function Rows<T>({ rows, columns, keyOf }: Omit<Props<T>, 'label'>) {
           ))}
         </tr>
       ))}
-      {after > 0 && <tr style={{ height: after, overflowAnchor: 'none' }} />}
+      {after > 0 && <tr style={{ height: after }} />}
     </tbody>
   );
 }

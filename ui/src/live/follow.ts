@@ -56,7 +56,10 @@ async function read(url: string, index: number, stop: AbortSignal) {
   return {
     text: response.ok ? text : 'null',
     index: Number(response.headers.get('X-Consul-Index')),
-    isStale: response.headers.get('X-Consul-KnownLeader') === 'false',
+    // An answer from the subscription of a client agent never reports a leader.
+    isStale:
+      response.headers.get('X-Consul-KnownLeader') === 'false' &&
+      response.headers.get('X-Consul-Query-Backend') !== 'streaming',
     isFiltered: response.headers.get('X-Consul-Results-Filtered-By-ACLs') === 'true',
   };
 }
