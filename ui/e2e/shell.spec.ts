@@ -17,6 +17,10 @@ test('the palette jumps to a service, a node and a key', async ({ page }) => {
     await page.keyboard.press('Enter');
     await expect(page).toHaveURL(`dc1/${path}`);
   }
+  await button(page, 'Jump to').click();
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await page.mouse.click(5, 500);
+  await expect(page.getByRole('dialog')).toHaveCount(0);
 });
 
 test('another datacenter opens in the same section', async ({ page }) => {

@@ -26,7 +26,7 @@ export function DatacenterPicker({ dc, section }: { dc: string; section: string 
         <ChevronsUpDown />
       </button>
       {isOpen && (
-        <Dialog title={t.switch} onClose={() => setOpen(false)}>
+        <Dialog isLight title={t.switch} onClose={() => setOpen(false)}>
           <Choices onChoose={choose} />
         </Dialog>
       )}

@@ -5,12 +5,14 @@ import { useText } from './messages';
 interface Props {
   title: string;
   isWide?: boolean;
+  /** A click beside the dialog closes it. For dialogs in which no work can be lost. */
+  isLight?: boolean;
   onClose: () => void;
   children: ReactNode;
 }
 
 /** A modal dialog, open while it is rendered. The browser keeps the focus inside and returns it afterwards. */
-export function Dialog({ title, isWide, onClose, children }: Props) {
+export function Dialog({ title, isWide, isLight, onClose, children }: Props) {
   const t = useText();
   const ref = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => {
@@ -24,6 +26,7 @@ export function Dialog({ title, isWide, onClose, children }: Props) {
       ref={ref}
       className={isWide ? 'wide' : undefined}
       aria-label={title}
+      closedby={isLight ? 'any' : undefined}
       onCancel={(event) => {
         // A file input sends the same event when its chooser is dismissed.
         if (event.target !== event.currentTarget) return;

@@ -16,7 +16,10 @@ export function Attention({ dc, nodes }: { dc: string; nodes: NodeDump[] }) {
     .filter((check) => stateOfCheck(check) !== 'passing')
     .sort((a, b) => compareStates(stateOfCheck(a), stateOfCheck(b)) || Number(!b.ServiceID) - Number(!a.ServiceID));
   return (
-    <Card title={t.attention} aside={<StateLegend counts={countStates(failing.map(stateOfCheck))} />}>
+    <Card
+      title={failing.length > 0 ? t.attention : t.noAttention}
+      aside={<StateLegend counts={countStates(failing.map(stateOfCheck))} />}
+    >
       <Items items={failing} keyOf={checkKey} first={4} empty={t.allPass}>
         {(check) => (
           <>

@@ -33,7 +33,7 @@ export function Palette({ dc, onClose }: { dc: string; onClose: () => void }) {
   }
 
   return (
-    <Dialog title={t.title} onClose={onClose}>
+    <Dialog isLight title={t.title} onClose={onClose}>
       <input
         role="combobox"
         aria-label={t.prompt}

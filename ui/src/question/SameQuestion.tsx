@@ -21,7 +21,7 @@ export function SameQuestion({ question }: { question: Question }) {
         curl · C# · dig
       </button>
       {isOpen && (
-        <Dialog title={t.title} isWide onClose={() => setOpen(false)}>
+        <Dialog isLight title={t.title} isWide onClose={() => setOpen(false)}>
           <div className="stack tight">
             <h3>curl</h3>
             <Copyable text={curl(url, hasToken)} />

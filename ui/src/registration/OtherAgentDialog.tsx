@@ -18,7 +18,7 @@ export function OtherAgentDialog({ title, node, command, onClose }: Props) {
   const t = useText();
   const host = formatAddress(node.Address, Number(location.port));
   return (
-    <Dialog title={title} onClose={onClose}>
+    <Dialog isLight title={title} onClose={onClose}>
       <p>{t.otherAgent(node.Node)}</p>
       <Copyable text={['praetor', ...command].map(quote).join(' ')} />
       <p className="muted">{t.otherConsole}</p>

@@ -70,6 +70,7 @@ function useColumns(dc: string, beside: Beside): Column<Row>[] {
     {
       id: 'id',
       title: t.instance,
+      width: 'clamp(130px, 15vw, 340px)',
       compare: (a, b) => compareNames(a.id, b.id),
       cell: ({ id, service, node }) => (
         <Link className="name" title={id} to={paths.instance(dc, service, node, id)}>
@@ -92,11 +93,11 @@ function useColumns(dc: string, beside: Beside): Column<Row>[] {
       id: 'address',
       title: t.address,
       only: 'wide',
-      width: 170,
+      width: 160,
       cell: ({ address }) => <code title={address}>{address}</code>,
     },
     { id: 'tags', title: t.tags, only: 'desktop', cell: ({ tags }) => <Tags tags={tags} shownMax={2} /> },
-    { id: 'checks', title: t.checks, only: 'desktop', width: '32%', cell: ({ checks }) => <Verdict checks={checks} /> },
+    { id: 'checks', title: t.checks, only: 'desktop', width: '28%', cell: ({ checks }) => <Verdict checks={checks} /> },
   ];
 }
 

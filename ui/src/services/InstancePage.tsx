@@ -10,7 +10,7 @@ import { Facts } from '../design/Facts';
 import { Page } from '../design/Page';
 import { Tags } from '../design/Tags';
 import { Checks } from '../health/Checks';
-import { stateOf } from '../health/health';
+import { maintenanceCheckId, stateOf } from '../health/health';
 import { StateBadge } from '../health/StateBadge';
 import { formatAddress } from '../i18n/format';
 import { Loaded } from '../live/Loaded';
@@ -82,6 +82,11 @@ function Details({ dc, instance }: { dc: string; instance: Instance }) {
   };
   return (
     <>
+      {instance.Checks.some(({ CheckID }) => CheckID === maintenanceCheckId()) && (
+        <p className="notice maintenance">
+          {t.nodeInMaintenance} <Link to={paths.node(dc, Node.Node)}>{Node.Node}</Link>
+        </p>
+      )}
       <Checks dc={dc} checks={instance.Checks} />
       <div className="columns">
         <Card title={t.registration}>
