@@ -105,7 +105,7 @@ function Verdict({ checks }: { checks: Check[] }) {
   const t = useText();
   const check = decidingCheck(checks);
   return check ? (
-    <span className="small" title={reasonOf(check)}>
+    <span className="reason small" title={reasonOf(check)}>
       {reasonOf(check)}
     </span>
   ) : (
