@@ -42,7 +42,8 @@ internal sealed class Proposals(RaftNode raft)
         CancellationToken cancellationToken
     )
     {
-        if (StoredNesting.IsTooDeep(command.Span[1..]))
+        // The write of a key has no free-form field, and is the most frequent command.
+        if (type != CommandType.Kvs && StoredNesting.IsTooDeep(command.Span[1..]))
         {
             return RpcError.Invalid(StoredNesting.Refusal);
         }
