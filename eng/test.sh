@@ -12,6 +12,7 @@ export CI="${CI:-true}"
 
 passed=0
 failed=0
+failing=""
 
 eng/setup.sh
 
@@ -25,7 +26,8 @@ rm -f /tmp/praetor-format.$$
 
 echo "== build"
 dotnet restore --locked-mode Praetor.slnx -v quiet
-dotnet build --no-restore Praetor.slnx -warnaserror -clp:ErrorsOnly -v quiet
+# Optimized, because the simulations and property tests take most of their time in our own code.
+dotnet build --no-restore Praetor.slnx -p:Optimize=true -warnaserror -clp:ErrorsOnly -v quiet
 
 echo "== mutants apply"
 for patch in tests/mutants/*.patch; do
@@ -42,11 +44,10 @@ fi
 
 echo "== publish"
 # What is tested end to end is what is shipped.
-eng/publish.sh artifacts/publish
+eng/publish.sh artifacts/publish packages
 export PRAETOR_BINARY="$PWD/artifacts/publish/praetor"
 
 echo "== packages"
-eng/package.sh artifacts/publish
 if unshare --mount true 2>/dev/null; then
   if tests/packages/deb.sh artifacts/publish/praetor_*.deb; then passed=$((passed + 1)); else failed=$((failed + 1)); fi
 else
@@ -97,6 +98,7 @@ for project in tests/*/*.csproj; do
     failed=$((failed + bad))
     passed=$((passed + total - failures - skipped))
   fi
+  failing+=$(grep -F -A 6 "[FAIL]" "$out" | head -n 40 || true)
   unset total
   rm -f "$out"
 done
@@ -109,5 +111,7 @@ passed=$((passed + good))
 failed=$((failed + bad))
 rm -f "$out"
 
+# Again at the end, where a log that was cut still shows it.
+[ -z "$failing" ] || echo "$failing"
 echo "$passed passed, $failed failed"
 [ "$failed" -eq 0 ]
