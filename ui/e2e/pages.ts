@@ -1,0 +1,31 @@
+/**
+ * Every page, with a text that shows that its data has arrived, and dialogs with the button that opens them.
+ * The accessibility test and the screenshots visit each.
+ */
+export const pages = [
+  { name: 'overview', path: 'dc1/overview', text: 'connection refused' },
+  { name: 'palette', path: 'dc1/overview', button: 'Jump to', text: 'Enter to open' },
+  { name: 'question', path: 'dc1/services/web', button: 'curl', text: 'HttpClient' },
+  { name: 'token', path: 'dc1/services', button: 'Token', text: 'Secret ID' },
+  { name: 'maintenance', path: 'dc1/nodes/server-1', button: 'Start maintenance', text: 'praetor maint' },
+  { name: 'restore', path: 'dc1/servers', button: 'Restore', text: 'Snapshot file' },
+  { name: 'services', path: 'dc1/services', text: 'payments' },
+  { name: 'service', path: 'dc1/services/payments', text: 'Requests a second' },
+  { name: 'instance', path: 'dc1/services/payments/instances/app-3/payments-2', text: 'connection refused' },
+  { name: 'nodes', path: 'dc1/nodes', text: 'db-1' },
+  { name: 'node', path: 'dc1/nodes/app-1', text: 'Heartbeat' },
+  { name: 'node-services', path: 'dc1/nodes/app-3/service-instances', text: 'payments-2' },
+  { name: 'node-sessions', path: 'dc1/nodes/db-1/lock-sessions', text: 'postgres-leader' },
+  { name: 'node-round-trips', path: 'dc1/nodes/db-1/round-trip-time', text: 'db-2' },
+  { name: 'node-metadata', path: 'dc1/nodes/app-1/metadata', text: 'eu-west' },
+  { name: 'kv', path: 'dc1/kv', text: 'tenants/' },
+  { name: 'kv-key', path: 'dc1/kv/config/web/settings.json/edit', text: 'newCheckout' },
+  { name: 'kv-lock', path: 'dc1/kv/service/postgres/leader/edit', text: 'postgres-leader' },
+  { name: 'kv-new', path: 'dc1/kv/config/create', text: 'Slashes make folders' },
+  { name: 'kv-delete', path: 'dc1/kv/tenants/t1/', text: '94 more', button: 'Delete' },
+  { name: 'kv-empty', path: 'dc2/kv', text: 'No keys here yet' },
+  { name: 'servers', path: 'dc1/servers', text: 'edge-1' },
+  { name: 'datacenters', path: 'dc1/datacenters', text: 'dc2' },
+  { name: 'unreachable', path: 'dc9/services', text: 'Datacenter unreachable' },
+  { name: 'not-found', path: 'dc1/nothing', text: 'Page not found' },
+];
