@@ -7,12 +7,12 @@ namespace Praetor.Cli.Services;
 
 /// <summary>
 /// Converts a service definition of a configuration file to the JSON of the HTTP API. The two have the
-/// same members; files write their names in lower case with underscores between the words, and HCL writes a list of
+/// same members but for <see cref="DefinitionMembers"/>; files write their names in lower case with underscores between the words, and HCL writes a list of
 /// one where an object is meant.
 /// </summary>
 internal static class DefinitionJson
 {
-    /// <summary>Members that are lists; every other block that occurs once is an object.</summary>
+    /// <summary>Members that are lists; the blocks of every other name are merged into one object.</summary>
     private static readonly string[] Lists = ["CHECKS", "UPSTREAMS", "PATHS", "ENVOYEXTENSIONS"];
 
     /// <summary>Members whose own members have names of the author's, which stay as they are.</summary>
@@ -24,17 +24,22 @@ internal static class DefinitionJson
         var buffer = new ArrayBufferWriter<byte>();
         using (var writer = new Utf8JsonWriter(buffer, GoJson.Compact))
         {
-            WriteObject(writer, definition, keepsNames: false);
+            WriteObject(writer, DefinitionMembers.Of("SERVICE", definition), keepsNames: false);
         }
 
         return buffer.WrittenSpan.ToArray();
     }
 
-    private static void WriteObject(Utf8JsonWriter writer, ObjectNode node, bool keepsNames)
+    private static void WriteObject(Utf8JsonWriter writer, IEnumerable<ObjectEntry> members, bool keepsNames)
     {
         writer.WriteStartObject();
         // Of a key that occurs twice the last value counts, as in a file that the agent reads.
-        foreach (var same in node.Entries.GroupBy(entry => entry.Key, StringComparer.OrdinalIgnoreCase))
+        foreach (
+            var same in members.GroupBy(
+                entry => entry.Key,
+                keepsNames ? StringComparer.Ordinal : StringComparer.OrdinalIgnoreCase
+            )
+        )
         {
             var entry = same.Last();
             var name = keepsNames ? entry.Key : entry.Key.Replace("_", "", StringComparison.Ordinal);
@@ -51,16 +56,24 @@ internal static class DefinitionJson
         {
             case ObjectNode single:
                 // The addresses are named by the author, what is in them is not.
-                WriteObject(writer, single, OwnNames.Contains(name) || (isWithinOwnNames && name != "TAGGEDADDRESSES"));
+                WriteObject(
+                    writer,
+                    isWithinOwnNames ? single.Entries : DefinitionMembers.Of(name, single),
+                    OwnNames.Contains(name) || (isWithinOwnNames && name != "TAGGEDADDRESSES")
+                );
                 break;
-            case ListNode { IsBlocks: true, Items: [.., var last] } when !Lists.Contains(name):
-                Write(writer, name, last, isWithinOwnNames);
+            case ListNode { Items.Count: > 0 } blocks
+                when (blocks.IsBlocks || !isWithinOwnNames)
+                    && !Lists.Contains(name)
+                    && blocks.Items.All(static item => item is ObjectNode):
+                var members = blocks.Items.Cast<ObjectNode>().SelectMany(static block => block.Entries);
+                Write(writer, name, new ObjectNode(blocks.Position, [.. members]), isWithinOwnNames);
                 break;
             case ListNode list:
                 writer.WriteStartArray();
                 foreach (var item in list.Items)
                 {
-                    Write(writer, "", item, isWithinOwnNames);
+                    Write(writer, name, item, isWithinOwnNames);
                 }
 
                 writer.WriteEndArray();

@@ -1,0 +1,48 @@
+using Praetor.Foundation.Hcl;
+
+namespace Praetor.Cli.Services;
+
+/// <summary>The members in which a service definition of a file differs from one of the HTTP API by more than spelling.</summary>
+internal static class DefinitionMembers
+{
+    /// <summary>The members of an object of a definition, as the API wants them.</summary>
+    /// <param name="name">The name of the object, in upper case and without underscores.</param>
+    /// <param name="node">The object.</param>
+    public static IEnumerable<ObjectEntry> Of(string name, ObjectNode node) =>
+        name switch
+        {
+            "SERVICE" or "SIDECARSERVICE" => OfService(node),
+            // The checks of a service are registered with the token of the service.
+            "CHECK" or "CHECKS" => node
+                .Entries.Where(static entry => !IsNamed(entry, "token"))
+                .Select(static entry => IsNamed(entry, "id") ? entry with { Key = "CheckID" } : entry),
+            "WEIGHTS" => [DefaultWeight("passing"), DefaultWeight("warning"), .. node.Entries],
+            _ => node.Entries,
+        };
+
+    /// <summary>A file may have any number of checks under either name; the API takes one under <c>check</c>.</summary>
+    private static IEnumerable<ObjectEntry> OfService(ObjectNode service)
+    {
+        if (ItemsOf(service.Find("check")).Count <= 1 && service.Find("checks") is not ObjectNode)
+        {
+            return service.Entries;
+        }
+
+        var byIsCheck = service.Entries.ToLookup(static entry => IsNamed(entry, "check") || IsNamed(entry, "checks"));
+        var checks = new ListNode(default, [.. byIsCheck[true].SelectMany(static entry => ItemsOf(entry.Value))]);
+        return [.. byIsCheck[false], new("checks", default, checks)];
+    }
+
+    private static IReadOnlyList<ValueNode> ItemsOf(ValueNode? node) =>
+        node switch
+        {
+            null or NullNode => [],
+            ListNode list => list.Items,
+            var single => [single],
+        };
+
+    private static ObjectEntry DefaultWeight(string key) => new(key, default, new NumberNode(default, 1, 1));
+
+    private static bool IsNamed(ObjectEntry entry, string name) =>
+        string.Equals(entry.Key, name, StringComparison.OrdinalIgnoreCase);
+}
