@@ -33,9 +33,11 @@ public abstract class DistributedLock : IAsyncDisposable
     private protected abstract string SessionBehavior { get; }
 
     /// <summary>Waits until the lock is free, and takes it.</summary>
+    /// <param name="timeout">Ends the wait for other holders. The first attempt is made regardless, so a free lock is taken.</param>
+    /// <param name="cancellationToken">Ends the first attempt too.</param>
     /// <exception cref="ApiException">The agent cannot be asked, or the entries belong to something else.</exception>
     /// <exception cref="OperationCanceledException">It was not taken in time. Dispose the lock all the same.</exception>
-    public async Task AcquireAsync(CancellationToken cancellationToken)
+    public async Task AcquireAsync(CancellationToken timeout, CancellationToken cancellationToken)
     {
         _session = await LockSession.CreateAsync(
             Client,
@@ -44,13 +46,14 @@ public abstract class DistributedLock : IAsyncDisposable
             _time,
             cancellationToken
         );
-        await EnterAsync(_session.Id);
+        await EnterAsync(Holder);
+        using var waiting = CancellationTokenSource.CreateLinkedTokenSource(timeout, cancellationToken);
         var (index, refusals) = (0UL, 0);
-        while (true)
+        for (var limit = cancellationToken; ; limit = waiting.Token)
         {
-            cancellationToken.ThrowIfCancellationRequested();
+            limit.ThrowIfCancellationRequested();
             var options = new ReadOptions { WaitIndex = index, WaitTime = WaitMax };
-            var attempt = await TakeAsync(_session.Id, options, cancellationToken);
+            var attempt = await TakeAsync(Holder, options, limit);
             if (attempt.IsTaken)
             {
                 return;
@@ -60,7 +63,7 @@ public abstract class DistributedLock : IAsyncDisposable
             index = attempt.WaitIndex ?? 0;
             if (refusals > 1)
             {
-                await Task.Delay(RefusedPause, _time, cancellationToken);
+                await Task.Delay(RefusedPause, _time, limit);
             }
         }
     }

@@ -14,12 +14,7 @@ public sealed class HangingAgentTests
         var clock = new TimerClock();
         using var agent = new HangingAgent();
         var running = CliRun.OfAsync(["lock", "-verbose", "job", "exec sleep 60"], network: agent, clock: clock);
-        while (!running.IsCompleted)
-        {
-            await Task.Delay(10, TestContext.Current.CancellationToken);
-            clock.Advance(TimeSpan.FromSeconds(1));
-            Assert.True(clock.GetElapsedTime(0) < TimeSpan.FromHours(1), "The command has not ended");
-        }
+        await AdvanceUntilAsync(running, clock);
 
         var run = await running;
         Assert.Contains("Lock lost, killing child", run.Output, StringComparison.Ordinal);
@@ -27,10 +22,36 @@ public sealed class HangingAgentTests
         Assert.Equal(1, run.Exit);
     }
 
+    /// <summary>Bug: neither the timeout nor a signal ended the wait for the answer to the acquiring write.</summary>
+    [Fact]
+    public async Task An_acquiring_write_that_hangs_is_given_up()
+    {
+        var clock = new TimerClock();
+        using var agent = new HangingAgent { GivesLock = false };
+        var running = CliRun.OfAsync(["lock", "-timeout=200ms", "job", "true"], network: agent, clock: clock);
+        await AdvanceUntilAsync(running, clock);
+
+        var run = await running;
+        Assert.Equal((1, "Shutdown triggered or timeout during lock acquisition\n"), (run.Exit, run.Error));
+    }
+
+    private static async Task AdvanceUntilAsync(Task running, TimerClock clock)
+    {
+        while (!running.IsCompleted)
+        {
+            await Task.Delay(10, TestContext.Current.CancellationToken);
+            clock.Advance(TimeSpan.FromSeconds(1));
+            Assert.True(clock.GetElapsedTime(0) < TimeSpan.FromHours(1), "The command has not ended");
+        }
+    }
+
     /// <summary>Gives a session and a free lock, and then answers nothing.</summary>
     private sealed class HangingAgent : HttpMessageHandler
     {
         private volatile bool _hangs;
+
+        /// <summary>False if the acquiring write hangs too.</summary>
+        public bool GivesLock { get; init; } = true;
 
         protected override async Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request,
@@ -46,6 +67,7 @@ public sealed class HangingAgentTests
             if (acquires)
             {
                 _hangs = true;
+                await Task.Delay(GivesLock ? 0 : Timeout.Infinite, cancellationToken);
             }
 
             return new HttpResponseMessage(
