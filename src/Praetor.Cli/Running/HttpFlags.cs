@@ -112,7 +112,7 @@ internal sealed class HttpFlags
         return new ApiClient(
             settings with
             {
-                Address = Over(settings.Address, _address),
+                Address = _address.Value.Length > 0 ? _address.Value : settings.Address,
                 Token = Over(settings.Token, _token),
                 TokenFile = Over(settings.TokenFile, _tokenFile),
                 Datacenter = Over(settings.Datacenter, _datacenter),

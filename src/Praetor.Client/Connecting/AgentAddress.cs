@@ -29,6 +29,8 @@ internal sealed record AgentAddress(string Scheme, string Authority, string Path
                 throw new ApiException($"Unknown protocol scheme: {unknown}");
         }
 
+        // To Go a port without a host is on this machine.
+        rest = rest.StartsWith(':') ? $"127.0.0.1{rest}" : rest;
         var slash = rest.IndexOf('/', StringComparison.Ordinal);
         return slash < 0
             ? new AgentAddress(scheme, rest, "", null)
