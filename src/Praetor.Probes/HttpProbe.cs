@@ -55,7 +55,9 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
                 );
                 if (type.DisableRedirects || LocationOf(response) is not { } location)
                 {
-                    return await ResultOfAsync(response, method, request, ended.Token);
+                    var result = await ResultOfAsync(response, method, request, ended.Token);
+                    cancellationToken.ThrowIfCancellationRequested();
+                    return result;
                 }
 
                 if (requests == RequestsMax)
@@ -112,7 +114,15 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
     )
     {
         var body = new TailBuffer(request.OutputMax);
-        await body.AddAllAsync(await response.Content.ReadAsStreamAsync(cancellationToken), cancellationToken);
+        try
+        {
+            await body.AddAllAsync(await response.Content.ReadAsStreamAsync(cancellationToken), cancellationToken);
+        }
+        catch (Exception cut) when (cut is OperationCanceledException or IOException or HttpRequestException)
+        {
+            // The status decides, as in Consul (hashicorp/consul#5440). The output has what has arrived.
+        }
+
         var code = (int)response.StatusCode;
         return new ProbeResult(
             StatusOf(code),
