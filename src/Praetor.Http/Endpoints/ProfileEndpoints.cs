@@ -17,6 +17,9 @@ internal sealed class ProfileEndpoints(ApiAgent api)
 {
     private const int SecondsDefault = 30;
 
+    // A day: longer than anyone waits, and within the range of a timer. A longer profile is refused.
+    private const int SecondsMax = 24 * 60 * 60;
+
     private static readonly string[] Names =
     [
         "allocs",
@@ -97,6 +100,12 @@ internal sealed class ProfileEndpoints(ApiAgent api)
             int.TryParse(exchange.Query.Get("seconds"), CultureInfo.InvariantCulture, out var given) && given > 0
                 ? given
                 : SecondsDefault;
+        if (seconds > SecondsMax)
+        {
+            await exchange.AnswerBadRequestAsync("A profile takes at most 24 hours\n");
+            return;
+        }
+
         var before = api.Process.Threads().ToDictionary(static thread => thread.Id);
         await Task.Delay(TimeSpan.FromSeconds(seconds), exchange.Aborted);
         var used = api

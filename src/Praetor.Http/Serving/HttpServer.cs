@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Text;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
@@ -96,6 +97,12 @@ public sealed class HttpServer : IAsyncDisposable
     {
         options.AddServerHeader = false;
         options.AllowSynchronousIO = false;
+        // As Go's server: headers need not be ASCII, the host of a whole URL counts and not the header, and an HTTP/2 connection
+        // carries 250 requests at a time.
+        options.RequestHeaderEncodingSelector = static _ => Encoding.UTF8;
+        options.ResponseHeaderEncodingSelector = static _ => Encoding.UTF8;
+        options.AllowHostHeaderOverride = true;
+        options.Limits.Http2.MaxStreamsPerConnection = 250;
         // Each route limits its own body, since the limits differ and the refusals are Consul's.
         options.Limits.MaxRequestBodySize = null;
         // Go limits the size of all headers and not their number.
@@ -127,6 +134,8 @@ public sealed class HttpServer : IAsyncDisposable
                 }
             );
         }
+
+        listen.Use(FirstRequestReader.Wrap);
     }
 
     public async ValueTask DisposeAsync()
