@@ -1,0 +1,46 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
+import { registerFleet, setFleetCheck } from './estate/fleet';
+import { test } from './fixtures';
+import { load, react, report } from './timing';
+
+test('bundle', () => {
+  const files = readdirSync('dist/assets');
+  const index = readFileSync('dist/index.html', 'utf8');
+  const kilobytes = (names: string[]) =>
+    Math.round(names.reduce((sum, name) => sum + gzipSync(readFileSync(`dist/assets/${name}`)).length, 0) / 1000);
+  console.log(
+    `gzipped: ${kilobytes(files)} kB, of which the first page loads ${kilobytes(files.filter((name) => index.includes(name)))} kB`,
+  );
+});
+
+test('first paint', async ({ page }) => {
+  await report('first contentful paint', async () => {
+    await load(page, 'dc1/overview', 'Overview');
+    const paint = await page.waitForFunction(
+      () => performance.getEntriesByName('first-contentful-paint')[0]?.startTime,
+    );
+    return Number(await paint.jsonValue());
+  });
+  await report('overview with its data', () => load(page, 'dc1/overview', 'connection refused'));
+});
+
+test('5,000 instances', async ({ page, estate }) => {
+  const remove = await registerFleet(estate, 5000);
+  console.log(
+    `the catalog as JSON: ${((await estate.send('GET', '/v1/internal/ui/nodes')).length / 1e6).toFixed(1)} MB`,
+  );
+  await report('overview', () => load(page, 'dc1/overview', 'connection refused'));
+  await report('list of services', () => load(page, 'dc1/services', 'fleet'));
+  await report('page of the service', () => load(page, 'dc1/services/fleet', 'fleet-0'));
+  await report('scroll to a far row', (n) =>
+    react(page, () => page.evaluate((y) => scrollTo(0, y), (n + 1) * 900 * 44), `fleet-${(n + 1) * 900}`),
+  );
+  await report('search', (n) =>
+    react(page, () => page.locator('[type="search"]').fill(`fleet-300${n}`), `fleet-300${n}`),
+  );
+  await report('a failure right after another', (n) =>
+    react(page, () => estate.transact([setFleetCheck(n, 'critical')]), `${n + 1} critical`),
+  );
+  await remove();
+});
