@@ -18,15 +18,20 @@ internal sealed class AgentCommand : ICommand
 
     public IEnumerable<string> FlagNames => new AgentFlags().Set.Flags.Select(static flag => flag.Name);
 
-    public Task<int> RunAsync(
+    public async Task<int> RunAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,
         CancellationToken cancellationToken
-    ) => RunAsync(arguments);
-
-    private async Task<int> RunAsync(IReadOnlyList<string> args)
+    )
     {
         using var signals = new AgentSignals();
+        return OperatingSystem.IsWindows()
+            ? await WindowsService.RunAsync(() => RunAsync(arguments, signals), signals.Interrupt)
+            : await RunAsync(arguments, signals);
+    }
+
+    private async Task<int> RunAsync(IReadOnlyList<string> args, AgentSignals signals)
+    {
         OpenFileLimit.Raise();
         var flags = new AgentFlags();
         switch (flags.Set.Parse(args))
@@ -71,7 +76,6 @@ internal sealed class AgentCommand : ICommand
         using var output = new StreamWriter(Console.OpenStandardOutput()) { AutoFlush = false };
         try
         {
-            using var processId = config.Node.PidFile.Length > 0 ? new ProcessIdFile(config.Node.PidFile) : null;
             // Whatever happens, it is written out before an error text.
             using var log = new AgentLog(output, config.Logging, TimeProvider.System);
             var source = new ConfigSource(
@@ -81,8 +85,9 @@ internal sealed class AgentCommand : ICommand
             );
             await using var node = new AgentNode(config, source, signals, log);
             await node.StartAsync();
-            Banner.Write(output, config, node.NodeId, node.IsGossipEncrypted);
-            log.Open();
+            using var banner = new StringWriter();
+            Banner.Write(banner, config, node.NodeId, node.IsGossipEncrypted);
+            log.Open(banner.ToString());
             await node.EndedAsync();
             return await node.StopAsync();
         }
