@@ -19,9 +19,13 @@ public sealed class ServedFolder(string root)
         {
             var path = Path.GetFullPath(_root + name);
             var file = new FileInfo(path);
-            return path.StartsWith(_root, StringComparison.Ordinal) && IsServed(file)
-                ? await File.ReadAllBytesAsync(path, cancellationToken)
-                : null;
+            if (!path.StartsWith(_root, StringComparison.Ordinal) || !IsServed(file))
+            {
+                return null;
+            }
+
+            // Named pipes and devices have length 0. Opening one could block the thread for ever.
+            return file.Length == 0 ? [] : await File.ReadAllBytesAsync(path, cancellationToken);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
         {
