@@ -21,7 +21,7 @@ internal sealed class AgentSelfEndpoints(ApiAgent api)
             new Route("/v1/agent/self", ["GET"], SelfAsync),
             new Route("/v1/agent/host", ["GET"], HostAsync),
             new Route("/v1/agent/version", ["GET"], VersionAsync),
-            new Route("/v1/agent/maintenance", ["PUT"], MaintenanceAsync),
+            new Route("/v1/agent/maintenance", ["PUT"], IntendedAgent.Only(api, MaintenanceAsync)),
             new Route("/v1/agent/reload", ["PUT"], ReloadAsync),
             new Route("/v1/agent/leave", ["PUT"], LeaveAsync),
         ];

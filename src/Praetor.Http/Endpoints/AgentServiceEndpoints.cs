@@ -28,8 +28,8 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent api)
             new Route("/v1/agent/services", ["GET"], ListAsync),
             new Route("/v1/agent/service/", ["GET"], ReadAsync),
             new Route("/v1/agent/service/register", ["PUT"], RegisterAsync),
-            new Route("/v1/agent/service/deregister/", ["PUT"], DeregisterAsync),
-            new Route("/v1/agent/service/maintenance/", ["PUT"], MaintenanceAsync),
+            new Route("/v1/agent/service/deregister/", ["PUT"], IntendedAgent.Only(api, DeregisterAsync)),
+            new Route("/v1/agent/service/maintenance/", ["PUT"], IntendedAgent.Only(api, MaintenanceAsync)),
         ];
 
     private async ValueTask ListAsync(ApiExchange exchange)

@@ -22,11 +22,14 @@ export function ownerOf({ dc, node, checks }: Subject): 'thisAgent' | 'otherAgen
   return hasAgent(checks) ? 'otherAgent' : 'catalog';
 }
 
+/** Behind a load balancer another agent may get the request. This parameter makes that agent refuse it. */
+const onlyThisAgent = { 'praetor-agent': `${settings.LocalDatacenter}/${settings.NodeName}` };
+
 export function setMaintenance(subject: Subject, isEnabled: boolean, reason: string) {
   const { dc, node, serviceId } = subject;
   if (ownerOf(subject) === 'thisAgent') {
     const target = serviceId ? path`/v1/agent/service/maintenance/${serviceId}` : '/v1/agent/maintenance';
-    return request('PUT', target, { query: { enable: String(isEnabled), reason } });
+    return request('PUT', target, { query: { enable: String(isEnabled), reason, ...onlyThisAgent } });
   }
   const CheckID = maintenanceCheckId(serviceId);
   if (!isEnabled)
@@ -41,6 +44,6 @@ export function setMaintenance(subject: Subject, isEnabled: boolean, reason: str
 export function deregisterInstance(subject: Required<Subject>) {
   const { dc, node, serviceId } = subject;
   return ownerOf(subject) === 'thisAgent'
-    ? request('PUT', path`/v1/agent/service/deregister/${serviceId}`)
+    ? request('PUT', path`/v1/agent/service/deregister/${serviceId}`, { query: onlyThisAgent })
     : request('PUT', '/v1/catalog/deregister', { json: { Datacenter: dc, Node: node.Node, ServiceID: serviceId } });
 }

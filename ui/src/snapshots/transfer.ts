@@ -9,7 +9,8 @@ export async function transferSnapshot(
   onProgress: (bytes: number) => void,
 ): Promise<Blob> {
   const request = new XMLHttpRequest();
-  request.open(file ? 'PUT' : 'GET', withQuery('/v1/snapshot', query));
+  const url = new URL(withQuery('/v1/snapshot', query), location.origin).href;
+  request.open(file ? 'PUT' : 'GET', url);
   for (const [name, value] of Object.entries(authorization())) request.setRequestHeader(name, value);
   request.responseType = 'blob';
   (file ? request.upload : request).addEventListener('progress', (event) =>
@@ -21,5 +22,7 @@ export async function transferSnapshot(
   });
   const answer: Blob = request.response ?? new Blob();
   if (request.status !== 200) throw new ApiError(request.status, await answer.text());
+  if (request.responseURL !== url || answer.type.startsWith('text/html'))
+    throw new ApiError(502, 'The answer is not from the agent. A proxy may ask you to sign in: reload the page.');
   return answer;
 }
