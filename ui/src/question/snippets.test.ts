@@ -11,3 +11,9 @@ test('dig takes an IPv6 address without brackets', () => {
     'dig @::1 -p 8600 web.service.consul SRV',
   );
 });
+
+test('control characters reach the command without being pasted into the terminal', () => {
+  const text = 'a\x1b[201~\x03echo x\r\t\x9b1';
+  expect(quote(text)).toMatch(/^[ -~]+$/);
+  expect(execSync(`printf %s ${quote(text)}`, { encoding: 'utf8' })).toBe(text);
+});

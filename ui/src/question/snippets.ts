@@ -7,7 +7,14 @@ export interface Question {
 
 /** One argument for a POSIX shell. Names come from the catalog, and must not become commands when they are pasted. */
 export function quote(argument: string): string {
-  return /^[\w@%+=:,./-]+$/.test(argument) ? argument : `'${argument.replaceAll("'", `'\\''`)}'`;
+  if (/^[\w@%+=:,./-]+$/.test(argument)) return argument;
+  return `'${argument.replaceAll("'", `'\\''`).replace(/[^\P{Cc}\n]+/gu, printed)}'`;
+}
+
+/** A terminal acts on a pasted control character, such as Ctrl-C, also between quotation marks. */
+function printed(controls: string): string {
+  const escapes = [...new TextEncoder().encode(controls)].map((byte) => `\\${byte.toString(8)}`);
+  return `'"$(printf '${escapes.join('')}')"'`;
 }
 
 /** The token is named by its environment variable, so that a snippet can be shared. */
