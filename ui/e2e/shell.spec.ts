@@ -80,6 +80,16 @@ test('a missing permission asks for a token, which is stored only on request', a
   await expect(button(page, 'Enter a token')).toBeVisible();
 });
 
+test('a remembered token that one tab forgets is forgotten in the others', async ({ page, context }) => {
+  await page.addInitScript(() => localStorage.setItem('praetor.token', 's3cret'));
+  await page.goto('dc1/nodes');
+  await expect(button(page, 'Token in use')).toBeVisible();
+  const [other] = await Promise.all([context.waitForEvent('page'), page.evaluate(() => void open(location.href))]);
+  await button(other, 'Token in use').click();
+  await button(other, 'Forget').click();
+  await expect(button(page, 'Token in use')).toBeHidden();
+});
+
 test('access control is in the navigation only when the agent has it', async ({ page }) => {
   await page.goto('dc1/acls/tokens');
   await expect(page.locator('h1')).toHaveText('Page not found');
