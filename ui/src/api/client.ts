@@ -1,4 +1,5 @@
 import { ApiError, messageOf } from './ApiError';
+import { fetchBlocking, fetchPromptly } from './connections';
 import { token } from './token';
 import { type Query, withQuery } from './url';
 
@@ -18,7 +19,8 @@ export async function request(method: string, target: string, options: RequestOp
   // The browser would resolve such a segment, and the request would act on something else than was named.
   if (/\/\.\.?(\/|$)/.test(target)) throw new ApiError(400, 'A browser cannot request a name that is "." or "..".');
 
-  const response = await fetch(withQuery(target, options.query ?? {}), {
+  const send = options.query?.index ? fetchBlocking : fetchPromptly;
+  const response = await send(withQuery(target, options.query ?? {}), {
     method,
     headers: authorization(),
     body: options.json === undefined ? options.body : JSON.stringify(options.json),

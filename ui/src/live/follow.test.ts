@@ -17,7 +17,7 @@ async function run(...answers: Response[]) {
   const indexes: number[] = [];
   const published: Live<unknown>[] = [];
   state.subscribe(() => published.push(state.get()));
-  vi.useFakeTimers({ toFake: ['setTimeout'] });
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   vi.stubGlobal('fetch', async (url: string) => {
     indexes.push(Number(new URL(url, 'http://host').searchParams.get('index')));
     if (answers.length === 0) stop.abort();
