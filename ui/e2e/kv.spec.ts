@@ -220,3 +220,103 @@ test('of 5,000 rows few are rendered, and the keyboard reaches the last', async 
   await page.keyboard.press('Enter');
   await expect(page.locator('h1')).toHaveText('flag-99');
 });
+
+/** Cuts the connection of the next transaction that writes, before or after the agent has applied it. */
+async function cutNextWrite(page: Page, when: 'before' | 'after') {
+  let isCut = false;
+  await page.route('**/v1/txn*', async (route) => {
+    if (isCut || !route.request().postData()?.includes('cas"')) return route.fallback();
+    isCut = true;
+    if (when === 'after') await route.fetch();
+    await route.abort();
+  });
+}
+
+test('a deletion and its undo continue after lost answers, and no key is lost', async ({ page, estate }) => {
+  await estate.putKeys(numbered(150));
+  await page.goto('dc1/kv/t/a/');
+  await press(page, 'Delete');
+  await page.getByLabel('Type “150” to confirm').fill('150');
+  await cutNextWrite(page, 'after');
+  await press(page, 'Delete 150 keys');
+  await expect(page.getByText('64 keys may have changed')).toBeVisible();
+  await confirm(page, 'Delete 86 keys');
+  await cutNextWrite(page, 'after');
+  await press(page, 'Undo');
+  await expect(page.getByText('Failed to fetch')).toBeVisible();
+  await undo(page);
+  expect(await stored(estate)).toEqual(Object.fromEntries(numbered(150)));
+});
+
+test('a move that was repeated after a lost request is undone once', async ({ page, estate }) => {
+  await estate.putKeys(numbered(2));
+  await page.goto('dc1/kv/t/a/');
+  await press(page, 'Move');
+  await page.getByLabel('Destination').fill('t/b');
+  await cutNextWrite(page, 'before');
+  await press(page, 'Move 2 keys');
+  await expect(page.getByText('Failed to fetch')).toBeVisible();
+  await confirm(page, 'Move 2 keys');
+  await expect(page.getByText('Moved 2 keys')).toBeVisible();
+  await undo(page);
+  expect(await stored(estate)).toEqual(Object.fromEntries(numbered(2)));
+});
+
+test('an edit stays through a new token and a lost answer, and is undone', async ({ page, estate }) => {
+  await estate.putKeys([['t/k', 'old']]);
+  await page.goto('dc1/kv/t/k/edit');
+  await type(page, 'new');
+  await page.getByRole('button', { name: 'token' }).click();
+  await page.getByLabel('Secret ID').fill('s3cret');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await expect(row(page, 't/k')).toBeVisible();
+  await expect(editor(page)).toHaveText('new');
+  await cutNextWrite(page, 'after');
+  await press(page, 'Review and save');
+  await press(page, 'Save');
+  await expect(page.getByText('Failed to fetch')).toBeVisible();
+  await confirm(page, 'Save');
+  await undo(page);
+  expect(await stored(estate)).toEqual({ 't/k': 'old' });
+});
+
+test('the move of a large value that has changed leaves its destination alone', async ({ page, estate }) => {
+  await estate.put('/v1/kv/t/a/k', 'x'.repeat(500_000));
+  await estate.put('/v1/kv/t/b/k', 'kept');
+  await page.goto('dc1/kv/t/a/');
+  await press(page, 'Move');
+  await page.getByLabel('Destination').fill('t/b');
+  await page.getByLabel('Replace 1 key').check();
+  await estate.put('/v1/kv/t/a/k', 'changed');
+  await press(page, 'Move 1 key');
+  await expect(page.getByText('their change was kept')).toBeVisible();
+  expect((await stored(estate))['t/b/k']?.slice(0, 10)).toBe('kept');
+});
+
+test('Escape does not hide how running work ends', async ({ page, estate }) => {
+  await estate.putKeys(numbered(1));
+  await page.goto('dc1/kv/t/a/');
+  await page.route('**/v1/txn*', async (route) => {
+    for (let count = 0; count < 3; count++) await page.keyboard.press('Escape');
+    await route.abort();
+  });
+  await press(page, 'Delete');
+  await press(page, 'Delete 1 key');
+  await expect(page.getByText('Failed to fetch')).toBeVisible();
+});
+
+test('a deep name and a long YAML value are shown within limits', async ({ page, estate }) => {
+  const key = `t/${'z/'.repeat(100)}k.yaml`;
+  await estate.putKeys([[key, 'a: 1\n'.repeat(14_000)]]);
+  await page.goto(`dc1/kv/${key}/edit`);
+  await expect(page.getByText('without a syntax check')).toBeVisible();
+  await expect(page.locator('.crumbs a')).toHaveCount(33);
+});
+
+test('an export says that it cannot hold a name', async ({ page, estate }) => {
+  await estate.put('/v1/kv/t/%ff', 'x');
+  await page.goto('dc1/kv/t/');
+  await press(page, 'Export');
+  await expect(page.getByRole('log')).toContainText('wrong name for 1 key');
+});

@@ -66,7 +66,7 @@ export function Confirm({
           <button
             type="submit"
             className={`button primary ${isDestructive ? 'danger' : ''}`}
-            disabled={isBusy || isDisabled || typed !== (word ?? '')}
+            disabled={isBusy || isDisabled || (word !== undefined && typed !== word)}
           >
             {isBusy ? t.working : action}
           </button>

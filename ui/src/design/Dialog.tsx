@@ -17,9 +17,15 @@ export function Dialog({ title, isWide, isLight, onClose, children }: Props) {
   const ref = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => {
     const dialog = ref.current;
-    dialog?.showModal();
+    const show = () => dialog?.showModal();
+    show();
+    // A browser closes the element at a repeated Escape even if that is refused, which would hide how running work ends.
+    dialog?.addEventListener('close', show);
     dialog?.querySelector<HTMLElement>('input, textarea')?.focus();
-    return () => dialog?.close();
+    return () => {
+      dialog?.removeEventListener('close', show);
+      dialog?.close();
+    };
   }, []);
   return (
     <dialog

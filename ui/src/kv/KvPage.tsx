@@ -1,6 +1,6 @@
 import './kv.css';
 import { Plus, Upload } from 'lucide-react';
-import { lazy, Suspense } from 'react';
+import { lazy, Suspense, useState } from 'react';
 import { withQuery } from '../api/url';
 import { Page } from '../design/Page';
 import { Loaded, Loading } from '../live/Loaded';
@@ -11,7 +11,7 @@ import { ActionDialog, pendingAction } from './actions/ActionDialog';
 import { UndoBar } from './actions/UndoBar';
 import { FolderPanel } from './FolderPanel';
 import { useText } from './messages';
-import { apiPathOf, asFolder, fitsInPath, foldersIn, lastPartOf, parentOf } from './store/names';
+import { apiPathOf, asFolder, fitsInPath, lastPartOf, parentOf, shownFoldersIn } from './store/names';
 import { TreePanel } from './tree/TreePanel';
 import { useKeys } from './useKeys';
 
@@ -24,8 +24,12 @@ export default function KvPage({ dc, rest }: { dc: string; rest: string }) {
   const t = useText();
   const { view, name } = placeOf(useSearchParam('path')[0] || rest);
   const { live, keys } = useKeys(dc);
+  // A new token empties the list of keys, or may not read it. An editor must stay, with its unsaved text.
+  const [wasListed, setListed] = useState(false);
+  if (!wasListed && live.data !== undefined) setListed(true);
+  const keepsEditor = wasListed && view !== 'folder';
   const folder = view === 'key' ? parentOf(name) : name;
-  const crumbs = ['', ...foldersIn(parentOf(name))].map((it) => ({
+  const crumbs = ['', ...shownFoldersIn(parentOf(name))].map((it) => ({
     label: it ? lastPartOf(it).slice(0, -1) || '/' : t.title,
     to: paths.key(dc, it),
   }));
@@ -51,7 +55,7 @@ export default function KvPage({ dc, rest }: { dc: string; rest: string }) {
       question={fitsInPath(name) ? { http } : undefined}
     >
       <UndoBar dc={dc} />
-      <Loaded live={live.data === null ? { data: keys } : live}>
+      <Loaded live={live.data === null || keepsEditor ? { ...live, data: keys } : live}>
         {() => (
           <div className={`kv-panels shows-${view}`}>
             {keys.length > 0 && <TreePanel dc={dc} keys={keys} current={name} />}

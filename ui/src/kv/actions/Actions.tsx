@@ -3,6 +3,7 @@ import { messageOf } from '../../api/ApiError';
 import { download } from '../../design/download';
 import { toast } from '../../design/Toasts';
 import { writeExport } from '../store/exportFormat';
+import { isGarbled } from '../store/names';
 import { readAll } from '../store/requests';
 import { pendingAction } from './ActionDialog';
 import { useText } from './messages';
@@ -18,7 +19,9 @@ export function Actions({ dc, names, onDone }: { dc: string; names: string[]; on
       const entries = await readAll(dc, names);
       const parts = [dc, 'kv', ...(names.length === 1 ? names.join().split('/') : [])];
       download(`${parts.filter(Boolean).join('-')}.json`, new Blob([writeExport(entries)]));
-      toast(t.exported(entries.length));
+      const garbled = entries.filter(({ key }) => isGarbled(key)).length;
+      if (garbled > 0) toast(t.exportGarbled(garbled), 'critical');
+      else toast(t.exported(entries.length));
     } catch (error) {
       toast(t.exportFailed(messageOf(error)), 'critical');
     }

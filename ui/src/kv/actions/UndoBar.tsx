@@ -1,8 +1,9 @@
 import { Undo2, X } from 'lucide-react';
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { toast } from '../../design/Toasts';
 import { ActionError } from '../../live/ActionError';
 import { useStore } from '../../state/store';
+import { revert } from '../store/apply';
 import { lastChange } from './lastChange';
 import { useText } from './messages';
 import { useWork } from './useWork';
@@ -12,9 +13,14 @@ export function UndoBar({ dc }: { dc: string }) {
   const t = useText();
   const change = useStore(lastChange);
   const [failure, setFailure] = useState<{ error: unknown; change: unknown }>();
-  const work = useWork(dc, ({ length }) => {
-    if (change && lastChange.get() === change) lastChange.set({ ...change, undo: change.undo.slice(length) });
-  });
+  const work = useWork(
+    (steps) => revert(dc, steps),
+    ({ length }) => {
+      if (change && lastChange.get() === change) lastChange.set({ ...change, undo: change.undo.slice(length) });
+    },
+  );
+  // A key that was tried again has a step for each attempt.
+  const count = useMemo(() => new Set(change?.undo.map((step) => step[0]?.key)).size, [change]);
   const first = change?.undo[0]?.[0];
   if (change?.dc !== dc || !first) return null;
 
@@ -27,7 +33,7 @@ export function UndoBar({ dc }: { dc: string }) {
     <div className="stack tight">
       <div className="notice accent row kv-undo">
         <span className="grow" role="status">
-          {t[`${change.kind}Done`](change.undo.length === 1 ? first.key : t.keyCount(change.undo.length))}
+          {t[`${change.kind}Done`](count === 1 ? first.key : t.keyCount(count))}
         </span>
         <button type="button" className="button small" disabled={Boolean(work.bar)} onClick={undo}>
           <Undo2 />

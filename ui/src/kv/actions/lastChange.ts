@@ -4,7 +4,7 @@ import type { Step } from '../store/steps';
 
 export interface LastChange {
   dc: string;
-  kind: 'save' | 'copy' | 'move' | 'delete' | 'import';
+  kind: 'save' | 'copy' | 'move' | 'delete' | 'import' | 'unconfirmed';
   undo: Step[];
 }
 

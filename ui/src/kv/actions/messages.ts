@@ -11,6 +11,8 @@ export const useText = defineMessages(
     export: 'Export',
     exporting: 'Exporting…',
     exported: (count: number) => `Exported ${plural(count, 'key')}.`,
+    exportGarbled: (count: number) =>
+      `The file has the wrong name for ${plural(count, 'key')}: it can hold only UTF-8. A snapshot keeps every name.`,
     exportFailed: (reason: string) => `Nothing was exported. Try again. (${reason})`,
     keyCount: (count: number) => plural(count, 'key'),
     titleOf: (verb: string, names: string[], dc: string) =>
@@ -38,6 +40,7 @@ export const useText = defineMessages(
     moveDone: (what: string) => `Moved ${what}`,
     deleteDone: (what: string) => `Deleted ${what}`,
     importDone: (what: string) => `Imported ${what}`,
+    unconfirmedDone: (what: string) => `The agent did not confirm a write: ${what} may have changed.`,
     undo: 'Undo',
     undone: 'The change was undone.',
     dismiss: 'Dismiss',
@@ -51,6 +54,8 @@ export const useText = defineMessages(
     export: '导出',
     exporting: '正在导出…',
     exported: (count) => `已导出 ${formatNumber(count)} 个键。`,
+    exportGarbled: (count) =>
+      `文件中有 ${formatNumber(count)} 个键的名称不正确：文件只能保存 UTF-8。快照可保留所有名称。`,
     exportFailed: (reason) => `导出失败，请重试。（${reason}）`,
     keyCount: (count) => `${formatNumber(count)} 个键`,
     titleOf: (verb, names, dc) => `${verb} ${dc} 中的${names.length === 1 ? ` ${names[0]}` : '所选项'}`,
@@ -77,6 +82,7 @@ export const useText = defineMessages(
     moveDone: (what) => `已移动 ${what}`,
     deleteDone: (what) => `已删除 ${what}`,
     importDone: (what) => `已导入 ${what}`,
+    unconfirmedDone: (what) => `代理未确认写入：${what} 可能已更改。`,
     undo: '撤销',
     undone: '更改已撤销。',
     dismiss: '关闭提示',

@@ -8,7 +8,7 @@ import { type LastChange, lastChange } from './lastChange';
 import { useText } from './messages';
 
 /** Applies many steps with a progress bar and a button that stops after the current transaction. Leaving the page stops too. */
-export function useWork(dc: string, onApplied: (undo: Step[]) => void) {
+export function useWork(perform: (steps: Step[]) => AsyncGenerator<Step[]>, onEnd: (yielded: Step[]) => void) {
   const t = useText();
   const [progress, setProgress] = useState<{ done: number; total: number }>();
   const [failures, setFailures] = useState(0);
@@ -17,25 +17,26 @@ export function useWork(dc: string, onApplied: (undo: Step[]) => void) {
 
   async function run(steps: Step[]) {
     const total = steps.length;
-    const undo: Step[] = [];
+    const finished: Step[] = [];
     stop.current = new AbortController();
     addEventListener('beforeunload', (event) => event.preventDefault(), { signal: stop.current.signal });
     setProgress({ done: 0, total });
     try {
-      for await (const batch of apply(dc, steps)) {
-        undo.push(...batch);
-        setProgress({ done: undo.length, total });
-        if (stop.current.signal.aborted && undo.length < total) throw new Interruption(t.stopped(undo.length, total));
+      for await (const batch of perform(steps)) {
+        finished.push(...batch);
+        setProgress({ done: finished.length, total });
+        if (stop.current.signal.aborted && finished.length < total)
+          throw new Interruption(t.stopped(finished.length, total));
       }
     } catch (error) {
       setFailures(failures + 1);
       throw error instanceof Conflict
-        ? new Interruption(`${t.stopped(undo.length, total)} ${t.changedMeanwhile} (${error.message})`)
+        ? new Interruption(`${t.stopped(finished.length, total)} ${t.changedMeanwhile} (${error.message})`)
         : error;
     } finally {
       stop.current.abort();
       setProgress(undefined);
-      if (undo.length > 0) onApplied(undo);
+      onEnd(finished);
       refresh();
     }
   }
@@ -55,8 +56,14 @@ export function useWork(dc: string, onApplied: (undo: Step[]) => void) {
 /** The same, and what all attempts have applied can be undone afterwards. */
 export function useUndoableWork(dc: string, kind: LastChange['kind']) {
   const undo = useRef<Step[]>([]);
-  return useWork(dc, (steps) => {
-    undo.current = [...steps, ...undo.current];
-    lastChange.set({ dc, kind, undo: undo.current });
-  });
+  const unconfirmed = useRef<Step[]>([]);
+  return useWork(
+    (steps) => apply(dc, steps, (batch) => unconfirmed.current.push(...batch)),
+    (steps) => {
+      const doubtful = unconfirmed.current.splice(0);
+      undo.current = [...steps, ...doubtful, ...undo.current];
+      if (steps.length + doubtful.length > 0)
+        lastChange.set({ dc, kind: doubtful.length > 0 ? 'unconfirmed' : kind, undo: undo.current });
+    },
+  );
 }

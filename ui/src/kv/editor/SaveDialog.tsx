@@ -3,8 +3,9 @@ import { Confirm } from '../../design/Confirm';
 import { refresh } from '../../live/queries';
 import { lastChange } from '../actions/lastChange';
 import { apply } from '../store/apply';
-import type { Content, Entry } from '../store/entry';
+import { type Content, type Entry, isSameContent } from '../store/entry';
 import { Conflict, readKey } from '../store/requests';
+import type { Step } from '../store/steps';
 import { Diff } from './Diff';
 import { useText } from './messages';
 
@@ -28,15 +29,19 @@ export function SaveDialog({ dc, name, base, content, problem, onDone, onClose }
   const staysOpen = useRef(false);
 
   async function save() {
+    const onUnconfirmed = (undo: Step[]) => lastChange.set({ dc, kind: 'unconfirmed', undo });
     try {
-      for await (const undo of apply(dc, [[{ key: name, before, after: content }]])) {
+      for await (const undo of apply(dc, [[{ key: name, before, after: content }]], onUnconfirmed)) {
         lastChange.set({ dc, kind: 'save', undo });
         onDone(undo[0]?.[0]?.before ?? null);
       }
       refresh();
     } catch (error) {
       if (!(error instanceof Conflict)) throw error;
-      setConflict({ theirs: await readKey(dc, name) });
+      const theirs = await readKey(dc, name);
+      // An earlier attempt was applied although its answer was lost, or somebody made the same change.
+      if (theirs && isSameContent(theirs, content)) return onDone(theirs);
+      setConflict({ theirs });
       staysOpen.current = true;
     }
   }

@@ -6,7 +6,7 @@ import { formatBytes } from '../../i18n/format';
 import { decodeText, encodeText, sizeOf } from '../store/bytes';
 import { areValidFlags, type Content } from '../store/entry';
 import { CodeEditor } from './CodeEditor';
-import { type Format, formatOf, formats, problemOf } from './formats';
+import { type Format, formatOf, formats, isCheckable, problemOf } from './formats';
 import { useText } from './messages';
 import { ValueFile } from './ValueFile';
 
@@ -62,7 +62,7 @@ export function ValueForm({ name, content, original, canSave, onChange, onDiscar
       <p className={`notice small kv-verdict ${problem ? 'critical' : ''}`} role="status">
         {problem
           ? t.invalid(format, problem.line, problem.detail)
-          : format === 'text' || !checked
+          : !checked || !isCheckable(format, checked)
             ? t.notChecked
             : t.valid(format)}
       </p>

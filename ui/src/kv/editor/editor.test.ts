@@ -20,7 +20,7 @@ test.each<[Format, string, number | undefined]>([
 });
 
 test('deep nesting is a problem and no exception', () => {
-  expect(problemOf('HCL', `a = ${'['.repeat(100_000)}`)).toBeDefined();
+  expect(problemOf('HCL', `a = ${'['.repeat(60_000)}`)).toBeDefined();
 });
 
 test('the extension decides the format before the text does', () => {

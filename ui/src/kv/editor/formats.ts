@@ -22,7 +22,14 @@ export function formatOf(key: string, text: string): Format {
   return /^\w+( "[^"\n]*")+ \{/.test(text) ? 'HCL' : 'text';
 }
 
+/** Checking YAML or HCL can take quadratic time: about a second at this length. */
+const checkedLengthMax = 64 * 1024;
+
+export const isCheckable = (format: Format, text: string) =>
+  format === 'JSON' || (format !== 'text' && text.length <= checkedLengthMax);
+
 export function problemOf(format: Format, text: string): Problem | undefined {
+  if (!isCheckable(format, text)) return undefined;
   const at = (offset: number, detail: string) => ({ line: text.slice(0, offset).split('\n').length, detail });
   if (format === 'HCL') {
     const token = unexpectedInHcl(text);

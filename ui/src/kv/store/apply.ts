@@ -1,14 +1,16 @@
+import { ApiError } from '../../api/ApiError';
 import { requestJson } from '../../api/client';
 import { bytesOf } from './bytes';
 import { type Content, type Entry, isSameContent } from './entry';
 import { apiPathOf, fitsInPath } from './names';
-import { Conflict, readKey, transact } from './requests';
+import { Conflict, readKey, readKeys, transact } from './requests';
 import {
   batchesOf,
   type Change,
   encodedSizeOf,
   inverseOf,
   operationsOf,
+  remainderOf,
   type Step,
   transactionBytesMax,
 } from './steps';
@@ -16,19 +18,44 @@ import {
 /**
  * Applies the steps in order, and yields after each transaction the steps that undo it. Wherever this ends, by a
  * `Conflict`, an error or a closed tab, no key was deleted before the write of its step succeeded.
+ * `onUnconfirmed` gets the undo of a transaction that failed in such a way that it may have been applied.
  */
-export async function* apply(dc: string, steps: Step[]): AsyncGenerator<Step[]> {
+export async function* apply(dc: string, steps: Step[], onUnconfirmed: (undo: Step[]) => void): AsyncGenerator<Step[]> {
   for (const batch of batchesOf(steps)) {
-    const changes = batch.flat();
-    const fits = encodedSizeOf(changes) <= transactionBytesMax;
-    const written = await (fits ? transact(dc, changes.flatMap(operationsOf)) : applyOneByOne(dc, changes));
+    const written = await write(dc, batch.flat()).catch((error) => {
+      if (!isRefusal(error)) onUnconfirmed(batch.map((step) => inverseOf(step, new Map())));
+      throw error;
+    });
     const indexes = new Map(written.map(({ key, index }) => [key, index]));
     yield batch.map((step) => inverseOf(step, indexes));
   }
 }
 
+/** Applies an undo that `apply` gave, and yields the steps that are done. It can be repeated after any failure. */
+export async function* revert(dc: string, undo: Step[]): AsyncGenerator<Step[]> {
+  for (const batch of batchesOf(undo)) {
+    const keys = batch.flat().map(({ key }) => key);
+    const stored = new Map((await readKeys(dc, keys)).map((entry) => [entry.key, entry]));
+    const changes = batch.flatMap((step) => remainderOf(step, stored));
+    if (changes.length > 0) await write(dc, changes);
+    yield batch;
+  }
+}
+
+const isRefusal = (error: unknown) =>
+  error instanceof Conflict || (error instanceof ApiError && error.status > 0 && error.status < 500);
+
+const write = (dc: string, changes: Change[]) =>
+  encodedSizeOf(changes) <= transactionBytesMax
+    ? transact(dc, changes.flatMap(operationsOf))
+    : applyOneByOne(dc, changes);
+
 /** A value that the store takes can be too large for a transaction, where it is in base64. */
 async function applyOneByOne(dc: string, changes: Change[]): Promise<Entry[]> {
+  // A move whose source has changed must fail before it replaces its destination.
+  for (const { key, before } of changes.slice(1))
+    if ((await readKey(dc, key))?.index !== before?.index) throw new Conflict(key);
+
   const written: Entry[] = [];
   for (const change of changes) {
     if (change.after && fitsInPath(change.key)) written.push(await put(dc, change, change.after));

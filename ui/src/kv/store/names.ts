@@ -10,6 +10,12 @@ export const lastPartOf = (name: string) => name.slice(parentOf(name).length);
 /** The folders in a name, outermost first: `a/` and `a/b/` for `a/b/c` and for `a/b/`. */
 export const foldersIn = (name: string) => [...name.matchAll(/\//g)].map(({ index }) => name.slice(0, index + 1));
 
+/** Deeper than keys that people make. A link and a row for each of thousands of folders would freeze the tab. */
+const shownDepthMax = 32;
+
+/** The folders in a name that get a breadcrumb, and that the tree opens by itself. */
+export const shownFoldersIn = (name: string) => foldersIn(name).slice(0, shownDepthMax);
+
 /** The innermost folder that contains all the names. */
 export function commonFolder(names: readonly string[]): string {
   let folder = parentOf(names[0] ?? '');

@@ -1,4 +1,4 @@
-import type { Content, Entry } from './entry';
+import { type Content, type Entry, isSameContent } from './entry';
 
 /** A write of one key, on the condition that the key is still as `before`. Null means that the key does not exist. */
 export interface Change {
@@ -33,13 +33,18 @@ export function* batchesOf(steps: Step[]): Generator<Step[]> {
   let batch: Step[] = [];
   let operations = 0;
   let bytes = 0;
+  const keys = new Set<string>();
   for (const step of steps) {
     const count = step.flatMap(operationsOf).length;
     const size = encodedSizeOf(step);
-    if (batch.length > 0 && (operations + count > operationsMax || bytes + size > transactionBytesMax)) {
+    // The undo of two attempts can name a key twice, and the second step depends on the result of the first.
+    const repeatsKey = step.some(({ key }) => keys.has(key));
+    if (batch.length > 0 && (repeatsKey || operations + count > operationsMax || bytes + size > transactionBytesMax)) {
       yield batch;
       [batch, operations, bytes] = [[], 0, 0];
+      keys.clear();
     }
+    for (const { key } of step) keys.add(key);
     batch.push(step);
     operations += count;
     bytes += size;
@@ -47,10 +52,28 @@ export function* batchesOf(steps: Step[]): Generator<Step[]> {
   if (batch.length > 0) yield batch;
 }
 
+/** Stands for the index of a write whose answer was lost. */
+const unknownIndex = 0;
+
 /** The step that undoes an applied one, given the indexes at which its keys were written. */
 export const inverseOf = (step: Step, indexes: Map<string, number>): Step =>
   step.toReversed().map(({ key, before, after }) => ({
     key,
-    before: after && { key, value: after.value, flags: after.flags, index: indexes.get(key) ?? 0 },
+    before: after && { key, value: after.value, flags: after.flags, index: indexes.get(key) ?? unknownIndex },
     after: before,
   }));
+
+/** What is left of an undo, given what its keys hold now. A write whose answer was lost may or may not have been applied. */
+export function remainderOf(undo: Step, stored: Map<string, Entry>): Step {
+  function holds(key: string, content: Content | null) {
+    const now = stored.get(key);
+    return now && content ? isSameContent(now, content) : !now && !content;
+  }
+  // Changes are applied in order. One that looks done after one that is not was made by somebody else, and must conflict.
+  const first = undo.findIndex(({ key, after }) => !holds(key, after));
+  return undo.slice(first < 0 ? undo.length : first).map(({ key, before, after }) => ({
+    key,
+    before: before?.index === unknownIndex && holds(key, before) ? (stored.get(key) ?? null) : before,
+    after,
+  }));
+}

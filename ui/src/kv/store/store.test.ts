@@ -3,7 +3,7 @@ import { base64Of, bytesOf, decodeText, encodeText } from './bytes';
 import { stringifyWithFlags } from './entry';
 import { readExport, writeExport } from './exportFormat';
 import { commonFolder, fitsInPath, outermost } from './names';
-import { batchesOf, deletionOf, inverseOf, operationsOf, type Step } from './steps';
+import { batchesOf, deletionOf, inverseOf, operationsOf, remainderOf, type Step } from './steps';
 
 function move(key: string, value: string): Step {
   const entry = { key, value, flags: '7', index: 5 };
@@ -60,4 +60,14 @@ test('the undo of a move writes first, and deletes only what the move wrote', ()
     { Verb: 'check-index', Key: 'to/a', Index: 9 },
     { Verb: 'delete-cas', Key: 'to/a', Index: 9 },
   ]);
+});
+
+test('the undo of an unconfirmed move adopts only the value that the move wrote', () => {
+  const undo = inverseOf(move('a', 'eA=='), new Map());
+  const given = (key: string, value: string) =>
+    remainderOf(undo, new Map([[key, { key, value, flags: '7', index: 9 }]]));
+  expect(given('a', 'eA==')).toEqual([]);
+  expect(given('to/a', 'eA==')[1]?.before?.index).toBe(9);
+  expect(given('to/a', 'eQ==')).toEqual(undo);
+  expect(remainderOf(undo, new Map())).toEqual(undo);
 });

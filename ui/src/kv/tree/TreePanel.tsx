@@ -6,7 +6,7 @@ import { navigate } from '../../routing/location';
 import { paths } from '../../routing/paths';
 import { Actions } from '../actions/Actions';
 import { useText } from '../messages';
-import { foldersIn, outermost } from '../store/names';
+import { outermost, shownFoldersIn } from '../store/names';
 import { searchRows, treeRows } from './rows';
 import { Tree } from './Tree';
 import { useNameSet } from './useNameSet';
@@ -18,7 +18,7 @@ export function TreePanel({ dc, keys, current }: { dc: string; keys: string[]; c
   const search = useDeferredValue(typed.trim());
   const open = useNameSet();
   const selected = useNameSet();
-  useLayoutEffect(() => open.add(foldersIn(current)), [open.add, current]);
+  useLayoutEffect(() => open.add(shownFoldersIn(current)), [open.add, current]);
   const rows = useMemo(
     () => (search ? searchRows(keys, search) : treeRows(keys, open.names)),
     [keys, search, open.names],
