@@ -1,5 +1,5 @@
 import { jsonLanguage } from '@codemirror/lang-json';
-import { parseAllDocuments } from 'yaml';
+import { type Alias, type Document, isAlias, parseAllDocuments, visit } from 'yaml';
 import { messageOf } from '../../api/ApiError';
 import { unexpectedInHcl } from './hcl';
 
@@ -18,7 +18,7 @@ export function formatOf(key: string, text: string): Format {
   if (/\.ya?ml$/i.test(key)) return 'YAML';
   if (/\.(hcl|tf|tfvars|nomad)$/i.test(key)) return 'HCL';
   if (/^\s*(\{\s*["}]|\[\s*["{\]])/.test(text)) return 'JSON';
-  if (/^(---\r?\n|[\w.-]+:( .*)?\r?\n)/.test(text)) return 'YAML';
+  if (/^((#.*)?\r?\n){0,200}(---\r?\n|[\w.-]+:( .*)?\r?\n)/.test(text)) return 'YAML';
   return /^\w+( "[^"\n]*")+ \{/.test(text) ? 'HCL' : 'text';
 }
 
@@ -31,11 +31,27 @@ export function problemOf(format: Format, text: string): Problem | undefined {
   try {
     if (format === 'JSON') JSON.parse(text);
     if (format !== 'YAML') return undefined;
-    const [error] = parseAllDocuments(text, { prettyErrors: false }).flatMap((document) => document.errors);
-    return error && at(error.pos[0], error.message);
+    const documents = parseAllDocuments(text, { prettyErrors: false });
+    const [error] = documents.flatMap((document) => document.errors);
+    if (error) return at(error.pos[0], error.message);
+    const [alias] = documents.flatMap(unresolvedAliases);
+    return alias && at(alias.range?.[0] ?? 0, `Unresolved alias *${alias.source}`);
   } catch (error) {
     return at(format === 'JSON' ? jsonErrorOffset(text) : 0, messageOf(error).replace(/ in JSON at .*/, ''));
   }
+}
+
+/** The parser accepts `include: *.html`, which no program can load. */
+function unresolvedAliases(document: Document): Alias[] {
+  const anchors = new Set<string | undefined>();
+  const unresolved: Alias[] = [];
+  visit(document, {
+    Node(_, node) {
+      if (!isAlias(node)) anchors.add(node.anchor);
+      else if (!anchors.has(node.source)) unresolved.push(node);
+    },
+  });
+  return unresolved;
 }
 
 /** The messages of `JSON.parse` differ between browsers, and not all have a position. */
