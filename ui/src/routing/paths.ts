@@ -6,7 +6,7 @@ export const paths = {
   section: (dc: string, section: string) => path`${dc}/${section}`,
   service: (dc: string, name: string) => path`${dc}/services/${name}`,
   instance: (dc: string, name: string, node: string, id: string) =>
-    path`${dc}/services/${name}/instances/${node}/${id}`,
+    path`${dc}/services/${name}/instances/${node}/` + (fitsInPath(id) ? path`${id}` : path`-?id=${id}`),
   node: (dc: string, name: string) => path`${dc}/nodes/${name}`,
   /** A key, or a folder if it is empty or ends with a slash. */
   key: (dc: string, key: string) => kv(dc, isFolder(key) ? key : `${key}/edit`),

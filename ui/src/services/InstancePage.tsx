@@ -17,15 +17,31 @@ import { Loaded } from '../live/Loaded';
 import { Deregister } from '../registration/Deregister';
 import { Maintenance } from '../registration/Maintenance';
 import { Link } from '../routing/Link';
-import { navigate } from '../routing/location';
+import { navigate, useSearchParam } from '../routing/location';
 import { paths } from '../routing/paths';
 import { useText } from './messages';
 
-export function InstancePage({ dc, name, node, id }: { dc: string; name: string; node: string; id: string }) {
+interface Props {
+  dc: string;
+  name: string;
+  node: string;
+  id: string;
+}
+
+/** A string in a filter cannot escape a quotation mark with a backslash alone. */
+const filterString = (text: string) => `"${text.replaceAll('\\', '\\\\').replaceAll('"', '\\x22')}"`;
+
+/** An id that the agent would redirect in a path is given as a parameter. */
+export function InstancePage(props: Props) {
+  const id = useSearchParam('id')[0] || props.id;
+  return <InstanceDetails key={id} {...props} id={id} />;
+}
+
+function InstanceDetails({ dc, name, node, id }: Props) {
   const t = useText();
   const live = useNode(dc, node);
   const instance = live.data && instancesOf(live.data).find(({ Service }) => Service.ID === id);
-  const filter = `Node.Node == ${JSON.stringify(node)} and Service.ID == ${JSON.stringify(id)}`;
+  const filter = `Node.Node == ${filterString(node)} and Service.ID == ${filterString(id)}`;
   const missing = (
     <Empty icon={SearchX} title={t.noInstance(id, node)}>
       <Link className="button" to={paths.service(dc, name)}>
