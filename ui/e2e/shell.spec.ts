@@ -39,7 +39,7 @@ test('a name that the agent would redirect does not show another service', async
   });
   await page.goto('dc1/services');
   await link(page, 'x/../redis').click();
-  await expect(page.getByRole('main')).toContainText('was redirected');
+  await expect(page.getByRole('main')).toContainText('cannot be requested');
   await estate.put('/v1/catalog/deregister', { Node, ServiceID: 'dots' });
 });
 

@@ -6,4 +6,7 @@ import { createRoot } from 'react-dom/client';
 import { App } from './shell/App';
 
 const root = document.getElementById('root');
-if (root) createRoot(root).render(<App />);
+
+// With `user:password@` in its address, the page would load modules twice, under two URLs. The browser remembers the password.
+if (new URL(document.baseURI).username) location.replace(location.origin + location.pathname + location.search);
+else if (root) createRoot(root).render(<App />);

@@ -74,7 +74,8 @@ public sealed partial class ConsoleFiles(string path, ConsoleSources sources)
             return;
         }
 
-        var (page, policy) = ConsolePage.Render(template, path, sources);
+        var prefix = ForwardedPrefix.Of(exchange.RequestHeaders, path);
+        var (page, policy) = ConsolePage.Render(template, (prefix, path), sources);
 
         // The page contains its policy too. Clients other than browsers get the headers that Consul sends.
         if (policy is not null && IsBrowser(exchange.RequestHeaders))

@@ -10,19 +10,23 @@ namespace Praetor.Http.Consoles;
 internal static class ConsolePage
 {
     /// <summary>The page and its Content-Security-Policy. Only our own page has one: it would break other consoles.</summary>
-    public static (byte[] Page, string? Policy) Render(byte[] template, string path, ConsoleSources sources)
+    public static (byte[] Page, string? Policy) Render(
+        byte[] template,
+        (string Prefix, string Path) address,
+        ConsoleSources sources
+    )
     {
         var text = Encoding.UTF8.GetString(template);
         if (!text.Contains("__SETTINGS__", StringComparison.Ordinal))
         {
-            var rendered = PageTemplate.Render(text, ConsulSettings(sources.Config(), path));
+            var rendered = PageTemplate.Render(text, ConsulSettings(sources.Config(), address.Path));
             return (rendered is null ? template : Encoding.UTF8.GetBytes(rendered), null);
         }
 
         Span<byte> random = stackalloc byte[16];
         sources.Entropy.Fill(random);
         var nonce = Convert.ToHexStringLower(random);
-        var page = text.Replace("__CONTENT_PATH__", path, StringComparison.Ordinal)
+        var page = text.Replace("__CONTENT_PATH__", address.Prefix + address.Path, StringComparison.Ordinal)
             .Replace(
                 "<head>",
                 $"<head><meta http-equiv=\"Content-Security-Policy\" content=\"{PolicyOf(nonce)}\">",
@@ -31,7 +35,7 @@ internal static class ConsolePage
             .Replace("__NONCE__", nonce, StringComparison.Ordinal)
             .Replace(
                 "__SETTINGS__",
-                WebUtility.HtmlEncode(OwnSettings(sources.Config(), path).ToJsonString()),
+                WebUtility.HtmlEncode(OwnSettings(sources.Config(), address).ToJsonString()),
                 StringComparison.Ordinal
             );
 
@@ -43,10 +47,11 @@ internal static class ConsolePage
         $"default-src 'none'; script-src 'self'; style-src 'self' 'nonce-{nonce}'; img-src 'self' data:; "
         + "connect-src 'self'; base-uri 'self'";
 
-    private static JsonObject OwnSettings(AgentConfig config, string path) =>
+    private static JsonObject OwnSettings(AgentConfig config, (string Prefix, string Path) address) =>
         new()
         {
-            ["ContentPath"] = path,
+            ["ContentPath"] = address.Prefix + address.Path,
+            ["ProxyPrefix"] = address.Prefix,
             ["LocalDatacenter"] = config.Node.Datacenter,
             ["PrimaryDatacenter"] = config.Node.PrimaryDatacenter,
             ["NodeName"] = config.Node.Name,

@@ -6,6 +6,7 @@ import { type Agent, Estate, until } from './Estate';
 import { seed } from './seed';
 
 const artifacts = resolve(import.meta.dirname, '../../../artifacts');
+export const binary = process.env.PRAETOR_BINARY ?? join(artifacts, 'bin/Praetor/debug/praetor');
 
 /** Logs and data stay here until the next run. */
 const folder = join(artifacts, 'console/estate');
@@ -74,7 +75,6 @@ function startAgent(name: string, host: number, role: object): Agent {
   };
   const file = join(folder, `${name}.json`);
   writeFileSync(file, JSON.stringify(config));
-  const binary = process.env.PRAETOR_BINARY ?? join(artifacts, 'bin/Praetor/debug/praetor');
   return { name, address, pid: start(name, binary, ['agent', '-config-file', file]) };
 }
 

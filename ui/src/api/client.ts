@@ -1,4 +1,5 @@
-import { ApiError, messageOf } from './ApiError';
+import { ApiError, messageOf, ProxyError, refuseProxyAnswer } from './ApiError';
+import { apiRoot } from './settings';
 import { token } from './token';
 import { type Query, withQuery } from './url';
 
@@ -15,26 +16,24 @@ export const authorization = (): Record<string, string> => (token.get() ? { 'X-C
 
 /** Sends one request to the agent that serves the console. Throws `ApiError`. */
 export async function request(method: string, target: string, options: RequestOptions = {}): Promise<Response> {
-  // The browser would resolve such a segment, and the request would act on something else than was named.
-  if (/\/\.\.?(\/|$)/.test(target)) throw new ApiError(400, 'A browser cannot request a name that is "." or "..".');
+  // The browser, a proxy or the agent would resolve these, and the request would act on something else than was named.
+  if (/\/(\/|\.\.?(\/|$))/.test(target.replace(/\?.*/, '').replaceAll('%2F', '/')))
+    throw new ApiError(400, 'A name with "//", or with "." or ".." between slashes, cannot be requested.');
 
-  const response = await fetch(withQuery(target, options.query ?? {}), {
+  const response = await fetch(withQuery(apiRoot + target, options.query ?? {}), {
     method,
     headers: authorization(),
     body: options.json === undefined ? options.body : JSON.stringify(options.json),
     signal: options.signal,
     // Also keeps the browser from queueing equal blocking queries of two tabs behind one cache entry.
     cache: 'no-store',
-    // The agent redirects a name such as `a//b` to `a/b`, which is another name.
+    // A proxy may redirect to its sign-in page, which must not get the token.
     redirect: 'manual',
   }).catch((error) => {
     throw new ApiError(0, messageOf(error));
   });
-  if (response.type === 'opaqueredirect')
-    throw new ApiError(
-      301,
-      'The request was redirected: the name has "//" or "/../" in it, or a proxy asks you to sign in.',
-    );
+  if (response.type === 'opaqueredirect') throw new ProxyError(302, 'The request was redirected.');
+  refuseProxyAnswer(response.status, (name) => response.headers.get(name));
   if (response.ok || options.accept?.includes(response.status)) return response;
   throw new ApiError(response.status, (await response.text()).trim() || `HTTP ${response.status}`);
 }

@@ -1,6 +1,8 @@
 /** What the agent that serves the console writes into index.html. */
 interface Settings {
   ContentPath: string;
+  /** The path below which a reverse proxy serves the agent, or empty. `ContentPath` begins with it. */
+  ProxyPrefix: string;
   LocalDatacenter: string;
   PrimaryDatacenter: string;
   NodeName: string;
@@ -17,6 +19,9 @@ interface Settings {
 const meta = (name: string) => document.querySelector<HTMLMetaElement>(`meta[name="${name}"]`)?.content ?? '';
 
 export const settings: Settings = JSON.parse(meta('praetor-settings'));
+
+/** What comes before `/v1/`. */
+export const apiRoot = location.origin + settings.ProxyPrefix;
 
 /** The Content-Security-Policy accepts only those <style> elements that carry this value. */
 export const cspNonce = meta('csp-nonce');

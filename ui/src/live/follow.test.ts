@@ -56,3 +56,10 @@ test('an answer without a leader is polled until there is one', async () => {
   expect(indexes).toEqual([0, 0, 5]);
   expect(published.map(({ isStale }) => isStale)).toEqual([true, false]);
 });
+
+// https://github.com/hashicorp/consul/issues/12503
+test("a proxy's timeout is an error only for a request that does not block", async () => {
+  const timeout = () => new Response('', { status: 504 });
+  const { published } = await run(answer('a', 5), timeout(), answer('b', 6), timeout(), timeout());
+  expect(published.map(({ error }) => !!error)).toEqual([false, false, true]);
+});

@@ -1,4 +1,4 @@
-import { failureOf } from '../api/ApiError';
+import { failureOf, ProxyError } from '../api/ApiError';
 import { request } from '../api/client';
 import type { Store } from '../state/store';
 import { nextIndex, pauseAfterAnswer, pauseAfterFailures } from './pacing';
@@ -13,7 +13,7 @@ export interface Live<T> {
   isFiltered?: boolean;
 }
 
-const waitSeconds = 50; // Below the 60 s after which common reverse proxies end an idle request.
+const waitSeconds = 45; // With the agent's jitter, below the timeouts that haproxy (50 s) and nginx (60 s) come with.
 const answerSecondsMax = 20; // Above the 7 s for which a server holds a request during an election.
 const pollSecondsWithoutIndex = 5;
 
@@ -37,7 +37,9 @@ export async function follow(url: string, pollSeconds: number, state: Store<Live
       await pause(Math.max(seconds * 1000, pauseAfterAnswer(text.length)));
     } catch (error) {
       if (stop.aborted) return;
-      state.set({ data: failureOf(error) === 'denied' ? undefined : state.get().data, error });
+      // When a proxy ends a blocking query, the retry, which does not block, shows whether anything is wrong.
+      const isWaitEnded = index > 0 && error instanceof ProxyError && error.status === 504;
+      if (!isWaitEnded) state.set({ data: failureOf(error) === 'denied' ? undefined : state.get().data, error });
       previous = undefined;
       index = 0;
       await pause(pauseAfterFailures(++failures));

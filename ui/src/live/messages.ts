@@ -23,6 +23,9 @@ export const useText = defineMessages(
     noLeader: 'No leader',
     noLeaderAdvice:
       'Nothing can be changed until the servers elect a leader. If this lasts, check that more than half of them run.',
+    proxy: 'Stopped by a proxy',
+    proxyAdvice:
+      'A proxy answered instead of the agent. Reload the page to sign in again, or check that the proxy passes requests of this size to /v1/.',
     other: 'The request failed',
     otherAdvice: 'If the reason below does not help, look at the log of the agent.',
   },
@@ -46,6 +49,8 @@ export const useText = defineMessages(
     unreachableAdvice: '该数据中心没有服务器响应。请用“praetor members -wan”检查其名称和服务器。',
     noLeader: '没有领导者',
     noLeaderAdvice: '选出领导者之前无法修改数据。如果持续如此，请确认半数以上的服务器正在运行。',
+    proxy: '被反向代理拦截',
+    proxyAdvice: '响应来自反向代理。请刷新页面重新登录，或确认反向代理会将此大小的请求转发到 /v1/。',
     other: '请求失败',
     otherAdvice: '如果下述原因不足以定位问题，请查看代理日志。',
   },

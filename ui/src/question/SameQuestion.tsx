@@ -1,6 +1,6 @@
 import { Terminal } from 'lucide-react';
 import { useState } from 'react';
-import { settings } from '../api/settings';
+import { apiRoot, settings } from '../api/settings';
 import { token } from '../api/token';
 import { Copyable } from '../design/Copyable';
 import { Dialog } from '../design/Dialog';
@@ -13,7 +13,7 @@ export function SameQuestion({ question }: { question: Question }) {
   const t = useText();
   const [isOpen, setOpen] = useState(false);
   const hasToken = useStore(token) !== '';
-  const url = location.origin + question.http;
+  const url = apiRoot + question.http;
   return (
     <>
       <button type="button" className="button" title={t.title} onClick={() => setOpen(true)}>

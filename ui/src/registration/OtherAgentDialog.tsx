@@ -1,4 +1,5 @@
 import { ExternalLink } from 'lucide-react';
+import { settings } from '../api/settings';
 import type { CatalogNode } from '../catalog/types';
 import { Copyable } from '../design/Copyable';
 import { Dialog } from '../design/Dialog';
@@ -17,12 +18,13 @@ interface Props {
 export function OtherAgentDialog({ title, node, command, onClose }: Props) {
   const t = useText();
   const host = formatAddress(node.Address, Number(location.port));
+  const page = location.pathname.slice(settings.ProxyPrefix.length) + location.search;
   return (
     <Dialog isLight title={title} onClose={onClose}>
       <p>{t.otherAgent(node.Node)}</p>
       <Copyable text={['praetor', ...command].map(quote).join(' ')} />
       <p className="muted">{t.otherConsole}</p>
-      <a className="button" href={`${location.protocol}//${host}${location.pathname}`} target="_blank" rel="noreferrer">
+      <a className="button" href={`${location.protocol}//${host}${page}`} target="_blank" rel="noreferrer">
         <ExternalLink />
         {t.openOn(host)}
       </a>

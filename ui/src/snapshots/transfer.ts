@@ -1,5 +1,6 @@
-import { ApiError } from '../api/ApiError';
+import { ApiError, refuseProxyAnswer } from '../api/ApiError';
 import { authorization } from '../api/client';
+import { apiRoot } from '../api/settings';
 import { type Query, withQuery } from '../api/url';
 
 /** Downloads a snapshot or, given a file, restores it. Not by `fetch`, which reports no progress of an upload. */
@@ -9,7 +10,7 @@ export async function transferSnapshot(
   onProgress: (bytes: number) => void,
 ): Promise<Blob> {
   const request = new XMLHttpRequest();
-  request.open(file ? 'PUT' : 'GET', withQuery('/v1/snapshot', query));
+  request.open(file ? 'PUT' : 'GET', withQuery(`${apiRoot}/v1/snapshot`, query));
   for (const [name, value] of Object.entries(authorization())) request.setRequestHeader(name, value);
   request.responseType = 'blob';
   (file ? request.upload : request).addEventListener('progress', (event) =>
@@ -19,6 +20,7 @@ export async function transferSnapshot(
     request.onloadend = resolve;
     request.send(file);
   });
+  refuseProxyAnswer(request.status, (name) => request.getResponseHeader(name));
   const answer: Blob = request.response ?? new Blob();
   if (request.status !== 200) throw new ApiError(request.status, await answer.text());
   return answer;
