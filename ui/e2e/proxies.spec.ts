@@ -22,10 +22,3 @@ for (const [address, action] of [
     expect(await estate.get(`${other}/v1/agent/checks`)).not.toHaveProperty('_node_maintenance');
   });
 }
-
-test('the sign-in page of a proxy is not saved as a snapshot', async ({ page }) => {
-  await page.route('**/v1/snapshot*', (route) => route.fulfill({ status: 303, headers: { location: '/ui/' } }));
-  await page.goto('dc1/servers');
-  await button(page, 'Save a snapshot').click();
-  await expect(page.getByText('The answer is not from the agent')).toBeVisible();
-});

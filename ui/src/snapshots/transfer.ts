@@ -1,5 +1,6 @@
-import { ApiError } from '../api/ApiError';
+import { ApiError, refuseProxyAnswer } from '../api/ApiError';
 import { authorization } from '../api/client';
+import { apiRoot } from '../api/settings';
 import { type Query, withQuery } from '../api/url';
 
 /** Downloads a snapshot or, given a file, restores it. Not by `fetch`, which reports no progress of an upload. */
@@ -9,8 +10,7 @@ export async function transferSnapshot(
   onProgress: (bytes: number) => void,
 ): Promise<Blob> {
   const request = new XMLHttpRequest();
-  const url = new URL(withQuery('/v1/snapshot', query), location.origin).href;
-  request.open(file ? 'PUT' : 'GET', url);
+  request.open(file ? 'PUT' : 'GET', withQuery(`${apiRoot}/v1/snapshot`, query));
   for (const [name, value] of Object.entries(authorization())) request.setRequestHeader(name, value);
   request.responseType = 'blob';
   (file ? request.upload : request).addEventListener('progress', (event) =>
@@ -20,9 +20,8 @@ export async function transferSnapshot(
     request.onloadend = resolve;
     request.send(file);
   });
+  refuseProxyAnswer(request.status, (name) => request.getResponseHeader(name));
   const answer: Blob = request.response ?? new Blob();
   if (request.status !== 200) throw new ApiError(request.status, await answer.text());
-  if (request.responseURL !== url || answer.type.startsWith('text/html'))
-    throw new ApiError(502, 'The answer is not from the agent. A proxy may ask you to sign in: reload the page.');
   return answer;
 }
