@@ -5,6 +5,7 @@ using Praetor.Dns.Questions;
 using Praetor.Dns.Recursion;
 using Praetor.Dns.Tests.Fakes;
 using Praetor.Model.Catalog;
+using Praetor.TestKit.Clocks;
 using Xunit;
 
 namespace Praetor.Dns.Tests.Recursion;
@@ -13,9 +14,13 @@ namespace Praetor.Dns.Tests.Recursion;
 public sealed class RecursorTests
 {
     private static readonly SocketAddress Sender = new IPEndPoint(IPAddress.Loopback, 4000).Serialize();
+    private static readonly TimeSpan RecursorTimeout = TimeSpan.FromSeconds(2);
 
     private readonly FakeCatalog _catalog = new();
-    private readonly Recursors _recursors = new(Client.Seams);
+    private readonly TimerClock _clock = new();
+    private readonly Recursors _recursors;
+
+    public RecursorTests() => _recursors = new Recursors(Client.Seams with { Time = _clock });
 
     [Theory]
     [InlineData("www.example.org", nameof(Transport.Udp))]
@@ -36,7 +41,11 @@ public sealed class RecursorTests
     public async Task The_next_recursor_is_asked_where_one_refuses_fails_or_is_silent()
     {
         await using var refusing = new StubRecursor(static question => [Reply.Empty(question, ResponseCode.Refused)]);
-        await using var silent = new StubRecursor(static _ => []);
+        await using var silent = new StubRecursor(_ =>
+        {
+            _clock.Advance(RecursorTimeout);
+            return [];
+        });
         await using var knowing = new StubRecursor(static question => [Reply.Empty(question, ResponseCode.NameError)]);
         var closed = new IPEndPoint(IPAddress.Loopback, 1);
         var question = Client.Query("www.example.org", RecordType.A);
@@ -130,12 +139,7 @@ public sealed class RecursorTests
 
     private async Task<byte[]> AskAsync(byte[] question, Transport transport, params EndPoint[] recursors)
     {
-        var settings = Client.Settings with
-        {
-            NodeTtl = 5,
-            Recursors = recursors,
-            RecursorTimeout = TimeSpan.FromMilliseconds(recursors.Length > 1 ? 100 : 10_000),
-        };
+        var settings = Client.Settings with { NodeTtl = 5, Recursors = recursors, RecursorTimeout = RecursorTimeout };
         using var metrics = new DnsMetrics(meters: null, "alpha");
         var responder = new Responder(
             new Zones(settings),
