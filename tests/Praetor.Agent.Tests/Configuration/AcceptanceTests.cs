@@ -67,6 +67,7 @@ public sealed class AcceptanceTests
         """{"tls": {"defaults": {"verify_server_hostname": true}}}""",
         "verify_server_hostname is only valid in the tls.internal_rpc stanza"
     )]
+    [InlineData("""{"advertise_addr_ipv6": "10.0.0.1"}""", "advertise_addr_ipv6 must be an ipv6 address")]
     public void Files_are_refused(string text, string error)
     {
         var outcome = new ScriptedMachine().With("a.json", text).Load("-config-file=a.json", "-data-dir=/d");

@@ -59,8 +59,6 @@ internal sealed record KeySample(string Path, string Type, string Note)
         ["addresses.https"] = """{"ports": {"https": 8501}}""",
         ["addresses.grpc"] = """{"ports": {"grpc": 8502}}""",
         ["addresses.grpc_tls"] = """{"ports": {"grpc_tls": 8503}}""",
-        ["advertise_addr_ipv6"] = """{"bind_addr": "fd00::1"}""",
-        ["advertise_addr_wan_ipv6"] = """{"bind_addr": "fd00::1"}""",
         ["auto_encrypt.allow_tls"] = """{"server": true}""",
         ["bootstrap"] = """{"server": true}""",
         ["bootstrap_expect"] = """{"server": true}""",

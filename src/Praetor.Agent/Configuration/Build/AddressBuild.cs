@@ -15,6 +15,14 @@ internal sealed class AddressBuild(
 {
     private const string UnixPrefix = "unix://";
 
+    private static readonly (string Tag, ConfigKey<string> Key)[] FamilyKeys =
+    [
+        ("lan_ipv4", AddressKeys.AdvertiseIPv4),
+        ("lan_ipv6", AddressKeys.AdvertiseIPv6),
+        ("wan_ipv4", AddressKeys.AdvertiseWanIPv4),
+        ("wan_ipv6", AddressKeys.AdvertiseWanIPv6),
+    ];
+
     public AddressesConfig Build()
     {
         var bind = Single(AddressKeys.Bind) ?? IPAddress.Any;
@@ -181,6 +189,21 @@ internal sealed class AddressBuild(
             tagged[name + (address.IsIPv4() ? "_ipv4" : "_ipv6")] = address.ToString();
         }
 
+        // A machine with both families advertises an address of each, whichever of them it binds.
+        foreach (var (name, key) in FamilyKeys)
+        {
+            if (Optional(key) is not { } address)
+            {
+                continue;
+            }
+
+            tagged[name] = address.ToString();
+            if (address.IsIPv4() != name.EndsWith('4'))
+            {
+                Refuse($"{key.Path} must be an {name[^4..]} address", key);
+            }
+        }
+
         return tagged;
     }
 
@@ -208,7 +231,15 @@ internal sealed class AddressBuild(
         Refuse($"{key.Path} cannot be empty{reason}", key);
     }
 
-    private void Refuse(string text, ConfigKey key) => problems.Add(new ConfigProblem(text, key.Path));
+    /// <summary>Reports a problem once, although some keys are read for several addresses.</summary>
+    private void Refuse(string text, ConfigKey key)
+    {
+        var problem = new ConfigProblem(text, key.Path);
+        if (!problems.Contains(problem))
+        {
+            problems.Add(problem);
+        }
+    }
 
     private static bool IsSocket(string word) =>
         word.StartsWith(UnixPrefix, StringComparison.Ordinal) || word.StartsWith('/');
