@@ -30,6 +30,7 @@ internal sealed class CatalogReadMethods(
         table.Add(ServerMethods.CatalogListDatacenters, AnsweredBy.AnyServer, ListDatacentersAsync);
         table.Add(ServerMethods.CatalogListNodes, AnsweredBy.Leader, ListNodesAsync);
         table.Add(ServerMethods.CatalogListServices, AnsweredBy.Leader, ListServicesAsync);
+        table.Add(ServerMethods.CatalogServiceList, AnsweredBy.Leader, ServiceListAsync);
         table.Add(ServerMethods.CatalogServiceNodes, AnsweredBy.Leader, ServiceNodesAsync);
         table.Add(ServerMethods.CatalogNodeServices, AnsweredBy.Leader, NodeServicesAsync);
         table.Add(ServerMethods.CatalogNodeServiceList, AnsweredBy.Leader, NodeServiceListAsync);
@@ -97,6 +98,33 @@ internal sealed class CatalogReadMethods(
                 }
 
                 return new IndexedServices
+                {
+                    Index = index,
+                    Services = readable,
+                    ResultsFilteredByAcls = readable.Count < services.Count,
+                };
+            },
+            cancellationToken
+        );
+
+    private ValueTask<RpcResult<IndexedServiceList>> ServiceListAsync(
+        DCSpecificRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    ) =>
+        queries.RunAsync(
+            request,
+            caller,
+            (view, watch, rights) =>
+            {
+                var (index, services) = view.Services(watch, peer: request.PeerName);
+                List<ServiceName> readable =
+                [
+                    .. from name in services.Keys
+                    where rights.CanReadService(name)
+                    select new ServiceName { Name = name },
+                ];
+                return new IndexedServiceList
                 {
                     Index = index,
                     Services = readable,
