@@ -278,6 +278,9 @@ public sealed partial class PraetorServer : IAsyncDisposable
     /// <summary>Replaces the limits of how many requests this server takes. From any thread.</summary>
     public void LimitRequests(RequestLimits limits) => _limits.Apply(limits);
 
+    /// <summary>Replaces the policy for snapshots of a server that has started. From any thread.</summary>
+    public void ScheduleSnapshots(SnapshotPolicy policy) => _raft.Apply(policy);
+
     /// <summary>Replaces the configuration entries that the leader writes where they are missing. From any thread.</summary>
     public void BootstrapEntries(IReadOnlyList<ConfigEntry> entries)
     {

@@ -109,7 +109,7 @@ internal sealed class RaftCore
                 OnPersisted(persisted.Sequence);
                 break;
             case RaftInput.SnapshotTaken taken:
-                OnSnapshotTaken(taken.Mark);
+                OnSnapshotTaken(taken.Mark, taken.TrailingLogs ?? Options.TrailingLogs);
                 break;
             case RaftInput.SnapshotReceived received:
                 SnapshotTransfer.Received(this, received);
@@ -358,7 +358,7 @@ internal sealed class RaftCore
         Role.Persisted();
     }
 
-    private void OnSnapshotTaken(SnapshotMark mark)
+    private void OnSnapshotTaken(SnapshotMark mark, int trailingLogs)
     {
         if (mark.Index <= Snapshot.Index)
         {
@@ -367,8 +367,7 @@ internal sealed class RaftCore
 
         Invariant.Check(mark.Index <= Commit, "A snapshot covers committed entries only.");
         Snapshot = mark;
-        var keepFrom =
-            mark.Index.Value > (ulong)Options.TrailingLogs ? mark.Index.Plus(-Options.TrailingLogs) : default;
+        var keepFrom = mark.Index.Value > (ulong)trailingLogs ? mark.Index.Plus(-trailingLogs) : default;
         if (keepFrom > Log.Previous)
         {
             Log.CompactTo(keepFrom);

@@ -30,7 +30,9 @@ internal abstract record RaftInput
     internal sealed record SnapshotSent(ServerId Peer, LogIndex Index, bool IsDelivered) : RaftInput;
 
     /// <summary>A snapshot of this server's own state is durable: the log before it may go.</summary>
-    internal sealed record SnapshotTaken(SnapshotMark Mark) : RaftInput;
+    /// <param name="Mark">The last entry that it covers.</param>
+    /// <param name="TrailingLogs">How many entries stay behind it; null for <see cref="CoreOptions.TrailingLogs"/>.</param>
+    internal sealed record SnapshotTaken(SnapshotMark Mark, int? TrailingLogs = null) : RaftInput;
 
     /// <summary>The snapshot asked for by <see cref="RaftEffects.RestoredSnapshots"/> is durable, or could not be written.</summary>
     internal sealed record RestoreReady(RestoreRequest Request, bool IsDurable) : RaftInput;

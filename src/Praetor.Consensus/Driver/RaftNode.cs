@@ -228,6 +228,9 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     public ValueTask<GroupStatus> RemoveServerAsync(ServerId server, CancellationToken cancellationToken) =>
         ChangeAsync(new MembershipChange.Remove(server), cancellationToken);
 
+    /// <summary>Changes when snapshots are taken, and how much of the log the next one keeps.</summary>
+    public void Apply(SnapshotPolicy policy) => Started(_snapshots).Apply(policy);
+
     /// <summary>Hands the leadership to a voter; null for the voter with the most up-to-date log. Completes when this server no longer leads.</summary>
     public ValueTask<GroupStatus> TransferLeadershipAsync(ServerId? target, CancellationToken cancellationToken)
     {

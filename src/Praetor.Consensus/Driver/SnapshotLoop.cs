@@ -31,6 +31,18 @@ internal sealed partial class SnapshotLoop(
     // The request being handled: its caller must be answered when the loop ends.
     private TaskCompletionSource<SnapshotMeta>? _current;
     private LogIndex _last = lastSnapshot;
+    private volatile SnapshotPolicy _policy = new(
+        options.SnapshotInterval,
+        options.SnapshotThreshold,
+        options.TrailingLogs
+    );
+
+    /// <summary>Replaces the policy and wakes the loop, which sets its timer. From any thread.</summary>
+    public void Apply(SnapshotPolicy policy)
+    {
+        _policy = policy;
+        _requests.Writer.TryWrite(null);
+    }
 
     /// <summary>Takes a snapshot now; completes when it is durable. If nothing was applied since the last, that one is given.</summary>
     public async ValueTask<SnapshotMeta> TakeAsync(CancellationToken cancellationToken)
@@ -42,11 +54,12 @@ internal sealed partial class SnapshotLoop(
 
     public async Task RunAsync(CancellationToken stopping)
     {
+        var interval = _policy.Interval;
         using var timer = time.CreateTimer(
             static state => ((ChannelWriter<TaskCompletionSource<SnapshotMeta>?>)state!).TryWrite(null), // The writer below.
             _requests.Writer,
-            options.SnapshotInterval,
-            options.SnapshotInterval
+            interval,
+            interval
         );
         try
         {
@@ -55,6 +68,12 @@ internal sealed partial class SnapshotLoop(
                 if (_requests.Reader.TryRead(out _current))
                 {
                     await HandleAsync(_current, stopping);
+                }
+
+                if (interval != _policy.Interval)
+                {
+                    interval = _policy.Interval;
+                    timer.Change(interval, interval);
                 }
             }
         }
@@ -71,7 +90,7 @@ internal sealed partial class SnapshotLoop(
 
     private async ValueTask HandleAsync(TaskCompletionSource<SnapshotMeta>? request, CancellationToken stopping)
     {
-        if (request is null && apply.Applied.Value - _last.Value < (ulong)options.SnapshotThreshold)
+        if (request is null && apply.Applied.Value - _last.Value < (ulong)_policy.Threshold)
         {
             return;
         }
@@ -102,7 +121,7 @@ internal sealed partial class SnapshotLoop(
         await source.WriteAsync(writer.State, stopping);
         var meta = await writer.CompleteAsync();
         _last = meta.Index;
-        inbox.AddInternal(new RaftInput.SnapshotTaken(captured.Mark));
+        inbox.AddInternal(new RaftInput.SnapshotTaken(captured.Mark, _policy.TrailingLogs));
         var took = time.GetElapsedTime(began);
         metrics.SnapshotTaken(took);
         LogSnapshotTaken(logger, meta.Id, meta.Size, took.TotalSeconds);

@@ -151,6 +151,7 @@ internal sealed class ServerRole : IAgentRole
         _port.ConnectionsPerClientMax = config.Limits.RpcMaxConnectionsPerClient;
         _server.LimitRequests(RequestLimitsOf(config.Limits));
         _server.BootstrapEntries(config.BootstrapEntries);
+        _server.ScheduleSnapshots(SnapshotPolicyOf(config.Raft));
     }
 
     public void MemberChanged(SerfEvent.Member change) => _server.MemberChanged(change);
@@ -210,10 +211,18 @@ internal sealed class ServerRole : IAgentRole
             limits.RequestWriteRate
         );
 
+    private static SnapshotPolicy SnapshotPolicyOf(RaftConfig config)
+    {
+        // A timer refuses a negative period, and fires only once with a period of zero.
+        var ticks = Math.Max(config.SnapshotInterval.ToTimeout().Ticks, 5 * TimeSpan.TicksPerMillisecond);
+        return new SnapshotPolicy(new TimeSpan(ticks), config.SnapshotThreshold, config.TrailingLogs);
+    }
+
     private static RaftOptions RaftOptionsOf(AgentConfig config, ServerId id)
     {
         var address = new IPEndPoint(config.Addresses.Advertise, config.Ports.Server).ToString();
         var multiplier = config.Performance.RaftMultiplier;
+        var snapshots = SnapshotPolicyOf(config.Raft);
         return new RaftOptions
         {
             LocalId = id,
@@ -226,9 +235,9 @@ internal sealed class ServerRole : IAgentRole
             HeartbeatInterval = TimeSpan.FromMilliseconds(100 * multiplier),
             ElectionTimeout = TimeSpan.FromSeconds(multiplier),
             LeaderLease = TimeSpan.FromMilliseconds(500 * multiplier),
-            SnapshotInterval = config.Raft.SnapshotInterval.ToTimeSpan(),
-            SnapshotThreshold = config.Raft.SnapshotThreshold,
-            TrailingLogs = config.Raft.TrailingLogs,
+            SnapshotInterval = snapshots.Interval,
+            SnapshotThreshold = snapshots.Threshold,
+            TrailingLogs = snapshots.TrailingLogs,
         };
     }
 }
