@@ -61,10 +61,13 @@ public sealed partial class SurfaceTable
 
     private bool IsDriven(string item, string driver) =>
         driver.StartsWith("tests/", StringComparison.Ordinal)
-            ? File.ReadAllText(Path.Combine(Repository.Root, driver))
-                .Contains(item.Split(' ')[^1], StringComparison.Ordinal)
+            ? File.ReadAllText(Path.Combine(Repository.Root, driver)).Contains(LastWord(item), StringComparison.Ordinal)
         : driver.Contains('/', StringComparison.Ordinal) ? _steps.Contains(driver)
         : _tests.Contains(driver);
+
+    /// <summary>The name of a method whole, and of a key its last part: configuration files nest the others.</summary>
+    private static string LastWord(string item) =>
+        item.Split(item.Contains(' ', StringComparison.Ordinal) ? ' ' : '.')[^1];
 
     [GeneratedRegex(@"^    public (?:async )?(?:void|Task) (\w+)\(", RegexOptions.Multiline)]
     private static partial Regex Test();

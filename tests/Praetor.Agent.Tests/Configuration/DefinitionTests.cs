@@ -6,6 +6,17 @@ namespace Praetor.Agent.Tests.Configuration;
 
 public sealed class DefinitionTests
 {
+    [Fact]
+    public void Definitions_keep_their_tokens()
+    {
+        var config = ScriptedMachine.Accept(
+            "a.json",
+            """{"services":[{"name":"web","token":"s"}],"checks":[{"name":"beat","ttl":"1s","token":"c"}]}"""
+        );
+
+        Assert.Equal(("s", "c"), (config.Services[0].Token, config.CheckDefinitions[0].Token));
+    }
+
     [Theory]
     [InlineData(
         "a.json",

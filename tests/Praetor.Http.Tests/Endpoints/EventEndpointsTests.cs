@@ -30,6 +30,19 @@ public sealed class EventEndpointsTests
         Assert.Contains(it.ID, await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("X-Consul-Token", "secret", "secret")]
+    [InlineData("Authorization", "Bearer secret", "secret")]
+    [InlineData("Authorization", "Basic secret", "")]
+    public async Task The_token_of_a_header_goes_to_the_server(string header, string value, string token)
+    {
+        await using var agent = await ScriptedAgent.StartAsync("", static _ => new EventFireResponse());
+        agent.Client.DefaultRequestHeaders.Add(header, value);
+        using var answer = await agent.Client.PutAsync("/v1/event/fire/deploy", null);
+
+        Assert.Equal(token, Assert.IsType<EventFireRequest>(Assert.Single(agent.Requests)).Token);
+    }
+
     [Fact]
     public async Task A_server_that_refuses_is_quoted()
     {
