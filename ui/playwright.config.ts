@@ -8,6 +8,8 @@ export default defineConfig({
   // The tests share one estate. With one worker the projects run in the order below.
   workers: 1,
   retries: 0,
+  // With a broken estate, every remaining test would wait for its timeout.
+  maxFailures: 5,
   forbidOnly: true,
   timeout: 300_000,
   expect: { timeout: 90_000 },

@@ -72,7 +72,7 @@ test('a page of the proxy is not taken for an empty store or a snapshot', report
   await page.goto(`http://${proxy}/down/`);
   await expect(connection(page)).toHaveText('Disconnected');
   await page.goto(`http://${proxy}/expired/ui/dc1/servers`);
-  await button(page, 'Save a snapshot').click();
+  await button(page, 'Save a snapshot').press('Enter');
   await expect(page.getByRole('main')).toContainText('Stopped by a proxy');
 });
 

@@ -16,7 +16,9 @@ export const test = base.extend<{ estate: Estate }>({
       // Chromium logs every answer of the API that is not 2xx, such as the 404 of a key that does not exist.
       const isApiStatus =
         message.text().startsWith('Failed to load resource') && message.location().url.includes('/v1/');
-      if (message.type() === 'error' && !isApiStatus) faults.push(message.text());
+      // A test may go offline before the browser has fetched the icon of the page.
+      const isOffline = message.text().includes('ERR_INTERNET_DISCONNECTED');
+      if (message.type() === 'error' && !isApiStatus && !isOffline) faults.push(message.text());
     });
     context.on('request', (request) => {
       const { hostname } = new URL(request.url());

@@ -115,6 +115,7 @@ test('keys with odd names are opened, reloaded and saved with their line ends', 
   for (const [key, value] of Object.entries(values)) {
     await page.getByRole('searchbox').fill(key);
     await row(page, key).click();
+    await expect(editor(page)).toBeVisible();
     await page.reload();
     await editor(page).press('Control+End');
     await page.keyboard.type('!');
@@ -157,7 +158,11 @@ test('a move that is stopped or meets a change loses nothing, continues, and is 
   await page.goto('dc1/kv/t/a/');
   await press(page, 'Move');
   await page.getByLabel('Destination').fill('t/b');
-  await page.route('**/v1/txn*', (route) => press(page, 'Stop').then(() => route.continue()), { times: 1 });
+  let transactions = 0;
+  await page.route('**/v1/txn*', async (route) => {
+    if (transactions++ === 0) await press(page, 'Stop');
+    await route.continue();
+  });
   await press(page, 'Move 100 keys');
   await expect(page.getByText('Stopped after 42 of 100 keys')).toBeVisible();
   expect(Object.values(await stored(estate)).sort()).toEqual(Object.values(before).sort());

@@ -56,7 +56,7 @@ test('invalidating a session says that its keys are deleted, and deletes them', 
   await button(page, 'Invalidate').click();
   await expect(page.getByRole('dialog')).toContainText(/nightly.*is deleted/);
   await submit(page).click();
-  await expect(page.getByText('No sessions')).toBeVisible();
   await expect(page.getByRole('log')).toContainText('nightly is invalidated');
+  await expect(page.getByText('No sessions')).toBeVisible();
   await expect(estate.get('/v1/kv/jobs/nightly')).rejects.toThrow('404');
 });

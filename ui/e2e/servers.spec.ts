@@ -14,10 +14,10 @@ test('the servers page names the leader and the failure tolerance', async ({ pag
 test('a saved snapshot restores its datacenter, and a broken one is refused', async ({ page, estate }) => {
   await estate.put('/v1/kv/release?dc=dc2', '1');
   await page.goto('dc2/servers');
-  const [saved] = await Promise.all([page.waitForEvent('download'), button(page, 'Save a snapshot').click()]);
+  const [saved] = await Promise.all([page.waitForEvent('download'), button(page, 'Save a snapshot').press('Enter')]);
   await estate.put('/v1/kv/release?dc=dc2', '2');
 
-  await button(page, 'Restore').click();
+  await button(page, 'Restore').press('Enter');
   await page
     .getByLabel('Snapshot file')
     .setInputFiles({ name: 'broken.snap', mimeType: 'text/plain', buffer: Buffer.from('not a snapshot') });

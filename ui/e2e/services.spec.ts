@@ -55,7 +55,7 @@ test('the curl and dig commands of a page run, and a DNS name is copied', async 
   expect(await run(/^dig/)).toContain('6379 db-1.node.dc1.consul');
 
   await page.goto('dc1/services/redis/instances/db-2/redis-2/health-checks');
-  await button(page, 'curl').click();
+  await button(page, 'curl').press('Enter');
   expect(JSON.parse(await run(/^curl/))).toMatchObject([{ Service: { ID: 'redis-2' } }]);
 });
 

@@ -4,7 +4,7 @@ import { pages } from './pages';
 for (const { name, path, text, button } of pages) {
   test(`${name} is accessible, light on a desktop and dark on a phone`, async ({ page }) => {
     await page.goto(path);
-    if (button) await page.getByRole('button', { name: button }).click();
+    if (button) await page.getByRole('button', { name: button }).press('Enter');
     await expect(page.locator('body')).toContainText(text);
     await expectAccessible(page);
 

@@ -40,7 +40,8 @@ export default async function setup() {
     'the agents of dc1 are in the catalog',
     async () => (await estate.get<unknown[]>('/v1/health/state/passing')).length === 4,
   );
-  await until('dc2 has a leader', () => estate.get('/v1/status/leader?dc=dc2'));
+  for (const server of servers)
+    await until(`${server} knows the leader of dc2`, () => estate.get(`http://${server}:8500/v1/status/leader?dc=dc2`));
   await until('the metrics server answers', () => fetch(`http://${metricsAddress}/health`));
   await seed(estate, `http://${metricsAddress}`);
   process.env.PRAETOR_ESTATE = JSON.stringify(estate.agents);

@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useLayoutEffect } from 'react';
 import { settings } from '../api/settings';
 import { createStore, useStore } from '../state/store';
 
@@ -36,7 +36,7 @@ export function useSearchParam(name: string): [string, (value: string) => void] 
 
 /** Asks the question, while there is one, before the reader leaves the page. */
 export function useLeaveGuard(question: string | undefined) {
-  useEffect(() => {
+  useLayoutEffect(() => {
     leaveQuestion = question;
     return () => {
       leaveQuestion = undefined;
