@@ -36,6 +36,13 @@ test('each request waits at the index of the last answer, and an equal answer is
   });
 });
 
+test('an equal answer is published when entries are now hidden from it', async () => {
+  const filtered = answer('a', 6);
+  filtered.headers.set('X-Consul-Results-Filtered-By-ACLs', 'true');
+  const { published } = await run(answer('a', 5), filtered);
+  expect(published.map(({ isFiltered }) => isFiltered)).toEqual([false, true]);
+});
+
 test('an index that goes back starts over', async () => {
   expect((await run(answer('a', 9), answer('b', 3), answer('b', 3))).indexes).toEqual([0, 9, 0, 3]);
 });

@@ -27,7 +27,7 @@ export async function follow(url: string, pollSeconds: number, state: Store<Live
       const answer = await read(url, index, stop);
       if (stop.aborted) return;
       const { text, isStale, isFiltered } = answer;
-      if (text !== previous?.text || isStale !== previous.isStale)
+      if (text !== previous?.text || isStale !== previous.isStale || isFiltered !== previous.isFiltered)
         state.set({ data: JSON.parse(text), isStale, isFiltered });
       previous = answer;
       failures = 0;
