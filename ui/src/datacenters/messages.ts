@@ -19,7 +19,7 @@ export const useText = defineMessages(
   },
   {
     title: '数据中心',
-    summary: '每个数据中心都有自己的服务器、目录和键。',
+    summary: '每个数据中心都有自己的服务器、服务目录和键。',
     datacenter: '数据中心',
     switch: '切换数据中心',
     state: '状态',

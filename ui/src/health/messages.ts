@@ -29,7 +29,7 @@ export const useText = defineMessages(
     checks: '健康检查',
     noChecks: '没有健康检查，因此始终视为正常。可在注册信息中添加检查。',
     reportedBy: (node) => `由 ${node} 上的代理上报`,
-    reportedExternally: '通过目录 API 上报',
+    reportedExternally: '通过服务目录 API 上报',
     every: (interval) => `每 ${interval}`,
     now: '现在',
     unobserved: '未观测',

@@ -31,7 +31,7 @@ export const useText = defineMessages(
     newKey: '新建键',
     import: '导入',
     search: '搜索所有键',
-    noMatch: '没有名称包含这些词的键',
+    noMatch: '未找到名称中包含这些词的键',
     selected: (count) => `已选 ${formatNumber(count)} 项`,
     selectAll: '全选',
     selectNone: '取消选择',

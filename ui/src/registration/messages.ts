@@ -38,7 +38,7 @@ export const useText = defineMessages(
     deregister: '注销',
     deregisterTitle: (name) => `注销 ${name}`,
     deregisterDone: (name) => `${name} 已注销。`,
-    deregisterEffect: '该实例及其检查将从目录中移除。进程会继续运行，配置文件或调度器可能再次注册它。',
+    deregisterEffect: '该实例及其检查将从服务目录中移除。进程会继续运行，配置文件或调度器可能再次注册它。',
     otherAgent: (node) => `只有 ${node} 上的代理能执行此操作，在这里所做的修改会被它撤销。请在 ${node} 上运行：`,
     otherConsole: '如果该代理提供控制台且可以访问，也可以在那里操作。',
     openOn: (host) => `在 ${host} 上打开本页`,

@@ -114,8 +114,8 @@ export const useText = defineMessages(
     whenItEnds: '会话结束时',
     keysDeleted: '该会话锁定的所有键都将被删除。',
     locksReleased: '该会话的所有锁都将被释放。',
-    invalidate: '使会话失效',
-    invalidateTitle: (name) => `使会话 ${name} 失效`,
+    invalidate: '作废会话',
+    invalidateTitle: (name) => `作废会话 ${name}`,
     noUndo: '此操作无法撤销。',
   },
 );
