@@ -108,6 +108,23 @@ test('a new key does not replace one that exists, and leaving an edit asks first
   await expect(editor(page)).toHaveText('there');
 });
 
+test('a changed value is read again when its first read fails', async ({ page, estate }) => {
+  await estate.put('/v1/kv/t/a', 'old');
+  let hasFailed = false;
+  await page.route(/\/v1\/kv\/t\/a\?dc=dc1$/, async (route) => {
+    const response = await route.fetch();
+    if (hasFailed || !(await response.text()).includes(btoa('new'))) return route.fulfill({ response });
+    hasFailed = true;
+    return route.fulfill({ status: 500, body: 'No cluster leader' });
+  });
+  await page.goto('dc1/kv/t/a/edit');
+  await expect(editor(page)).toHaveText('old');
+  await estate.put('/v1/kv/t/a', 'new');
+  await expect(editor(page)).toHaveText('new');
+  expect(hasFailed).toBe(true);
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
+});
+
 test('keys with odd names are opened, reloaded and saved with their line ends', async ({ page, estate }) => {
   const values = { 't//a': 'a\r\nb', 't/../a': 'a\rb\n\r\n', 't/键 ?#%2F+/edit': 'a' };
   await estate.putKeys(Object.entries(values));
