@@ -66,7 +66,8 @@ test('a key is created, validated, saved after a diff, and restored', async ({ p
   await type(page, '{"n": 2}');
   await press(page, 'Review and save');
   await expect(page.locator('del, ins')).toHaveText(['{"n": 1}', '{"n": 2}']);
-  await confirm(page, 'Save');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('dialog')).toBeHidden();
   expect(await stored(estate)).toEqual({ 't/app.json': '{"n": 2}' });
   await undo(page);
   await expect(editor(page)).toHaveText('{"n": 1}');
@@ -84,6 +85,7 @@ test('of two people who edit one key, neither overwrites the other unseen', asyn
   await press(page, 'Review and save');
   await press(page, 'Save');
   await expect(page.locator('del, ins')).toHaveText(['first', 'theirs', 'theirs', 'mine']);
+  await expect(page.getByRole('button', { name: 'Overwrite with mine' })).not.toBeFocused();
   await expectAccessible(page);
   await estate.putKeys([['t/k', 'third']]);
   await press(page, 'Overwrite with mine');
@@ -136,6 +138,17 @@ test('a binary value too large for a transaction keeps its bytes and flags', asy
   await expect(page.getByLabel('Flags')).toHaveValue(flagsMax);
   expect((await downloaded(page, 'Download the value')).equals(bytes)).toBe(true);
   expect(Object.keys(await stored(estate))).toEqual(['t/b']);
+});
+
+test('a value too large for a transaction does not overwrite a change', async ({ page, estate }) => {
+  await estate.put('/v1/kv/t/k', 'first');
+  await page.goto('dc1/kv/t/k/edit');
+  await choose(page, Buffer.alloc(500_000, 0xff));
+  await press(page, 'Review and save');
+  await estate.put('/v1/kv/t/k', 'theirs');
+  await press(page, 'Save');
+  await expect(page.getByRole('button', { name: 'Overwrite with mine' })).toBeVisible();
+  expect(await stored(estate)).toEqual({ 't/k': 'theirs' });
 });
 
 test('deleting a folder counts its keys, spares a later one, and is undone', async ({ page, estate }) => {
@@ -214,6 +227,8 @@ test('of 5,000 rows few are rendered, and the keyboard reaches the last', async 
   await page.goto('dc1/kv');
   await page.getByRole('searchbox').fill('FLAG tenants');
   await expect(page.getByText('5,000 keys')).toBeVisible();
+  await page.keyboard.press('Enter');
+  await expect(page.locator('h1')).toHaveText('flag-0');
   await page.getByRole('tree').press('End');
   await expect(row(page, 'tenants/t9/flag-98')).toBeInViewport();
   expect(await page.getByRole('treeitem').count()).toBeLessThan(100);

@@ -16,6 +16,11 @@ test('nodes are found by role and metadata, and show their services and round-tr
   await expect(row(page, 'db-2')).toContainText('1.2 ms');
 });
 
+test('a passing node says that a service on it fails', async ({ page }) => {
+  await page.goto('dc1/nodes/app-3/metadata');
+  await expect(page.locator('main .badge')).toHaveText(['Passing', '1 failing service check']);
+});
+
 for (const [node, kind] of [
   ['app-1', 'the node of this agent'],
   ['app-2', 'a node without an agent'],

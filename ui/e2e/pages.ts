@@ -23,6 +23,8 @@ export const pages = [
   { name: 'kv-lock', path: 'dc1/kv/service/postgres/leader/edit', text: 'postgres-leader' },
   { name: 'kv-new', path: 'dc1/kv/config/create', text: 'Slashes make folders' },
   { name: 'kv-delete', path: 'dc1/kv/tenants/t1/', text: '94 more', button: 'Delete' },
+  { name: 'kv-move', path: 'dc1/kv/config/', text: 'Move 3 keys', button: 'Move' },
+  { name: 'kv-import', path: 'dc1/kv/config/', text: 'Cancel', button: 'Import' },
   { name: 'kv-empty', path: 'dc2/kv', text: 'No keys here yet' },
   { name: 'servers', path: 'dc1/servers', text: 'edge-1' },
   { name: 'datacenters', path: 'dc1/datacenters', text: 'dc2' },

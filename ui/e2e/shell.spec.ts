@@ -6,6 +6,8 @@ test('the palette jumps to a service, a node and a key', async ({ page }) => {
   const jumps = [
     ['pymnts', 0, 'services/payments'],
     ['db-', 1, 'nodes/db-2'],
+    ['10.0.1.11', 0, 'nodes/app-3'],
+    ['snapshot', 0, 'servers'],
     ['t49/flag-99', 0, 'kv/tenants/t49/flag-99/edit'],
   ] as const;
   for (const [typed, steps, path] of jumps) {

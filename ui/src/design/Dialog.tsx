@@ -21,7 +21,8 @@ export function Dialog({ title, isWide, isLight, onClose, children }: Props) {
     show();
     // A browser closes the element at a repeated Escape even if that is refused, which would hide how running work ends.
     dialog?.addEventListener('close', show);
-    dialog?.querySelector<HTMLElement>('input, textarea')?.focus();
+    // Enter confirms at once, unless the action is destructive.
+    dialog?.querySelector<HTMLElement>('input, textarea, [type="submit"]:not(.danger)')?.focus();
     return () => {
       dialog?.removeEventListener('close', show);
       dialog?.close();

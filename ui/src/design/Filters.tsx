@@ -14,7 +14,7 @@ interface Props {
 const choicesMax = 300;
 
 /** The search field of a page. The `/` key moves the focus to it. */
-export function SearchField({ label, value, onChange }: Props) {
+export function SearchField({ label, value, onChange, onEnter }: Props & { onEnter?: () => void }) {
   return (
     <div className="search">
       <Search />
@@ -25,6 +25,7 @@ export function SearchField({ label, value, onChange }: Props) {
         placeholder={label}
         value={value}
         onChange={(event) => onChange(event.target.value)}
+        onKeyDown={(event) => event.key === 'Enter' && !event.nativeEvent.isComposing && onEnter?.()}
       />
     </div>
   );

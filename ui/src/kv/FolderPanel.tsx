@@ -27,8 +27,9 @@ export function FolderPanel({ dc, keys, folder }: { dc: string; keys: string[]; 
         </Link>
       ),
     },
-    { id: 'keys', title: t.keys, width: 110, cell: ({ count }) => count && formatNumber(count) },
   ];
+  if (rows.some((row) => row.count))
+    columns.push({ id: 'keys', title: t.keys, width: 110, cell: ({ count }) => count && formatNumber(count) });
   return (
     <Card title={t.keyCount(inside.length)} aside={inside.length > 0 && <Actions dc={dc} names={[folder]} />}>
       {rows.length > 0 ? (

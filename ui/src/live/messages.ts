@@ -19,7 +19,7 @@ export const useText = defineMessages(
     deniedAdvice: 'Enter a token that has the permission named below, or ask an administrator for one.',
     unreachable: 'Datacenter unreachable',
     unreachableAdvice:
-      'No server of this datacenter answers. Check its name and its servers with “praetor members -wan”.',
+      'No server of this datacenter answers. Run “praetor members -wan” to check its name and its servers.',
     noLeader: 'No leader',
     noLeaderAdvice:
       'Nothing can be changed until the servers elect a leader. If this lasts, check that more than half of them run.',

@@ -10,7 +10,7 @@ import { Empty } from '../design/Empty';
 import { Facts } from '../design/Facts';
 import { Page } from '../design/Page';
 import { Checks } from '../health/Checks';
-import { stateOf } from '../health/health';
+import { stateOf, stateOfCheck } from '../health/health';
 import { StateBadge } from '../health/StateBadge';
 import { Loaded } from '../live/Loaded';
 import { Maintenance } from '../registration/Maintenance';
@@ -44,7 +44,7 @@ export function NodePage({ dc, name, segment }: { dc: string; name: string; segm
     <Page
       title={name}
       crumbs={[{ label: t.nodes, to: paths.section(dc, 'nodes') }]}
-      badges={node && <StateBadge state={stateOf(nodeChecksOf(node))} />}
+      badges={node && <Badges node={node} />}
       summary={
         node &&
         [t[roleOf(node)], node.Address, versionOf(node) && `${t.version} ${versionOf(node)}`]
@@ -84,6 +84,20 @@ export function NodePage({ dc, name, segment }: { dc: string; name: string; segm
         )}
       </Loaded>
     </Page>
+  );
+}
+
+/** The state of a node is that of its own checks, so failing checks of its services are named beside it. */
+function Badges({ node }: { node: NodeDump }) {
+  const t = useText();
+  const failing = (node.Checks ?? []).filter(
+    (check) => check.ServiceID && ['critical', 'warning'].includes(stateOfCheck(check)),
+  );
+  return (
+    <>
+      <StateBadge state={stateOf(nodeChecksOf(node))} />
+      {failing.length > 0 && <StateBadge state={stateOf(failing)} label={t.failingChecks(failing.length)} />}
+    </>
   );
 }
 

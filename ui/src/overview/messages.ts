@@ -19,7 +19,7 @@ export const useText = defineMessages(
     registered: 'Registered',
     deregistered: 'Deregistered',
     seenAt: (time: string) => `seen ${time}`,
-    earlier: 'earlier',
+    earlier: 'before this visit',
   },
   {
     title: '概览',
@@ -39,6 +39,6 @@ export const useText = defineMessages(
     registered: '已注册',
     deregistered: '已注销',
     seenAt: (time) => `${time} 发现`,
-    earlier: '较早',
+    earlier: '本次访问之前',
   },
 );

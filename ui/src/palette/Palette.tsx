@@ -62,6 +62,7 @@ export function Palette({ dc, onClose }: { dc: string; onClose: () => void }) {
           >
             <destination.icon />
             <span className="grow truncate">{destination.name}</span>
+            {destination.address && <span className="muted small truncate">{destination.address}</span>}
             <span className="muted small">{t[destination.kind]}</span>
           </button>
         ))}

@@ -12,7 +12,7 @@ export const useText = defineMessages(
     loading: 'Reading names…',
     incomplete: 'Some names could not be read, so this list may be incomplete.',
     keys: '↑ ↓ to choose · Enter to open · Esc to close',
-    nothing: (dc: string) => `Nothing in ${dc} has such a name.`,
+    nothing: (dc: string) => `No service, node or key in ${dc} matches. Instances are on the page of their service.`,
   },
   {
     title: '跳转',
@@ -25,6 +25,6 @@ export const useText = defineMessages(
     loading: '正在读取名称…',
     incomplete: '部分名称读取失败，列表可能不完整。',
     keys: '↑ ↓ 选择 · Enter 打开 · Esc 关闭',
-    nothing: (dc) => `${dc} 中没有匹配的名称。`,
+    nothing: (dc) => `${dc} 中没有匹配的服务、节点或键。实例列在所属服务的页面上。`,
   },
 );

@@ -10,12 +10,20 @@ function distance(name: string, typed: string): number | undefined {
   return 3;
 }
 
-/** The best matches: the name itself, names that begin with the text, contain it, or contain its letters in order. */
-export function rank<T extends { name: string }>(entries: readonly T[], text: string, countMax: number): T[] {
+/**
+ * The best matches: the name itself, names that begin with the text, contain it, or contain its letters in order.
+ * An address matches by its beginning.
+ */
+export function rank<T extends { name: string; address?: string }>(
+  entries: readonly T[],
+  text: string,
+  countMax: number,
+): T[] {
   const typed = text.trim().toLowerCase();
   const groups: T[][] = [[], [], [], []];
   for (const entry of entries) {
-    const group = groups[distance(entry.name.toLowerCase(), typed) ?? groups.length];
+    const matched = entry.address?.startsWith(typed) ? entry.address : entry.name.toLowerCase();
+    const group = groups[distance(matched, typed) ?? groups.length];
     if (group && group.length < countMax) group.push(entry);
   }
   return groups.flat().slice(0, countMax);

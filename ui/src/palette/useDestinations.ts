@@ -1,13 +1,15 @@
-import { Boxes, FileText, Globe, type LucideIcon, Server } from 'lucide-react';
+import { Archive, Boxes, FileText, Globe, type LucideIcon, Server } from 'lucide-react';
 import { useMemo } from 'react';
 import { useDatacenters } from '../datacenters/useDatacenters';
 import { useLive } from '../live/useLive';
 import { paths } from '../routing/paths';
 import { useText } from '../shell/messages';
 import { sections } from '../shell/sections';
+import { useText as useSnapshotText } from '../snapshots/messages';
 
 export interface Destination {
   name: string;
+  address?: string;
   kind: 'page' | 'service' | 'node' | 'key' | 'datacenter';
   icon: LucideIcon;
   pathOf: (dc: string, name: string) => string;
@@ -18,8 +20,9 @@ const pollSeconds = 60;
 
 export function useDestinations(dc: string) {
   const t = useText();
+  const snapshots = useSnapshotText().title;
   const services = useLive<Record<string, unknown>>('/v1/catalog/services', { dc }, pollSeconds);
-  const nodes = useLive<{ Node: string }[]>('/v1/catalog/nodes', { dc }, pollSeconds);
+  const nodes = useLive<{ Node: string; Address: string }[]>('/v1/catalog/nodes', { dc }, pollSeconds);
   const keys = useLive<string[]>('/v1/kv/', { dc, keys: true }, pollSeconds);
   const datacenters = useDatacenters();
   const destinations = useMemo(
@@ -27,10 +30,10 @@ export function useDestinations(dc: string) {
       ...sections.flatMap(({ id, icon }) =>
         named([t[id]], { kind: 'page', icon, pathOf: (dc) => paths.section(dc, id) }),
       ),
+      ...named([snapshots], { kind: 'page', icon: Archive, pathOf: (dc) => paths.section(dc, 'servers') }),
       ...named(Object.keys(services.data ?? {}), { kind: 'service', icon: Boxes, pathOf: paths.service }),
-      ...named(
-        nodes.data?.map((node) => node.Node),
-        { kind: 'node', icon: Server, pathOf: paths.node },
+      ...(nodes.data ?? []).flatMap(({ Node, Address }) =>
+        named([Node], { address: Address, kind: 'node', icon: Server, pathOf: paths.node }),
       ),
       ...named(datacenters.data, {
         kind: 'datacenter',
@@ -39,7 +42,7 @@ export function useDestinations(dc: string) {
       }),
       ...named(keys.data, { kind: 'key', icon: FileText, pathOf: paths.key }),
     ],
-    [t, services.data, nodes.data, keys.data, datacenters.data],
+    [t, snapshots, services.data, nodes.data, keys.data, datacenters.data],
   );
   const sources = [services, nodes, keys];
   return {

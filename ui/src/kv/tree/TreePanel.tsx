@@ -25,10 +25,16 @@ export function TreePanel({ dc, keys, current }: { dc: string; keys: string[]; c
   );
   const names = useMemo(() => outermost(selected.names), [selected.names]);
 
+  function showFirstMatch() {
+    // The rows on the screen can still be those of an earlier text.
+    const first = typed.trim() && searchRows(keys, typed.trim())[0];
+    if (first) navigate(paths.key(dc, first.name));
+  }
+
   return (
     <section className="card kv-browser" aria-label={t.keys}>
       <header className="row">
-        <SearchField label={t.search} value={typed} onChange={setTyped} />
+        <SearchField label={t.search} value={typed} onChange={setTyped} onEnter={showFirstMatch} />
       </header>
       {rows.length === 0 ? (
         <Empty icon={SearchX} title={t.noMatch} />
