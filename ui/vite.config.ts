@@ -11,5 +11,5 @@ export default defineConfig({
     rolldownOptions: { checks: { moduleLevelDirective: false } },
     license: { fileName: 'licenses.txt' },
   },
-  test: { include: ['src/**/*.test.ts'], setupFiles: 'src/api/testSettings.ts', isolate: false, testTimeout: 60_000 },
+  test: { include: ['src/**/*.test.ts'], setupFiles: 'src/api/testSettings.ts', testTimeout: 60_000 },
 });
