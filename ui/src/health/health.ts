@@ -8,7 +8,7 @@ export type Counts = Record<State, number>;
 
 export const compareStates = (a: State, b: State) => states.indexOf(a) - states.indexOf(b);
 
-/** The check that stands for maintenance of an instance or, without an id, of the node. */
+/** The check that marks maintenance of an instance or, without an id, of the node. */
 export const maintenanceCheckId = (serviceId?: string) =>
   serviceId ? `_service_maintenance:${serviceId}` : '_node_maintenance';
 

@@ -52,7 +52,7 @@ export function* batchesOf(steps: Step[]): Generator<Step[]> {
   if (batch.length > 0) yield batch;
 }
 
-/** Stands for the index of a write whose answer was lost. */
+/** Placeholder for the index of a write whose answer was lost. */
 const unknownIndex = 0;
 
 /** The step that undoes an applied one, given the indexes at which its keys were written. */
