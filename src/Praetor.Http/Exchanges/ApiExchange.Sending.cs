@@ -16,8 +16,8 @@ internal sealed partial class ApiExchange
     /// <summary>A longer answer is sent in parts, without Content-Length.</summary>
     private const int PartLength = 64 * 1024;
 
-    /// <summary>Kestrel copies what it is given: this is how much of a long answer it gets at a time.</summary>
-    private const int SliceLength = 64 * 1024;
+    /// <summary>Kestrel copies what it is given: this is how much of a long answer it gets at a time. With the headers it fits 64 KiB.</summary>
+    private const int SliceLength = 60 * 1024;
 
     /// <summary>How long a client may take for a slice.</summary>
     private static readonly TimeSpan StallMax = TimeSpan.FromSeconds(30);
@@ -179,14 +179,11 @@ internal sealed partial class ApiExchange
 
     /// <summary>Waits for a write, and disconnects a client that does not take it.</summary>
     /// <remarks>Kestrel's minimum rate does not do: it counts the megabytes that the kernel has taken at once.</remarks>
-    private async ValueTask SentAsync(ValueTask<FlushResult> write)
-    {
-        if (write.IsCompleted)
-        {
-            await write;
-            return;
-        }
+    private ValueTask SentAsync(ValueTask<FlushResult> write) =>
+        write.IsCompletedSuccessfully ? ValueTask.CompletedTask : WaitForClientAsync(write);
 
+    private async ValueTask WaitForClientAsync(ValueTask<FlushResult> write)
+    {
         try
         {
             await write.AsTask().WaitAsync(StallMax);

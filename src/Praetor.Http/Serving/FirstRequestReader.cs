@@ -23,7 +23,7 @@ internal sealed class FirstRequestReader(PipeReader input) : PipeReader
         connection =>
         {
             var transport = connection.Transport;
-            connection.Transport = new Transport(new FirstRequestReader(transport.Input), transport.Output);
+            connection.Transport = new DuplexPipe(new FirstRequestReader(transport.Input), transport.Output);
             return serve(connection);
         };
 
@@ -81,6 +81,4 @@ internal sealed class FirstRequestReader(PipeReader input) : PipeReader
     public override void CancelPendingRead() => input.CancelPendingRead();
 
     public override void Complete(Exception? exception = null) => input.Complete(exception);
-
-    private sealed record Transport(PipeReader Input, PipeWriter Output) : IDuplexPipe;
 }

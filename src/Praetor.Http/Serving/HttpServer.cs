@@ -129,7 +129,11 @@ public sealed class HttpServer : IAsyncDisposable
         listen.Protocols = https is null ? HttpProtocols.Http1 : HttpProtocols.Http1AndHttp2;
         listen.Use(serve => _limit.Wrap(serve, answers: https is null));
 
-        if (https is not null)
+        if (https is null)
+        {
+            listen.Use(SocketOutput.Wrap);
+        }
+        else
         {
             listen.UseHttps(
                 new TlsHandshakeCallbackOptions
