@@ -136,7 +136,7 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
         plan.Begin();
         new CatalogAnswers(zones.Settings, new Random(seed)).Add(plan, question, host, type, found, _addressesMax);
         var records = new List<Record>();
-        foreach (ref readonly var record in plan.Answers)
+        foreach (var record in (Record[])[.. plan.Answers, .. plan.Addresses.Records])
         {
             if (record.Type is RecordType.A or RecordType.Aaaa or RecordType.Cname)
             {

@@ -32,8 +32,8 @@ internal sealed class AnswerAssembly(DnsSettings settings)
         buffer = buffer[..Math.Min(buffer.Length, limits.SizeMax)];
 
         // 1.
-        var count = Math.Min(plan.Answers.Length, limits.AnswersMax);
-        var part = new Part(count, count < plan.Answers.Length, HasFreeExtras: true, HasAuthority: true);
+        var count = Math.Min(plan.AnswerCount, limits.AnswersMax);
+        var part = new Part(count, count < plan.AnswerCount, HasFreeExtras: true, HasAuthority: true);
         if (TryWrite(query, plan, part, buffer, out var length))
         {
             return length;
@@ -95,11 +95,13 @@ internal sealed class AnswerAssembly(DnsSettings settings)
         writer.Name(query.Name);
         writer.Bytes(query.Question[query.Name.Length..]);
         var asked = query.Name;
-        foreach (ref readonly var record in plan.Answers[..part.Answers])
+        var single = Math.Min(part.Answers, plan.Answers.Length);
+        foreach (ref readonly var record in plan.Answers[..single])
         {
             record.Write(ref writer, asked);
         }
 
+        plan.Addresses.Write(ref writer, asked, part.Answers - single);
         if (part.HasAuthority)
         {
             foreach (ref readonly var record in plan.Authority)

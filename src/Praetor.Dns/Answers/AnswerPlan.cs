@@ -34,6 +34,12 @@ internal sealed class AnswerPlan
     /// <summary>The records asked for.</summary>
     public ReadOnlySpan<Record> Answers => CollectionsMarshal.AsSpan(_answers);
 
+    /// <summary>Further records asked for, which follow <see cref="Answers"/>.</summary>
+    public AddressAnswers Addresses { get; } = new();
+
+    /// <summary>Of both kinds.</summary>
+    public int AnswerCount => _answers.Count + Addresses.Count;
+
     /// <summary>Who is in charge.</summary>
     public ReadOnlySpan<Record> Authority => CollectionsMarshal.AsSpan(_authority);
 
@@ -59,19 +65,13 @@ internal sealed class AnswerPlan
         HasFreeExtras = false;
         LacksHosts = false;
         _answers.Clear();
+        Addresses.Clear();
         _authority.Clear();
         _extras.Clear();
     }
 
     /// <summary>Adds a record that was asked for.</summary>
     public void Add(in Record answer) => _answers.Add(answer);
-
-    /// <summary>Adds several such records, which the caller fills in.</summary>
-    public Span<Record> Add(int count)
-    {
-        CollectionsMarshal.SetCount(_answers, _answers.Count + count);
-        return CollectionsMarshal.AsSpan(_answers)[^count..];
-    }
 
     /// <summary>Adds an alias, and the records of the host that it leads to.</summary>
     /// <param name="host">The host.</param>

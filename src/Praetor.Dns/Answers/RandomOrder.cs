@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Praetor.Dns.Answers;
 
 /// <summary>The numbers below a count in random order: the shuffle of Fisher and Yates, as far as it is needed. For one thread at a time.</summary>
@@ -24,6 +26,7 @@ internal sealed class RandomOrder(Random seeds)
     }
 
     /// <summary>One of the numbers that were not drawn yet.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public int Next()
     {
         _state = (_state * 6364136223846793005) + 1442695040888963407;
@@ -31,5 +34,15 @@ internal sealed class RandomOrder(Random seeds)
         var drawn = _left[place];
         _left[place] = _left[--_count];
         return drawn;
+    }
+
+    /// <summary>Fills a span with different ones of the values, in random order.</summary>
+    public void Draw(ReadOnlySpan<uint> values, Span<uint> drawn)
+    {
+        Begin(values.Length);
+        foreach (ref var value in drawn)
+        {
+            value = values[Next()];
+        }
     }
 }

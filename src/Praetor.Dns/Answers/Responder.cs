@@ -196,7 +196,7 @@ internal sealed class Responder(
         else if (found.Code == ResponseCode.NoError)
         {
             _catalogAnswers.Add(_plan, question, query.Name, query.Type, found, limits.AnswersMax);
-            if (question.Lookup is Lookup.Service or Lookup.Query && _plan.Answers.Length == 0)
+            if (question.Lookup is Lookup.Service or Lookup.Query && _plan.AnswerCount == 0)
             {
                 _plan.AddAuthority(_zoneAnswers.Soa(question.Authority));
             }

@@ -71,17 +71,13 @@ internal sealed class ServiceAnswers(DnsSettings settings, Random random)
         var wanted = (int)Math.Min(limit, answersMax + 1L);
         var service = question.Zone.RecordsOf(found.Instances ?? []);
         var instances = service.Instances;
-        _order.Begin(instances.Length);
-        if (!isOrdered && service.DistinctAddresses(type) is { Length: > 0 } distinct)
+        if (!isOrdered && type == RecordType.A && service.DistinctAddresses is { Length: > 0 } distinct)
         {
-            foreach (ref var answer in plan.Add(Math.Min(distinct.Length, wanted)))
-            {
-                answer = new Record(type, ttl, null, distinct[_order.Next()]);
-            }
-
+            _order.Draw(distinct, plan.Addresses.Replace(Math.Min(distinct.Length, wanted), ttl));
             return;
         }
 
+        _order.Begin(instances.Length);
         _addresses.Clear();
         CatalogAddress? host = null;
         for (var i = 0; i < instances.Length && plan.Answers.Length < wanted; i++)
@@ -119,7 +115,7 @@ internal sealed class ServiceAnswers(DnsSettings settings, Random random)
         asked == type || asked is RecordType.Any or RecordType.Txt;
 
     /// <summary>Different for different addresses: an IPv6 address that begins with zeros is no host's.</summary>
-    public static UInt128 KeyOf(byte[] address) =>
+    private static UInt128 KeyOf(byte[] address) =>
         address.Length == 4
             ? BinaryPrimitives.ReadUInt32BigEndian(address)
             : BinaryPrimitives.ReadUInt128BigEndian(address);

@@ -65,9 +65,24 @@ internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
     {
         if (TryTake(10 + data.Length, out var target))
         {
-            BinaryPrimitives.WriteUInt64BigEndian(target, ((ulong)type << 48) | ((ulong)ClassInternet << 32) | ttl);
+            BinaryPrimitives.WriteUInt64BigEndian(target, TypeClassAndTtl(type, ttl));
             BinaryPrimitives.WriteUInt16BigEndian(target[8..], (ushort)data.Length);
             data.CopyTo(target[10..]);
+        }
+    }
+
+    /// <summary>Writes an A record of the name that the message asks for, for each address.</summary>
+    public void AddressRecords(ReadOnlySpan<byte> asked, uint ttl, ReadOnlySpan<uint> addresses)
+    {
+        foreach (var address in addresses)
+        {
+            AskedName(asked);
+            if (TryTake(14, out var target))
+            {
+                BinaryPrimitives.WriteUInt64BigEndian(target, TypeClassAndTtl(RecordType.A, ttl));
+                BinaryPrimitives.WriteUInt16BigEndian(target[8..], sizeof(uint));
+                BinaryPrimitives.WriteUInt32BigEndian(target[10..], address);
+            }
         }
     }
 
@@ -160,6 +175,9 @@ internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
             names.Add(hashes[i], start + starts[i]);
         }
     }
+
+    private static ulong TypeClassAndTtl(RecordType type, uint ttl) =>
+        ((ulong)type << 48) | ((ulong)ClassInternet << 32) | ttl;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool TryTake(int length, out Span<byte> target)
