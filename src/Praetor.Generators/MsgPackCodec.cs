@@ -31,7 +31,11 @@ internal static class MsgPackCodec
             }
 
             text.Line($"writer.WriteRaw(\"{field.WireName}\"u8);");
-            text.Line(Append(field.Type, "writer", "this." + field.Property, 0));
+            text.Line(
+                field.Wire.Codec is { } codec
+                    ? $"{codec}.Write(ref writer, this.{field.Property});"
+                    : Append(field.Type, "writer", "this." + field.Property, 0)
+            );
             if (field.Wire.OmitEmpty)
             {
                 text.Close();
@@ -60,7 +64,10 @@ internal static class MsgPackCodec
                 foreach (var field in sameLength)
                 {
                     text.Open($"if (key.SequenceEqual(\"{field.WireName}\"u8))");
-                    text.Line($"this.{field.Property} = {Read(field.Type, "reader")};").Line("continue;").Close();
+                    var value = field.Wire.Codec is { } codec
+                        ? $"{codec}.Read(ref reader)"
+                        : Read(field.Type, "reader");
+                    text.Line($"this.{field.Property} = {value};").Line("continue;").Close();
                 }
 
                 text.Line("break;");

@@ -45,7 +45,7 @@ internal sealed record FieldModel(string Property, string WireName, TypeModel Ty
 }
 
 /// <summary>How a property stands in msgpack.</summary>
-internal sealed record WireRules(bool Ignore, bool OmitEmpty);
+internal sealed record WireRules(bool Ignore, bool OmitEmpty, string? Codec);
 
 /// <summary>How a property stands in JSON.</summary>
 internal sealed record JsonRules(

@@ -92,7 +92,7 @@ internal static class RecordReading
             property.Name,
             name?.ConstructorArguments[0].Value as string ?? property.Name,
             type,
-            new WireRules(Flag(wire, "Ignore"), Flag(wire, "OmitEmpty")),
+            new WireRules(Flag(wire, "Ignore"), Flag(wire, "OmitEmpty"), Text(wire, "Codec")),
             new JsonRules(
                 Flag(json, "Ignore"),
                 Flag(json, "OmitEmpty"),

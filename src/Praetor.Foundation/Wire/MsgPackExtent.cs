@@ -30,6 +30,14 @@ public struct MsgPackExtent()
             }
 
             var code = bytes[(int)_at];
+            if (code is >= 0xa0 and <= 0xbf)
+            {
+                // Short texts, among them all keys, are three of four values.
+                _at += 1 + (code & 0x1f);
+                _left--;
+                continue;
+            }
+
             var header = 1 + SizeBytesOf(code);
             if (_at + header > bytes.Length)
             {
@@ -60,7 +68,6 @@ public struct MsgPackExtent()
             <= 0x7f or >= 0xe0 or 0xc0 or 0xc2 or 0xc3 => (0, 0),
             <= 0x8f => (0, 2 * (code & 0x0f)),
             <= 0x9f => (0, code & 0x0f),
-            <= 0xbf => (code & 0x1f, 0),
             0xcc or 0xd0 => (1, 0),
             0xcd or 0xd1 => (2, 0),
             0xce or 0xd2 or 0xca => (4, 0),

@@ -29,6 +29,9 @@ public ref struct MsgPackReader(ReadOnlySpan<byte> source)
     /// <summary>Whether all bytes are read.</summary>
     public readonly bool IsAtEnd => Position == _source.Length;
 
+    /// <summary>The bytes that are not read yet.</summary>
+    public readonly ReadOnlySpan<byte> Unread => _source[Position..];
+
     /// <summary>What comes next.</summary>
     public readonly MsgPackKind NextKind =>
         Peek() switch
@@ -61,7 +64,7 @@ public ref struct MsgPackReader(ReadOnlySpan<byte> source)
     /// <summary>Reads a value if it comes next, encoded in exactly these bytes.</summary>
     public bool TryReadEncoded(scoped ReadOnlySpan<byte> value)
     {
-        if (!_source[Position..].StartsWith(value))
+        if (!Unread.StartsWith(value))
         {
             return false;
         }

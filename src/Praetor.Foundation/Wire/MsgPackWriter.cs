@@ -101,6 +101,13 @@ public readonly ref struct MsgPackWriter(IBufferWriter<byte> output)
     /// <summary>Appends text as UTF-8.</summary>
     public void WriteString(string value)
     {
+        // Most texts of most records.
+        if (value.Length == 0)
+        {
+            Byte(0xa0);
+            return;
+        }
+
         var length = Encoding.UTF8.GetByteCount(value);
         var span = output.GetSpan(RawHeaderMax + length);
         var header = PutRawHeader(span, length);

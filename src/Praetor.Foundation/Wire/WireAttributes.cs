@@ -31,6 +31,9 @@ public sealed class WireFieldAttribute : Attribute
     /// <summary>Whether the key is left out while the value is Go's zero value.</summary>
     public bool OmitEmpty { get; set; }
 
+    /// <summary>A class in the record's namespace whose static <c>Write</c> and <c>Read</c> replace the generated code.</summary>
+    public string? Codec { get; set; }
+
     /// <summary>Whether the property has no msgpack form.</summary>
     public bool Ignore { get; set; }
 }

@@ -8,5 +8,6 @@ namespace Praetor.Model.Catalog;
 public sealed partial record IndexedCheckServiceNodes : QueryMeta
 {
     /// <summary>The instances, with node and checks.</summary>
+    [WireField(Codec = nameof(InstanceListCodec))]
     public IReadOnlyList<CheckServiceNode>? Nodes { get; init; }
 }

@@ -15,6 +15,9 @@ internal sealed class CallServer(IServerLink link, Func<RpcMethod, bool> isOffer
     // What one large reply took is not kept for those that follow.
     private const int ReplyKeptMax = 64 * 1024;
 
+    // A shorter reply is copied behind its header, which costs less than a second write.
+    private const int ReplyCopiedMax = 8 * 1024;
+
     private static readonly byte[] EmptyMap = [0x80];
 
     /// <summary>Answers until the stream ends or stopping. A call whose caller disconnects is cancelled.</summary>
@@ -124,7 +127,7 @@ internal sealed class CallServer(IServerLink link, Func<RpcMethod, bool> isOffer
             message.Write(EmptyMap);
             await stream.WriteAsync(message.WrittenMemory, stopping);
         }
-        else if (reply.WrittenCount < ReplyKeptMax)
+        else if (reply.WrittenCount < ReplyCopiedMax)
         {
             message.Write(reply.WrittenSpan);
             await stream.WriteAsync(message.WrittenMemory, stopping);

@@ -1,0 +1,74 @@
+using System.Buffers;
+using System.Runtime.CompilerServices;
+using Praetor.Foundation.Wire;
+
+namespace Praetor.Model.Catalog;
+
+/// <summary>
+/// The msgpack of a service's instances, which client agents request again and again. A server encodes an <see cref="InstanceList"/> once. A
+/// client agent gets the same list for the same bytes, and with it the JSON and the DNS records that it has made of them. From any thread.
+/// </summary>
+/// <remarks>Lists are remembered by weak references, so they take no memory beyond the next garbage collection.</remarks>
+internal static class InstanceListCodec
+{
+    // More than the services that are requested often between two collections. A list replaces another in its slot.
+    private const int Slots = 251;
+
+    // These bytes hold the names and indexes of the first instance's checks and node.
+    private const int HashedLength = 1024;
+
+    // Apart, because the bytes of another version's server may differ from those that we write for the same list.
+    private static readonly WeakReference<EncodedList?>?[] Sent = new WeakReference<EncodedList?>?[Slots];
+    private static readonly WeakReference<EncodedList?>?[] Received = new WeakReference<EncodedList?>?[Slots];
+
+    public static void Write(ref MsgPackWriter writer, IReadOnlyList<CheckServiceNode>? instances)
+    {
+        if (instances is not InstanceList list)
+        {
+            WriteEach(ref writer, instances);
+            return;
+        }
+
+        var slot = SlotOf(Sent, RuntimeHelpers.GetHashCode(list));
+        if (!slot.TryGetTarget(out var known) || known.List != list)
+        {
+            var output = new ArrayBufferWriter<byte>();
+            var own = new MsgPackWriter(output);
+            WriteEach(ref own, list);
+            slot.SetTarget(known = new EncodedList(list, output.WrittenMemory));
+        }
+
+        writer.WriteEncoded(known.Bytes.Span);
+    }
+
+    /// <exception cref="WireFormatException">The bytes are no list of instances.</exception>
+    public static IReadOnlyList<CheckServiceNode>? Read(ref MsgPackReader reader)
+    {
+        var bytes = reader.Unread;
+        var hash = new HashCode();
+        hash.Add(bytes.Length);
+        hash.AddBytes(bytes[..Math.Min(bytes.Length, HashedLength)]);
+        var slot = SlotOf(Received, hash.ToHashCode());
+        if (slot.TryGetTarget(out var known) && reader.TryReadEncoded(known.Bytes.Span))
+        {
+            return known.List;
+        }
+
+        if (MsgPackCollections.ReadList(ref reader, CheckServiceNode.ReadMsgPack) is not { } instances)
+        {
+            return null;
+        }
+
+        var list = new InstanceList([.. instances]);
+        slot.SetTarget(new EncodedList(list, bytes[..^reader.Unread.Length].ToArray()));
+        return list;
+    }
+
+    private static void WriteEach(ref MsgPackWriter writer, IReadOnlyList<CheckServiceNode>? instances) =>
+        MsgPackCollections.WriteList(ref writer, instances, static (ref output, it) => it.WriteMsgPack(ref output));
+
+    private static WeakReference<EncodedList?> SlotOf(WeakReference<EncodedList?>?[] slots, int hash) =>
+        slots[(uint)hash % Slots] ??= new(null);
+
+    private sealed record EncodedList(InstanceList List, ReadOnlyMemory<byte> Bytes);
+}
