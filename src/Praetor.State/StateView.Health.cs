@@ -78,7 +78,7 @@ public sealed partial class StateView
     /// </summary>
     public Indexed<IReadOnlyList<CheckServiceNode>> CheckServiceNodes(WatchSet? watch, string service, string peer = "")
     {
-        var instances = InstanceLists.Of(_view, Keys.Of(peer, service));
+        var instances = InstanceLists.Of(_view, Keys.In(stackalloc byte[KeyWriter.StackSize], peer, service));
         return new(ServiceIndex(watch, peer, service, instances.Count > 0, withChecks: true), instances);
     }
 

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace Praetor.Agent.Telemetry;
 
 /// <summary>
@@ -8,10 +10,10 @@ internal sealed class MetricLabels
 {
     public static readonly MetricLabels None = new([]);
 
-    private MetricLabels(KeyValuePair<string, string>[] pairs) => Pairs = pairs;
+    private MetricLabels(KeyValuePair<string, string>[] pairs) => Pairs = [.. pairs];
 
     /// <summary>The names with their values.</summary>
-    public IReadOnlyList<KeyValuePair<string, string>> Pairs { get; }
+    public ImmutableArray<KeyValuePair<string, string>> Pairs { get; }
 
     /// <summary>Compares labels by content; a series is also found by the tags of a measurement.</summary>
     public sealed class Comparer
@@ -26,7 +28,7 @@ internal sealed class MetricLabels
             var hash = 0;
             foreach (var pair in obj.Pairs)
             {
-                hash = HashCode.Combine(hash, pair.Value);
+                hash = Combine(hash, pair.Value);
             }
 
             return hash;
@@ -34,7 +36,7 @@ internal sealed class MetricLabels
 
         public bool Equals(ReadOnlySpan<KeyValuePair<string, object?>> alternate, MetricLabels other)
         {
-            if (alternate.Length != other.Pairs.Count)
+            if (alternate.Length != other.Pairs.Length)
             {
                 return false;
             }
@@ -56,7 +58,7 @@ internal sealed class MetricLabels
             var hash = 0;
             foreach (var tag in alternate)
             {
-                hash = HashCode.Combine(hash, TextOf(tag.Value));
+                hash = Combine(hash, TextOf(tag.Value));
             }
 
             return hash;
@@ -71,6 +73,17 @@ internal sealed class MetricLabels
             }
 
             return new MetricLabels(pairs);
+        }
+
+        /// <summary>A fraction of the cost of a string's own hash. Clients could make labels collide, but a metric has a bounded number of series.</summary>
+        private static int Combine(int hash, string text)
+        {
+            foreach (var letter in text)
+            {
+                hash = (hash * 31) + letter;
+            }
+
+            return hash;
         }
 
         private static string TextOf(object? value) => value as string ?? value?.ToString() ?? "";

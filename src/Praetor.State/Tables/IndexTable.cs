@@ -48,7 +48,7 @@ internal static class IndexTable
     private const string LocalPeer = "~";
 
     /// <summary>A name in the space of one peer; our own space is that of the empty name.</summary>
-    public static string Scoped(string peer, string name) => $"peer.{(peer.Length == 0 ? LocalPeer : peer)}:{name}";
+    public static string Scoped(string peer, string name) => $"peer.{SpaceOf(peer)}:{name}";
 
     /// <summary>The last change of a node or one of its services.</summary>
     public static string OfNode(string peer, string node) => Scoped(peer, "node." + node);
@@ -57,7 +57,7 @@ internal static class IndexTable
     public static string NodeExtinction(string peer) => Scoped(peer, "node_last_extinction");
 
     /// <summary>The last change of a service's instances, their nodes or their checks.</summary>
-    public static string OfService(string peer, string service) => Scoped(peer, "service." + service);
+    public static string OfService(string peer, string service) => $"peer.{SpaceOf(peer)}:service.{service}";
 
     /// <summary>The last time a service lost its last instance.</summary>
     public static string ServiceExtinction(string peer) => Scoped(peer, "service_last_extinction");
@@ -114,6 +114,8 @@ internal static class IndexTable
         key.Name(name);
         return view.Tree(Schema.Indexes.Tree).Find(key.Written);
     }
+
+    private static string SpaceOf(string peer) => peer.Length == 0 ? LocalPeer : peer;
 
     private static string KindName(string kind) => kind.Length == 0 ? "typical" : kind;
 }
