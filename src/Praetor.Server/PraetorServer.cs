@@ -254,7 +254,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
             ),
             settings,
             seams.Time,
-            _inbox.MembersChanged
+            _inbox.Wake
         );
         _entryReplication = new EntryReplication(
             _raft,
@@ -305,6 +305,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
             _inbox,
             duties,
             _groupLoop,
+            seams.Threads,
             seams.Time,
             seams.Loggers.CreateLogger<LeaderLoop>()
         );
@@ -346,7 +347,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     public void BootstrapEntries(IReadOnlyList<ConfigEntry> entries)
     {
         _bootstrapEntries.Replace(entries);
-        _inbox.MembersChanged();
+        _inbox.Wake();
     }
 
     /// <summary>Answers those who follow the health of services.</summary>
@@ -371,7 +372,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     {
         background.Run("raft", _raft.RunAsync, stopping);
         background.Run("tokens", Tokens.RunAsync, stopping);
-        background.Run("leader", _leaderLoop.RunAsync, stopping);
+        _leaderLoop.Run(background, stopping);
         background.Run("coordinates", _coordinateLoop.RunAsync, stopping);
         background.Run("config-entries", _entryReplication.RunAsync, stopping);
         _aclReplication.Run(background, stopping);
@@ -397,7 +398,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
             LogServerJoined(_logger, server.Name, server.Address, server.Datacenter);
         }
 
-        _inbox.MembersChanged();
+        _inbox.Wake();
         _groupLoop.Wake();
     }
 

@@ -148,7 +148,7 @@ public abstract class TransportContract
             var buffer = new byte[1];
             Task[] waits =
             [
-                there.ReceiveAsync(new byte[10], cancelled.Token).AsTask(),
+                ReceiveAsync(there, cancelled.Token),
                 there.AcceptAsync(cancelled.Token).AsTask(),
                 answers.ReadAsync(buffer, cancelled.Token).AsTask(),
             ];
@@ -221,5 +221,12 @@ public abstract class TransportContract
                 return buffer;
             }
         }
+    }
+
+    /// <summary>Receives beside the caller, since a receive may block its thread.</summary>
+    private static async Task ReceiveAsync(ITransport transport, CancellationToken cancellationToken)
+    {
+        await Task.Yield();
+        await transport.ReceiveAsync(new byte[10], cancellationToken);
     }
 }

@@ -7,6 +7,7 @@ using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Gossip.Wire;
 using Praetor.Platform.Ids;
+using Praetor.Platform.Loops;
 using Praetor.Platform.Network;
 using Praetor.Platform.Storage;
 
@@ -82,6 +83,7 @@ internal sealed class MemberSettings
         new()
         {
             Transport = SocketTransport.Bind(Bind, TimeProvider.System),
+            Threads = new DedicatedThreads(),
             Names = new SystemResolver(),
             Disk = Value("-snapshot") is { } snapshot ? new FileDisk(Path.GetDirectoryName(snapshot)!) : null, // Absolute.
             Time = TimeProvider.System,

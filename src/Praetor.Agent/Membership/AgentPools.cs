@@ -173,6 +173,7 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
                 Names = world.Names,
                 Disk = world.Disk,
                 Time = world.Time,
+                Threads = world.Threads,
                 Random = new Random(world.Random.Next()),
                 Entropy = world.Entropy,
                 Loggers = world.Loggers,
@@ -208,6 +209,9 @@ public sealed record PoolWorld
     public required IDisk Disk { get; init; }
 
     public required TimeProvider Time { get; init; }
+
+    /// <summary>For probes and their answers, which a busy thread pool must not delay.</summary>
+    public required ILoopThreads Threads { get; init; }
 
     /// <summary>For the pools' random choices.</summary>
     public required Random Random { get; init; }

@@ -44,7 +44,7 @@ internal sealed partial class CoreLoop
     );
 
     private volatile RaftView _view;
-    private volatile bool _isTickDue = true;
+    private TimeSpan? _tickedAt;
     private long _heardAtTicks = -1;
     private long _batchBegan;
     private Leadership _published;
@@ -80,20 +80,9 @@ internal sealed partial class CoreLoop
 
     public ChannelReader<Leadership> Leaderships => _leaderships.Reader;
 
-    /// <summary>Steps the core with a tick when one of its timers is due: an idle server costs next to nothing.</summary>
-    public LoopTick Tick =>
-        new(
-            TickInterval,
-            () => _core.Role.TickAt - _time.GetElapsedTime(_started),
-            () =>
-            {
-                _isTickDue = true;
-                _inbox.Wake();
-            }
-        );
-
-    public async Task RunAsync(CancellationToken stopping)
+    public async Task RunAsync(ILoopThreads threads, CancellationToken stopping)
     {
+        using var timer = threads.CreateTimer(_inbox.Wake);
         try
         {
             _inbox.Wake();
@@ -103,6 +92,7 @@ internal sealed partial class CoreLoop
                 StepBatch();
                 await PerformAsync(stopping);
                 Publish();
+                timer.FireIn(TickAt - _time.GetElapsedTime(_started));
                 _metrics.CoreBusy(_time.GetElapsedTime(_batchBegan));
             }
         }
@@ -112,6 +102,12 @@ internal sealed partial class CoreLoop
         }
     }
 
+    /// <summary>The core gets a tick at the start, and then only when one of its timers is due: an idle server costs next to nothing.</summary>
+    private TimeSpan TickAt =>
+        _tickedAt + TickInterval is { } earliest
+            ? new TimeSpan(Math.Max(earliest.Ticks, _core.Role.TickAt.Ticks))
+            : TimeSpan.Zero;
+
     private bool HasRoomForWrites => _core.LastSequence - _core.PersistedSequence < WritesPendingMax;
 
     private void StepBatch()
@@ -120,9 +116,9 @@ internal sealed partial class CoreLoop
         _effects.Clear();
         var now = _time.GetElapsedTime(_started);
         _core.WallClock = GoTime.From(_time.GetUtcNow());
-        if (_isTickDue)
+        if (now >= TickAt)
         {
-            _isTickDue = false;
+            _tickedAt = now;
             _core.Step(RaftInput.Tick.Instance, now, _effects);
         }
 

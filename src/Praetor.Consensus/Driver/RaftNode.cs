@@ -149,7 +149,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
             seams.Threads.RunAsync("raft-log", log.RunAsync, ending.Token),
             seams.Threads.RunAsync("raft-apply", apply.RunAsync, ending.Token),
             seams.Threads.RunAsync("raft-snapshot", snapshots.RunAsync, ending.Token),
-            seams.Threads.RunAsync("raft-core", core.RunAsync, core.Tick, ending.Token),
+            seams.Threads.RunAsync("raft-core", token => core.RunAsync(seams.Threads, token), ending.Token),
             seams.Threads.RunAsync("raft-mark", Started(_mark).RunAsync, ending.Token),
             seams.Threads.RunAsync("raft-old-entries", Started(_oldEntries).RunAsync, ending.Token),
             Started(_transport).RunAsync(ending.Token),

@@ -31,6 +31,14 @@ public sealed partial class Background(ILogger<Background> logger, Action<string
         }
     }
 
+    /// <summary>Starts a loop on a thread of its own. Tasks that the loop starts continue on that thread, and must end before the loop does.</summary>
+    public void Run(
+        string name,
+        ILoopThreads threads,
+        Func<CancellationToken, Task> work,
+        CancellationToken stopping
+    ) => Run(name, token => threads.RunAsync(name, work, token), stopping);
+
     /// <summary>Completes when every loop has ended. Cancel their token first.</summary>
     public Task StoppedAsync()
     {

@@ -11,7 +11,7 @@ public interface ITransport : IAsyncDisposable
     /// <summary>Where packets and streams arrive, with the port that was chosen where none was asked for.</summary>
     IPEndPoint LocalAddress { get; }
 
-    /// <summary>Waits for a packet. One caller at a time.</summary>
+    /// <summary>Waits for a packet, and may block the thread meanwhile. One caller at a time.</summary>
     /// <param name="buffer">Takes the packet; what does not fit is cut off.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
     ValueTask<ReceivedPacket> ReceiveAsync(Memory<byte> buffer, CancellationToken cancellationToken);

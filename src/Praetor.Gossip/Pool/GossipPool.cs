@@ -68,9 +68,10 @@ public sealed class GossipPool : IAsyncDisposable
     /// </summary>
     public void Run(Background background, CancellationToken stopping)
     {
-        background.Run($"gossip {_options.Pool}", _loop.RunAsync, stopping);
-        background.Run($"gossip {_options.Pool} packets", _packets.RunAsync, stopping);
-        background.Run($"gossip {_options.Pool} streams", _streams.RunAsync, stopping);
+        background.Run($"gossip {_options.Pool}", _seams.Threads, _loop.RunAsync, stopping);
+        background.Run($"gossip {_options.Pool} packets", _seams.Threads, _packets.RunAsync, stopping);
+        background.Run($"gossip {_options.Pool} streams", _streams.AcceptAsync, stopping);
+        background.Run($"gossip {_options.Pool} dials", _streams.DialAsync, stopping);
         background.Run($"gossip {_options.Pool} rejoin", _rejoin.RunAsync, stopping);
         if (_snapshot is not null)
         {

@@ -43,9 +43,6 @@ internal sealed partial class PoolLoop
 
     private volatile PoolView _view;
 
-    // What the timer is set to. The timer's callback clears the flag.
-    private TimeSpan _timerDeadline;
-    private volatile bool _isTimerSet = true;
     private long _lastNumber;
     private PoolMembers _members;
 
@@ -91,12 +88,9 @@ internal sealed partial class PoolLoop
 
     public async Task RunAsync(CancellationToken stopping)
     {
-        using var timer = _seams.Time.CreateTimer(
-            static state => ((PoolLoop)state!).Wake(), // Handed over below.
-            this,
-            TimeSpan.Zero,
-            Timeout.InfiniteTimeSpan
-        );
+        // A full inbox wakes the loop too.
+        using var timer = _seams.Threads.CreateTimer(() => _inbox.TryAdd(PoolInput.Wake.Instance));
+        timer.FireIn(TimeSpan.Zero);
         try
         {
             while (await _inbox.Reader.WaitToReadAsync(stopping))
@@ -116,7 +110,7 @@ internal sealed partial class PoolLoop
                 }
 
                 _queues.Check(Now);
-                SetTimer(timer);
+                timer.FireIn(_core.NextDeadline - Now);
                 _metrics.Busy(_seams.Time.GetElapsedTime(began));
             }
         }
@@ -126,32 +120,6 @@ internal sealed partial class PoolLoop
             _waiting.CancelAll();
             _events.Writer.TryComplete();
         }
-    }
-
-    private void Wake()
-    {
-        // First, so that the round which this wakes sets the timer again, also if it was early. A full inbox wakes the loop too.
-        _isTimerSet = false;
-        _inbox.TryAdd(PoolInput.Wake.Instance);
-    }
-
-    /// <summary>Sets the timer only if the deadline has changed: each time it is set may wake the runtime's timer thread.</summary>
-    private void SetTimer(ITimer timer)
-    {
-        var deadline = _core.NextDeadline;
-        if (_isTimerSet && deadline == _timerDeadline)
-        {
-            return;
-        }
-
-        (_isTimerSet, _timerDeadline) = (true, deadline);
-
-        // Whole milliseconds, rounded up: timers round down, and would fire too early again and again.
-        var milliseconds = Math.Ceiling((deadline - Now).TotalMilliseconds);
-        timer.Change(
-            TimeSpan.FromMilliseconds(Math.Clamp(milliseconds, 0, TimeSpan.MillisecondsPerDay)),
-            Timeout.InfiniteTimeSpan
-        );
     }
 
     private async ValueTask TakeAsync(PoolInput input, CancellationToken stopping)
@@ -223,7 +191,7 @@ internal sealed partial class PoolLoop
             ? [.. _effects.Events.OfType<SerfEvent.KeysChanged>().Select(static it => it.Ticket)]
             : [];
         PublishView();
-        Perform(incoming, stopping);
+        Perform(incoming);
         foreach (var change in changes)
         {
             await StepAsync(new SerfInput.KeysKept(change, await KeepKeysAsync()), stopping);
@@ -232,7 +200,7 @@ internal sealed partial class PoolLoop
         return refusal;
     }
 
-    private void Perform(PoolInput.StreamMessage? incoming, CancellationToken stopping)
+    private void Perform(PoolInput.StreamMessage? incoming)
     {
         // 2.
         foreach (var packet in _effects.Swim.Packets)
@@ -250,7 +218,7 @@ internal sealed partial class PoolLoop
 
         foreach (var stream in _effects.Swim.Streams)
         {
-            _streams.Open(stream, stopping);
+            _streams.Open(stream);
         }
 
         // 3.

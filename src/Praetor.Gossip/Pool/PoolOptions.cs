@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using System.Net;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Ids;
+using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Storage;
 using Praetor.Gossip.Serf;
@@ -53,6 +54,9 @@ public sealed record PoolSeams
     public IDisk? Disk { get; init; }
 
     public required TimeProvider Time { get; init; }
+
+    /// <summary>For probes and their answers, which a busy thread pool must not delay.</summary>
+    public required ILoopThreads Threads { get; init; }
 
     /// <summary>For choices of members and the phase of timers.</summary>
     public required Random Random { get; init; }

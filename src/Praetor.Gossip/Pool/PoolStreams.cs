@@ -31,6 +31,7 @@ internal sealed partial class PoolStreams(
     // A peer with a wrong key is logged once an interval, not once for each of its streams.
     private static readonly TimeSpan LogInterval = TimeSpan.FromSeconds(30);
 
+    private readonly ChildTasks _dials = new(logger);
     private readonly StreamBudget _budget = new();
     private readonly StreamPlaces _places = new();
     private readonly AsyncSlots _slots = new(DecompressionsMax);
@@ -38,10 +39,8 @@ internal sealed partial class PoolStreams(
 
     // Guards the rest.
     private readonly Lock _gate = new();
-    private readonly HashSet<Task> _open = [];
     private readonly RateLimitedLog _refused = new(seams.Time, LogInterval);
     private readonly RateLimitedLog _unexpected = new(seams.Time, LogInterval);
-    private bool _isClosed;
 
     // By itself.
     private int _answering;
@@ -49,8 +48,9 @@ internal sealed partial class PoolStreams(
     private TimeSpan Timeout => options.Member.Profile.StreamTimeout;
 
     /// <summary>Takes streams until stopping, and then waits for those that are open.</summary>
-    public async Task RunAsync(CancellationToken stopping)
+    public async Task AcceptAsync(CancellationToken stopping)
     {
+        var open = new List<Task>();
         try
         {
             while (true)
@@ -60,10 +60,8 @@ internal sealed partial class PoolStreams(
                 if (AllowedSources.Contains(options.AllowedNetworks, from) && TryTakePlace(from))
                 {
                     metrics.StreamAccepted();
-                    lock (_gate)
-                    {
-                        Keep(AnswerAsync(stream, stopping));
-                    }
+                    open.RemoveAll(static it => it.IsCompleted);
+                    open.Add(AnswerAsync(stream, stopping));
                 }
                 else
                 {
@@ -74,22 +72,18 @@ internal sealed partial class PoolStreams(
         }
         finally
         {
-            await Task.WhenAll(Close());
+            await Task.WhenAll(open);
         }
     }
 
+    /// <summary>Runs the streams of <see cref="Open"/> until stopping, so that they do not delay the thread of the pool's loop.</summary>
+    public Task DialAsync(CancellationToken stopping) => _dials.RunAsync(stopping);
+
     /// <summary>Opens a stream for the core, and gives the core its outcome. Called by the pool's loop.</summary>
-    public void Open(StreamOpen request, CancellationToken stopping)
+    public void Open(StreamOpen request)
     {
         metrics.StreamOpened();
-        lock (_gate)
-        {
-            // The pool's loop may take a step after this loop has ended; then no one needs the answer.
-            if (!_isClosed)
-            {
-                Keep(AskAsync(request, stopping));
-            }
-        }
+        _dials.Begin(stopping => AskAsync(request, stopping));
     }
 
     private bool TryTakePlace(IPAddress from)
@@ -105,22 +99,6 @@ internal sealed partial class PoolStreams(
         }
 
         return false;
-    }
-
-    // The task has given way before it did anything: it does not run in the lock.
-    private void Keep(Task task)
-    {
-        _open.RemoveWhere(static it => it.IsCompleted);
-        _open.Add(task);
-    }
-
-    private Task[] Close()
-    {
-        lock (_gate)
-        {
-            _isClosed = true;
-            return [.. _open];
-        }
     }
 
     private async Task AnswerAsync(ITransportConnection stream, CancellationToken stopping)
@@ -269,7 +247,6 @@ internal sealed partial class PoolStreams(
 
     private async Task AskAsync(StreamOpen request, CancellationToken stopping)
     {
-        await Task.Yield();
         try
         {
             if (await ExchangeAsync(request, stopping) is { } failure)

@@ -1,3 +1,4 @@
+using Praetor.Foundation;
 using Praetor.Foundation.Loops;
 
 namespace Praetor.Platform.Loops;
@@ -5,32 +6,24 @@ namespace Praetor.Platform.Loops;
 /// <summary>Gives each loop a thread of its own, on which all its continuations run.</summary>
 public sealed class DedicatedThreads : ILoopThreads
 {
-    public Task RunAsync(string name, Func<CancellationToken, Task> work, CancellationToken stopping) =>
-        StartThreadAsync(name, new LoopPump(tick: null), work, stopping);
-
-    public Task RunAsync(string name, Func<CancellationToken, Task> work, LoopTick tick, CancellationToken stopping) =>
-        StartThreadAsync(name, new LoopPump(tick), work, stopping);
-
-    private static Task StartThreadAsync(
-        string name,
-        LoopPump pump,
-        Func<CancellationToken, Task> work,
-        CancellationToken stopping
-    )
+    public Task RunAsync(string name, Func<CancellationToken, Task> work, CancellationToken stopping)
     {
         var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var thread = new Thread(() => Run(pump, work, ended, stopping)) { Name = name, IsBackground = true };
+        var thread = new Thread(() => Run(work, ended, stopping)) { Name = name, IsBackground = true };
         thread.Start();
         return ended.Task;
     }
 
-    private static void Run(
-        LoopPump pump,
-        Func<CancellationToken, Task> work,
-        TaskCompletionSource ended,
-        CancellationToken stopping
-    )
+    public ILoopTimer CreateTimer(Action callback)
     {
+        var pump = SynchronizationContext.Current as LoopPump;
+        Invariant.Check(pump is not null, "A loop creates its timer on its own thread.");
+        return pump.CreateTimer(callback);
+    }
+
+    private static void Run(Func<CancellationToken, Task> work, TaskCompletionSource ended, CancellationToken stopping)
+    {
+        var pump = new LoopPump();
         SynchronizationContext.SetSynchronizationContext(pump);
         var running = StartAsync(work, stopping);
         try
@@ -50,7 +43,7 @@ public sealed class DedicatedThreads : ILoopThreads
         }
         catch (Exception unexpected)
         {
-            // A tick failed: the loop's task fails, as if the loop itself had thrown.
+            // The timer's callback failed: the loop's task fails, as if the loop itself had thrown.
             ended.SetException(unexpected);
             return;
         }

@@ -1,34 +1,54 @@
+using System.Diagnostics;
+using System.Diagnostics.CodeAnalysis;
+using Praetor.Foundation;
 using Praetor.Foundation.Loops;
 
 namespace Praetor.Platform.Loops;
 
-/// <summary>A SynchronizationContext that runs continuations on one thread, and a timer callback between them.</summary>
-/// <param name="tick">Called by the thread itself, between continuations; null for none.</param>
-internal sealed class LoopPump(LoopTick? tick) : SynchronizationContext
+/// <summary>A SynchronizationContext that runs continuations on one thread, and a timer's callback between them.</summary>
+[SuppressMessage(
+    "Design",
+    "CA1001",
+    Justification = "Other threads may set the event after the loop has ended; its finalizer frees it."
+)]
+internal sealed class LoopPump : SynchronizationContext
 {
-    // Monitor, because the thread waits on it. Guards _posted and _stopped.
-    private readonly object _gate = new();
-    private List<(SendOrPostCallback Callback, object? State)> _posted = [];
+    // Set outside the lock. After Monitor.Pulse the woken thread often preempts the caller, and then waits for the lock that it holds.
+    private readonly AutoResetEvent _hasWork = new(initialState: false);
+
+    // Of the loop's thread.
     private List<(SendOrPostCallback Callback, object? State)> _running = [];
+    private PumpTimer? _timer;
+
+    // Guards _posted and _stopped.
+    private readonly Lock _gate = new();
+    private List<(SendOrPostCallback Callback, object? State)> _posted = [];
     private bool _stopped;
 
     public override void Post(SendOrPostCallback d, object? state)
     {
         lock (_gate)
         {
-            // The loop has ended: later continuations are dropped.
-            if (!_stopped)
+            if (_stopped)
             {
-                _posted.Add((d, state));
-                if (_posted.Count == 1)
-                {
-                    Monitor.Pulse(_gate);
-                }
+                // The loop has ended: later continuations are dropped.
+                return;
             }
+
+            _posted.Add((d, state));
         }
+
+        _hasWork.Set();
     }
 
     public override SynchronizationContext CreateCopy() => this;
+
+    /// <inheritdoc cref="ILoopThreads.CreateTimer"/>
+    public ILoopTimer CreateTimer(Action callback)
+    {
+        Invariant.Check(_timer is null, "A loop has one timer.");
+        return _timer = new PumpTimer(callback);
+    }
 
     /// <summary>Lets <see cref="RunUntilStopped"/> return. From any thread.</summary>
     public void Stop()
@@ -36,15 +56,15 @@ internal sealed class LoopPump(LoopTick? tick) : SynchronizationContext
         lock (_gate)
         {
             _stopped = true;
-            Monitor.Pulse(_gate);
         }
+
+        _hasWork.Set();
     }
 
     /// <summary>Runs what is posted, in order, until the loop has ended.</summary>
     public void RunUntilStopped()
     {
-        var ticked = Environment.TickCount64;
-        while (Wait(NextTick(ticked)))
+        while (Wait())
         {
             foreach (var (callback, state) in _running)
             {
@@ -52,45 +72,43 @@ internal sealed class LoopPump(LoopTick? tick) : SynchronizationContext
             }
 
             _running.Clear();
-            if (Environment.TickCount64 >= NextTick(ticked))
-            {
-                ticked = Environment.TickCount64;
-                tick!.Run(); // Without one the next tick is never.
-            }
+            _timer?.FireIfDue();
         }
     }
 
     /// <returns>False when the loop has ended.</returns>
-    private bool Wait(long nextTick)
+    private bool Wait()
     {
+        _hasWork.WaitOne(_timer?.MillisecondsLeft ?? Timeout.Infinite);
         lock (_gate)
         {
-            while (_posted.Count == 0 && !_stopped)
-            {
-                var left = nextTick - Environment.TickCount64;
-                if (left <= 0)
-                {
-                    break;
-                }
-
-                Monitor.Wait(_gate, (int)Math.Min(left, int.MaxValue));
-            }
-
             (_posted, _running) = (_running, _posted);
             return !_stopped;
         }
     }
 
-    /// <summary>When the next tick is due, on the clock of <see cref="Environment.TickCount64"/>.</summary>
-    private long NextTick(long ticked)
+    private sealed class PumpTimer(Action callback) : ILoopTimer
     {
-        if (tick is null)
+        private long _setAt;
+        private TimeSpan? _delay;
+
+        /// <summary>Null if it is not set. Rounded up: a thread that wakes too early finds nothing to do, and wakes again.</summary>
+        public int? MillisecondsLeft =>
+            _delay - Stopwatch.GetElapsedTime(_setAt) is { } left
+                ? (int)Math.Clamp(Math.Ceiling(left.TotalMilliseconds), 0, int.MaxValue)
+                : null;
+
+        public void FireIn(TimeSpan delay) => (_setAt, _delay) = (Stopwatch.GetTimestamp(), delay);
+
+        public void FireIfDue()
         {
-            return long.MaxValue;
+            if (MillisecondsLeft == 0)
+            {
+                _delay = null;
+                callback();
+            }
         }
 
-        // Rounded up: a thread that wakes too early finds nothing to do, and wakes again.
-        var due = Environment.TickCount64 + (long)Math.Ceiling(tick.DueIn().TotalMilliseconds);
-        return Math.Max(due, ticked + (long)tick.IntervalMin.TotalMilliseconds);
+        public void Dispose() => _delay = null;
     }
 }

@@ -2,7 +2,7 @@ namespace Praetor.Platform.Loops;
 
 /// <summary>The system's clock with timers that wake the process once, and never early. Callbacks run on the thread pool. From any thread.</summary>
 /// <remarks>
-/// For gossip and the server, whose loops set a timer every second. The timers of .NET follow a clock with ticks of some milliseconds, so they
+/// For the server, whose loops set a timer every few seconds. The timers of .NET follow a clock with ticks of some milliseconds, so they
 /// fire early and are set again; and they wake the thread pool for timers that were changed, and to sort their lists. That was more than half
 /// of the timer wake-ups of an idle server. Unlike those, these timers do not carry the execution context.
 /// </remarks>

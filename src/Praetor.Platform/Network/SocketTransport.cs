@@ -13,6 +13,9 @@ public sealed class SocketTransport : ITransport
 
     // After a failure to accept or receive, which is mostly a lack of descriptors or memory.
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(50);
+
+    // How late a cancellation is noticed where a firewall drops our packets to ourselves.
+    private static readonly TimeSpan PollMax = TimeSpan.FromSeconds(5);
     private static readonly IPEndPoint AnyV4 = new(IPAddress.Any, 0);
     private static readonly IPEndPoint AnyV6 = new(IPAddress.IPv6Any, 0);
 
@@ -21,12 +24,16 @@ public sealed class SocketTransport : ITransport
     private readonly TimeProvider _time;
     private readonly DescriptorLimit? _descriptors;
     private readonly IPEndPoint _any;
+    private readonly IPEndPoint _self;
 
     private SocketTransport(Socket packets, Socket streams, TimeProvider time, DescriptorLimit? descriptors)
     {
         (_packets, _streams, _time, _descriptors) = (packets, streams, time, descriptors);
         LocalAddress = (IPEndPoint)streams.LocalEndPoint!; // Bound.
         _any = packets.AddressFamily == AddressFamily.InterNetwork ? AnyV4 : AnyV6;
+        _self = LocalAddress.Address.Equals(_any.Address)
+            ? new IPEndPoint(IPAddress.Loopback, LocalAddress.Port)
+            : Plain(LocalAddress);
     }
 
     /// <inheritdoc/>
@@ -79,19 +86,32 @@ public sealed class SocketTransport : ITransport
     }
 
     /// <inheritdoc/>
+    /// <remarks>
+    /// Blocks the thread. An asynchronous receive would register the socket with the runtime, which then wakes three threads for each packet
+    /// that arrives and for each that is sent.
+    /// </remarks>
     public async ValueTask<ReceivedPacket> ReceiveAsync(Memory<byte> buffer, CancellationToken cancellationToken)
     {
+        // An empty packet to ourselves ends the wait. Closing the socket would not do so on every system.
+        using var registered = cancellationToken.Register(() => TrySend([], _self));
         while (true)
         {
+            cancellationToken.ThrowIfCancellationRequested();
             try
             {
-                var received = await _packets.ReceiveFromAsync(buffer, SocketFlags.None, _any, cancellationToken);
-                return new ReceivedPacket(received.ReceivedBytes, Plain((IPEndPoint)received.RemoteEndPoint));
+                if (Receive(buffer.Span) is { } packet && !(packet.Length == 0 && packet.From.Equals(_self)))
+                {
+                    return packet;
+                }
             }
             catch (SocketException failure)
-                when (failure.SocketErrorCode is SocketError.ConnectionReset or SocketError.MessageSize)
+                when (failure.SocketErrorCode
+                        is SocketError.ConnectionReset
+                            or SocketError.MessageSize
+                            or SocketError.WouldBlock
+                )
             {
-                // An ICMP error for a packet that we sent, or a packet larger than the buffer: the reader gets neither.
+                // An ICMP error for a packet that we sent, or a packet that is larger than the buffer or has a wrong checksum.
             }
             catch (SocketException)
             {
@@ -174,6 +194,15 @@ public sealed class SocketTransport : ITransport
         _packets.Dispose();
         _streams.Dispose();
         return ValueTask.CompletedTask;
+    }
+
+    /// <summary>Null if no packet arrives within <see cref="PollMax"/>.</summary>
+    private ReceivedPacket? Receive(Span<byte> buffer)
+    {
+        EndPoint from = _any;
+        return _packets.Poll(PollMax, SelectMode.SelectRead)
+            ? new ReceivedPacket(_packets.ReceiveFrom(buffer, ref from), Plain((IPEndPoint)from))
+            : null;
     }
 
     /// <summary>Makes a socket; one of IPv6 takes IPv4 as well.</summary>

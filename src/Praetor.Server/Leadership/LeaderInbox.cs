@@ -8,7 +8,7 @@ namespace Praetor.Server.Leadership;
 /// </summary>
 internal sealed class LeaderInbox
 {
-    private readonly Channel<bool> _memberChanges = Channel.CreateBounded<bool>(
+    private readonly Channel<bool> _wakes = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { SingleReader = true, FullMode = BoundedChannelFullMode.DropWrite }
     );
 
@@ -18,11 +18,11 @@ internal sealed class LeaderInbox
     // Bounded by the number of sessions: only one that exists is renewed.
     private HashSet<string> _renewed = new(StringComparer.Ordinal);
 
-    /// <summary>Has an item when members changed since the last read; read by the leader's loop only.</summary>
-    public ChannelReader<bool> MemberChanges => _memberChanges.Reader;
+    /// <summary>Has an item when <see cref="Wake"/> was called since the last read; read by the leader's loop only.</summary>
+    public ChannelReader<bool> Wakes => _wakes.Reader;
 
-    /// <summary>Members joined, failed, left or changed: wakes the leader's loop. From any thread.</summary>
-    public void MembersChanged() => _memberChanges.Writer.TryWrite(true);
+    /// <summary>Begins a round of the leader's loop, for example because members have changed. From any thread.</summary>
+    public void Wake() => _wakes.Writer.TryWrite(true);
 
     /// <summary>A client renewed a session: its time to live starts again with the loop's next round. From any thread.</summary>
     public void SessionRenewed(string id)

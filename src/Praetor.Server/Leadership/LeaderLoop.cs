@@ -3,6 +3,7 @@ using Microsoft.Extensions.Logging;
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation;
+using Praetor.Foundation.Loops;
 using Praetor.Server.Group;
 
 namespace Praetor.Server.Leadership;
@@ -16,6 +17,7 @@ internal sealed partial class LeaderLoop(
     LeaderInbox inbox,
     LeaderDuties duties,
     GroupLoop group,
+    ILoopThreads threads,
     TimeProvider time,
     ILogger<LeaderLoop> logger
 )
@@ -26,10 +28,15 @@ internal sealed partial class LeaderLoop(
 
     // These waits last until something arrives. Cancelling them after each round would throw two exceptions a second in an idle server.
     private Task _change = Task.CompletedTask;
-    private Task _members = Task.CompletedTask;
+    private Task _wake = Task.CompletedTask;
 
-    public async Task RunAsync(CancellationToken stopping)
+    /// <summary>Starts the loop. On the thread pool each round of an idle server would wake three threads.</summary>
+    public void Run(Background background, CancellationToken stopping) =>
+        background.Run("leader", threads, RunAsync, stopping);
+
+    private async Task RunAsync(CancellationToken stopping)
     {
+        using var timer = threads.CreateTimer(inbox.Wake);
         var started = time.GetTimestamp();
         while (true)
         {
@@ -37,7 +44,7 @@ internal sealed partial class LeaderLoop(
             group.Wake();
             try
             {
-                await LeadAsync(leadership, started, stopping);
+                await LeadAsync(leadership, timer, started, stopping);
             }
             finally
             {
@@ -58,13 +65,18 @@ internal sealed partial class LeaderLoop(
         }
     }
 
-    private async ValueTask LeadAsync(Consensus.Driver.Leadership leadership, long started, CancellationToken stopping)
+    private async ValueTask LeadAsync(
+        Consensus.Driver.Leadership leadership,
+        ILoopTimer timer,
+        long started,
+        CancellationToken stopping
+    )
     {
         LogLeadershipAcquired(logger, leadership.Term.Value);
         while (!await duties.TryEstablishLeadershipAsync(stopping))
         {
             LogLeadershipNotEstablished(logger);
-            if (await IsOverAsync(leadership.Term, RetryAfter, stopping))
+            if (await IsOverAsync(leadership.Term, timer, RetryAfter, stopping))
             {
                 return;
             }
@@ -72,10 +84,9 @@ internal sealed partial class LeaderLoop(
 
         while (true)
         {
-            inbox.MemberChanges.TryRead(out _);
             var next = await duties.RoundAsync(inbox.TakeRenewed(), time.GetElapsedTime(started), stopping);
             var wait = next is { } due ? due - time.GetElapsedTime(started) : RoundMax;
-            if (await IsOverAsync(leadership.Term, wait < RoundMax ? wait : RoundMax, stopping))
+            if (await IsOverAsync(leadership.Term, timer, wait < RoundMax ? wait : RoundMax, stopping))
             {
                 LogLeadershipLost(logger);
                 return;
@@ -84,20 +95,22 @@ internal sealed partial class LeaderLoop(
     }
 
     /// <summary>
-    /// Waits for the time, for members that changed, or for the end of the leadership of this term; true for the last. The next term may have
+    /// Waits for the time, for a wake-up, or for the end of the leadership of this term; true for the last. The next term may have
     /// begun already with this server as its leader: then it must be established as any other.
     /// </summary>
-    private async ValueTask<bool> IsOverAsync(Term term, TimeSpan wait, CancellationToken stopping)
+    private async ValueTask<bool> IsOverAsync(Term term, ILoopTimer timer, TimeSpan wait, CancellationToken stopping)
     {
         if (wait > TimeSpan.Zero)
         {
-            var timeIsUp = new TaskCompletionSource();
-            using var timer = time.CreateTimer(_ => timeIsUp.TrySetResult(), null, wait, Timeout.InfiniteTimeSpan);
+            timer.FireIn(wait);
             _change = _change.IsCompleted ? ArrivalAsync(raft.LeadershipChanges, stopping) : _change;
-            _members = _members.IsCompleted ? ArrivalAsync(inbox.MemberChanges, stopping) : _members;
-            await Task.WhenAny(timeIsUp.Task, _change, _members);
+            _wake = _wake.IsCompleted ? ArrivalAsync(inbox.Wakes, stopping) : _wake;
+            await Task.WhenAny(_change, _wake);
             stopping.ThrowIfCancellationRequested();
         }
+
+        // Before the next round: a change from here on wakes the loop again.
+        inbox.Wakes.TryRead(out _);
 
         // Only looked at: the loop that waits for the next leadership takes it.
         return raft.LeadershipChanges.TryPeek(out _) || !raft.View.IsLeader || raft.View.Term != term;

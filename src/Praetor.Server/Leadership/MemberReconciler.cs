@@ -37,6 +37,7 @@ internal sealed partial class MemberReconciler(
 
     private ImmutableArray<SerfMember> _reconciled = [];
     private TimeSpan _next;
+    private StateVersion _ownComparedAt;
 
     /// <summary>Another server leads: the first round of the next leadership compares everything.</summary>
     public void Reset()
@@ -55,7 +56,9 @@ internal sealed partial class MemberReconciler(
         if (!isDue && members == _reconciled)
         {
             // Clients find servers by this server's own registration, so that it is missing for no longer than a round.
-            string[] names = [lan.Name, .. _retries.Due(now)];
+            var version = store.View().Version;
+            var names = version == _ownComparedAt ? _retries.Due(now) : [lan.Name, .. _retries.Due(now)];
+            _ownComparedAt = version;
             foreach (var name in names)
             {
                 await ReconcileAsync(name, lan.View.Find(name), now, cancellationToken);

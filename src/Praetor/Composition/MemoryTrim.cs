@@ -18,13 +18,13 @@ internal sealed class MemoryTrim(TimeProvider time)
     private const long IdleBytes = 2 * 1024 * 1024;
 
     // A collection costs time in proportion to what is in use, so it waits for as much garbage, within these bounds.
-    private const long GarbageMin = 1024 * 1024;
+    private const long GarbageMin = 2 * 1024 * 1024;
     private const long GarbageMax = 16 * 1024 * 1024;
 
     // Compacting stops all threads, for about 1 ms for each 4 MiB in use.
     private const long CompactedMax = 256 * 1024 * 1024;
 
-    private long _trimAt = GarbageMin;
+    private long _trimAt;
     private bool _isCollected;
 
     /// <summary>Runs until stopping.</summary>

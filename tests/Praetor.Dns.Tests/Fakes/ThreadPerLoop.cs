@@ -31,8 +31,8 @@ public sealed class ThreadPerLoop : ILoopThreads
         return ended.Task;
     }
 
-    public Task RunAsync(string name, Func<CancellationToken, Task> work, LoopTick tick, CancellationToken stopping) =>
-        throw new NotSupportedException("the loops of DNS have no ticks");
+    public ILoopTimer CreateTimer(Action callback) =>
+        throw new NotSupportedException("the loops of DNS have no timers");
 
     private sealed class BlockedContext : SynchronizationContext
     {

@@ -207,6 +207,7 @@ public sealed class PoolPeersTests
                     Transport = transport,
                     Names = new ScriptedNames(),
                     Time = world,
+                    Threads = new SimLoops(world),
                     Random = world.Random,
                     Entropy = entropy,
                     Loggers = logs,

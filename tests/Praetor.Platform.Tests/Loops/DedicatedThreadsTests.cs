@@ -1,5 +1,4 @@
 using System.Threading.Channels;
-using Praetor.Foundation.Loops;
 using Praetor.Platform.Loops;
 using Xunit;
 
@@ -82,67 +81,74 @@ public sealed class DedicatedThreadsTests
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => loop);
     }
 
-    [Fact]
-    public async Task Ticks_come_on_the_loops_own_thread_between_its_continuations()
+    [Theory]
+    [InlineData(-1)]
+    [InlineData(0)]
+    [InlineData(2.5)]
+    public async Task A_timer_fires_on_the_loops_thread_at_its_last_setting_and_never_early(double milliseconds)
     {
-        var ticked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var threads = new HashSet<int>();
-        var ticks = 0;
-        await new DedicatedThreads().RunAsync(
-            "ticking",
+        var threads = new DedicatedThreads();
+        await threads.RunAsync(
+            "timed",
             async _ =>
             {
-                threads.Add(Environment.CurrentManagedThreadId);
-                await ticked.Task;
-                threads.Add(Environment.CurrentManagedThreadId);
-            },
-            new LoopTick(
-                TimeSpan.FromMilliseconds(1),
-                static () => TimeSpan.Zero,
-                () =>
-                {
-                    threads.Add(Environment.CurrentManagedThreadId);
-                    if (++ticks == 5)
-                    {
-                        ticked.SetResult();
-                    }
-                }
-            ),
-            CancellationToken.None
-        );
-        Assert.Single(threads);
-    }
-
-    [Fact]
-    public async Task A_tick_that_a_continuation_makes_due_earlier_comes_earlier()
-    {
-        var ticked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var dueIn = TimeSpan.FromDays(1);
-        await new DedicatedThreads().RunAsync(
-            "ticking",
-            async _ =>
-            {
+                var fired = new TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously);
+                using var timer = threads.CreateTimer(() => fired.SetResult(Environment.CurrentManagedThreadId));
+                timer.FireIn(TimeSpan.MaxValue);
                 await Task.Yield();
-                dueIn = TimeSpan.Zero;
-                await ticked.Task;
+                var began = TimeProvider.System.GetTimestamp();
+                timer.FireIn(TimeSpan.FromMilliseconds(milliseconds));
+
+                Assert.Equal(Environment.CurrentManagedThreadId, await fired.Task);
+                Assert.True(TimeProvider.System.GetElapsedTime(began).TotalMilliseconds >= milliseconds);
             },
-            new LoopTick(TimeSpan.FromMilliseconds(1), () => dueIn, () => ticked.TrySetResult()),
             CancellationToken.None
         );
     }
 
+    [Theory]
+    [InlineData(false, 1)]
+    [InlineData(true, 0)]
+    public async Task A_timer_fires_once_unless_it_is_disposed(bool isDisposed, int expected)
+    {
+        var threads = new DedicatedThreads();
+        var fired = 0;
+        await threads.RunAsync(
+            "timed",
+            async _ =>
+            {
+                using var timer = threads.CreateTimer(() => fired++);
+                timer.FireIn(TimeSpan.Zero);
+                if (isDisposed)
+                {
+                    timer.Dispose();
+                }
+
+                for (var round = 0; round < 3; round++)
+                {
+                    await Task.Yield();
+                }
+            },
+            CancellationToken.None
+        );
+        Assert.Equal(expected, fired);
+    }
+
     [Fact]
-    public async Task A_tick_that_fails_fails_the_loop() =>
+    public async Task A_timer_that_fails_fails_the_loop()
+    {
+        var threads = new DedicatedThreads();
         await Assert.ThrowsAsync<InvalidOperationException>(() =>
-            new DedicatedThreads().RunAsync(
-                "ticking",
-                stopping => Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, stopping),
-                new LoopTick(
-                    TimeSpan.FromMilliseconds(1),
-                    static () => TimeSpan.Zero,
-                    static () => throw new InvalidOperationException()
-                ),
+            threads.RunAsync(
+                "timed",
+                async stopping =>
+                {
+                    using var timer = threads.CreateTimer(static () => throw new InvalidOperationException());
+                    timer.FireIn(TimeSpan.Zero);
+                    await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, stopping);
+                },
                 CancellationToken.None
             )
         );
+    }
 }

@@ -4,6 +4,7 @@ using Praetor.Gossip.Encryption;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Gossip.Wire;
+using Praetor.TestKit.Simulation;
 
 namespace Praetor.TestKit.Gossip;
 
@@ -39,6 +40,7 @@ public static class LonePool
                 Transport = transport ?? new SilentTransport(new IPEndPoint(IPAddress.Loopback, 8301)),
                 Names = new SilentResolver(),
                 Time = time,
+                Threads = new SimLoops(time),
                 Random = new Random(1),
                 Entropy = new SeededEntropy(new Random(1)),
                 Loggers = NullLoggerFactory.Instance,

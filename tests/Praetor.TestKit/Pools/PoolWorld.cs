@@ -135,6 +135,7 @@ public sealed class PoolMember : IAsyncDisposable
                 Names = Names,
                 Disk = disk,
                 Time = world.World,
+                Threads = new SimLoops(world.World),
                 Random = new Random(world.World.Random.Next()),
                 Entropy = new SeededEntropy(world.World.Random),
                 Loggers = Logs,

@@ -2,7 +2,7 @@ using Praetor.Foundation.Loops;
 
 namespace Praetor.TestKit.Simulation;
 
-/// <summary>Runs all loops on the world's one thread, and ticks by its clock.</summary>
+/// <summary>Runs all loops on the world's one thread, with timers of its clock.</summary>
 public sealed class SimLoops(TimeProvider time) : ILoopThreads
 {
     public async Task RunAsync(string name, Func<CancellationToken, Task> work, CancellationToken stopping)
@@ -11,24 +11,18 @@ public sealed class SimLoops(TimeProvider time) : ILoopThreads
         await work(stopping);
     }
 
-    public async Task RunAsync(
-        string name,
-        Func<CancellationToken, Task> work,
-        LoopTick tick,
-        CancellationToken stopping
-    )
-    {
-        await Task.Yield();
-        using var timer = time.CreateTimer(RunIfDue, tick, tick.IntervalMin, tick.IntervalMin);
-        await work(stopping);
+    public ILoopTimer CreateTimer(Action callback) =>
+        new LoopTimer(time.CreateTimer(_ => callback(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan));
 
-        static void RunIfDue(object? state)
-        {
-            var tick = (LoopTick)state!; // It is handed over above.
-            if (tick.DueIn() <= TimeSpan.Zero)
-            {
-                tick.Run();
-            }
-        }
+    private sealed class LoopTimer(ITimer timer) : ILoopTimer
+    {
+        // Rounded up, as by the real one.
+        public void FireIn(TimeSpan delay) =>
+            timer.Change(
+                TimeSpan.FromMilliseconds(Math.Clamp(Math.Ceiling(delay.TotalMilliseconds), 0, int.MaxValue)),
+                Timeout.InfiniteTimeSpan
+            );
+
+        public void Dispose() => timer.Dispose();
     }
 }
