@@ -26,6 +26,11 @@ need /usr/lib/python3/dist-packages/consul python3-consul
 need chromium chromium
 need /usr/share/doc/fonts-inter fonts-inter
 need /usr/share/doc/fonts-wqy-microhei fonts-wqy-microhei
+need shellcheck shellcheck
+need systemd-analyze systemd
+# It only recommends the Docker daemon, which is therefore not installed.
+need docker-compose docker-compose
+need script bsdutils
 need gcc gcc
 need /usr/include/zlib.h zlib1g-dev
 
@@ -49,7 +54,7 @@ if [ "${#missing[@]}" -gt 0 ]; then
   DEBIAN_FRONTEND=noninteractive $sudo apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
 fi
 
-if [ -f tests/Praetor.EndToEnd/package-lock.json ] && [ ! -d tests/Praetor.EndToEnd/node_modules ]; then
+if [ tests/Praetor.EndToEnd/package-lock.json -nt tests/Praetor.EndToEnd/node_modules/.package-lock.json ]; then
   npm ci --prefix tests/Praetor.EndToEnd --silent --no-audit --no-fund
 fi
 

@@ -24,6 +24,9 @@ if dotnet csharpier check . >/tmp/praetor-format.$$ 2>&1; then passed=$((passed 
 fi
 rm -f /tmp/praetor-format.$$
 
+echo "== lint deploy/"
+if eng/lint-deploy.sh; then passed=$((passed + 1)); else failed=$((failed + 1)); fi
+
 echo "== build"
 dotnet restore --locked-mode Praetor.slnx -v quiet
 # Optimized, because the simulations and property tests take most of their time in our own code.
