@@ -45,7 +45,7 @@ internal sealed class JoinCommand : AgentAskingCommand
                     catch (ApiException refused)
                     {
                         // The other addresses are tried nevertheless.
-                        context.Error.WriteLine($"Error joining address '{address}': {refused.Message}");
+                        context.Error.WriteFailure($"Error joining address '{address}': {refused.Message}");
                     }
                 }
 

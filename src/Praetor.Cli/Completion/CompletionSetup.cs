@@ -17,7 +17,9 @@ internal static class CompletionSetup
         var files = home.Length == 0 ? [] : FilesIn(home, context.Program);
         if (files.Count == 0)
         {
-            context.Error.WriteLine("Did not find any shells to install: there is no .bashrc, .zshrc or .config/fish");
+            context.Error.WriteFailure(
+                "Did not find any shells to install: there is no .bashrc, .zshrc or .config/fish"
+            );
             return ExitCodes.Failure;
         }
 
@@ -39,7 +41,7 @@ internal static class CompletionSetup
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            context.Error.WriteLine($"Error changing the files of the shells: {failure.Message}");
+            context.Error.WriteFailure($"Error changing the files of the shells: {failure.Message}");
             return ExitCodes.Failure;
         }
     }

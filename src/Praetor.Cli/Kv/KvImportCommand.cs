@@ -1,4 +1,5 @@
 using System.Text;
+using Praetor.Cli.Output;
 using Praetor.Cli.Running;
 using Praetor.Client;
 using Praetor.Foundation.Bytes;
@@ -13,6 +14,7 @@ namespace Praetor.Cli.Kv;
 internal sealed class KvImportCommand : AgentAskingCommand
 {
     private readonly GoFlag<string> _prefix;
+    private int _imported;
 
     public KvImportCommand()
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
@@ -76,6 +78,24 @@ internal sealed class KvImportCommand : AgentAskingCommand
             return Fail(context, $"Cannot unmarshal data: {wrong.Message}");
         }
 
+        var writing = WriteAsync(context.Output, client, entries, cancellationToken);
+        // On a terminal the line for each key shows the progress already.
+        if (!context.Output.IsTerminal)
+        {
+            await ProgressLine.ShowAsync(context, writing, () => $"Importing: {_imported} of {entries.Count} keys");
+        }
+
+        return await writing is { } error ? Fail(context, error) : ExitCodes.Success;
+    }
+
+    /// <summary>Returns the error of the first entry that fails, if one does.</summary>
+    private async Task<string?> WriteAsync(
+        CommandOutput output,
+        ApiClient client,
+        IReadOnlyList<ExportedEntry> entries,
+        CancellationToken cancellationToken
+    )
+    {
         foreach (var entry in entries)
         {
             byte[] value;
@@ -85,7 +105,7 @@ internal sealed class KvImportCommand : AgentAskingCommand
             }
             catch (JsonFormatException corrupt)
             {
-                return Fail(context, $"Error base 64 decoding value for key {entry.Key}: {corrupt.Message}");
+                return $"Error base 64 decoding value for key {entry.Key}: {corrupt.Message}";
             }
 
             var key = ByteString.Adopt([.. Encoding.UTF8.GetBytes(_prefix.Value), .. entry.Key.Span]);
@@ -103,12 +123,17 @@ internal sealed class KvImportCommand : AgentAskingCommand
             }
             catch (ApiException refused)
             {
-                return Fail(context, $"Error! Failed writing data for key {key}: {refused.Message}");
+                return $"Error! Failed writing data for key {key}: {refused.Message}";
             }
 
-            context.Output.WriteLine($"Imported: {key}");
+            _imported++;
+            output.WriteLine($"Imported: {key}");
+            if (output.IsTerminal)
+            {
+                output.Flush();
+            }
         }
 
-        return ExitCodes.Success;
+        return null;
     }
 }

@@ -96,7 +96,7 @@ internal sealed class KvPutCommand : AgentAskingCommand
         }
         catch (JsonFormatException corrupt)
         {
-            context.Error.WriteLine($"Error! Cannot base 64 decode data: {corrupt.Message}");
+            context.Error.WriteFailure($"Error! Cannot base 64 decode data: {corrupt.Message}");
             return [];
         }
     }

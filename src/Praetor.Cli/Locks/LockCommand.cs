@@ -146,7 +146,7 @@ internal sealed class LockCommand : AgentAskingCommand
         var (isEnded, failure) = await RunAsync(context, taken, command, ended);
         if (failure is not null)
         {
-            context.Error.WriteLine($"Error running handler: {failure}");
+            context.Error.WriteFailure($"Error running handler: {failure}");
         }
 
         Explain(context, "Child terminated, releasing lock");

@@ -146,7 +146,7 @@ internal sealed class LoginCommand : AgentAskingCommand
         }
         catch (ApiException failure)
         {
-            context.Error.WriteLine($"Error destroying token {token.AccessorID}: {failure.Message}");
+            context.Error.WriteFailure($"Error destroying token {token.AccessorID}: {failure.Message}");
         }
     }
 }

@@ -12,6 +12,12 @@ public sealed class CommandOutput(Stream stream)
     /// <summary>The same output as a stream that does not wait for more, for what comes over time.</summary>
     public Stream Unbuffered { get; } = new UnbufferedStream(stream);
 
+    /// <summary>Whether the output is a terminal that understands escape sequences.</summary>
+    public bool IsTerminal { get; init; }
+
+    /// <summary>Whether the user accepts colour on a terminal; see https://no-color.org.</summary>
+    public bool AllowsColour { get; init; }
+
     /// <summary>Writes text as it is.</summary>
     public void Write(string text) => stream.Write(Encoding.UTF8.GetBytes(text));
 
@@ -24,6 +30,9 @@ public sealed class CommandOutput(Stream stream)
         Write(text);
         stream.WriteByte((byte)'\n');
     }
+
+    /// <summary>Writes an error and a line end; in red on a terminal.</summary>
+    public void WriteFailure(string text) => WriteLine(IsTerminal && AllowsColour ? $"\e[31m{text}\e[0m" : text);
 
     /// <summary>Flushes the stream.</summary>
     public void Flush() => stream.Flush();

@@ -33,7 +33,7 @@ public abstract class Command : ICommand
                 context.Output.Write(Help);
                 return ExitCodes.Success;
             case FlagOutcome.Refused:
-                context.Error.WriteLine(Flags.Error);
+                context.Error.WriteFailure(Flags.Error);
                 context.Error.Write(Help);
                 return ExitCodes.Failure;
             default:
@@ -56,14 +56,15 @@ public abstract class Command : ICommand
     /// <summary>Prints the error and returns the exit code for it.</summary>
     private protected static int Fail(CommandContext context, string error)
     {
-        context.Error.WriteLine(error);
+        context.Error.WriteFailure(error);
         return ExitCodes.Failure;
     }
 
     /// <summary>Prints the error, a blank line and the help.</summary>
     private protected int FailWithHelp(CommandContext context, string error)
     {
-        context.Error.Write($"{error}\n\n{Help}");
+        context.Error.WriteFailure(error);
+        context.Error.Write($"\n{Help}");
         return ExitCodes.Failure;
     }
 }

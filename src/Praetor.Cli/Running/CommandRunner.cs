@@ -76,7 +76,8 @@ public sealed class CommandRunner(CommandTable table)
 
         if (flags.Count > 0)
         {
-            context.Error.Write($"Invalid flags before the subcommand: they belong behind it.\n\n{command.Help}");
+            context.Error.WriteFailure("Invalid flags before the subcommand: they belong behind it.");
+            context.Error.Write($"\n{command.Help}");
             return ExitCodes.Failure;
         }
 

@@ -1,3 +1,4 @@
+using Praetor.Cli.Output;
 using Praetor.Cli.Running;
 using Praetor.Client;
 
@@ -43,7 +44,8 @@ internal sealed class SnapshotRestoreCommand() : AgentAskingCommand(HttpFlagKind
                 "Error restoring snapshot",
                 async client =>
                 {
-                    await client.Snapshots.RestoreAsync(archive, cancellationToken);
+                    var restoring = client.Snapshots.RestoreAsync(archive, cancellationToken);
+                    await ProgressLine.ShowAsync(context, restoring, static () => $"Restoring snapshot");
                     context.Output.WriteLine("Restored snapshot");
                     return ExitCodes.Success;
                 }

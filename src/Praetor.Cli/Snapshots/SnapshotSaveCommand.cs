@@ -1,4 +1,5 @@
 using System.Globalization;
+using Praetor.Cli.Output;
 using Praetor.Cli.Running;
 using Praetor.Client;
 using Praetor.Foundation.Archives;
@@ -69,7 +70,8 @@ internal sealed class SnapshotSaveCommand : AgentAskingCommand
         {
             await using (var file = Create(unfinished))
             {
-                await client.Snapshots.SaveAsync(file, Reading, cancellationToken);
+                var saving = client.Snapshots.SaveAsync(file, Reading, cancellationToken);
+                await ProgressLine.ShowAsync(context, saving, () => $"Saving snapshot: {file.Position / 1e6:F1} MB");
             }
 
             File.Move(unfinished, unverified, overwrite: true);
@@ -88,7 +90,9 @@ internal sealed class SnapshotSaveCommand : AgentAskingCommand
         try
         {
             await using var file = File.OpenRead(unverified);
-            var meta = await ArchiveMeta.ReadAsync(file, Stream.Null, cancellationToken);
+            var verifying = ArchiveMeta.ReadAsync(file, Stream.Null, cancellationToken);
+            await ProgressLine.ShowAsync(context, verifying, static () => $"Verifying snapshot");
+            var meta = await verifying;
             File.Move(unverified, path, overwrite: true);
             context.Output.WriteLine(
                 string.Create(CultureInfo.InvariantCulture, $"Saved and verified snapshot to index {meta.Index}")

@@ -191,7 +191,7 @@ internal sealed class TlsCertCreateCommand : Command
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
             content = "";
-            context.Error.WriteLine($"{doing}: {FileFailure.Opening(path, failure)}");
+            context.Error.WriteFailure($"{doing}: {FileFailure.Opening(path, failure)}");
             return false;
         }
     }

@@ -90,7 +90,7 @@ internal sealed class WatchCommand : AgentAskingCommand
 
         void Report(string failure)
         {
-            context.Error.WriteLine($"Watch (type: {query.Type}) errored: {failure}");
+            context.Error.WriteFailure($"Watch (type: {query.Type}) errored: {failure}");
             context.Error.Flush();
         }
     }

@@ -1,4 +1,3 @@
-using Praetor.Cli.Output;
 using Praetor.Cli.Running;
 using Praetor.Platform.Login;
 using Praetor.Platform.Processes;
@@ -17,13 +16,17 @@ internal static class CommandLine
             new CommandEntry("agent", "Runs an agent", () => new AgentCommand()),
             new CommandEntry("validate", "Checks configuration files and folders", () => new ValidateCommand()),
         ]);
-        using var output = new BufferedStream(Console.OpenStandardOutput());
-        using var error = new BufferedStream(Console.OpenStandardError());
+        using var output = new BufferedStream(
+            Terminal.TryOpen(1, Console.IsOutputRedirected) ?? Console.OpenStandardOutput()
+        );
+        using var error = new BufferedStream(
+            Terminal.TryOpen(2, Console.IsErrorRedirected) ?? Console.OpenStandardError()
+        );
         using var input = Console.OpenStandardInput();
         var context = new CommandContext
         {
-            Output = new CommandOutput(output),
-            Error = new CommandOutput(error),
+            Output = Terminal.OutputOf(output, Console.IsOutputRedirected),
+            Error = Terminal.OutputOf(error, Console.IsErrorRedirected),
             Input = input,
             Environment = Environment.GetEnvironmentVariable,
             Program = Environment.ProcessPath ?? "consul",

@@ -48,7 +48,7 @@ internal sealed class ValidateCommand : Command
 
         foreach (var line in outcome.Errors)
         {
-            context.Error.WriteLine(line);
+            context.Error.WriteFailure(line);
         }
 
         return Task.FromResult(outcome.IsValid ? ExitCodes.Success : ExitCodes.Failure);

@@ -18,7 +18,8 @@ internal sealed partial record CliRun(int Exit, string Output, string Error, Fak
         IReadOnlyDictionary<string, string>? environment = null,
         string input = "",
         HttpMessageHandler? network = null,
-        TimeProvider? clock = null
+        TimeProvider? clock = null,
+        bool isErrorTerminal = false
     )
     {
         using var output = new MemoryStream();
@@ -28,7 +29,7 @@ internal sealed partial record CliRun(int Exit, string Output, string Error, Fak
         var context = new CommandContext
         {
             Output = new CommandOutput(output),
-            Error = new CommandOutput(error),
+            Error = new CommandOutput(error) { IsTerminal = isErrorTerminal },
             Input = stdin,
             Environment = name => environment?.GetValueOrDefault(name),
             Program = "/usr/bin/praetor",

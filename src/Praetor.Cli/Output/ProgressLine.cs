@@ -1,0 +1,38 @@
+using System.Globalization;
+using Praetor.Cli.Running;
+
+namespace Praetor.Cli.Output;
+
+/// <summary>One line on standard error that tells a person at a terminal how far a slow command is.</summary>
+internal static class ProgressLine
+{
+    private const string EraseToEnd = "\e[K";
+
+    // Also the time before the first line, so that a quick command shows none.
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>Waits for the work, and erases the line when the work has ended or failed.</summary>
+    /// <param name="work">Must not write to the terminal.</param>
+    /// <param name="describe">Called while the work runs. The text must be short: a line that wraps is not erased.</param>
+    public static async Task ShowAsync(CommandContext context, Task work, Func<FormattableString> describe)
+    {
+        var started = context.Clock.GetTimestamp();
+        var isShown = false;
+        while (context.Error.IsTerminal && await Task.WhenAny(work, Task.Delay(Interval, context.Clock)) != work)
+        {
+            var text = describe().ToString(CultureInfo.InvariantCulture);
+            var seconds = context.Clock.GetElapsedTime(started).TotalSeconds;
+            context.Error.Write(string.Create(CultureInfo.InvariantCulture, $"{text} ({seconds:F1}s){EraseToEnd}\r"));
+            context.Error.Flush();
+            isShown = true;
+        }
+
+        if (isShown)
+        {
+            context.Error.Write(EraseToEnd);
+            context.Error.Flush();
+        }
+
+        await work;
+    }
+}

@@ -1,0 +1,25 @@
+using Microsoft.Win32.SafeHandles;
+using Praetor.Cli.Output;
+
+namespace Praetor.Commands;
+
+/// <summary>Decides which escape sequences the outputs of the process get.</summary>
+internal static class Terminal
+{
+    /// <summary>Without TERM, as in the consoles of Windows, it is unknown whether escape sequences are understood.</summary>
+    public static CommandOutput OutputOf(Stream stream, bool isRedirected) =>
+        new(stream)
+        {
+            IsTerminal = !isRedirected && Environment.GetEnvironmentVariable("TERM") is not (null or "" or "dumb"),
+            AllowsColour = Environment.GetEnvironmentVariable("NO_COLOR") is null or "",
+        };
+
+    /// <summary>
+    /// Opens an output that is a terminal; null for any other. The streams of <see cref="Console"/> would first send the sequence that
+    /// switches the keypad's mode, and it would become a part of <c>$(docker exec -t NAME consul kv get KEY)</c>.
+    /// </summary>
+    public static Stream? TryOpen(int descriptor, bool isRedirected) =>
+        isRedirected || OperatingSystem.IsWindows()
+            ? null
+            : new FileStream(new SafeFileHandle(descriptor, ownsHandle: false), FileAccess.Write, bufferSize: 0);
+}
