@@ -25,6 +25,9 @@ public sealed record RaftConfig
     /// <summary>Kind of log: default, boltdb or wal. There is one kind here.</summary>
     public required string LogStoreBackend { get; init; }
 
+    /// <summary>Keep no committed entries in memory: a follower that lags is served from the disk.</summary>
+    public required bool DisableLogCache { get; init; }
+
     /// <summary>Size of a segment of the log.</summary>
     public required int SegmentSizeMegabytes { get; init; }
 
@@ -39,6 +42,7 @@ public sealed record RaftConfig
             SnapshotInterval = read.Get(RaftKeys.SnapshotInterval),
             TrailingLogs = read.Get(RaftKeys.TrailingLogs),
             LogStoreBackend = read.Get(RaftKeys.LogStoreBackend),
+            DisableLogCache = read.Get(RaftKeys.DisableLogCache),
             SegmentSizeMegabytes = read.Get(RaftKeys.SegmentSizeMegabytes),
             VerificationInterval = read.Get(RaftKeys.VerificationEnabled)
                 ? Bounded(read.Get(RaftKeys.VerificationInterval).ToTimeSpan())

@@ -3,6 +3,8 @@ namespace Praetor.Consensus.Core;
 /// <summary>The core's options. Only the three times can change; they are as in <see cref="Driver.RaftOptions"/>.</summary>
 internal sealed record CoreOptions
 {
+    public const int KeptEntriesDefault = 4096;
+
     public required ServerId LocalId { get; init; }
 
     public TimeSpan HeartbeatInterval { get; init; } = TimeSpan.FromMilliseconds(100);
@@ -35,7 +37,7 @@ internal sealed record CoreOptions
     /// How many entries stay in memory when they are durable and handed over: a follower that is a little behind is served
     /// without the disk. 4096 are a few milliseconds of full load.
     /// </summary>
-    public int KeptEntriesMax { get; init; } = 4096;
+    public int KeptEntriesMax { get; init; } = KeptEntriesDefault;
 
     public long KeptBytesMax { get; init; } = 8 << 20;
 

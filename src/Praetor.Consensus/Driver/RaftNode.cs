@@ -433,6 +433,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
             LeaderLease = times.LeaderLease,
             DiskStallMax = options.DiskStallMax,
             TrailingLogs = options.TrailingLogs,
+            KeptEntriesMax = options.CachesLog ? Core.CoreOptions.KeptEntriesDefault : 0,
             EntryBytesMax = options.EntryBytesMax,
         };
 

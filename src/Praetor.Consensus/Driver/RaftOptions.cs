@@ -46,4 +46,7 @@ public sealed record RaftOptions
 
     /// <summary>A new log segment is begun when the last has reached this size.</summary>
     public int SegmentBytes { get; init; } = 16 << 20;
+
+    /// <summary>Whether the newest committed entries stay in memory. If not, a follower that lags is served from the disk.</summary>
+    public bool CachesLog { get; init; } = true;
 }

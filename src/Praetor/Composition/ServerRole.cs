@@ -262,6 +262,7 @@ internal sealed class ServerRole : IAgentRole
             SnapshotThreshold = snapshots.Threshold,
             TrailingLogs = snapshots.TrailingLogs,
             SegmentBytes = config.Raft.SegmentSizeMegabytes << 20,
+            CachesLog = !config.Raft.DisableLogCache,
         };
     }
 }

@@ -64,6 +64,28 @@ public sealed class ClusterTests
         Assert.Equal(["10.1.1.1"], await Dig.ShortAsync(client.DnsPort, "web.service.consul", "A"));
     }
 
+    [Fact]
+    public async Task Without_the_log_cache_a_new_server_is_served_from_the_disk()
+    {
+        await using var first = Server("s1", null, expect: 1);
+        await using var second = Server("s2", first, expect: 0);
+        await File.WriteAllTextAsync(
+            Path.Combine(first.ConfigFolder, "cache.hcl"),
+            "raft_logstore { disable_log_cache = true }"
+        );
+        var trace = Path.Combine(first.Folder, "reads");
+        await first.StartAsync("strace", "-f", "--seccomp-bpf", "-e", "trace=pread64", "-s", "65536", "-o", trace);
+        await first.PutAsync("/v1/kv/key", "an-early-value");
+
+        await second.StartAsync();
+
+        await Eventually.HoldsAsync(
+            "the leader reads the entry from its log",
+            async () => (await File.ReadAllTextAsync(trace)).Contains("an-early-value", StringComparison.Ordinal),
+            static isRead => isRead
+        );
+    }
+
     private static async Task<bool> TryPutAsync(AgentProcess agent, int key)
     {
         using var answer = await agent.Http.PutAsync(

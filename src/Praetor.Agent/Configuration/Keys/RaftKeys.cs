@@ -46,10 +46,11 @@ internal static class RaftKeys
     );
 
     public static readonly ConfigKey<bool> DisableLogCache = Keys.Bool(
-        "raft_logstore.disable_log_cache",
-        false,
-        "Read every entry from the disk."
-    );
+            "raft_logstore.disable_log_cache",
+            false,
+            "Keep no committed entries in memory: a follower that lags is served from the disk."
+        )
+        .HasEffect();
 
     public static readonly ConfigKey<bool> VerificationEnabled = Keys.Bool(
             "raft_logstore.verification.enabled",
