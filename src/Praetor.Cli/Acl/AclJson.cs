@@ -14,7 +14,7 @@ internal static class AclJson
         where T : IJsonRecord<T>
     {
         // A record is never encoded as null.
-        var json = JsonNode.Parse(GoJson.Encode(value, GoJson.Compact))!.AsObject();
+        var json = JsonNode.Parse(GoJson.Encode(value, GoJson.Compact), documentOptions: GoJson.Stored)!.AsObject();
         if (value is AclToken or AclExpandedToken)
         {
             MoveBeforeAccessor(json, "CreateIndex");

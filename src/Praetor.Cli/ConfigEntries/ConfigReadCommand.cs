@@ -49,7 +49,7 @@ internal sealed class ConfigReadCommand : AgentAskingCommand
     /// <summary>Indented, and without the hash, which Consul's command does not show either.</summary>
     private static string Show(byte[] json)
     {
-        using var entry = JsonDocument.Parse(json);
+        using var entry = JsonDocument.Parse(json, GoJson.Stored);
         using var text = new MemoryStream();
         using (var writer = new Utf8JsonWriter(text, GoJson.Pretty))
         {

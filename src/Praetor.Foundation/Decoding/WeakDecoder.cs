@@ -26,7 +26,8 @@ public sealed class WeakDecoder
     {
         var decoder = new WeakDecoder();
         errors = decoder._errors;
-        return WireRecords.Decode<T>(decoder.Record(node, T.Shape, ""));
+        var reader = new MsgPackReader(decoder.Record(node, T.Shape, ""), MsgPackReader.RequestDepthMax);
+        return T.ReadMsgPack(ref reader);
     }
 
     /// <summary>Encodes a value; nothing if it is null or wrong.</summary>

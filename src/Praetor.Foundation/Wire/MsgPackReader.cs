@@ -10,18 +10,28 @@ namespace Praetor.Foundation.Wire;
 /// </summary>
 /// <remarks>
 /// Nothing is allocated for a length that the remaining bytes cannot hold: every element takes at least one byte.
-/// Nesting deeper than <see cref="MaxDepth"/> is refused, before the stack could run out.
+/// Nesting deeper than <see cref="DepthMax"/> is refused, before the stack could run out.
 /// </remarks>
-public ref struct MsgPackReader(ReadOnlySpan<byte> source)
+public ref struct MsgPackReader(ReadOnlySpan<byte> source, int depthMax = MsgPackReader.StoredDepthMax)
 {
     /// <summary>
-    /// How deep maps and arrays may nest: Consul's deepest message is a transaction with a service whose sidecar has
+    /// How deep a client's request may nest: Consul's deepest message is a transaction with a service whose sidecar has
     /// upstreams with free configuration, about 20.
     /// </summary>
-    public const int MaxDepth = 64;
+    public const int RequestDepthMax = 64;
+
+    /// <summary>
+    /// How deep log entries, snapshots and replies may nest, which a leader of Consul may have written: 1,000 levels of free
+    /// configuration, and the records around it. The codecs recurse, and the costliest, that of gRPC, takes almost 1 MiB of stack for this
+    /// many levels in an optimized build. Threads have 1.5 MiB on Windows and with musl.
+    /// </summary>
+    public const int StoredDepthMax = 1024;
 
     private readonly ReadOnlySpan<byte> _source = source;
     private int _depth;
+
+    /// <summary>How deep maps and arrays may nest. Pass it on to read msgpack that is wrapped in a raw string.</summary>
+    public int DepthMax { get; } = depthMax;
 
     /// <summary>How many bytes are read.</summary>
     public int Position { get; private set; }
@@ -304,9 +314,9 @@ public ref struct MsgPackReader(ReadOnlySpan<byte> source)
             throw new WireFormatException(start, $"a count of {count} with {_source.Length - Position} bytes left");
         }
 
-        return ++_depth <= MaxDepth
+        return ++_depth <= DepthMax
             ? (int)count
-            : throw new WireFormatException(start, $"nesting deeper than {MaxDepth}");
+            : throw new WireFormatException(start, $"nesting deeper than {DepthMax}");
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -1,13 +1,13 @@
 namespace Praetor.Foundation.Wire;
 
 /// <summary>
-/// Limits how deeply a record may nest before it is stored. Requests in JSON may nest deeper than <see cref="MsgPackReader"/> reads, and
-/// an entry of the Raft log that cannot be read ends every server.
+/// Limits how deeply a client's record may nest before it is stored. JSON may nest deeper than a request on the server port, and a record
+/// must be accepted or refused alike, whichever agent receives it.
 /// </summary>
 public static class StoredNesting
 {
-    // Replies and snapshots put fewer than ten levels around a stored record, and must be readable too.
-    private const int DepthMax = MsgPackReader.MaxDepth - 16;
+    // Messages put fewer than ten levels around a stored record.
+    private const int DepthMax = MsgPackReader.RequestDepthMax - 16;
 
     /// <summary>The error text for a record that nests too deeply.</summary>
     public static readonly string Refusal = $"The request nests more than {DepthMax} levels deep";

@@ -51,10 +51,10 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content)
 
     /// <summary>Reads the fields of an entry from the one value that has them.</summary>
     /// <exception cref="WireFormatException">The bytes are no entry.</exception>
-    internal static EncodedRecord ReadContent(ReadOnlySpan<byte> value)
+    internal static EncodedRecord ReadContent(ReadOnlySpan<byte> value, int depthMax = MsgPackReader.StoredDepthMax)
     {
         var reader = new MsgPackReader(value);
-        return EncodedRecord.Decode(reader.NextKind == MsgPackKind.Raw ? reader.ReadRaw() : value);
+        return EncodedRecord.Decode(reader.NextKind == MsgPackKind.Raw ? reader.ReadRaw() : value, depthMax);
     }
 
     /// <summary>Appends the fields as Consul does.</summary>

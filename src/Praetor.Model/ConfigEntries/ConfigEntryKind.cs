@@ -55,7 +55,7 @@ internal sealed class ConfigEntryKind<T>(string name) : ConfigEntryKind(name)
         }
 
         // Fields of a newer Consul: a client that changes an entry sends all of it back, and would lose them.
-        using var known = JsonDocument.Parse(GoJson.Encode(record, GoJson.Compact));
+        using var known = JsonDocument.Parse(GoJson.Encode(record, GoJson.Compact), GoJson.Stored);
         writer.WriteStartObject();
         foreach (var member in known.RootElement.EnumerateObject())
         {

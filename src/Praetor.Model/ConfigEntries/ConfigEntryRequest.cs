@@ -23,9 +23,9 @@ public sealed record ConfigEntryRequest(ConfigEntry Entry, string Op = "", strin
         var content = reader.ReadRaw();
         var inner = new MsgPackReader(content);
         var kind = inner.ReadString();
-        var request = EncodedRecord.Decode(content[inner.Position..]);
+        var request = EncodedRecord.Decode(content[inner.Position..], reader.DepthMax);
         var field = request.Field("Entry"u8);
-        var entry = field.IsEmpty ? EncodedRecord.Empty : ConfigEntry.ReadContent(field);
+        var entry = field.IsEmpty ? EncodedRecord.Empty : ConfigEntry.ReadContent(field, reader.DepthMax);
         return new ConfigEntryRequest(
             new ConfigEntry(kind, entry),
             request.Text("Op"u8),

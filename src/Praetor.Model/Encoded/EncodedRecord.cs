@@ -31,9 +31,11 @@ public sealed class EncodedRecord : IRaftIndexed
 
     /// <summary>Reads a map that takes up all of the bytes; a nil is a record without fields.</summary>
     /// <exception cref="WireFormatException">The bytes are no map, or something follows it.</exception>
-    public static EncodedRecord Decode(ReadOnlySpan<byte> bytes)
+    public static EncodedRecord Decode(ReadOnlySpan<byte> bytes) => Decode(bytes, MsgPackReader.StoredDepthMax);
+
+    internal static EncodedRecord Decode(ReadOnlySpan<byte> bytes, int depthMax)
     {
-        var reader = new MsgPackReader(bytes);
+        var reader = new MsgPackReader(bytes, depthMax);
         if (reader.NextKind is not (MsgPackKind.Map or MsgPackKind.Nil))
         {
             throw new WireFormatException(0, "no map");

@@ -16,12 +16,16 @@ public static class GoJson
     public static readonly JsonWriterOptions Compact = new()
     {
         Encoder = Encoder,
+        MaxDepth = MsgPackReader.StoredDepthMax,
         // The codecs are generated and tested; checking every token again would only cost time.
         SkipValidation = true,
     };
 
     /// <summary>Indented by four spaces, as answers to <c>?pretty</c> are; a line feed follows them there.</summary>
     public static readonly JsonWriterOptions Pretty = Compact with { Indented = true, IndentSize = 4, NewLine = "\n" };
+
+    /// <summary>For parsing the JSON of a stored record, which may nest deeper than a client's body.</summary>
+    public static readonly JsonDocumentOptions Stored = new() { MaxDepth = MsgPackReader.StoredDepthMax };
 
     private static readonly JsonReaderOptions Reading = new() { MaxDepth = GoJsonGrammar.MaxDepth };
 

@@ -100,7 +100,7 @@ public sealed class RpcMethod<TRequest, TReply> : RpcMethod
     private TRequest DecodeRequest(ReadOnlySpan<byte> bytes)
     {
         RequestElements.Check(bytes);
-        var reader = new MsgPackReader(bytes);
+        var reader = new MsgPackReader(bytes, MsgPackReader.RequestDepthMax);
         return RequestCodec.Read(ref reader);
     }
 

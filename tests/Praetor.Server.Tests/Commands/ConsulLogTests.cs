@@ -171,7 +171,7 @@ public sealed class ConsulLogTests
         }
     }
 
-    private static ServerStateMachine Machine(StateStore store) =>
+    internal static ServerStateMachine Machine(StateStore store) =>
         new(
             store,
             new LockDelays(new ManualClock()),
@@ -214,7 +214,7 @@ public sealed class ConsulLogTests
         return refused;
     }
 
-    private static LogEntry Entry(ulong index, byte[] data) => Entry(index, (data, default));
+    internal static LogEntry Entry(ulong index, byte[] data) => Entry(index, (data, default));
 
     private static LogEntry Entry(
         ulong index,

@@ -16,8 +16,8 @@ internal static class DynamicMessage
     private const int Struct = 5;
     private const int List = 6;
 
-    // As deep as the JSON of a registration may be; a peer's deeper message is refused.
-    private const int DepthMax = 256;
+    // Only servers send such values, from their state.
+    private const int DepthMax = MsgPackReader.StoredDepthMax;
 
     public static void Write(ProtobufWriter writer, IReadOnlyDictionary<string, object?> map) =>
         writer.Map(Fields, map, static (it, value) => it.Message(2, value, WriteValue));
