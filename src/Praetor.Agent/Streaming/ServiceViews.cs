@@ -47,7 +47,7 @@ public sealed class ServiceViews(
         CancellationToken cancellationToken
     )
     {
-        if (!RecordFilter.TryRead<CheckServiceNode>(request.Filter, out var filter, out var error))
+        if (!RecordFilter.TryRead<CheckServiceNode>(request.Filter, cancellationToken, out var filter, out var error))
         {
             return RpcError.Invalid(error.Message);
         }
@@ -73,6 +73,7 @@ public sealed class ServiceViews(
             view.Leave();
         }
 
+        await filter.YieldToConnectionAsync();
         cancellationToken.ThrowIfCancellationRequested();
         return reply is null
             ? await link.CallAsync(ServerMethods.HealthServiceNodes, request, cancellationToken)

@@ -19,6 +19,9 @@ public sealed class FilterBinding
     private int _namesPassed;
     private int _patternSize;
 
+    /// <summary>Ends the bound comparisons while they run.</summary>
+    internal CancellationToken Cancellation { get; init; }
+
     internal string? Fault { get; private set; }
 
     internal FilterOperator Operator => _comparison.Operator;

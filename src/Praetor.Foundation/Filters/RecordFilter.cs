@@ -11,7 +11,13 @@ public static class RecordFilter
     private const int LengthMax = 64 * 1024;
 
     /// <summary>Reads an expression for records of a type, or says what is wrong with it. An empty one matches everything.</summary>
-    public static bool TryRead<T>(string text, [NotNullWhen(true)] out RecordFilter<T>? filter, out FilterError error)
+    /// <remarks>Once the token is cancelled, applying the filter throws <see cref="OperationCanceledException"/>.</remarks>
+    public static bool TryRead<T>(
+        string text,
+        CancellationToken cancellationToken,
+        [NotNullWhen(true)] out RecordFilter<T>? filter,
+        out FilterError error
+    )
         where T : IFilterRecord<T>
     {
         filter = null;
@@ -35,14 +41,18 @@ public static class RecordFilter
             return false;
         }
 
-        var binding = new FilterBinding();
+        var binding = new FilterBinding { Cancellation = cancellationToken };
         if (Bind<T>(expression, binding) is not { } matches)
         {
             error = new FilterError(binding.Fault ?? "", IsSyntax: false);
             return false;
         }
 
-        filter = new RecordFilter<T>(matches);
+        filter = new RecordFilter<T>(record =>
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            return matches(record);
+        });
         return true;
     }
 
@@ -95,6 +105,18 @@ public sealed class RecordFilter<T>
 
     /// <summary>Whether there is no expression.</summary>
     public bool MatchesAll => _matches is null;
+
+    /// <summary>
+    /// Await this before applying a client's filter. The HTTP port and the server port read on, and so notice that the client has
+    /// disconnected, only after the request has given up its thread once. Without an expression it does nothing.
+    /// </summary>
+    public async ValueTask YieldToConnectionAsync()
+    {
+        if (!MatchesAll)
+        {
+            await Task.Yield();
+        }
+    }
 
     public bool Matches(T record) => _matches is null || _matches(record);
 

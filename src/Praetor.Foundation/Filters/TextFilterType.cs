@@ -17,7 +17,7 @@ internal sealed class TextFilterType : FilterType<string>
         {
             FilterOperator.Equal => BindEquality(binding),
             FilterOperator.In => text => text.Contains(wanted, StringComparison.Ordinal),
-            _ => binding.TryReadPattern(out var pattern) ? pattern.IsMatch : null,
+            _ => binding.TryReadPattern(out var pattern) ? text => pattern.Search(text, binding.Cancellation) : null,
         };
         return matches is not null && binding.Operator.IsNegative() ? text => !matches(text) : matches;
     }

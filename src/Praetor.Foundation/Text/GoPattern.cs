@@ -26,7 +26,10 @@ public sealed class GoPattern
     }
 
     /// <summary>Whether the expression is found anywhere in a text.</summary>
-    public bool IsMatch(string text) => _program.IsMatch(text);
+    public bool IsMatch(string text) => _program.IsMatch(text, CancellationToken.None);
+
+    /// <summary>As <see cref="IsMatch"/>, for long texts: a large expression can take a minute for one.</summary>
+    internal bool Search(string text, CancellationToken cancellationToken) => _program.IsMatch(text, cancellationToken);
 
     /// <summary>
     /// The text of the first match and of its groups, empty for those that took no part; null if the expression is not found.

@@ -55,12 +55,13 @@ internal sealed class Re2Program(IReadOnlyList<Re2Instruction> instructions, int
     public int Size => _instructions.Length;
 
     /// <summary>Whether the expression is found anywhere in the text.</summary>
-    public bool IsMatch(string text)
+    public bool IsMatch(string text, CancellationToken cancellationToken)
     {
         var (here, there) = (new Ways(_instructions.Length), new Ways(_instructions.Length));
         var cursor = new Re2Cursor(text);
         for (var before = Nothing; ; )
         {
+            cancellationToken.ThrowIfCancellationRequested();
             var after = cursor.AtEnd ? Nothing : cursor.Take();
 
             // 1. A match may begin here, and what has begun goes as far as it can without a character.

@@ -43,7 +43,12 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent api)
 
         // Consul learns from the checks which fields there are: without any it accepts every selector, and with some its error text
         // lacks the usual beginning.
-        var isValid = RecordFilter.TryRead<HealthCheck>(exchange.Query.Get("filter"), out var filter, out var error);
+        var isValid = RecordFilter.TryRead<HealthCheck>(
+            exchange.Query.Get("filter"),
+            exchange.Aborted,
+            out var filter,
+            out var error
+        );
         if (!isValid && (error.IsSyntax || readable.Length > 0))
         {
             await exchange.AnswerTextAsync(
@@ -53,6 +58,7 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent api)
             return;
         }
 
+        await (filter?.YieldToConnectionAsync() ?? ValueTask.CompletedTask);
         var checks = new SortedList<string, HealthCheck>(StringComparer.Ordinal);
         foreach (var check in filter?.Apply(readable) ?? readable)
         {

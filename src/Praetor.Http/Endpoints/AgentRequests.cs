@@ -69,11 +69,13 @@ internal static class AgentRequests
     public static async ValueTask<RecordFilter<T>?> ReadFilterAsync<T>(ApiExchange exchange)
         where T : IFilterRecord<T>
     {
-        if (!RecordFilter.TryRead<T>(exchange.Query.Get("filter"), out var filter, out var error))
+        if (!RecordFilter.TryRead<T>(exchange.Query.Get("filter"), exchange.Aborted, out var filter, out var error))
         {
             await exchange.AnswerTextAsync(StatusCodes.Status500InternalServerError, error.Message);
+            return null;
         }
 
+        await filter.YieldToConnectionAsync();
         return filter;
     }
 

@@ -30,7 +30,14 @@ internal sealed class ExportedServicesEndpoints(ApiAgent peers)
 
     private async ValueTask AnswerAsync(ApiExchange exchange, ExportedServices entry)
     {
-        if (!RecordFilter.TryRead<ResolvedExportedService>(exchange.Query.Get("filter"), out var filter, out var fault))
+        if (
+            !RecordFilter.TryRead<ResolvedExportedService>(
+                exchange.Query.Get("filter"),
+                exchange.Aborted,
+                out var filter,
+                out var fault
+            )
+        )
         {
             await exchange.AnswerErrorAsync(RpcError.Invalid(fault.Message));
             return;
@@ -56,6 +63,7 @@ internal sealed class ExportedServicesEndpoints(ApiAgent peers)
             all = reply.Services?.Keys.Where(static name => name != "consul") ?? [];
         }
 
+        await filter.YieldToConnectionAsync();
         await exchange.AnswerJsonListAsync(filter.Apply(ResolvedExportedService.Resolve(entry, all)));
     }
 }

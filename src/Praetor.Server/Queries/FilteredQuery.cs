@@ -31,13 +31,31 @@ internal static class FilteredQuery
         CancellationToken cancellationToken
     )
         where TRecord : IFilterRecord<TRecord>
-        where TReply : QueryMeta =>
-        RecordFilter.TryRead<TRecord>(options.Filter, out var filter, out var error)
-            ? queries.RunAsync(
-                options,
-                caller,
-                (view, watch, rights) => query(view, watch, rights, filter),
-                cancellationToken
-            )
-            : ValueTask.FromResult<RpcResult<TReply>>(RpcError.Invalid(error.Message));
+        where TReply : QueryMeta
+    {
+        if (!RecordFilter.TryRead<TRecord>(options.Filter, cancellationToken, out var filter, out var error))
+        {
+            return ValueTask.FromResult<RpcResult<TReply>>(RpcError.Invalid(error.Message));
+        }
+
+        StateQuery<TReply> filtered = (view, watch, rights) => query(view, watch, rights, filter);
+        return filter.MatchesAll
+            ? queries.RunAsync(options, caller, filtered, cancellationToken)
+            : YieldAndRunAsync(queries, options, caller, filter, filtered, cancellationToken);
+    }
+
+    // Apart, so that a waiting query without a filter holds no further state machine.
+    private static async ValueTask<RpcResult<TReply>> YieldAndRunAsync<TRecord, TReply>(
+        BlockingQuery queries,
+        QueryOptions options,
+        Caller caller,
+        RecordFilter<TRecord> filter,
+        StateQuery<TReply> query,
+        CancellationToken cancellationToken
+    )
+        where TReply : QueryMeta
+    {
+        await filter.YieldToConnectionAsync();
+        return await queries.RunAsync(options, caller, query, cancellationToken);
+    }
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Praetor.Foundation.Filters;
+using Praetor.Foundation.Text;
 using Xunit;
 
 namespace Praetor.Foundation.Tests.Filters;
@@ -84,11 +85,22 @@ public sealed class RecordFilterTests
         );
     }
 
+    [Fact]
+    public void Cancellation_ends_a_filter_between_records_and_a_search_within_a_text()
+    {
+        var cancelled = new CancellationToken(canceled: true);
+        Assert.True(RecordFilter.TryRead<Box>("Size == 5", cancelled, out var filter, out _));
+        Assert.True(GoPattern.TryRead("b", out var pattern, out _));
+
+        Assert.Throws<OperationCanceledException>(() => filter.Matches(new Box(5, 0)));
+        Assert.Throws<OperationCanceledException>(() => pattern.Search("a", cancelled));
+    }
+
     private static RecordFilter<Box> Read(string text) =>
-        RecordFilter.TryRead<Box>(text, out var filter, out var error)
+        RecordFilter.TryRead<Box>(text, CancellationToken.None, out var filter, out var error)
             ? filter
             : throw new InvalidOperationException(error.Reason);
 
     private static string ErrorOf(string text) =>
-        RecordFilter.TryRead<Box>(text, out _, out var error) ? "" : error.Reason;
+        RecordFilter.TryRead<Box>(text, CancellationToken.None, out _, out var error) ? "" : error.Reason;
 }

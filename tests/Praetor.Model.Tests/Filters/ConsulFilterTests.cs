@@ -56,7 +56,7 @@ public sealed class ConsulFilterTests
                 .Select(record => GoJson.Decode<T>(JsonSerializer.SerializeToUtf8Bytes(record))),
         ];
         return text =>
-            RecordFilter.TryRead<T>(text, out var filter, out var error)
+            RecordFilter.TryRead<T>(text, CancellationToken.None, out var filter, out var error)
                 ? $"[{string.Join(',', filter.Apply(records).Select(record => Array.IndexOf(records, record)))}]"
                 : error.Message;
     }

@@ -22,7 +22,7 @@ public sealed class FilterFuzzTests
             ],
             static text =>
             {
-                if (RecordFilter.TryRead<CheckServiceNode>(text, out var filter, out var error))
+                if (RecordFilter.TryRead<CheckServiceNode>(text, CancellationToken.None, out var filter, out var error))
                 {
                     filter.Matches(CheckServiceNode.Empty);
                     return true;

@@ -26,6 +26,23 @@ public sealed class FilterTests
         }
     }
 
+    /// <summary>The filter would take minutes. The call must return before it runs, or no port would notice the disconnect.</summary>
+    [Fact]
+    public async Task Costly_filter_ends_when_its_client_disconnects()
+    {
+        await using var server = await RunningServer.StartAsync();
+        await RegisterAsync(server, "n", null, new string('a', 400_000));
+        var costly = string.Join(" or ", Enumerable.Repeat("Address matches `(a?){1000}b`", 7));
+        using var client = new CancellationTokenSource();
+
+        var call = server
+            .TryAsync(ServerMethods.CatalogListNodes, new DCSpecificRequest { Filter = costly }, client.Token)
+            .AsTask();
+        client.Cancel();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => call);
+    }
+
     /// <summary>A filter can ask for fields of the node, which the list of services does not depend on otherwise.</summary>
     [Fact]
     public async Task Filtered_list_of_services_wakes_its_client_when_a_node_changes()

@@ -18,7 +18,9 @@ internal abstract record LoginIdentity<TSelf> : LoginIdentity
 {
     public sealed override bool Matches(string selector, out string? fault)
     {
-        fault = RecordFilter.TryRead<TSelf>(selector, out var filter, out var error) ? null : error.Reason;
+        fault = RecordFilter.TryRead<TSelf>(selector, CancellationToken.None, out var filter, out var error)
+            ? null
+            : error.Reason;
         return filter?.Matches((TSelf)this) ?? false;
     }
 
