@@ -15,6 +15,9 @@ public sealed partial class StateView
         return new(config?.ModifyIndex ?? 0, config);
     }
 
+    /// <summary>The secret that gives servers all rights among themselves; empty until a leader with access control has written it.</summary>
+    public string ServerSecret => SystemMetadata(null, ServerFacts.ManagementSecret).Value?.Value ?? "";
+
     /// <summary>An entry of the system metadata; null if it does not exist.</summary>
     public Indexed<SystemMetadataEntry?> SystemMetadata(WatchSet? watch, string key)
     {

@@ -32,16 +32,7 @@ internal sealed class ProgressReader(
             [local] = new RaftProgress(contact, view.LastLogTerm.Value, view.LastLog.Value),
         };
         var others = group.Servers.Where(it => it.Id != local).ToList();
-        if (others is [])
-        {
-            // Even a timer that is disposed of at once may wake an idle server.
-            return found;
-        }
-
-        using var late = new CancellationTokenSource(AnswerTimeMax, time);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
-        var answers = await Task.WhenAll(others.Select(it => AskAsync(it, ended.Token)));
-        cancellationToken.ThrowIfCancellationRequested();
+        var answers = await Task.WhenAll(others.Select(it => AskAsync(it, cancellationToken)));
         for (var i = 0; i < others.Count; i++)
         {
             if (answers[i] is { } progress)
@@ -53,19 +44,17 @@ internal sealed class ProgressReader(
         return found;
     }
 
-    private async Task<RaftProgress?> AskAsync(RaftServer server, CancellationToken ended)
+    private async Task<RaftProgress?> AskAsync(RaftServer server, CancellationToken cancellationToken)
     {
         var address =
             directory.Find(server.Id.Value)?.Server.Address
             ?? new ServerAddress("", settings.Datacenter, server.Address, UsesTls: false);
-        try
-        {
-            var result = await remote.CallAsync(address, ServerMethods.StatusRaftStats, new EmptyRequest(), ended);
-            return result.TryGet(out var reply, out _) ? RaftProgress.Of(reply) : null;
-        }
-        catch (OperationCanceledException)
-        {
-            return null;
-        }
+        var result = await CallDeadline.RunAsync(
+            ended => remote.CallAsync(address, ServerMethods.StatusRaftStats, new EmptyRequest(), ended),
+            AnswerTimeMax,
+            time,
+            cancellationToken
+        );
+        return result.TryGet(out var reply, out _) ? RaftProgress.Of(reply) : null;
     }
 }

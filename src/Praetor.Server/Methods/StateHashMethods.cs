@@ -62,10 +62,7 @@ internal sealed class StateHashMethods(
             return error;
         }
 
-        using var late = new CancellationTokenSource(AnswerTimeMax, time);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
-        var states = await Task.WhenAll(servers.Select(it => AskAsync(it, index, request.Token, ended.Token)));
-        cancellationToken.ThrowIfCancellationRequested();
+        var states = await Task.WhenAll(servers.Select(it => AskAsync(it, index, request.Token, cancellationToken)));
         return new StateComparison { Index = index, Servers = states };
     }
 
@@ -93,35 +90,31 @@ internal sealed class StateHashMethods(
     )
     {
         var known = directory.Find(server.Id.Value)?.Server;
+        var address = known?.Address ?? new ServerAddress("", "", server.Address, UsesTls: false);
+        var request = new StateHashRequest { Index = index, Token = token };
+        var result = await CallDeadline.RunAsync<string>(
+            async ended =>
+                server.Id == local
+                    ? await hashes.WaitAsync(index, ended) ?? ""
+                    : await remote.CallAsync(address, ServerMethods.PraetorStateHash, request, ended),
+            AnswerTimeMax,
+            time,
+            cancellationToken
+        );
         var state = new ServerState
         {
             ID = server.Id.Value,
             Node = known?.Name ?? RaftServerEntry.UnknownNode,
             Address = server.Address,
         };
-        try
-        {
-            if (server.Id == local)
+        return result.TryGet(out var hash, out var error)
+            ? state with
             {
-                return state with { Hash = await hashes.WaitAsync(index, cancellationToken) ?? "" };
+                Hash = hash,
             }
-
-            var address = known?.Address ?? new ServerAddress("", "", server.Address, UsesTls: false);
-            var request = new StateHashRequest { Index = index, Token = token };
-            var result = await remote.CallAsync(address, ServerMethods.PraetorStateHash, request, cancellationToken);
-            return result.TryGet(out var hash, out var error)
-                ? state with
-                {
-                    Hash = hash,
-                }
-                : state with
-                {
-                    Error = error.Text,
-                };
-        }
-        catch (OperationCanceledException)
-        {
-            return state with { Error = "did not answer in time" };
-        }
+            : state with
+            {
+                Error = error.Text,
+            };
     }
 }

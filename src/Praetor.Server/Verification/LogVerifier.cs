@@ -76,31 +76,19 @@ internal sealed partial class LogVerifier(
         }
     }
 
-    private async ValueTask<RpcResult<LogChecksumReply>> AskAsync(
+    private ValueTask<RpcResult<LogChecksumReply>> AskAsync(
         ServerMember follower,
         LogChecksumRequest range,
         CancellationToken stopping
     )
     {
-        var token = store.View().SystemMetadata(null, ServerFacts.ManagementSecret).Value?.Value ?? "";
-        using var late = new CancellationTokenSource(AnswerTimeMax, seams.Time);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(late.Token, stopping);
-        try
-        {
-            return await seams.Remote.CallAsync(
-                follower.Address,
-                ServerMethods.PraetorLogChecksum,
-                range with
-                {
-                    Token = token,
-                },
-                ended.Token
-            );
-        }
-        catch (OperationCanceledException) when (!stopping.IsCancellationRequested)
-        {
-            return new RpcError(RpcErrorKind.Unavailable, "did not answer in time");
-        }
+        var request = range with { Token = store.View().ServerSecret };
+        return CallDeadline.RunAsync(
+            ended => seams.Remote.CallAsync(follower.Address, ServerMethods.PraetorLogChecksum, request, ended),
+            AnswerTimeMax,
+            seams.Time,
+            stopping
+        );
     }
 
     private void Report(string server, LogChecksumRequest range, LogChecksumReply reply, string expected)

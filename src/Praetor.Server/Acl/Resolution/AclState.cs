@@ -64,7 +64,7 @@ internal sealed class AclState(
 
         public bool AwaitsBootstrap => settings.IsPrimary && view.AclBootstrapIndex == 0;
 
-        public string ServerSecret => view.SystemMetadata(null, ServerFacts.ManagementSecret).Value?.Value ?? "";
+        public string ServerSecret => view.ServerSecret;
 
         public bool IsOutdated(AclToken token) => unapplied.Affect(token, view);
 
