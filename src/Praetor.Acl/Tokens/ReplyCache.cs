@@ -99,9 +99,10 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
         );
         try
         {
-            using var overdue = settings.ExtendsCache
-                ? time.CreateTimer(_ => AnswerFromCache(key), null, OverdueAfter, Timeout.InfiniteTimeSpan)
-                : null;
+            using var overdue =
+                settings.ExtendsCache && _replies.Find(key) is not null
+                    ? time.CreateTimer(_ => AnswerFromCache(key), null, OverdueAfter, Timeout.InfiniteTimeSpan)
+                    : null;
             result = Keep(key, await ask(stopping));
         }
         finally
