@@ -165,8 +165,9 @@ public sealed partial class PraetorServer : IAsyncDisposable
         var callers = new CallerRights(tokens, _store);
         var aclMethods = new AclMethodTable(methods, settings);
         AuthorizeMethod.AddTo(aclMethods);
+        new TokenReadMethods(_queries, _store, callers, _unappliedAcls, settings, seams.Time).AddTo(aclMethods);
         var acl = new AclObjects(proposals, _store, settings, seams);
-        acl.AddTo(aclMethods, _queries, callers, _raft, _unappliedAcls);
+        acl.AddTo(aclMethods, _queries, _raft);
         new AclLogin(proposals, _store, settings, seams).AddTo(aclMethods, _queries, acl.Writer, _raft);
         _aclReplication = new AclReplication(
             new ReplicationRounds(

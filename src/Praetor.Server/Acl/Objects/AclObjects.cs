@@ -1,9 +1,7 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Consensus.Driver;
-using Praetor.Server.Acl.Resolution;
 using Praetor.Server.Methods;
 using Praetor.Server.Queries;
-using Praetor.Server.Requests;
 using Praetor.State;
 
 namespace Praetor.Server.Acl.Objects;
@@ -27,18 +25,11 @@ internal sealed class AclObjects(Proposals proposals, StateStore store, ServerSe
     public TokenExpiry Expiry { get; } =
         new(proposals, store, settings, seams.Time, seams.Loggers.CreateLogger<TokenExpiry>());
 
-    public void AddTo(
-        AclMethodTable table,
-        BlockingQuery queries,
-        CallerRights callers,
-        RaftNode raft,
-        UnappliedChanges unapplied
-    )
+    public void AddTo(AclMethodTable table, BlockingQuery queries, RaftNode raft)
     {
         new BootstrapMethod(proposals, store, Writer, seams.Disk, seams.Loggers.CreateLogger<BootstrapMethod>()).AddTo(
             table
         );
-        new TokenReadMethods(queries, store, callers, unapplied, settings, seams.Time).AddTo(table);
         new TokenListMethods(queries, settings, seams.Time).AddTo(table);
         new TokenWriteMethods(Writer, store, raft, seams.Time).AddTo(table);
         new PolicyMethods(proposals, queries, store, seams.Ids).AddTo(table);

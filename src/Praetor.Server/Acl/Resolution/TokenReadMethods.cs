@@ -4,12 +4,12 @@ using Praetor.Acl.Tokens;
 using Praetor.Foundation.Ids;
 using Praetor.Model.Acl;
 using Praetor.Model.Rpc;
-using Praetor.Server.Acl.Resolution;
+using Praetor.Server.Acl.Objects;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
 using Praetor.State;
 
-namespace Praetor.Server.Acl.Objects;
+namespace Praetor.Server.Acl.Resolution;
 
 /// <summary>
 /// <c>ACL.TokenRead</c>, <c>PolicyResolve</c> and <c>RoleResolve</c>: how other agents resolve a token. Knowing a secret is enough to read
