@@ -45,6 +45,7 @@ internal static class Reencoding
     };
 
     // Entries for the CA, federation and peering have no encoder: Praetor writes none, and keeps their records as bytes.
+    // ConsulLogTests, in the tests of the server, encodes them again.
     public static readonly SortedList<string, Again> OfMeshLog = new(StringComparer.Ordinal)
     {
         ["ConfigEntry"] = Record<ConfigEntryRequest>,

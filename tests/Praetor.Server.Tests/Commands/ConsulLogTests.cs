@@ -2,8 +2,10 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Consensus;
 using Praetor.Consensus.Log;
 using Praetor.Foundation;
+using Praetor.Model.Encoded;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
+using Praetor.Model.Tests.Captures;
 using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
 using Praetor.Server.Verification;
@@ -75,6 +77,31 @@ public sealed class ConsulLogTests
 
     [Fact]
     public void The_whole_captured_log_is_applied() => Apply(ulong.MaxValue);
+
+    /// <summary>The state machine reads these kinds without a record type. Their snapshot records are compared above.</summary>
+    [Theory]
+    [InlineData(MessageType.Intention, 9)]
+    [InlineData(MessageType.ConnectCA, 39)]
+    [InlineData(MessageType.ConnectCALeaf, 25)]
+    [InlineData(MessageType.FederationState, 27)]
+    public void Entries_that_are_kept_encoded_come_back_as_they_were(MessageType type, int count) =>
+        Assert.All(
+            Captured(type, count),
+            static bytes =>
+                Assert.Equal(RawMsgPack.Describe(bytes), RawMsgPack.Describe(EncodedRecord.Decode(bytes).Encoded))
+        );
+
+    /// <summary>Removing a field that is not there writes the message anew, field by field.</summary>
+    [Theory]
+    [InlineData(MessageType.PeeringWrite, 4)]
+    [InlineData(MessageType.PeeringDelete, 1)]
+    [InlineData(MessageType.PeeringTrustBundleWrite, 1)]
+    [InlineData(MessageType.PeeringSecretsWrite, 1)]
+    public void Entries_of_peerings_come_back_as_they_were(MessageType type, int count) =>
+        Assert.All(
+            Captured(type, count),
+            static bytes => Assert.Equal(bytes, ProtobufRecord.Decode(bytes).Without(99).Encoded.ToArray())
+        );
 
     [Fact]
     public void States_have_equal_hashes_whether_they_came_by_log_or_by_snapshot()
@@ -179,6 +206,17 @@ public sealed class ConsulLogTests
             new ServerMetrics(meters: null, "dc1", new ManualClock()).Commands,
             NullLogger<ServerStateMachine>.Instance
         );
+
+    private static List<byte[]> Captured(MessageType type, int count)
+    {
+        var records = ConsulLog
+            .Entries.Where(entry => entry.Type == LogEntryType.Command && entry.Extensions.IsEmpty)
+            .Where(entry => (entry.Data.Span[0] & ~Command.IgnoreUnknownFlag) == (int)type)
+            .Select(entry => entry.Data[1..].ToArray())
+            .ToList();
+        Assert.Equal(count, records.Count);
+        return records;
+    }
 
     private static ReadOnlyMemory<byte> LargeCommand(string op = Model.Kv.KvOp.Set, string session = "") =>
         Command.Encode(
