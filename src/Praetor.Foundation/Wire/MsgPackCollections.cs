@@ -17,7 +17,7 @@ public static class MsgPackCollections
             return null;
         }
 
-        var list = new T[reader.EnterArray()];
+        var list = reader.EnterArray() is > 0 and var count ? new T[count] : [];
         for (var i = 0; i < list.Length; i++)
         {
             list[i] = readElement(ref reader);

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Collections.Immutable;
 using Praetor.Foundation.Wire;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Coordinates;
@@ -18,7 +19,7 @@ internal static class SnapshotSections
         .With("Token"u8, "");
 
     /// <summary>The sections.</summary>
-    public static readonly IReadOnlyList<SnapshotSection> All =
+    public static readonly ImmutableArray<SnapshotSection> All =
     [
         Typed(MessageType.ServiceVirtualIP, Schema.VirtualIPs),
         Typed(MessageType.FreeVirtualIP, Schema.FreeVirtualIPs),
