@@ -64,7 +64,7 @@ internal sealed class CoreInbox
             _internal.Writer.TryWrite(input),
             "There is room for every answer that the core has asked for."
         );
-        _wake.Writer.TryWrite(true);
+        Wake();
     }
 
     /// <summary>Adds what another server sent; waits for room.</summary>
@@ -75,7 +75,7 @@ internal sealed class CoreInbox
             await _messages.Writer.WriteAsync(input, cancellationToken);
         }
 
-        _wake.Writer.TryWrite(true);
+        Wake();
     }
 
     /// <summary>Lets the loop run once, for a tick.</summary>

@@ -24,6 +24,10 @@ internal sealed partial class ApiExchange : IDisposable
     public const string PlainText = "text/plain; charset=utf-8";
     private const string Json = "application/json";
 
+    // Only an indented answer has the line feed.
+    private static readonly ReadOnlyMemory<byte> True = "true\n"u8.ToArray();
+    private static readonly ReadOnlyMemory<byte> False = "false\n"u8.ToArray();
+
     private readonly Utf8JsonWriter _compact;
     private Utf8JsonWriter? _pretty;
     private IHttpRequestFeature _request = null!; // Set by Begin, before anything else is called.
@@ -204,7 +208,7 @@ internal sealed partial class ApiExchange : IDisposable
 
     /// <summary>Answers <c>true</c> or <c>false</c>.</summary>
     public ValueTask AnswerJsonAsync(bool value) =>
-        AnswerJsonAsync(value, static (json, it) => json.WriteBooleanValue(it));
+        SendAsync(StatusCodes.Status200OK, Json, (value ? True : False)[..^(IsIndented ? 0 : 1)]);
 
     /// <summary>Answers with a JSON array, and sends it in parts when it is large.</summary>
     /// <param name="items">The items; null is written as an empty array, since clients of Consul see one.</param>
