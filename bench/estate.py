@@ -141,6 +141,14 @@ def fan_out(agent, floor):
     return statistics.median(times), statistics.median(floors), len(answer)
 
 
+def restart(agent):
+    agent.kill()
+    began = time.monotonic()
+    agent.start()
+    until("a service is found again", lambda: call(agent.port, "GET", "/v1/health/service/service-0")[0] == 200)
+    return time.monotonic() - began
+
+
 def main():
     args_of = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     args_of.add_argument("--binary", required=True)
@@ -171,11 +179,9 @@ def main():
             ours, WATCHERS, size // 1000, bare, ours / bare), flush=True)
         waiting.close()
 
-        agent.kill()
-        began = time.monotonic()
-        agent.start()
-        until("a service is found again", lambda: call(agent.port, "GET", "/v1/health/service/service-0")[0] == 200)
-        print("restart        %8.2f s from kill -9 to the next answer; then %.1f MiB" % (time.monotonic() - began, agent.rss()))
+        times = [restart(agent) for _ in range(ROUNDS)]
+        print("restart        %8.2f s from kill -9 to the next answer, worst of %d %.2f s; then %.1f MiB" % (
+            statistics.median(times), ROUNDS, max(times), agent.rss()))
     finally:
         agent.close()
         floor.close()

@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using System.Net;
+using System.Runtime;
 using Microsoft.Extensions.Logging;
 using Praetor.Acl.Tokens;
 using Praetor.Agent;
@@ -154,7 +155,18 @@ internal sealed class ServerRole : IAgentRole
         }
 
         _port.Bind();
-        await _server.StartAsync(cancellationToken);
+
+        // Nothing is served while the snapshot is restored, so pauses do no harm. Background collections made it take an eighth longer.
+        var usual = GCSettings.LatencyMode;
+        GCSettings.LatencyMode = GCLatencyMode.Batch;
+        try
+        {
+            await _server.StartAsync(cancellationToken);
+        }
+        finally
+        {
+            GCSettings.LatencyMode = usual;
+        }
     }
 
     public void Run(Background background, CancellationToken stopping)
