@@ -19,6 +19,8 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
     // Written by FindNewest only, before others use the store.
     private readonly SortedSet<string> _damaged = new(StringComparer.Ordinal);
 
+    private int _begun;
+
     /// <summary>Makes the folder, and clears away what a crash left unfinished. Once, at start.</summary>
     public void Prepare()
     {
@@ -85,10 +87,19 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
     public SnapshotWriter Create(SnapshotMark mark, DateTimeOffset now)
     {
         var id = SnapshotMeta.NewId(mark, now);
-        var temporary = $"{_folder}/{id}{Unfinished}";
-        disk.DeleteDirectory(temporary);
+
+        // Numbered: all archives that are uploaded in one millisecond have the same ID until they are complete.
+        var temporary = $"{_folder}/{id}-{Interlocked.Increment(ref _begun)}{Unfinished}";
         disk.CreateDirectory(temporary);
-        return new SnapshotWriter(disk, this, _folder, id, mark);
+        return new SnapshotWriter(disk, this, temporary, id, mark);
+    }
+
+    /// <summary>Gives a durable snapshot its name, in one step.</summary>
+    public void Publish(string temporary, string id)
+    {
+        disk.SyncDirectory(temporary);
+        disk.Rename(temporary, $"{_folder}/{id}");
+        disk.SyncDirectory(_folder);
     }
 
     /// <summary>Opens a snapshot's state to read.</summary>
@@ -189,7 +200,6 @@ internal sealed class SnapshotWriter : IDisposable
 {
     private readonly IDisk _disk;
     private readonly SnapshotStore _store;
-    private readonly string _folder;
     private readonly string _temporary;
     private string _id;
     private SnapshotMark _mark;
@@ -197,10 +207,9 @@ internal sealed class SnapshotWriter : IDisposable
     private readonly Crc64 _checksum = new();
     private bool _isComplete;
 
-    internal SnapshotWriter(IDisk disk, SnapshotStore store, string folder, string id, SnapshotMark mark)
+    internal SnapshotWriter(IDisk disk, SnapshotStore store, string temporary, string id, SnapshotMark mark)
     {
-        (_disk, _store, _folder, _id, _mark) = (disk, store, folder, id, mark);
-        _temporary = $"{folder}/{id}.tmp";
+        (_disk, _store, _temporary, _id, _mark) = (disk, store, temporary, id, mark);
         _file = disk.OpenAppend($"{_temporary}/state.bin");
         State = new StateWriteStream(_file, _checksum);
     }
@@ -245,9 +254,7 @@ internal sealed class SnapshotWriter : IDisposable
             await file.SyncAsync();
         }
 
-        _disk.SyncDirectory(_temporary);
-        _disk.Rename(_temporary, $"{_folder}/{_id}");
-        _disk.SyncDirectory(_folder);
+        _store.Publish(_temporary, _id);
         _isComplete = true;
         _store.Prune();
         return meta;

@@ -60,6 +60,25 @@ public sealed class SnapshotStoreTests
         Assert.Equal(["meta.json", "state.bin"], _disk.List("raft/snapshots/3-7-0"));
     }
 
+    /// <summary>
+    /// Bug: two archives that were restored in the same millisecond were written to one folder. The leader ended, and did not start again.
+    /// </summary>
+    [Fact]
+    public async Task Snapshots_that_begin_at_the_same_time_do_not_share_a_file()
+    {
+        var store = NewStore();
+        using var first = store.Create(SnapshotMark.None, DateTimeOffset.UnixEpoch);
+        first.State.Write("first"u8);
+        using (var second = store.Create(SnapshotMark.None, DateTimeOffset.UnixEpoch))
+        {
+            second.State.Write("second"u8);
+        }
+
+        var meta = await first.CompleteAsync(Mark(7), DateTimeOffset.UnixEpoch);
+        using var state = new StreamReader(store.Open(meta));
+        Assert.Equal("first", await state.ReadToEndAsync());
+    }
+
     [Fact]
     public void A_snapshot_that_was_broken_off_is_never_listed()
     {
