@@ -13,6 +13,9 @@ namespace Praetor.Consensus.Snapshots;
 /// <summary>What a snapshot says of itself: meta.json, in an archive and on disk, as HashiCorp Raft writes it.</summary>
 public sealed record SnapshotMeta
 {
+    // The log continues behind a restored archive, and followers refuse a snapshot above 2^62.
+    private const ulong ArchiveIndexMax = 1UL << 61;
+
     // A group of a thousand servers stays far below.
     internal const int JsonBytesMax = 1 << 20;
 
@@ -53,7 +56,10 @@ public sealed record SnapshotMeta
     {
         try
         {
-            return FromJson(json);
+            var meta = FromJson(json);
+            return meta.Index.Value <= ArchiveIndexMax
+                ? meta
+                : throw new JsonException($"the index {meta.Index} is larger than that of any log");
         }
         catch (JsonException malformed)
         {

@@ -114,6 +114,15 @@ public sealed class SnapshotArchiveTests
         await RefusedAsync(Gzip(unpacked.ToArray()), "there is data behind its end");
     }
 
+    /// <summary>Bug: the leader adopted such an archive, followers refused its snapshot, and no write was committed any more.</summary>
+    [Fact]
+    public async Task An_index_behind_which_no_log_can_continue_is_refused()
+    {
+        var (meta, state) = await ReadAsync(Real);
+        var archive = await WriteAsync(meta with { Index = new LogIndex(1UL << 62) }, state);
+        await Assert.ThrowsAsync<SnapshotArchiveException>(() => ReadAsync(archive));
+    }
+
     [Fact]
     public async Task What_is_no_archive_is_refused()
     {
