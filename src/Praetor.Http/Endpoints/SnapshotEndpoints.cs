@@ -37,7 +37,15 @@ internal sealed class SnapshotEndpoints(ApiAgent peers)
         {
             MetaHeaders.Set(exchange.Headers, saved.Reply);
             var answer = exchange.OpenAnswer(StatusCodes.Status200OK, "application/x-gzip");
-            await saved.WriteArchiveAsync(answer, exchange.Aborted);
+            try
+            {
+                await saved.WriteArchiveAsync(answer, exchange.Aborted);
+            }
+            catch (IOException)
+            {
+                // The server that sent the archive has gone. The client must not take the part that it got for a backup.
+                exchange.Abort();
+            }
         }
     }
 

@@ -28,7 +28,6 @@ public sealed class RemoteSnapshots(
         }
         catch (IOException broken)
         {
-            await channel.Stream.DisposeAsync();
             return new RpcError(RpcErrorKind.Unavailable, broken.Message);
         }
     }

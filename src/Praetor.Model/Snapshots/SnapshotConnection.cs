@@ -1,4 +1,5 @@
 using System.Buffers;
+using Praetor.Foundation.Archives;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Rpc;
 
@@ -51,18 +52,29 @@ public static class SnapshotConnection
         CancellationToken cancellationToken
     )
     {
-        var reply = await AskAsync(server, request, null, cancellationToken);
-        if (reply.Error.Length == 0)
+        SavedSnapshot? saved = null;
+        try
         {
-            return new SavedSnapshot(
+            var reply = await AskAsync(server, request, null, cancellationToken);
+            if (reply.Error.Length > 0)
+            {
+                return RpcError.Of(reply.Error);
+            }
+
+            saved = new SavedSnapshot(
                 reply,
-                (output, ending) => server.Stream.CopyToAsync(output, ending),
+                (output, ending) => GzipCopy.RunAsync(server.Stream, output, ending),
                 server.Stream
             );
+            return saved;
         }
-
-        await server.Stream.DisposeAsync();
-        return RpcError.Of(reply.Error);
+        finally
+        {
+            if (saved is null)
+            {
+                await server.Stream.DisposeAsync();
+            }
+        }
     }
 
     /// <summary>Has another server restore an archive, and closes the connection.</summary>

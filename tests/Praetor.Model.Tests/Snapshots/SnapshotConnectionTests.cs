@@ -1,3 +1,4 @@
+using Praetor.Foundation.Archives;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
@@ -37,7 +38,8 @@ public sealed class SnapshotConnectionTests
     [Fact]
     public async Task A_client_asks_and_gets_the_archive()
     {
-        var connection = new ScriptedConnection([.. Reply, .. "archive"u8]);
+        var sent = await ArchiveAsync();
+        var connection = new ScriptedConnection([.. Reply, .. sent]);
         var result = await SnapshotConnection.SaveAsync(Channel(connection), Save, default);
         Assert.Equal(Request, connection.Sent);
         Assert.True(connection.HasEndedSending);
@@ -45,7 +47,31 @@ public sealed class SnapshotConnectionTests
         Assert.Equal((298UL, true), (saved.Reply.Index, saved.Reply.KnownLeader));
         var archive = new MemoryStream();
         await saved.WriteArchiveAsync(archive, default);
-        Assert.Equal("archive"u8.ToArray(), archive.ToArray());
+        Assert.Equal(sent, archive.ToArray());
+    }
+
+    /// <summary>Bug: when the leader ended while it sent, an agent passed half an archive on as a complete answer.</summary>
+    [Fact]
+    public async Task An_archive_that_ends_too_early_is_a_broken_connection()
+    {
+        var sent = await ArchiveAsync();
+        for (var length = 0; length < sent.Length; length++)
+        {
+            var connection = new ScriptedConnection([.. Reply, .. sent[..length]]);
+            await using var saved = (await SnapshotConnection.SaveAsync(Channel(connection), Save, default)).Value;
+            await Assert.ThrowsAsync<IOException>(() => saved.WriteArchiveAsync(Stream.Null, default));
+        }
+    }
+
+    /// <summary>Bug: each caller that did not wait for the reply left a connection open, until the server refused the agent.</summary>
+    [Fact]
+    public async Task The_connection_is_closed_when_the_caller_cancels()
+    {
+        var connection = new ScriptedConnection(Reply);
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            SnapshotConnection.SaveAsync(Channel(connection), Save, new CancellationToken(canceled: true)).AsTask()
+        );
+        Assert.False(connection.CanRead);
     }
 
     [Fact]
@@ -92,6 +118,13 @@ public sealed class SnapshotConnectionTests
             default
         );
         Assert.Equal(Fault, error?.Text);
+    }
+
+    private static async Task<byte[]> ArchiveAsync()
+    {
+        var archive = new MemoryStream();
+        await SnapshotArchive.WriteAsync("{}"u8.ToArray(), new MemoryStream(new byte[100]), 100, archive, default);
+        return archive.ToArray();
     }
 
     private static SnapshotChannel Channel(ScriptedConnection connection) =>
