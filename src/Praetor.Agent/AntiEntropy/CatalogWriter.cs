@@ -23,6 +23,8 @@ internal sealed partial class CatalogWriter(
     // one. More at once would only wait there.
     private const int UnderWayMax = 64;
 
+    private const string NodeInfo = "node info";
+
     /// <summary>
     /// Writes everything that is not in sync. One entry that the catalog refuses does not stop the others.
     /// </summary>
@@ -146,6 +148,7 @@ internal sealed partial class CatalogWriter(
     /// </summary>
     private void MarkSynced(SyncStep step, bool isRefused)
     {
+        var wasNodeInSync = local.View.IsNodeInSync;
         switch (step)
         {
             case SyncStep.Register register:
@@ -159,10 +162,18 @@ internal sealed partial class CatalogWriter(
                 break;
         }
 
-        if (!isRefused)
+        if (isRefused)
         {
-            LogSynced(logger, step is SyncStep.Register ? "Synced" : "Deregistered", Describe(step));
+            return;
         }
+
+        // Scripts wait for this line, also where the node was registered together with its first service or check.
+        if (!wasNodeInSync && local.View.IsNodeInSync && Describe(step) != NodeInfo)
+        {
+            LogSynced(logger, "Synced", NodeInfo);
+        }
+
+        LogSynced(logger, step is SyncStep.Register ? "Synced" : "Deregistered", Describe(step));
     }
 
     private static LocalView WithSynced(LocalView view, SyncStep.Register register, bool isRefused)
@@ -181,7 +192,7 @@ internal sealed partial class CatalogWriter(
             SyncStep.Register { Checks: [var check, ..] } => $"check={check.Check.CheckID}",
             SyncStep.RemoveService remove => $"service={remove.Service.Service.ID}",
             SyncStep.RemoveCheck remove => $"check={remove.Check.Check.CheckID}",
-            _ => "node info",
+            _ => NodeInfo,
         };
 
     [LoggerMessage(EventId = 11201, Level = LogLevel.Information, Message = "{Verb} {What}")]

@@ -22,6 +22,21 @@ public sealed class AntiEntropyLoopTests
         );
     }
 
+    /// <summary>Bug: an agent with a service in its configuration never logged the line that scripts wait for.</summary>
+    [Fact]
+    public void A_node_that_is_registered_together_with_a_service_is_logged_too()
+    {
+        _simulation.Local.Change(static view =>
+            view.With(new ServiceEntry { Service = AntiEntropySimulation.Service("web") })
+        );
+        _simulation.Run(() => _simulation.WaitAsync(TimeSpan.FromSeconds(1)), TimeSpan.FromMinutes(1));
+
+        Assert.Equal(
+            ["Synced node info", "Synced service=web"],
+            _simulation.Log.Lines.Select(static line => line.Text)
+        );
+    }
+
     [Fact]
     public void A_service_goes_together_with_its_checks()
     {

@@ -1,9 +1,10 @@
 using System.Diagnostics.Metrics;
-using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Logging;
 using Praetor.Agent.AntiEntropy;
 using Praetor.Agent.Local;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
+using Praetor.TestKit.Logging;
 using Praetor.TestKit.Metrics;
 using Praetor.TestKit.Simulation;
 
@@ -37,13 +38,15 @@ internal sealed class AntiEntropySimulation
             new SyncMetrics(Measured.Create("sync")),
             World,
             World.Random,
-            NullLogger<AntiEntropyLoop>.Instance
+            Log.CreateLogger<AntiEntropyLoop>()
         );
     }
 
     public SimWorld World { get; }
 
     public Measurements Measured { get; } = new();
+
+    public LogRecorder Log { get; } = new();
 
     public FakeCatalog Catalog { get; }
 
