@@ -9,8 +9,12 @@ namespace Praetor.Rpc.Pool;
 /// <summary>Opens connections to the port of servers.</summary>
 /// <param name="tls">How TLS is used at the moment.</param>
 /// <param name="time">For timeouts.</param>
-public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time)
+/// <param name="source">The agent's <c>bind_addr</c>, from which its connections come; null or a wildcard leaves the choice to the kernel.</param>
+public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time, IPAddress? source = null)
 {
+    // Linux's IP_BIND_ADDRESS_NO_PORT.
+    private const int BindAddressNoPort = 24;
+
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
     /// <summary>Connects and says what the connection is for. The caller owns the stream.</summary>
@@ -53,7 +57,7 @@ public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time)
         }
     }
 
-    private static async ValueTask<Stream> ConnectAsync(
+    private async ValueTask<Stream> ConnectAsync(
         ServerAddress server,
         ConnectionKind kind,
         Func<Stream, string, CancellationToken, ValueTask<SslStream>>? secure,
@@ -69,6 +73,8 @@ public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time)
         Stream? stream = null;
         try
         {
+            KeepAlive.Enable(socket);
+            BindToSource(socket);
             await socket.ConnectAsync(endPoint, cancellationToken);
             stream = new NetworkStream(socket, ownsSocket: true);
             if (secure is not null)
@@ -90,5 +96,26 @@ public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time)
 
             throw;
         }
+    }
+
+    /// <summary>On a machine with several addresses, firewalls often allow only the one that the agent was given.</summary>
+    private void BindToSource(Socket socket)
+    {
+        if (
+            source?.AddressFamily != socket.AddressFamily
+            || source.Equals(IPAddress.Any)
+            || source.Equals(IPAddress.IPv6Any)
+        )
+        {
+            return;
+        }
+
+        if (OperatingSystem.IsLinux())
+        {
+            // The port is then chosen when the socket connects, and connections to different servers can share one.
+            socket.SetRawSocketOption((int)SocketOptionLevel.IP, BindAddressNoPort, BitConverter.GetBytes(1));
+        }
+
+        socket.Bind(new IPEndPoint(source, 0));
     }
 }

@@ -115,6 +115,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         {
             _metrics.Connected();
             socket.NoDelay = true;
+            KeepAlive.Enable(socket);
             await using var stream = new NetworkStream(socket, ownsSocket: true);
             await ServeAsync(stream, client, stopping);
         }
@@ -161,8 +162,10 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         {
             await using var secured = await WithinAsync(token => acceptInsecure(stream, token), stopping);
             // Consul offers two methods here, with which an agent gets its certificate: AutoEncrypt.Sign and
-            // AutoConfig.InitialConfiguration. This server has neither, so it offers none.
-            await new CallServer(options.LinkFor(client), static _ => false).ServeAsync(secured, stopping);
+            // AutoConfig.InitialConfiguration. This server has neither, so it offers none, and the client has no reason to stay.
+            using var slow = new CancellationTokenSource(options.HandshakeTimeout, time);
+            using var ended = CancellationTokenSource.CreateLinkedTokenSource(slow.Token, stopping);
+            await new CallServer(options.LinkFor(client), static _ => false).ServeAsync(secured, ended.Token);
         }
         else if (tls.IsRequiredIncoming && kind is not null)
         {

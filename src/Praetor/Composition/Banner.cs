@@ -21,7 +21,7 @@ internal static class Banner
             ("Revision", $"'{Release.Revision}'"),
             ("Node ID", $"'{nodeId}'"),
             ("Node name", $"'{config.Node.Name}'"),
-            ("Datacenter", $"'{config.Node.Datacenter}' (Segment: '<all>')"),
+            ("Datacenter", $"'{config.Node.Datacenter}' (Segment: '{(config.Node.Server ? "<all>" : "")}')"),
             ("Server", $"{Bool(config.Node.Server)} (Bootstrap: {Bool(config.Node.Bootstrap)})"),
             (
                 // Nothing listens for gRPC yet, whatever is configured.

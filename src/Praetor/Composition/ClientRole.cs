@@ -32,7 +32,7 @@ internal sealed class ClientRole : IAgentRole
         IMeterFactory meters
     )
     {
-        var dialer = new ServerDialer(tls.Current, TimeProvider.System);
+        var dialer = new ServerDialer(tls.Current, TimeProvider.System, config.Addresses.Bind);
         _grpcClient = new GrpcClient(
             dialer,
             config.Performance.GrpcKeepaliveInterval.ToTimeSpan(),

@@ -66,7 +66,7 @@ internal sealed class ServerRole : IAgentRole
         _id = new ServerId(nodeId);
         _presence = new ServerPresence(disk, TimeProvider.System, loggers.CreateLogger<ServerPresence>());
         _absenceMax = config.Node.ServerRejoinAgeMax;
-        var dialer = new ServerDialer(tls.Current, TimeProvider.System);
+        var dialer = new ServerDialer(tls.Current, TimeProvider.System, config.Addresses.Bind);
         _grpcClient = new GrpcClient(
             dialer,
             config.Performance.GrpcKeepaliveInterval.ToTimeSpan(),
@@ -190,7 +190,7 @@ internal sealed class ServerRole : IAgentRole
     public void MemberChanged(SerfEvent.Member change) => _server.MemberChanged(change);
 
     public IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>> Stats(LocalAgent agent) =>
-        ServerStats.Of(agent, _server.Raft);
+        ServerStats.Of(agent, _server.Raft, _id);
 
     public ValueTask HandOverLeadershipAsync(CancellationToken cancellationToken) =>
         _server.HandOverLeadershipAsync(cancellationToken);

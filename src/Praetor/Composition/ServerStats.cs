@@ -9,7 +9,11 @@ namespace Praetor.Composition;
 /// <summary>What a server says of itself in <c>consul info</c>.</summary>
 internal static class ServerStats
 {
-    public static SortedList<string, IReadOnlyDictionary<string, string>> Of(LocalAgent agent, RaftView raft) =>
+    public static SortedList<string, IReadOnlyDictionary<string, string>> Of(
+        LocalAgent agent,
+        RaftView raft,
+        ServerId own
+    ) =>
         new(StringComparer.Ordinal)
         {
             ["consul"] = new SortedList<string, string>(StringComparer.Ordinal)
@@ -36,7 +40,7 @@ internal static class ServerStats
                 ["last_snapshot_term"] = Number(raft.SnapshotTerm.Value),
                 ["latest_configuration"] = $"[{string.Join(' ', raft.Configuration.Servers.Select(Describe))}]",
                 ["latest_configuration_index"] = Number(raft.ConfigurationIndex.Value),
-                ["num_peers"] = Number((ulong)(raft.Configuration.Servers.Count - 1)),
+                ["num_peers"] = Number(raft.Configuration.IsVoter(own) ? (ulong)raft.Configuration.VoterCount - 1 : 0),
                 ["protocol_version"] = "3",
                 ["protocol_version_max"] = "3",
                 ["protocol_version_min"] = "0",
@@ -47,8 +51,11 @@ internal static class ServerStats
             },
         };
 
-    private static string Describe(RaftServer server) =>
-        $"{{Suffrage:{server.Suffrage} ID:{server.Id.Value} Address:{server.Address}}}";
+    private static string Describe(RaftServer server)
+    {
+        var suffrage = server.Suffrage == Suffrage.NonVoter ? "Nonvoter" : server.Suffrage.ToString();
+        return $"{{Suffrage:{suffrage} ID:{server.Id.Value} Address:{server.Address}}}";
+    }
 
     private static string Number(ulong value) => value.ToString(CultureInfo.InvariantCulture);
 }
