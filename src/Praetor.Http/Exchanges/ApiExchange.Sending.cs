@@ -184,13 +184,17 @@ internal sealed partial class ApiExchange
 
     private async ValueTask WaitForClientAsync(ValueTask<FlushResult> write)
     {
+        var written = write.AsTask();
         try
         {
-            await write.AsTask().WaitAsync(StallMax);
+            await written.WaitAsync(StallMax);
         }
         catch (TimeoutException)
         {
             Abort();
+
+            // A TLS stream must not be used again, even to close it, while a write is under way.
+            await ((Task)written).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             throw new ConnectionResetException("the client does not read its answer");
         }
     }

@@ -24,6 +24,9 @@ internal sealed partial class ApiApplication(
     private const string UiDisabled =
         "Consul Agent: UI disabled. To enable, set ui_config.enabled=true in the agent configuration and restart.";
 
+    private const string SlowBody =
+        "Request body arrived too slowly: after 10 seconds at least 240 bytes a second are required";
+
     public ApiExchange CreateContext(IFeatureCollection contextFeatures)
     {
         // Kestrel keeps one container a connection: the exchange and its buffers are made once for all its requests.
@@ -47,9 +50,14 @@ internal sealed partial class ApiApplication(
         {
             await DispatchAsync(context);
         }
-        catch (ConnectionResetException)
+        catch (Exception closed)
+            when (closed
+                    is ConnectionResetException
+                        or ConnectionAbortedException
+                        or { InnerException: ConnectionAbortedException }
+            )
         {
-            // The client disconnected while it sent its body, or does not read its answer.
+            // The client disconnected while it sent its body or does not read its answer, or the agent has stopped waiting for it.
         }
         catch (OperationCanceledException) when (context.Aborted.IsCancellationRequested)
         {
@@ -57,7 +65,9 @@ internal sealed partial class ApiApplication(
         }
         catch (BadHttpRequestException bad)
         {
-            await RefuseAsync(context, bad.StatusCode, bad.Message);
+            // Kestrel's text for a slow body names a setting that users do not have.
+            var isSlow = bad.StatusCode == StatusCodes.Status408RequestTimeout;
+            await RefuseAsync(context, bad.StatusCode, isSlow ? SlowBody : bad.Message);
         }
         catch (Exception unexpected)
         {

@@ -42,6 +42,7 @@ internal static class KestrelServices
             // buffers before the first is sent. Requests still run on the thread pool, and never on the thread that polls the sockets.
             sockets.UnsafePreferInlineScheduling = true;
             sockets.MaxWriteBufferSize = 16 * 1024;
+            sockets.CreateBoundListenSocket = ListeningSocket.Bind;
         });
         services.Configure(configure);
         return services.BuildServiceProvider();

@@ -15,6 +15,8 @@ internal sealed class AgentLog : ILoggerProvider
     // What a start-up logs before its banner, with room to spare; more is dropped, oldest first.
     private const int HeldMax = 10_000;
 
+    private const string KestrelName = "agent.kestrel";
+
     // How often a full disk or a missing syslog daemon is reported.
     private static readonly TimeSpan FailureInterval = TimeSpan.FromMinutes(1);
 
@@ -215,6 +217,12 @@ internal sealed class AgentLog : ILoggerProvider
             Func<TState, Exception?, string> formatter
         )
         {
+            // Kestrel reports a client that disconnects during an answer as an error, if the connection is a stream: with TLS, and for gRPC.
+            if (name == KestrelName && exception is IOException)
+            {
+                logLevel = LogLevel.Debug;
+            }
+
             if (!IsEnabled(logLevel))
             {
                 return;

@@ -1,0 +1,32 @@
+using System.Net;
+using System.Net.Sockets;
+using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
+
+namespace Praetor.Http.Serving;
+
+/// <summary>Makes the sockets on which Kestrel listens. Connections inherit their options.</summary>
+internal static class ListeningSocket
+{
+    // Linux's TCP_NOTSENT_LOWAT.
+    private const int UnsentLimitOption = 25;
+
+    // Most answers fit, so that they are still sent with one call.
+    private const int UnsentBytesMax = 256 * 1024;
+
+    public static Socket Bind(EndPoint address)
+    {
+        var socket = SocketTransportOptions.CreateDefaultBoundListenSocket(address);
+        if (OperatingSystem.IsLinux() && address is IPEndPoint)
+        {
+            // Otherwise the kernel takes megabytes of an answer, and no more until a third of them is sent. A client that reads
+            // slowly but steadily would look as if it had stalled, and one that has stalled would hold that memory.
+            socket.SetRawSocketOption(
+                (int)SocketOptionLevel.Tcp,
+                UnsentLimitOption,
+                BitConverter.GetBytes(UnsentBytesMax)
+            );
+        }
+
+        return socket;
+    }
+}
