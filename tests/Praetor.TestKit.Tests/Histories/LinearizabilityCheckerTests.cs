@@ -56,6 +56,24 @@ public sealed class LinearizabilityCheckerTests
     public void A_compare_and_set_that_fails_without_a_reason_is_found() =>
         Rejects(new Put("a").At(1, 2), new CompareAndSet("a", "b", false).At(3, 4));
 
+    /// <summary>Bug: any of the unanswered writes explains each refusal, and the search tried all their combinations, for hours.</summary>
+    [Fact]
+    public void A_stale_read_is_found_after_many_writes_without_an_answer()
+    {
+        var history = Enumerable.Range(0, 40).Select(static at => new Put($"lost {at}").At(at)).ToList();
+        for (var at = 100; at < 300; at += 10)
+        {
+            history.Add(new Put($"{at}").At(at, at + 1));
+            history.Add(new CompareAndSet($"{at}", "refused", false).At(at + 2, at + 3));
+        }
+
+        Rejects([.. history, new Read("100", null).At(300, 301)]);
+    }
+
+    [Fact]
+    public void A_write_without_an_answer_takes_effect_only_once() =>
+        Rejects(new Put("a").At(1), new Read("a", null).At(2, 3), new Put("b").At(4, 5), new Read("a", null).At(6, 7));
+
     [Fact]
     public void A_lock_held_twice_is_found() =>
         Rejects(new Acquire("s1", "a", true).At(1, 2), new Acquire("s2", "b", true).At(3, 4));

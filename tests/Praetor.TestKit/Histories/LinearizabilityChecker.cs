@@ -26,9 +26,18 @@ public static class LinearizabilityChecker
                 .OfType<Violation>(),
         ];
 
+    /// <summary>
+    /// The first search lets an unanswered operation take effect more than once. It misses some violations, but finds most without trying
+    /// each set of unanswered operations, of which there are exponentially many.
+    /// </summary>
     private static Violation? CheckKey(string key, IEnumerable<Operation> operations)
     {
         var search = new KeySearch(operations);
+        return Search(key, search, mayRepeat: true) ?? Search(key, search, mayRepeat: false);
+    }
+
+    private static Violation? Search(string key, KeySearch search, bool mayRepeat)
+    {
         var seen = new SeenConfigurations();
         var open = new Stack<Configuration>([default]);
         var furthest = default(Configuration);
@@ -44,8 +53,9 @@ public static class LinearizabilityChecker
                 furthest = configuration;
             }
 
-            foreach (var next in search.Successors(configuration))
+            foreach (var successor in search.Successors(configuration))
             {
+                var next = mayRepeat ? successor with { Effective = default } : successor;
                 if (seen.TryAdd(next))
                 {
                     open.Push(next);
