@@ -50,6 +50,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     private readonly BlockingQuery _queries;
     private readonly ServerMetrics _metrics;
     private readonly LeaderInbox _inbox = new();
+    private readonly SessionRenewals _renewals = new();
     private readonly ConfigEntryBootstrap _bootstrapEntries;
     private readonly EntryReplication _entryReplication;
     private readonly AclReplication _aclReplication;
@@ -136,7 +137,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
         var methods = new MethodTable(_metrics.Methods);
         new StatusMethods(_raft).AddTo(methods);
         new KvsMethods(proposals, _queries, lockDelays, settings.Acl).AddTo(methods);
-        new SessionMethods(proposals, _queries, _store, _inbox, settings, seams.Ids).AddTo(methods);
+        new SessionMethods(proposals, _queries, _store, _renewals, settings, seams.Ids).AddTo(methods);
         new TxnMethods(proposals, _queries, _store, lockDelays, settings).AddTo(methods);
         new CatalogReadMethods(_queries, _store, directory, settings, seams.Servers, _metrics.Lookups).AddTo(methods);
         new CatalogWriteMethods(proposals, _store).AddTo(methods);
@@ -282,6 +283,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
             new SessionExpiry(
                 _store,
                 proposals,
+                _renewals,
                 settings,
                 _metrics.Leadership,
                 seams.Loggers.CreateLogger<SessionExpiry>()
@@ -304,6 +306,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
         _leaderLoop = new LeaderLoop(
             _raft,
             _inbox,
+            _renewals,
             duties,
             _groupLoop,
             seams.Threads,

@@ -50,6 +50,7 @@ internal sealed partial class LeaderDuties(
         }
 
         lockDelays.Clear();
+        sessions.Start();
         await AnnounceLeaderAsync(cancellationToken);
         return true;
     }

@@ -15,6 +15,7 @@ namespace Praetor.Server.Leadership;
 internal sealed partial class LeaderLoop(
     RaftNode raft,
     LeaderInbox inbox,
+    SessionRenewals renewals,
     LeaderDuties duties,
     GroupLoop group,
     ILoopThreads threads,
@@ -84,7 +85,7 @@ internal sealed partial class LeaderLoop(
 
         while (true)
         {
-            var next = await duties.RoundAsync(inbox.TakeRenewed(), time.GetElapsedTime(started), stopping);
+            var next = await duties.RoundAsync(renewals.TakeRenewed(), time.GetElapsedTime(started), stopping);
             var wait = next is { } due ? due - time.GetElapsedTime(started) : RoundMax;
             if (await IsOverAsync(leadership.Term, timer, wait < RoundMax ? wait : RoundMax, stopping))
             {

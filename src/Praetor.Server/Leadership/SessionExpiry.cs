@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Praetor.Model.Rpc;
 using Praetor.Model.Sessions;
 using Praetor.Server.Methods;
 using Praetor.State;
@@ -12,19 +13,26 @@ namespace Praetor.Server.Leadership;
 internal sealed partial class SessionExpiry(
     StateStore store,
     Proposals proposals,
+    SessionRenewals renewals,
     ServerSettings settings,
     LeaderMetrics metrics,
     ILogger<SessionExpiry> logger
 )
 {
+    // A round proposes this many destructions together, so that they share syncs of the log; an eighth of what Raft's inbox holds.
+    // Further sessions stay due, and the next round follows as soon as the other duties are done.
+    private const int BatchMax = 512;
+
     private readonly SessionTimers _timers = new();
-    private readonly List<string> _expired = [];
     private object? _matched;
 
     /// <summary>When a session expires next; null if none does.</summary>
     public TimeSpan? NextDue => _timers.NextDue;
 
-    /// <summary>Starts the timers of renewed sessions again, and destroys the sessions that have expired.</summary>
+    /// <summary>This server has become the leader, and has applied everything that earlier leaders committed.</summary>
+    public void Start() => renewals.EndAllExpiries();
+
+    /// <summary>Starts the timers of renewed sessions again, and destroys a batch of the sessions that have expired.</summary>
     public async ValueTask RoundAsync(
         IReadOnlyCollection<string> renewed,
         TimeSpan now,
@@ -32,16 +40,7 @@ internal sealed partial class SessionExpiry(
     )
     {
         MatchTimers(renewed, now);
-        _expired.Clear();
-        _timers.TakeExpired(now, _expired);
-        foreach (var id in _expired)
-        {
-            using (metrics.SessionInvalidation())
-            {
-                await DestroyAsync(id, cancellationToken);
-            }
-        }
-
+        await Task.WhenAll(_timers.TakeExpired(now, BatchMax).Select(id => DestroyAsync(id, cancellationToken)));
         metrics.SessionsTimed(_timers.Count);
     }
 
@@ -79,8 +78,15 @@ internal sealed partial class SessionExpiry(
         }
     }
 
-    private async ValueTask DestroyAsync(string id, CancellationToken cancellationToken)
+    private async Task DestroyAsync(string id, CancellationToken cancellationToken)
     {
+        if (!renewals.TryBeginExpiry(id))
+        {
+            // It was renewed during this round. The next one starts its timer again.
+            return;
+        }
+
+        using var measured = metrics.SessionInvalidation();
         var request = new SessionRequest
         {
             Datacenter = settings.Datacenter,
@@ -92,6 +98,13 @@ internal sealed partial class SessionExpiry(
             request,
             cancellationToken
         );
+
+        // After a lost leadership, which has another error, the next leader may still commit the entry: renewals stay refused.
+        if (result.Error is null || result.Error == RpcError.NoLeader)
+        {
+            renewals.EndExpiry(id);
+        }
+
         if (result.Error is { } error)
         {
             LogNotDestroyed(logger, id, error.Text);

@@ -63,12 +63,13 @@ internal sealed class SessionTimers
     }
 
     /// <summary>
-    /// Takes the sessions that are due. Each keeps a timer for the next attempt, until <see cref="Match"/> finds that the
-    /// session is gone.
+    /// Takes the sessions that are due, the earliest first; those beyond the count stay due. Each keeps a timer for the next attempt,
+    /// until <see cref="Match"/> finds that the session is gone.
     /// </summary>
-    public void TakeExpired(TimeSpan now, List<string> expired)
+    public List<string> TakeExpired(TimeSpan now, int countMax)
     {
-        while (_due.TryPeek(out var id, out var due) && due <= now)
+        var expired = new List<string>();
+        while (expired.Count < countMax && _due.TryPeek(out var id, out var due) && due <= now)
         {
             _due.Dequeue();
             if (_timers.TryGetValue(id, out var timer) && timer.Due == due)
@@ -78,6 +79,8 @@ internal sealed class SessionTimers
                 Schedule(id, new Timer(now + timer.Retry, next < RetryMax ? next : RetryMax));
             }
         }
+
+        return expired;
     }
 
     private static Timer Start(TimeSpan ttl, TimeSpan now)

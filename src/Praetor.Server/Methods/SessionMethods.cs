@@ -15,7 +15,7 @@ internal sealed class SessionMethods(
     Proposals proposals,
     BlockingQuery queries,
     StateStore store,
-    LeaderInbox leader,
+    SessionRenewals renewals,
     ServerSettings settings,
     IIdSource ids
 )
@@ -133,18 +133,12 @@ internal sealed class SessionMethods(
     )
     {
         // Not filtered: a client that gets "not found" would take its session for expired.
-        var result = await GetAsync(
-            request with
-            {
-                MinQueryIndex = 0,
-                AllowStale = false,
-            },
-            caller with
-            {
-                Rights = Authorizer.ManageAll,
-            },
-            cancellationToken
-        );
+        var reader = caller with
+        {
+            Rights = Authorizer.ManageAll,
+        };
+        var read = request with { MinQueryIndex = 0, AllowStale = false };
+        var result = await GetAsync(read, reader, cancellationToken);
         if (!result.TryGet(out var reply, out _) || reply.Sessions is not [var session, ..])
         {
             return result;
@@ -155,8 +149,14 @@ internal sealed class SessionMethods(
             return denial;
         }
 
-        leader.SessionRenewed(session.ID);
-        return result;
+        if (!renewals.TryRenew(session.ID))
+        {
+            // The leader is destroying the session, which may fail. With this error the request is held and repeated until that is known.
+            return RpcError.NoLeader;
+        }
+
+        // Read again: the session may have expired between the first read and the renewal.
+        return await GetAsync(read, reader, cancellationToken);
     }
 
     private ValueTask<RpcResult<IndexedSessions>> ReadAsync(

@@ -44,6 +44,7 @@ public sealed class SessionExpiryTests
         var expiry = new SessionExpiry(
             store,
             null!,
+            new SessionRenewals(),
             RunningServer.Settings,
             new ServerMetrics(meters: null, "dc1", TimeProvider.System).Leadership,
             NullLogger<SessionExpiry>.Instance

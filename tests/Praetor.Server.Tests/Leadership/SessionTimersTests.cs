@@ -69,10 +69,16 @@ public sealed class SessionTimersTests
         Assert.Equal(["a"], ExpiredAt(seconds: 10_019));
     }
 
-    private List<string> ExpiredAt(double seconds)
+    [Fact]
+    public void Sessions_beyond_the_count_stay_due()
     {
-        var expired = new List<string>();
-        _timers.TakeExpired(TimeSpan.FromSeconds(seconds), expired);
-        return expired;
+        _timers.Reset("late", Ttl, now: TimeSpan.FromSeconds(1));
+        _timers.Reset("early", Ttl, now: TimeSpan.Zero);
+
+        Assert.Equal(["early"], _timers.TakeExpired(TimeSpan.FromSeconds(25), countMax: 1));
+        Assert.Equal(TimeSpan.FromSeconds(21), _timers.NextDue);
+        Assert.Equal(["late"], ExpiredAt(seconds: 25));
     }
+
+    private List<string> ExpiredAt(double seconds) => _timers.TakeExpired(TimeSpan.FromSeconds(seconds), int.MaxValue);
 }

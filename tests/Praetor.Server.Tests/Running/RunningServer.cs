@@ -15,13 +15,15 @@ using Praetor.Platform.Loops;
 using Praetor.Server.Coordinates;
 using Praetor.Server.Requests;
 using Praetor.TestKit.Gossip;
+using Praetor.TestKit.Ids;
 using Praetor.TestKit.Network;
+using Praetor.TestKit.Simulation;
 
 namespace Praetor.Server.Tests.Running;
 
 /// <summary>
 /// A whole server, a group of one with its disk in memory, whose methods are called as the agent beside it does. It runs
-/// in real time: blocking queries and proposals wait in ways that would leave a simulated world.
+/// in real time, unless it is started in a simulated world.
 /// </summary>
 internal sealed class RunningServer : IAsyncDisposable
 {
@@ -42,10 +44,12 @@ internal sealed class RunningServer : IAsyncDisposable
         GossipPool? wan = null,
         IDisk? disk = null,
         ILoggerFactory? loggers = null,
-        IRemoteServers? remote = null
+        IRemoteServers? remote = null,
+        SimWorld? world = null
     )
     {
-        Lan = lan ?? LonePool.Of("alpha", Tags("dc1"), TimeProvider.System);
+        var time = world ?? TimeProvider.System;
+        Lan = lan ?? LonePool.Of("alpha", Tags("dc1"), time);
         _wan = wan;
         _server = new PraetorServer(
             settings,
@@ -62,10 +66,10 @@ internal sealed class RunningServer : IAsyncDisposable
                 Disk = disk ?? new MemoryDisk(),
                 Lan = Lan,
                 Wan = wan,
-                Time = TimeProvider.System,
+                Time = time,
                 Random = new Random(1),
-                Ids = new RandomIdSource(),
-                Threads = new DedicatedThreads(),
+                Ids = world is null ? new RandomIdSource() : new SeededIdSource(world.Random),
+                Threads = world is null ? new DedicatedThreads() : new SimLoops(world),
                 Servers = servers,
                 Remote = remote ?? new UnreachableServers(),
                 Web = Web,
@@ -112,6 +116,14 @@ internal sealed class RunningServer : IAsyncDisposable
     public static async Task<RunningServer> StartAsync(ServerSettings settings, ILoggerFactory? loggers = null)
     {
         var server = new RunningServer(settings, static () => [], loggers: loggers);
+        await server.StartAsync();
+        return server;
+    }
+
+    /// <summary>Starts one whose loops and timers run in a simulated world.</summary>
+    public static async Task<RunningServer> StartAsync(SimWorld world, IDisk disk)
+    {
+        var server = new RunningServer(Settings, static () => [], disk: disk, world: world);
         await server.StartAsync();
         return server;
     }
