@@ -68,7 +68,7 @@ public sealed partial class StateView
             index = Math.Max(index, IndexTable.Max(_view, IndexTable.Scoped(peer, IndexTable.Nodes)));
         }
 
-        var services = new SortedList<string, IReadOnlyList<string>>(StringComparer.Ordinal);
+        var tags = new SortedList<string, SortedSet<string>>(StringComparer.Ordinal);
         foreach (var instance in Schema.Instances.Prefix(_view, Keys.Of(peer)))
         {
             if (
@@ -77,9 +77,19 @@ public sealed partial class StateView
                 && (isWanted is null || isWanted(ServiceNodeOf(instance)))
             )
             {
-                var tags = services.GetValueOrDefault(service.Service) ?? [];
-                services[service.Service] = Union(tags, service.Tags ?? []);
+                if (!tags.TryGetValue(service.Service, out var union))
+                {
+                    tags[service.Service] = union = new SortedSet<string>(StringComparer.Ordinal);
+                }
+
+                union.UnionWith(service.Tags ?? []);
             }
+        }
+
+        var services = new SortedList<string, IReadOnlyList<string>>(tags.Count, StringComparer.Ordinal);
+        foreach (var (name, union) in tags)
+        {
+            services.Add(name, [.. union]);
         }
 
         return new(index, services);
@@ -206,13 +216,6 @@ public sealed partial class StateView
         }
 
         return true;
-    }
-
-    private static List<string> Union(IReadOnlyList<string> tags, IReadOnlyList<string> more)
-    {
-        var union = new SortedSet<string>(tags, StringComparer.Ordinal);
-        union.UnionWith(more);
-        return [.. union];
     }
 
     private Node? NodeOf(ServiceRecord record) =>
