@@ -194,10 +194,14 @@ public sealed partial class StateTransaction
     /// <summary>An instance, its node or its checks changed: moves what is watched, and builds the joined instance again.</summary>
     private void MoveService(ServiceRecord record)
     {
-        var peer = record.Service.PeerName;
-        IndexTable.Set(_store, IndexTable.OfService(peer, record.Service.Service), Index);
-        MoveKind(peer, record.Service.Kind);
+        MoveIndexes(record.Service);
         Schema.Instances.Put(_store, Instances.Join(_store, record));
+    }
+
+    private void MoveIndexes(NodeService service)
+    {
+        IndexTable.Set(_store, IndexTable.OfService(service.PeerName, service.Service), Index);
+        MoveKind(service.PeerName, service.Kind);
     }
 
     private void MoveKind(string peer, string kind) =>
@@ -205,9 +209,11 @@ public sealed partial class StateTransaction
 
     private void MoveServicesOfNode(string peer, string node)
     {
+        var nodeChecks = Instances.NodeChecks(_store, peer, node);
         foreach (var record in ServicesOfNode(peer, node))
         {
-            MoveService(record);
+            MoveIndexes(record.Service);
+            Schema.Instances.Put(_store, Instances.Join(_store, record, nodeChecks));
         }
     }
 }

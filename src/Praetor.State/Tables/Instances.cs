@@ -11,31 +11,43 @@ namespace Praetor.State.Tables;
 internal static class Instances
 {
     /// <summary>The service with its node, the node's checks and then its own.</summary>
-    public static CheckServiceNode Join(StoreView view, ServiceRecord record)
+    public static CheckServiceNode Join(StoreView view, ServiceRecord record) =>
+        Join(view, record, NodeChecks(view, record.Service.PeerName, record.Node));
+
+    /// <summary>Joins one of many services of a node, whose <see cref="NodeChecks"/> the caller has read once for all of them.</summary>
+    public static CheckServiceNode Join(StoreView view, ServiceRecord record, HealthCheck[] nodeChecks)
     {
         var (peer, service) = (record.Service.PeerName, record.Service);
         Span<byte> buffer = stackalloc byte[KeyWriter.StackSize];
         var node = Schema.Nodes.Find(view, Keys.In(buffer, peer, record.Node));
         Invariant.Check(node is not null, "A service has a node.");
-        var ofNode = Schema.ChecksByService.Prefix(view, Keys.In(buffer, peer, record.Node, ""));
         var own = Schema.ChecksByService.Prefix(view, Keys.In(buffer, peer, record.Node, service.ID));
-
-        // Counted first, so that nothing is allocated but what is kept. A cursor that has not moved can be copied.
-        var checks = new HealthCheck[CountOf(ofNode) + CountOf(own)];
-        for (var at = 0; at < checks.Length; at++)
-        {
-            checks[at] =
-                ofNode.MoveNext() ? ofNode.Current
-                : own.MoveNext() ? own.Current
-                : throw new InvariantException("The checks were counted.");
-        }
-
         return new CheckServiceNode
         {
             Node = node,
             Service = service,
-            Checks = checks,
+            Checks = Concat(nodeChecks, own),
         };
+    }
+
+    /// <summary>The checks of a node that belong to no service. Instances without checks of their own share the array.</summary>
+    public static HealthCheck[] NodeChecks(StoreView view, string peer, string node)
+    {
+        Span<byte> buffer = stackalloc byte[KeyWriter.StackSize];
+        return Concat([], Schema.ChecksByService.Prefix(view, Keys.In(buffer, peer, node, "")));
+    }
+
+    private static HealthCheck[] Concat(HealthCheck[] first, TableCursor<HealthCheck> more)
+    {
+        // Counted first, so that the array is allocated once. A cursor that has not moved can be copied.
+        var checks = first;
+        Array.Resize(ref checks, first.Length + CountOf(more));
+        for (var at = first.Length; more.MoveNext(); at++)
+        {
+            checks[at] = more.Current;
+        }
+
+        return checks;
     }
 
     private static int CountOf(TableCursor<HealthCheck> checks)
