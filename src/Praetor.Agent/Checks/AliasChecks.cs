@@ -57,11 +57,17 @@ internal sealed class AliasChecks(
 
     private void Update(LocalView view)
     {
+        if (!view.AliasChecks.Any())
+        {
+            return;
+        }
+
+        var ofNode = AliasHealth.FailureOfNode(view, InnerResultOf);
         foreach (var entry in view.AliasChecks)
         {
             var found = IsRemote(entry)
                 ? RemoteResultOf(entry)
-                : AliasHealth.ResultOf(view, entry.Check.CheckID, TypeOf(entry), InnerResultOf);
+                : AliasHealth.ResultOf(view, entry.Check.CheckID, TypeOf(entry), ofNode, InnerResultOf);
             if (found is { } result)
             {
                 runner.Publish(entry.Check.CheckID, entry.Registration, result.Status, result.Output, runner.Now);

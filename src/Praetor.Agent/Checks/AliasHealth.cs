@@ -8,63 +8,33 @@ namespace Praetor.Agent.Checks;
 internal static class AliasHealth
 {
     /// <summary>
-    /// The result of an alias check of this node: the worst status of the service's checks and the node's. An alias check among them
-    /// counts with the checks that it aliases, and not with its own latest result: two that alias each other would never recover, and
-    /// would add to each other's output in every round. Each check counts once, so that the search ends.
+    /// The worst result among the checks of this node that belong to no service; null if all pass. It counts for every alias of this node,
+    /// and is computed once for all of them: each alias check without a service is itself one of these checks.
     /// </summary>
-    /// <remarks>An alias of another node is the exception: <paramref name="remote"/> gives its result, and null for one of this node.</remarks>
+    /// <param name="view">The agent's services and checks.</param>
+    /// <param name="remote">Gives the result of an alias of another node, and null for one of this node.</param>
+    public static ProbeResult? FailureOfNode(LocalView view, Func<CheckEntry, ProbeResult?> remote) =>
+        FailureOf(view, new CheckType(), owners: [], remote);
+
+    /// <summary>The result of an alias check of this node: the worst status of the service's checks and the node's.</summary>
+    /// <param name="view">The agent's services and checks.</param>
+    /// <param name="aliasId">The alias check.</param>
+    /// <param name="type">What it aliases.</param>
+    /// <param name="ofNode">The <see cref="FailureOfNode"/> of this view.</param>
+    /// <param name="remote">Gives the result of an alias of another node, and null for one of this node.</param>
     public static ProbeResult ResultOf(
         LocalView view,
         string aliasId,
         CheckType type,
-        Func<CheckEntry, ProbeResult?>? remote = null
+        ProbeResult? ofNode,
+        Func<CheckEntry, ProbeResult?> remote
     )
     {
-        ProbeResult? warning = null;
-        var hasChecks = false;
-        var owners = new HashSet<string>(StringComparer.Ordinal);
-        var aliases = new Queue<(CheckType Type, string Prefix)>([(type, "")]);
-        while (aliases.TryDequeue(out var alias))
-        {
-            var serviceId = alias.Type.AliasService;
-            if (serviceId.Length > 0 && view.Service(serviceId) is null)
-            {
-                return Missing(alias.Type, alias.Prefix);
-            }
-
-            // The checks of the service and of the node, unless they were read for an earlier alias.
-            foreach (var entry in new[] { serviceId, "" }.Where(owners.Add).SelectMany(view.ChecksOf))
-            {
-                var check = entry.Check;
-                if (check.CheckID == aliasId)
-                {
-                    continue;
-                }
-
-                hasChecks = true;
-                if (entry is { IsAlias: true, Type: { } inner })
-                {
-                    if (remote?.Invoke(entry) is not { } result)
-                    {
-                        aliases.Enqueue((inner, PrefixOf(alias.Prefix, check)));
-                        continue;
-                    }
-
-                    check = check with { Status = result.Status, Output = result.Output };
-                }
-
-                if (check.Status == HealthStatus.Critical)
-                {
-                    return Failing(alias.Prefix, check);
-                }
-                else if (check.Status == HealthStatus.Warning)
-                {
-                    warning ??= Failing(alias.Prefix, check);
-                }
-            }
-        }
-
-        return warning ?? Passing(hasChecks);
+        // The service's failure wins over an equal one of the node, which may have been found through this very alias.
+        var ofService = FailureOf(view, type, owners: [""], remote);
+        var isNodeWorse = ofNode?.Status == HealthStatus.Critical && ofService?.Status != HealthStatus.Critical;
+        var failure = isNodeWorse ? ofNode : ofService ?? ofNode;
+        return failure ?? Passing(view.ChecksFor(type.AliasService).Any(it => it.Check.CheckID != aliasId));
     }
 
     /// <summary>The result of an alias check of another node, whose alias checks count with their latest results.</summary>
@@ -86,6 +56,57 @@ internal static class AliasHealth
                 is { } failing
             ? Failing(prefix: "", failing)
             : Passing(checks.Count > 0);
+    }
+
+    /// <summary>
+    /// The worst result among the checks of the aliased service, or of the node if there is none; null if all pass. An alias check among
+    /// them counts with the checks that it aliases, and not with its own latest result: two that alias each other would never recover, and
+    /// would add to each other's output in every round. Each check counts once, so that the search ends.
+    /// </summary>
+    /// <remarks><paramref name="owners"/> has the services whose checks are counted already, and the empty ID for the node.</remarks>
+    private static ProbeResult? FailureOf(
+        LocalView view,
+        CheckType type,
+        HashSet<string> owners,
+        Func<CheckEntry, ProbeResult?> remote
+    )
+    {
+        ProbeResult? warning = null;
+        var aliases = new Queue<(CheckType Type, string Prefix)>([(type, "")]);
+        while (aliases.TryDequeue(out var alias))
+        {
+            var serviceId = alias.Type.AliasService;
+            if (serviceId.Length > 0 && view.Service(serviceId) is null)
+            {
+                return Missing(alias.Type, alias.Prefix);
+            }
+
+            foreach (var entry in owners.Add(serviceId) ? view.ChecksOf(serviceId) : [])
+            {
+                var check = entry.Check;
+                if (entry is { IsAlias: true, Type: { } inner })
+                {
+                    if (remote(entry) is not { } result)
+                    {
+                        aliases.Enqueue((inner, PrefixOf(alias.Prefix, check)));
+                        continue;
+                    }
+
+                    check = check with { Status = result.Status, Output = result.Output };
+                }
+
+                if (check.Status == HealthStatus.Critical)
+                {
+                    return Failing(alias.Prefix, check);
+                }
+                else if (check.Status == HealthStatus.Warning)
+                {
+                    warning ??= Failing(alias.Prefix, check);
+                }
+            }
+        }
+
+        return warning;
     }
 
     private static ProbeResult Missing(CheckType type, string prefix) =>

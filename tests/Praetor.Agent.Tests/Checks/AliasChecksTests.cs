@@ -16,32 +16,26 @@ public sealed class AliasChecksTests
     public void An_alias_of_an_unknown_service_is_critical() =>
         Assert.Equal(
             new ProbeResult(HealthStatus.Critical, "Service web could not be found on node "),
-            AliasHealth.ResultOf(LocalView.Empty, "alias", AliasOfWeb)
+            ResultOf(LocalView.Empty, "alias", AliasOfWeb)
         );
 
     [Fact]
     public void An_alias_is_as_bad_as_the_worst_check_of_the_service_or_the_node()
     {
         var view = LocalView.Empty.With(new ServiceEntry { Service = AntiEntropySimulation.Service("web") });
-        Assert.Equal(
-            new ProbeResult(HealthStatus.Passing, "No checks found."),
-            AliasHealth.ResultOf(view, "alias", AliasOfWeb)
-        );
+        Assert.Equal(new ProbeResult(HealthStatus.Passing, "No checks found."), ResultOf(view, "alias", AliasOfWeb));
 
         view = With(view, "web-check", "web", HealthStatus.Passing);
-        Assert.Equal(
-            new ProbeResult(HealthStatus.Passing, "All checks passing."),
-            AliasHealth.ResultOf(view, "alias", AliasOfWeb)
-        );
+        Assert.Equal(new ProbeResult(HealthStatus.Passing, "All checks passing."), ResultOf(view, "alias", AliasOfWeb));
 
         view = With(view, "other-check", "other", HealthStatus.Critical);
         view = With(view, "node-check", "", HealthStatus.Warning);
-        Assert.Equal(HealthStatus.Warning, AliasHealth.ResultOf(view, "alias", AliasOfWeb).Status);
+        Assert.Equal(HealthStatus.Warning, ResultOf(view, "alias", AliasOfWeb).Status);
 
         view = With(view, "web-check", "web", HealthStatus.Critical);
         Assert.Equal(
             new ProbeResult(HealthStatus.Critical, "Aliased check \"web-check\" failing: "),
-            AliasHealth.ResultOf(view, "alias", AliasOfWeb)
+            ResultOf(view, "alias", AliasOfWeb)
         );
     }
 
@@ -49,8 +43,24 @@ public sealed class AliasChecksTests
     public void An_alias_that_belongs_to_the_node_does_not_hold_itself_down()
     {
         var view = LocalView.Empty.With(new ServiceEntry { Service = AntiEntropySimulation.Service("web") });
-        view = With(view, "alias", "", HealthStatus.Critical);
-        Assert.Equal(HealthStatus.Passing, AliasHealth.ResultOf(view, "alias", AliasOfWeb).Status);
+        view = WithResult(WithAlias(view, "alias", "", "web"), "alias", HealthStatus.Critical, "");
+        Assert.Equal(new ProbeResult(HealthStatus.Passing, "No checks found."), ResultOf(view, "alias", AliasOfWeb));
+    }
+
+    [Theory]
+    [InlineData(HealthStatus.Warning, HealthStatus.Critical, "node-check")]
+    [InlineData(HealthStatus.Critical, HealthStatus.Warning, "web-check")]
+    [InlineData(HealthStatus.Warning, HealthStatus.Warning, "web-check")]
+    [InlineData(HealthStatus.Critical, HealthStatus.Critical, "web-check")]
+    public void An_alias_names_a_check_of_the_node_only_if_it_is_worse(string ofService, string ofNode, string named)
+    {
+        var view = LocalView.Empty.With(new ServiceEntry { Service = AntiEntropySimulation.Service("web") });
+        view = WithAlias(view, "alias", "", "web");
+        view = With(With(view, "web-check", "web", ofService), "node-check", "", ofNode);
+        Assert.Equal(
+            new ProbeResult(StateOf(view, named).Status, $"Aliased check \"{named}\" failing: "),
+            ResultOf(view, "alias", AliasOfWeb)
+        );
     }
 
     /// <summary>Each counted the other, so that both stayed critical and their outputs grew with every round.</summary>
@@ -94,7 +104,7 @@ public sealed class AliasChecksTests
                 HealthStatus.Critical,
                 "Aliased check \"inner\" failing: Service gone could not be found on node "
             ),
-            AliasHealth.ResultOf(view, "alias", AliasOfWeb)
+            ResultOf(view, "alias", AliasOfWeb)
         );
     }
 
@@ -134,9 +144,12 @@ public sealed class AliasChecksTests
         view = With(WithAlias(view, "z", "", "db"), "db-check", "db", HealthStatus.Critical);
         Assert.Equal(
             new ProbeResult(HealthStatus.Critical, "Aliased check \"z\" failing: Aliased check \"db-check\" failing: "),
-            AliasHealth.ResultOf(view, "a0", AliasOfWeb)
+            ResultOf(view, "a0", AliasOfWeb)
         );
     }
+
+    private static ProbeResult ResultOf(LocalView view, string id, CheckType type) =>
+        AliasHealth.ResultOf(view, id, type, AliasHealth.FailureOfNode(view, static _ => null), static _ => null);
 
     private static LocalView With(LocalView view, string id, string serviceId, string status) =>
         view.With(new CheckEntry { Check = AntiEntropySimulation.Check(id, serviceId, status) });
@@ -157,9 +170,7 @@ public sealed class AliasChecksTests
     private static LocalView Updated(LocalView view) =>
         view
             .LiveChecks.Where(static entry => entry.Type is not null)
-            .Select(entry =>
-                (entry.Check.CheckID, Result: AliasHealth.ResultOf(view, entry.Check.CheckID, entry.Type!))
-            )
+            .Select(entry => (entry.Check.CheckID, Result: ResultOf(view, entry.Check.CheckID, entry.Type!)))
             .Aggregate(view, static (rest, it) => WithResult(rest, it.CheckID, it.Result.Status, it.Result.Output));
 
     private static ProbeResult StateOf(LocalView view, string id) =>
