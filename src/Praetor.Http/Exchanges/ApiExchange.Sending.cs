@@ -7,7 +7,7 @@ using Praetor.Model.Json;
 namespace Praetor.Http.Exchanges;
 
 // How an answer's bytes are sent. Whatever a client asks for and however slowly it reads, its connection holds at most one part
-// here and Kestrel's response buffer.
+// here and what is being sent: in SocketOutput, or with TLS in Kestrel's response buffer.
 internal sealed partial class ApiExchange
 {
     /// <summary>Shorter answers are not compressed, as in Consul.</summary>
@@ -16,7 +16,7 @@ internal sealed partial class ApiExchange
     /// <summary>A longer answer is sent in parts, without Content-Length.</summary>
     private const int PartLength = 64 * 1024;
 
-    /// <summary>Kestrel copies what it is given: this is how much of a long answer it gets at a time. With the headers it fits 64 KiB.</summary>
+    /// <summary>The connection's output copies what it is given: this is how much of a long answer it gets at a time. With the headers it fits 64 KiB.</summary>
     private const int SliceLength = 60 * 1024;
 
     /// <summary>How long a client may take for a slice.</summary>
