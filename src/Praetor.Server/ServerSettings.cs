@@ -2,6 +2,7 @@ using Praetor.Acl.Tokens;
 using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
 using Praetor.Server.Requests;
 
 namespace Praetor.Server;
@@ -46,11 +47,8 @@ public sealed record ServerSettings
             ServerStabilizationTime = GoDuration.FromSeconds(10),
         };
 
-    /// <summary>How long a blocking query waits if the client gives no time.</summary>
-    public TimeSpan QueryTimeDefault { get; init; } = TimeSpan.FromSeconds(300);
-
-    /// <summary>How long a blocking query waits at most.</summary>
-    public TimeSpan QueryTimeMax { get; init; } = TimeSpan.FromSeconds(600);
+    /// <summary>How long a blocking query waits if the client gives no time, and at most.</summary>
+    public WaitSettings QueryWaits { get; init; } = new(TimeSpan.FromSeconds(300), TimeSpan.FromSeconds(600));
 
     /// <summary>The shortest time to live of a session.</summary>
     public TimeSpan SessionTtlMin { get; init; } = TimeSpan.FromSeconds(10);

@@ -2,6 +2,7 @@ using System.Net;
 using Praetor.Agent.Configuration.Build;
 using Praetor.Agent.Configuration.Keys;
 using Praetor.Foundation.Text;
+using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.Configuration;
 
@@ -40,6 +41,9 @@ public sealed record HttpConfig
 
     /// <summary>How long a blocking query may wait at most.</summary>
     public required GoDuration MaxQueryTime { get; init; }
+
+    /// <summary><see cref="DefaultQueryTime"/> and <see cref="MaxQueryTime"/>, for the code that waits.</summary>
+    public WaitSettings QueryWaits => new(DefaultQueryTime.ToTimeSpan(), MaxQueryTime.ToTimeSpan());
 
     /// <summary>Whether ?cached is honoured.</summary>
     public required bool UseCache { get; init; }

@@ -136,22 +136,11 @@ public sealed class ServiceViews(
     private ServerAddress? ServerOf(int failures) =>
         servers() is { Count: > 0 } alive ? alive[failures % alive.Count] : null;
 
-    /// <summary>As a server waits: within the configured limits, and up to a sixteenth longer.</summary>
     private TimeSpan WaitOf(ServiceSpecificRequest request)
     {
-        var requested = request.MaxQueryTime.ToTimeSpan();
-        var wait =
-            requested <= TimeSpan.Zero ? settings.Default
-            : requested > settings.Max ? settings.Max
-            : requested;
         lock (_gate)
         {
-            return wait + (wait / 16 * random.NextDouble());
+            return WaitSettings.WithJitter(settings.Limit(request.MaxQueryTime), random.NextDouble());
         }
     }
 }
-
-/// <summary>How long queries wait.</summary>
-/// <param name="Default">Those that do not say how long (<c>default_query_time</c>).</param>
-/// <param name="Max">Those that say more than this (<c>max_query_time</c>).</param>
-public readonly record struct WaitSettings(TimeSpan Default, TimeSpan Max);

@@ -89,7 +89,7 @@ internal sealed class EventEndpoints(ApiSettings settings, ApiAgent peers)
                 await peers.Agent.Events.ListAsync(
                     it => IsNamed(it) && CanRead(authorizer, it),
                     options.MinIndex,
-                    WaitOf(options),
+                    peers.Agent.Config.Http.QueryWaits.Limit(options.WaitMax),
                     ended
                 )
         );
@@ -111,11 +111,4 @@ internal sealed class EventEndpoints(ApiSettings settings, ApiAgent peers)
 
     private static bool CanRead(Authorizer rights, UserEvent it) =>
         rights.Allows(AclResource.Event, AclAccess.Read, it.Name);
-
-    private TimeSpan WaitOf(ReadOptions options)
-    {
-        var http = peers.Agent.Config.Http;
-        var wanted = options.WaitMax.Nanoseconds > 0 ? options.WaitMax : http.DefaultQueryTime;
-        return (wanted.Nanoseconds < http.MaxQueryTime.Nanoseconds ? wanted : http.MaxQueryTime).ToTimeSpan();
-    }
 }

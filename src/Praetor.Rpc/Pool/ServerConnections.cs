@@ -188,8 +188,7 @@ public sealed partial class ServerConnections(
         }
 
         var wait = asked.ToTimeSpan() > TimeSpan.Zero ? asked.ToTimeSpan() : WaitDefault;
-        // The server adds up to a sixteenth.
-        return CallTimeout + wait + (wait / 16);
+        return CallTimeout + WaitSettings.WithJitter(wait, share: 1);
     }
 
     private Call BeginCall(ServerAddress server, bool waits)

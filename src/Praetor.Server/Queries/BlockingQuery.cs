@@ -193,20 +193,11 @@ internal sealed partial class BlockingQuery(
         );
     }
 
-    /// <summary>
-    /// The requested wait time within the configured limits, plus a random part of up to a sixteenth, so that clients which
-    /// began to wait together do not all return together.
-    /// </summary>
     private TimeSpan WaitOf(QueryOptions options)
     {
-        var requested = options.MaxQueryTime.ToTimeSpan();
-        var wait =
-            requested <= TimeSpan.Zero ? settings.QueryTimeDefault
-            : requested > settings.QueryTimeMax ? settings.QueryTimeMax
-            : requested;
         lock (_randomLock)
         {
-            return wait + (wait / 16 * random.NextDouble());
+            return WaitSettings.WithJitter(settings.QueryWaits.Limit(options.MaxQueryTime), random.NextDouble());
         }
     }
 

@@ -74,7 +74,7 @@ internal sealed class ClientRole : IAgentRole
             _link,
             () => _link.Servers,
             _grpcClient,
-            new WaitSettings(config.Http.DefaultQueryTime.ToTimeSpan(), config.Http.MaxQueryTime.ToTimeSpan()),
+            config.Http.QueryWaits,
             new Random(),
             TimeProvider.System,
             loggers.CreateLogger<ServiceViews>()

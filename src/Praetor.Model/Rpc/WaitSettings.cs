@@ -1,0 +1,23 @@
+using Praetor.Foundation.Text;
+
+namespace Praetor.Model.Rpc;
+
+/// <summary>How long blocking queries wait, at servers and at agents that answer them on their own.</summary>
+/// <param name="Default">Those that do not say how long (<c>default_query_time</c>).</param>
+/// <param name="Max">Those that say more than this (<c>max_query_time</c>).</param>
+public readonly record struct WaitSettings(TimeSpan Default, TimeSpan Max)
+{
+    /// <summary>The requested wait time within the limits.</summary>
+    public TimeSpan Limit(GoDuration requested)
+    {
+        var wait = requested.ToTimeSpan();
+        return wait <= TimeSpan.Zero ? Default
+            : wait > Max ? Max
+            : wait;
+    }
+
+    /// <summary>A wait time plus up to a sixteenth, so that clients which began to wait together do not all return together.</summary>
+    /// <param name="wait">The wait time.</param>
+    /// <param name="share">How much of the sixteenth is added, from 0 to 1.</param>
+    public static TimeSpan WithJitter(TimeSpan wait, double share) => wait + (wait / 16 * share);
+}
