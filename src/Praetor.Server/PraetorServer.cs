@@ -10,52 +10,33 @@ using Praetor.Foundation.Storage;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Model.ConfigEntries;
-using Praetor.Model.Coordinates;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
 using Praetor.Model.Subscriptions;
-using Praetor.Server.Acl;
-using Praetor.Server.Acl.Login;
-using Praetor.Server.Acl.Objects;
 using Praetor.Server.Acl.Replication;
-using Praetor.Server.Acl.Resolution;
-using Praetor.Server.Autopilot;
-using Praetor.Server.Commands;
 using Praetor.Server.ConfigEntries;
 using Praetor.Server.Coordinates;
 using Praetor.Server.Group;
 using Praetor.Server.Leadership;
-using Praetor.Server.Methods;
-using Praetor.Server.PreparedQueries;
-using Praetor.Server.Queries;
 using Praetor.Server.Requests;
-using Praetor.Server.Snapshots;
-using Praetor.Server.Subscriptions;
 using Praetor.Server.Verification;
-using Praetor.State;
 
 namespace Praetor.Server;
 
 /// <summary>A server: the replicated state, the methods that read and change it, and the leader's duties.</summary>
 public sealed partial class PraetorServer : IAsyncDisposable
 {
+    private readonly ServerParts _parts;
     private readonly RaftNode _raft;
     private readonly RequestLimiter _limits;
-    private readonly StateStore _store = new();
     private readonly LeaderLoop _leaderLoop;
     private readonly CoordinateLoop _coordinateLoop;
     private readonly GroupBootstrap _founder;
     private readonly GroupLoop _groupLoop;
-    private readonly BlockingQuery _queries;
-    private readonly ServerMetrics _metrics;
-    private readonly LeaderInbox _inbox = new();
-    private readonly SessionRenewals _renewals = new();
     private readonly ConfigEntryBootstrap _bootstrapEntries;
     private readonly EntryReplication _entryReplication;
     private readonly AclReplication _aclReplication;
-    private readonly UnappliedChanges _unappliedAcls;
-    private readonly StateHashes _hashes = new();
     private readonly LogVerifier _verifier;
     private readonly CancellationTokenSource _leaving = new();
     private readonly string _datacenter;
@@ -67,266 +48,24 @@ public sealed partial class PraetorServer : IAsyncDisposable
     public PraetorServer(ServerSettings settings, RaftOptions raftOptions, ServerSeams seams)
     {
         (_datacenter, _logger) = (settings.Datacenter, seams.Loggers.CreateLogger<PraetorServer>());
-        var directory = new ServerDirectory(seams.Lan, seams.Wan, settings.Datacenter);
-        var lockDelays = new LockDelays(seams.Time);
-        _metrics = new ServerMetrics(seams.Meters, settings.Datacenter, seams.Time);
-        _raft = new RaftNode(
-            raftOptions,
-            new RaftSeams
-            {
-                Disk = seams.Disk,
-                Machine = new ServerStateMachine(
-                    _store,
-                    lockDelays,
-                    _hashes,
-                    _metrics.Commands,
-                    seams.Loggers.CreateLogger<ServerStateMachine>()
-                ),
-                Time = seams.Time,
-                Random = seams.Random,
-                Threads = seams.Threads,
-                Loggers = seams.Loggers,
-                Dialer = seams.RaftDialer,
-                Peers = directory,
-                Meters = seams.Meters,
-            }
-        );
-        var forwarding = new RequestForwarding(
-            directory,
-            seams.Remote,
-            _raft,
-            settings.Datacenter,
-            _metrics.Requests,
-            seams.Time,
-            _leaving.Token
-        );
-        _unappliedAcls = new UnappliedChanges(_raft, settings);
-        var tokens = Tokens = new TokenResolver(
-            settings.Acl,
-            new TokenSeams
-            {
-                NodeName = settings.NodeName,
-                Datacenter = settings.Datacenter,
-                State = new AclState(
-                    _store,
-                    _raft,
-                    new NewTokenWait(_store, forwarding, settings, seams.Time),
-                    _unappliedAcls,
-                    settings,
-                    seams.Time
-                ),
-                Servers = new PrimaryLink(forwarding, settings),
-                ServersDatacenter = settings.PrimaryDatacenter,
-                AgentTokens = seams.AgentTokens,
-                Time = seams.Time,
-                Loggers = seams.Loggers,
-                Meters = seams.Meters,
-            }
-        );
-        var proposals = new Proposals(_raft);
-        _queries = new BlockingQuery(
-            _store,
-            _raft,
-            settings,
-            seams.Time,
-            new Random(seams.Random.Next()),
-            seams.Loggers.CreateLogger<BlockingQuery>(),
-            _metrics.Queries,
-            _leaving.Token
-        );
-        var methods = new MethodTable(_metrics.Methods);
-        new StatusMethods(_raft).AddTo(methods);
-        new KvsMethods(proposals, _queries, lockDelays, settings.Acl).AddTo(methods);
-        new SessionMethods(proposals, _queries, _store, _renewals, settings, seams.Ids).AddTo(methods);
-        new TxnMethods(proposals, _queries, _store, lockDelays, settings).AddTo(methods);
-        new CatalogReadMethods(_queries, _store, directory, settings, seams.Servers, _metrics.Lookups).AddTo(methods);
-        new CatalogWriteMethods(proposals, _store).AddTo(methods);
-        new HealthMethods(_queries, settings).AddTo(methods);
-        new DumpMethods(_queries).AddTo(methods);
-        new OverviewMethods(_store, seams.Time).AddTo(methods);
-        new DiscoveryChainMethods(_queries, settings).AddTo(methods);
-        var pending = new PendingCoordinates(settings.CoordinateBatchSize * settings.CoordinateBatchesMax);
-        new CoordinateMethods(pending, _queries, seams.Servers).AddTo(methods);
-        new EventMethods(seams.Lan, _raft).AddTo(methods);
-        new KeyringMethods(seams.Lan, seams.Wan, directory, forwarding, settings).AddTo(methods);
-        new ConfigEntryMethods(proposals, _queries, _store, forwarding, settings).AddTo(methods);
-        new PreparedQueryMethods(proposals, _queries, _store, seams.Ids).AddTo(methods);
-        new QueryExecutionMethods(
-            _queries,
-            tokens,
-            new QueryLookup(settings, new Random(seams.Random.Next())),
-            new QueryFailover(
-                directory,
-                forwarding,
-                seams.Servers,
-                settings,
-                seams.Loggers.CreateLogger<QueryFailover>()
-            )
-        ).AddTo(methods);
-        var callers = new CallerRights(tokens, _store);
-        var aclMethods = new AclMethodTable(methods, settings);
-        AuthorizeMethod.AddTo(aclMethods);
-        new TokenReadMethods(_queries, _store, callers, _unappliedAcls, settings, seams.Time).AddTo(aclMethods);
-        var acl = new AclObjects(proposals, _store, settings, seams);
-        acl.AddTo(aclMethods, _queries, _raft);
-        new AclLogin(proposals, _store, settings, seams).AddTo(aclMethods, _queries, acl.Writer, _raft);
-        _aclReplication = new AclReplication(
-            new ReplicationRounds(
-                _store,
-                proposals,
-                new PrimaryLink(forwarding, settings),
-                tokens.AgentTokens,
-                settings
-            ),
-            _raft,
-            settings,
-            _metrics,
-            seams.Time,
-            seams.Loggers.CreateLogger<AclReplication>()
-        );
-        _aclReplication.AddTo(methods);
-        _limits = new RequestLimiter(
-            _raft,
-            _metrics.Requests,
-            seams.Time,
-            seams.Loggers.CreateLogger<RequestLimiter>()
-        );
-        _limits.Apply(settings.RequestLimits);
-        var path = new RequestPath(methods, callers, _raft, forwarding, settings, seams.Time, _leaving.Token);
-        Link = new IncomingLink(path, _limits, _raft, _metrics.Requests, IncomingLink.Internal);
-        RemoteLink = new IncomingLink(path, _limits, _raft, _metrics.Requests, IncomingLink.Remote);
-        var feeds = new InstanceFeeds(seams.Time);
-        _store.Observer = feeds;
-        Subscriptions = new ServiceSubscriptions(
-            _store,
-            feeds,
-            tokens,
-            _raft,
-            forwarding,
-            seams.RemoteSubscriptions,
-            settings,
-            seams.Time,
-            seams.Loggers.CreateLogger<ServiceSubscriptions>(),
-            _leaving.Token
-        );
-        var local = raftOptions.LocalId;
-        var progress = new ProgressReader(_raft, local, directory, seams.Remote, settings, seams.Time);
-        var autopilot = new AutopilotDuty(
-            _raft,
-            local,
-            seams.Lan,
-            _store,
-            progress,
-            _metrics.Leadership,
-            seams.Time,
-            seams.Loggers.CreateLogger<AutopilotDuty>()
-        );
-        _metrics.Observe(_store, _raft, seams.Lan, autopilot);
-        new OperatorMethods(_raft, _store, proposals, directory, progress, autopilot).AddTo(methods);
-        new StateHashMethods(_raft, local, proposals, _hashes, directory, seams.Remote, seams.Time).AddTo(methods);
-        LogChecksums.AddTo(methods, _raft);
-        _verifier = new LogVerifier(_raft, _store, directory, settings, seams, _metrics.Verifier);
-        new UsageMethods(_queries, directory, forwarding, settings).AddTo(methods);
-        _groupLoop = new GroupLoop(
-            _raft,
-            seams.Lan,
-            new GroupReconciler(_raft, local, seams.Remote, settings, seams.Loggers.CreateLogger<GroupReconciler>()),
-            autopilot,
-            settings,
-            seams.Time
-        );
-        _founder = new GroupBootstrap(
-            _raft,
-            local,
-            seams.Lan,
-            seams.Remote,
-            settings,
-            seams.Time,
-            seams.Loggers.CreateLogger<GroupBootstrap>()
-        );
-        Snapshots = new SnapshotMethods(
-            _raft,
-            tokens,
-            new RemoteSnapshots(
-                seams.SnapshotDialer,
-                request =>
-                    request.Datacenter.Length > 0 && request.Datacenter != settings.Datacenter
-                        ? forwarding.ServersOf(request.Datacenter)
-                        : forwarding.Leader()
-            ),
-            settings,
-            seams.Time,
-            _inbox.Wake
-        );
-        _entryReplication = new EntryReplication(
-            _raft,
-            _store,
-            proposals,
-            forwarding,
-            settings,
-            seams.AgentTokens,
-            _metrics.Replication,
-            seams.Time,
-            seams.Loggers.CreateLogger<EntryReplication>()
-        );
-        _bootstrapEntries = new ConfigEntryBootstrap(
-            _store,
-            proposals,
-            settings,
-            seams.Loggers.CreateLogger<ConfigEntryBootstrap>()
-        );
-        var duties = new LeaderDuties(
-            _raft,
-            _store,
-            proposals,
-            acl,
-            new SessionExpiry(
-                _store,
-                proposals,
-                _renewals,
-                settings,
-                _metrics.Leadership,
-                seams.Loggers.CreateLogger<SessionExpiry>()
-            ),
-            _bootstrapEntries,
-            new MemberReconciler(
-                seams.Lan,
-                _store,
-                proposals,
-                settings,
-                _metrics.Leadership,
-                seams.Loggers.CreateLogger<MemberReconciler>()
-            ),
-            seams.Lan,
-            lockDelays,
-            settings,
-            _metrics.Leadership,
-            seams.Loggers.CreateLogger<LeaderDuties>()
-        );
-        _leaderLoop = new LeaderLoop(
-            _raft,
-            _inbox,
-            _renewals,
-            duties,
-            _groupLoop,
-            seams.Threads,
-            seams.Time,
-            seams.Loggers.CreateLogger<LeaderLoop>()
-        );
-        _coordinateLoop = new CoordinateLoop(
-            pending,
-            async (batch, cancellationToken) =>
-                (
-                    await proposals.ProposeListAsync<Coordinate, EmptyReply>(
-                        CommandType.CoordinateBatchUpdate,
-                        batch,
-                        cancellationToken
-                    )
-                ).Error,
-            settings,
-            seams.Time,
-            seams.Loggers.CreateLogger<CoordinateLoop>()
-        );
+        _parts = new ServerParts(settings, raftOptions, seams, _leaving.Token);
+        _raft = _parts.Raft;
+
+        _aclReplication = _parts.CreateAclReplication();
+        _entryReplication = _parts.CreateEntryReplication();
+        _verifier = _parts.CreateLogVerifier();
+        _coordinateLoop = _parts.CreateCoordinateLoop();
+        _founder = _parts.CreateGroupBootstrap();
+        _groupLoop = _parts.CreateGroupLoop();
+        _bootstrapEntries = _parts.CreateEntryBootstrap();
+        _leaderLoop = _parts.CreateLeaderLoop(_bootstrapEntries, _groupLoop);
+
+        _limits = _parts.CreateLimiter();
+        var path = _parts.CreateRequestPath(_aclReplication);
+        Link = new IncomingLink(path, _limits, _raft, _parts.Metrics.Requests, IncomingLink.Internal);
+        RemoteLink = new IncomingLink(path, _limits, _raft, _parts.Metrics.Requests, IncomingLink.Remote);
+        Subscriptions = _parts.CreateSubscriptions();
+        Snapshots = _parts.CreateSnapshotMethods();
     }
 
     /// <summary>Sends requests of the agent in the same process to this server.</summary>
@@ -336,7 +75,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     public IServerLink RemoteLink { get; }
 
     /// <summary>Resolves tokens from this server's state, also for the agent in the same process.</summary>
-    public TokenResolver Tokens { get; }
+    public TokenResolver Tokens => _parts.Tokens;
 
     /// <summary>Replaces the limits of how many requests this server takes. From any thread.</summary>
     public void LimitRequests(RequestLimits limits) => _limits.Apply(limits);
@@ -351,7 +90,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     public void BootstrapEntries(IReadOnlyList<ConfigEntry> entries)
     {
         _bootstrapEntries.Replace(entries);
-        _inbox.Wake();
+        _parts.Inbox.Wake();
     }
 
     /// <summary>Answers those who follow the health of services.</summary>
@@ -368,7 +107,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     public async ValueTask StartAsync(CancellationToken cancellationToken)
     {
         await _raft.StartAsync(cancellationToken);
-        _unappliedAcls.Load();
+        _parts.UnappliedAcls.Load();
     }
 
     /// <summary>Starts the server's loops; they run until stopping.</summary>
@@ -381,7 +120,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
         background.Run("config-entries", _entryReplication.RunAsync, stopping);
         _aclReplication.Run(background, stopping);
         background.Run("bootstrap", _founder.RunAsync, stopping);
-        background.Run("state-hash", _hashes.RunAsync, stopping);
+        background.Run("state-hash", _parts.Hashes.RunAsync, stopping);
         background.Run("log-verifier", _verifier.RunAsync, stopping);
         background.Run("raft group", _groupLoop.RunAsync, stopping);
     }
@@ -402,7 +141,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
             LogServerJoined(_logger, server.Name, server.Address, server.Datacenter);
         }
 
-        _inbox.Wake();
+        _parts.Inbox.Wake();
         _groupLoop.Wake();
     }
 
@@ -428,7 +167,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     {
         await _raft.DisposeAsync();
         Tokens.Dispose();
-        _metrics.Dispose();
+        _parts.Metrics.Dispose();
         _leaving.Dispose();
     }
 

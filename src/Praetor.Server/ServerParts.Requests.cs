@@ -1,0 +1,107 @@
+using Praetor.Model.Snapshots;
+using Praetor.Server.Acl;
+using Praetor.Server.Acl.Login;
+using Praetor.Server.Acl.Replication;
+using Praetor.Server.Acl.Resolution;
+using Praetor.Server.Methods;
+using Praetor.Server.PreparedQueries;
+using Praetor.Server.Requests;
+using Praetor.Server.Snapshots;
+using Praetor.Server.Subscriptions;
+using Praetor.Server.Verification;
+
+namespace Praetor.Server;
+
+// The parts that answer requests.
+internal sealed partial class ServerParts
+{
+    public RequestLimiter CreateLimiter()
+    {
+        var limiter = new RequestLimiter(Raft, Metrics.Requests, _seams.Time, Logger<RequestLimiter>());
+        limiter.Apply(_settings.RequestLimits);
+        return limiter;
+    }
+
+    public RequestPath CreateRequestPath(AclReplication aclReplication)
+    {
+        var methods = new MethodTable(Metrics.Methods);
+        var callers = new CallerRights(Tokens, _store);
+        AddStoreMethods(methods);
+        AddDiscoveryMethods(methods);
+        AddClusterMethods(methods);
+        AddAclMethods(new AclMethodTable(methods, _settings), callers);
+        aclReplication.AddTo(methods);
+        return new RequestPath(methods, callers, Raft, _forwarding, _settings, _seams.Time, _leaving);
+    }
+
+    private void AddStoreMethods(MethodTable methods)
+    {
+        new KvsMethods(_proposals, _queries, _lockDelays, _settings.Acl).AddTo(methods);
+        new SessionMethods(_proposals, _queries, _store, _renewals, _settings, _seams.Ids).AddTo(methods);
+        new TxnMethods(_proposals, _queries, _store, _lockDelays, _settings).AddTo(methods);
+        new ConfigEntryMethods(_proposals, _queries, _store, _forwarding, _settings).AddTo(methods);
+    }
+
+    private void AddDiscoveryMethods(MethodTable methods)
+    {
+        new CatalogReadMethods(_queries, _store, _directory, _settings, _seams.Servers, Metrics.Lookups).AddTo(methods);
+        new CatalogWriteMethods(_proposals, _store).AddTo(methods);
+        new HealthMethods(_queries, _settings).AddTo(methods);
+        new DumpMethods(_queries).AddTo(methods);
+        new OverviewMethods(_store, _seams.Time).AddTo(methods);
+        new DiscoveryChainMethods(_queries, _settings).AddTo(methods);
+        new CoordinateMethods(_coordinates, _queries, _seams.Servers).AddTo(methods);
+        new PreparedQueryMethods(_proposals, _queries, _store, _seams.Ids).AddTo(methods);
+        var failover = new QueryFailover(_directory, _forwarding, _seams.Servers, _settings, Logger<QueryFailover>());
+        new QueryExecutionMethods(_queries, Tokens, new QueryLookup(_settings, NewRandom()), failover).AddTo(methods);
+    }
+
+    private void AddClusterMethods(MethodTable methods)
+    {
+        new StatusMethods(Raft).AddTo(methods);
+        new EventMethods(_seams.Lan, Raft).AddTo(methods);
+        new KeyringMethods(_seams.Lan, _seams.Wan, _directory, _forwarding, _settings).AddTo(methods);
+        new OperatorMethods(Raft, _store, _proposals, _directory, _progress, _autopilot).AddTo(methods);
+        new StateHashMethods(Raft, _local, _proposals, Hashes, _directory, _seams.Remote, _seams.Time).AddTo(methods);
+        LogChecksums.AddTo(methods, Raft);
+        new UsageMethods(_queries, _directory, _forwarding, _settings).AddTo(methods);
+    }
+
+    private void AddAclMethods(AclMethodTable methods, CallerRights callers)
+    {
+        AuthorizeMethod.AddTo(methods);
+        new TokenReadMethods(_queries, _store, callers, UnappliedAcls, _settings, _seams.Time).AddTo(methods);
+        _acl.AddTo(methods, _queries, Raft);
+        new AclLogin(_proposals, _store, _settings, _seams).AddTo(methods, _queries, _acl.Writer, Raft);
+    }
+
+    public ServiceSubscriptions CreateSubscriptions()
+    {
+        var feeds = new InstanceFeeds(_seams.Time);
+        _store.Observer = feeds;
+        return new ServiceSubscriptions(
+            _store,
+            feeds,
+            Tokens,
+            Raft,
+            _forwarding,
+            _seams.RemoteSubscriptions,
+            _settings,
+            _seams.Time,
+            Logger<ServiceSubscriptions>(),
+            _leaving
+        );
+    }
+
+    public SnapshotMethods CreateSnapshotMethods()
+    {
+        var remote = new RemoteSnapshots(
+            _seams.SnapshotDialer,
+            request =>
+                request.Datacenter.Length > 0 && request.Datacenter != _settings.Datacenter
+                    ? _forwarding.ServersOf(request.Datacenter)
+                    : _forwarding.Leader()
+        );
+        return new SnapshotMethods(Raft, Tokens, remote, _settings, _seams.Time, Inbox.Wake);
+    }
+}

@@ -1,0 +1,132 @@
+using Microsoft.Extensions.Logging;
+using Praetor.Acl.Tokens;
+using Praetor.Consensus;
+using Praetor.Consensus.Driver;
+using Praetor.Server.Acl.Objects;
+using Praetor.Server.Acl.Resolution;
+using Praetor.Server.Autopilot;
+using Praetor.Server.Commands;
+using Praetor.Server.Coordinates;
+using Praetor.Server.Leadership;
+using Praetor.Server.Methods;
+using Praetor.Server.Queries;
+using Praetor.Server.Requests;
+using Praetor.Server.Verification;
+using Praetor.State;
+
+namespace Praetor.Server;
+
+/// <summary>
+/// Builds a server for <see cref="PraetorServer"/>, which starts and disposes the parts. This file has the parts that requests and loops
+/// share; the facets build the others from them, each once.
+/// </summary>
+internal sealed partial class ServerParts
+{
+    private readonly ServerSettings _settings;
+    private readonly ServerSeams _seams;
+    private readonly ServerId _local;
+    private readonly CancellationToken _leaving;
+    private readonly StateStore _store = new();
+    private readonly SessionRenewals _renewals = new();
+    private readonly ServerDirectory _directory;
+    private readonly LockDelays _lockDelays;
+    private readonly PendingCoordinates _coordinates;
+    private readonly Proposals _proposals;
+    private readonly RequestForwarding _forwarding;
+    private readonly BlockingQuery _queries;
+    private readonly AclObjects _acl;
+    private readonly ProgressReader _progress;
+    private readonly AutopilotDuty _autopilot;
+
+    /// <param name="settings">The server's part of the configuration.</param>
+    /// <param name="raftOptions">Raft's part of the configuration.</param>
+    /// <param name="seams">The disk, network, clock and so on that the server uses.</param>
+    /// <param name="leaving">Cancelled when the server is about to stop; ends the waits of requests.</param>
+    public ServerParts(ServerSettings settings, RaftOptions raftOptions, ServerSeams seams, CancellationToken leaving)
+    {
+        (_settings, _seams, _local, _leaving) = (settings, seams, raftOptions.LocalId, leaving);
+        _directory = new ServerDirectory(seams.Lan, seams.Wan, settings.Datacenter);
+        _lockDelays = new LockDelays(seams.Time);
+        _coordinates = new PendingCoordinates(settings.CoordinateBatchSize * settings.CoordinateBatchesMax);
+        Metrics = new ServerMetrics(seams.Meters, settings.Datacenter, seams.Time);
+        Raft = CreateRaft(raftOptions);
+        _proposals = new Proposals(Raft);
+        _forwarding = CreateForwarding();
+        UnappliedAcls = new UnappliedChanges(Raft, settings);
+        Tokens = CreateTokenResolver();
+        _queries = CreateQueries();
+        _acl = new AclObjects(_proposals, _store, settings, seams);
+        _progress = new ProgressReader(Raft, _local, _directory, seams.Remote, settings, seams.Time);
+        _autopilot = CreateAutopilot();
+        Metrics.Observe(_store, Raft, seams.Lan, _autopilot);
+    }
+
+    public ServerMetrics Metrics { get; }
+
+    public RaftNode Raft { get; }
+
+    public UnappliedChanges UnappliedAcls { get; }
+
+    public TokenResolver Tokens { get; }
+
+    public LeaderInbox Inbox { get; } = new();
+
+    public StateHashes Hashes { get; } = new();
+
+    private RaftNode CreateRaft(RaftOptions options) =>
+        new(
+            options,
+            new RaftSeams
+            {
+                Disk = _seams.Disk,
+                Machine = new ServerStateMachine(
+                    _store,
+                    _lockDelays,
+                    Hashes,
+                    Metrics.Commands,
+                    Logger<ServerStateMachine>()
+                ),
+                Time = _seams.Time,
+                Random = _seams.Random,
+                Threads = _seams.Threads,
+                Loggers = _seams.Loggers,
+                Dialer = _seams.RaftDialer,
+                Peers = _directory,
+                Meters = _seams.Meters,
+            }
+        );
+
+    private RequestForwarding CreateForwarding() =>
+        new(_directory, _seams.Remote, Raft, _settings.Datacenter, Metrics.Requests, _seams.Time, _leaving);
+
+    private TokenResolver CreateTokenResolver()
+    {
+        var newTokens = new NewTokenWait(_store, _forwarding, _settings, _seams.Time);
+        return new TokenResolver(
+            _settings.Acl,
+            new TokenSeams
+            {
+                NodeName = _settings.NodeName,
+                Datacenter = _settings.Datacenter,
+                State = new AclState(_store, Raft, newTokens, UnappliedAcls, _settings, _seams.Time),
+                Servers = new PrimaryLink(_forwarding, _settings),
+                ServersDatacenter = _settings.PrimaryDatacenter,
+                AgentTokens = _seams.AgentTokens,
+                Time = _seams.Time,
+                Loggers = _seams.Loggers,
+                Meters = _seams.Meters,
+            }
+        );
+    }
+
+    private BlockingQuery CreateQueries() =>
+        new(_store, Raft, _settings, _seams.Time, NewRandom(), Logger<BlockingQuery>(), Metrics.Queries, _leaving);
+
+    private AutopilotDuty CreateAutopilot() =>
+        new(Raft, _local, _seams.Lan, _store, _progress, Metrics.Leadership, _seams.Time, Logger<AutopilotDuty>());
+
+    private ILogger<T> Logger<T>() => _seams.Loggers.CreateLogger<T>();
+
+    /// <summary>A generator for one part: Random is not thread-safe, and Raft uses that of the seams.</summary>
+    private Random NewRandom() => new(_seams.Random.Next());
+}
