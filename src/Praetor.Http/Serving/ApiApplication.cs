@@ -58,6 +58,8 @@ internal sealed partial class ApiApplication(
             )
         {
             // The client disconnected while it sent its body or does not read its answer, or the agent has stopped waiting for it.
+            // Kestrel must not go on to read the rest of the body.
+            context.Abort();
         }
         catch (OperationCanceledException) when (context.Aborted.IsCancellationRequested)
         {
