@@ -75,6 +75,7 @@ internal sealed partial class ServerParts
             entries,
             new MemberReconciler(_seams.Lan, _store, _proposals, _settings, metrics, Logger<MemberReconciler>()),
             _seams.Lan,
+            _directory,
             _lockDelays,
             _settings,
             metrics,

@@ -18,6 +18,9 @@ public static class ServerFacts
     /// <summary>Its value is the secret that gives servers all rights among themselves, with access control on.</summary>
     public const string ManagementSecret = "server-management-token";
 
-    /// <summary>Those that are written alone. Consul's servers of each version that can be in a group with ours know them.</summary>
+    /// <summary>From this version on, Consul's servers know the format of intentions and <see cref="All"/>.</summary>
+    public static Version KnownSince { get; } = new(1, 12, 0);
+
+    /// <summary>Those that are written alone.</summary>
     public static IReadOnlyList<string> All { get; } = [VirtualIPs, GatewayVirtualIPs];
 }

@@ -1,4 +1,3 @@
-using System.Buffers;
 using Praetor.Gossip.Serf;
 using Praetor.Model.Membership;
 
@@ -13,8 +12,6 @@ namespace Praetor.Agent.Membership;
 /// <param name="nodeId">This agent's ID.</param>
 internal sealed class LanAdmission(string datacenter, string nodeName, string nodeId)
 {
-    private static readonly SearchValues<char> VersionCharacters = SearchValues.Create("0123456789.");
-
     /// <summary>Older agents generated a new ID at each start.</summary>
     private static readonly Version IdsSince = new(0, 8, 5);
 
@@ -68,10 +65,5 @@ internal sealed class LanAdmission(string datacenter, string nodeName, string no
         return null;
     }
 
-    private static bool HasLastingId(SerfMember member)
-    {
-        var build = member.Tags.GetValueOrDefault("build", "").AsSpan();
-        var end = build.IndexOfAnyExcept(VersionCharacters);
-        return Version.TryParse(end < 0 ? build : build[..end], out var version) && version >= IdsSince;
-    }
+    private static bool HasLastingId(SerfMember member) => MemberVersion.Of(member.Tags) >= IdsSince;
 }

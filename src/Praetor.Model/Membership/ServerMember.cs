@@ -30,6 +30,9 @@ public sealed record ServerMember
     /// <summary>Whether it is a server of Praetor, not of Consul.</summary>
     public required bool IsPraetor { get; init; }
 
+    /// <summary>The version of Consul that it announces; null if that cannot be read.</summary>
+    public Version? Version { get; init; }
+
     /// <summary>Whether it answers pre-votes: Praetor's servers do, Consul 1.16's close the connection.</summary>
     public bool SupportsPreVote => IsPraetor;
 
@@ -64,6 +67,7 @@ public sealed record ServerMember
             Expect = int.TryParse(Tag("expect"), CultureInfo.InvariantCulture, out var expect) ? expect : 0,
             IsReadReplica = Tag("read_replica") == True || Tag("nonvoter") == True,
             IsPraetor = Tag("build").Contains(Release.RevisionPrefix, StringComparison.Ordinal),
+            Version = MemberVersion.Of(tags),
         };
 
         string Tag(string key) => tags.TryGetValue(key, out var value) ? value : "";

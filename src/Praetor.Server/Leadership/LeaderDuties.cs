@@ -8,6 +8,7 @@ using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Acl.Objects;
 using Praetor.Server.Methods;
+using Praetor.Server.Requests;
 using Praetor.State;
 
 namespace Praetor.Server.Leadership;
@@ -25,6 +26,7 @@ internal sealed partial class LeaderDuties(
     ConfigEntryBootstrap entries,
     MemberReconciler members,
     GossipPool lan,
+    ServerDirectory servers,
     LockDelays lockDelays,
     ServerSettings settings,
     LeaderMetrics metrics,
@@ -67,8 +69,12 @@ internal sealed partial class LeaderDuties(
     {
         await acl.Initialisation.RoundAsync(cancellationToken);
         await EnsureAutopilotConfigAsync(cancellationToken);
-        await EnsureIntentionFormatAsync(cancellationToken);
-        await EnsureServerFactsAsync(cancellationToken);
+        if (!HasOldServer())
+        {
+            await EnsureIntentionFormatAsync(cancellationToken);
+            await EnsureServerFactsAsync(cancellationToken);
+        }
+
         await entries.RoundAsync(cancellationToken);
         await sessions.RoundAsync(renewed, now, cancellationToken);
         await acl.Expiry.RoundAsync(cancellationToken);
@@ -124,6 +130,10 @@ internal sealed partial class LeaderDuties(
             LogNoAutopilotConfig(logger, error.Text);
         }
     }
+
+    /// <summary>Such a server would ignore the facts and get another state, or, before 1.9, stop at their log entries.</summary>
+    private bool HasOldServer() =>
+        servers.Own().Any(static known => known.Server.Version is { } version && version < ServerFacts.KnownSince);
 
     /// <summary>
     /// Without intentions of the old form there is nothing to convert. It also sets the index of the configuration entries, by which clients

@@ -1,6 +1,7 @@
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 using Praetor.Server.Tests.Running;
+using Praetor.TestKit.Gossip;
 using Xunit;
 
 namespace Praetor.Server.Tests.Leadership;
@@ -12,10 +13,43 @@ public sealed class ServerFactsTests
     public async Task Services_of_the_mesh_get_virtual_addresses_soon_after_the_first_election()
     {
         await using var server = await RunningServer.StartAsync();
+        await UntilAsync(
+            "the service has a virtual address",
+            async () => await VirtualAddressAsync(server) == "240.0.0.1"
+        );
+    }
+
+    /// <summary>Bug: a server of Consul 1.7 could not follow a leader of Praetor, which had written an entry that it does not know.</summary>
+    [Fact]
+    public async Task Nothing_is_written_until_the_last_old_server_is_upgraded()
+    {
+        var tags = RunningServer.Tags("dc1");
+        tags["build"] = "1.7.3:8b4a3d95";
+        await using var server = await RunningServer.StartAsync(
+            LonePool.Of("alpha", tags, TimeProvider.System),
+            wan: null
+        );
+
+        // Registering the members is the last duty of a round.
+        await UntilAsync(
+            "the leader has registered itself",
+            async () => (await server.CallAsync(ServerMethods.CatalogListNodes, new DCSpecificRequest())).Nodes is [_]
+        );
+        Assert.Null(await VirtualAddressAsync(server));
+
+        await server.Lan.SetTagsAsync(RunningServer.Tags("dc1"), CancellationToken.None);
+        await UntilAsync(
+            "the service has a virtual address",
+            async () => await VirtualAddressAsync(server) == "240.0.0.1"
+        );
+    }
+
+    private static async Task UntilAsync(string what, Func<Task<bool>> holds)
+    {
         var deadline = DateTime.UtcNow + TimeSpan.FromSeconds(60);
-        while (await VirtualAddressAsync(server) != "240.0.0.1")
+        while (!await holds())
         {
-            Assert.True(DateTime.UtcNow < deadline, "the service has no virtual address");
+            Assert.True(DateTime.UtcNow < deadline, $"did not happen: {what}");
             await Task.Delay(10);
         }
     }

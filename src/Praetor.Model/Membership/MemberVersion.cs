@@ -1,0 +1,17 @@
+using System.Buffers;
+
+namespace Praetor.Model.Membership;
+
+/// <summary>The version of Consul that a member of a gossip pool announces, by which others decide what it understands.</summary>
+public static class MemberVersion
+{
+    private static readonly SearchValues<char> VersionCharacters = SearchValues.Create("0123456789.");
+
+    /// <summary>The numbers at the start of the tag <c>build</c>, as in "1.16.4+ent:f8cda0a9"; null if there are none.</summary>
+    public static Version? Of(IReadOnlyDictionary<string, string> tags)
+    {
+        var build = tags.GetValueOrDefault("build", "").AsSpan();
+        var end = build.IndexOfAnyExcept(VersionCharacters);
+        return Version.TryParse(end < 0 ? build : build[..end], out var version) ? version : null;
+    }
+}
