@@ -3,7 +3,7 @@
 
     bench/run.py --binary PATH [--floor PATH] [--rounds 3] [--seconds 5] [--only CASE,...]
 
-Cases: kv_put, kv_put3 (the leader of three servers), kv_get (64 connections, 100-byte values, beside the floor of bench/Praetor.Floor), startup (exec to the first
+Cases: kv_put, kv_put3 (the leader of three servers), kv_get3 (a follower), failover, kv_get (64 connections, 100-byte values, beside the floor of bench/Praetor.Floor), startup (exec to the first
 accepted write), idle_rss (8 s after start), restart (kill -9 with 200,000 keys, to the first read), snapshot_p99 (p99 of
 PUT with and without a snapshot being written), health (50 instances), dns3 and dns50 (addresses of 3 and 50 instances, beside a UDP
 socket that sends the same bytes), through_client (health, DNS and registration at a client agent, beside the same at its server).
@@ -11,7 +11,7 @@ Prints medians and the share of the floor; for reads also those of nginx and Kno
 installed. Needs wrk, and dnsperf for DNS.
 Everything listens on loopback, is bounded in time and is stopped by its PID.
 """
-import argparse, http.client, json, os, re, shutil, socket, statistics, subprocess, sys, tempfile, time
+import argparse, contextlib, http.client, json, os, re, shutil, socket, statistics, subprocess, sys, tempfile, time
 
 from rivals import Knot, Nginx, free_port
 
@@ -164,22 +164,46 @@ def kv_put(args):
     throughput(args, "kv_put", lambda agent: None, path="/", lua=PUT_LUA % (10000, VALUE))
 
 
+@contextlib.contextmanager
+def three_servers(binary, **config):
+    """A group that has taken a write: its leader, then the followers."""
+    first = Agent(binary, node_name="s1", bootstrap_expect=3, **config)
+    join = ["127.0.0.1:%d" % first.ports["serf_lan"]]
+    servers = [first] + [Agent(binary, node_name=n, bootstrap_expect=3, retry_join=join, retry_interval="1s", **config) for n in ("s2", "s3")]
+    try:
+        for server in servers:
+            server.start()
+        for server in servers:
+            server.ready()
+        address = json.loads(call(first.port, "GET", "/v1/status/leader")[1])
+        yield sorted(servers, key=lambda server: not address.endswith(":%d" % server.ports["server"]))
+    finally:
+        for server in servers:
+            server.close()
+
+
 def kv_put3(args):
     """As kv_put, on the leader of three servers; the floor syncs on two of three before it answers."""
-    first = Agent(args.binary, node_name="s1", bootstrap_expect=3)
-    join = ["127.0.0.1:%d" % first.ports["serf_lan"]]
-    servers = [first] + [Agent(args.binary, node_name=n, bootstrap_expect=3, retry_join=join) for n in ("s2", "s3")]
-    floor = Floor(args.floor, "replicated")
-    try:
-        for side in [*servers, floor]:
-            side.start()
-        first.ready()
-        address = json.loads(call(first.port, "GET", "/v1/status/leader")[1])
-        leader = next(s for s in servers if address.endswith(":%d" % s.ports["server"]))
-        measure(args, "kv_put3", leader, floor, lambda agent: None, path="/", lua=PUT_LUA % (10000, VALUE))
-    finally:
-        for side in [*servers, floor]:
-            side.close()
+    with three_servers(args.binary) as servers, contextlib.closing(Floor(args.floor, "replicated").start()) as floor:
+        measure(args, "kv_put3", servers[0], floor, lambda agent: None, path="/", lua=PUT_LUA % (10000, VALUE))
+
+
+def kv_get3(args):
+    """A stale read on a follower."""
+    with three_servers(args.binary) as servers, contextlib.closing(Floor(args.floor).start()) as floor:
+        measure(args, "kv_get3", servers[1], floor, lambda agent: None, path="/v1/kv/ready?stale")
+
+
+def failover(args):
+    times = []
+    for _ in range(args.rounds):
+        with three_servers(args.binary, performance={}) as (leader, follower, _):
+            start = time.monotonic()
+            leader.kill()
+            follower.ready()
+            times.append(time.monotonic() - start)
+    print("%-14s %9.3f s   (kill -9 of the leader to the next accepted write; %d times, worst %.3f s)" % (
+        "failover", statistics.median(times), len(times), max(times)))
 
 
 def kv_get(args):
@@ -345,7 +369,7 @@ def snapshot_p99(args):
         busy.close()
 
 
-CASES = {f.__name__: f for f in (startup, idle_rss, kv_get, kv_put, kv_put3, health, dns3, dns50, through_client, restart, snapshot_p99)}
+CASES = {f.__name__: f for f in (startup, idle_rss, kv_get, kv_put, kv_put3, kv_get3, failover, health, dns3, dns50, through_client, restart, snapshot_p99)}
 
 
 def main():
