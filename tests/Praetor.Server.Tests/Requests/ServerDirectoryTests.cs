@@ -1,5 +1,8 @@
+using Praetor.Consensus;
+using Praetor.Consensus.Transport;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
+using Praetor.Model;
 using Praetor.Server.Requests;
 using Praetor.TestKit.Pools;
 using Xunit;
@@ -10,6 +13,7 @@ namespace Praetor.Server.Tests.Requests;
 public sealed class ServerDirectoryTests
 {
     private const string Id = "0d9a5a5c-0000-0000-0000-000000000001";
+    private const string ConsulBuild = "1.16.4:0123abcd";
 
     /// <summary>Bug: after a restart under another name, Raft called the server at the address of the failed member.</summary>
     [Fact]
@@ -18,7 +22,7 @@ public sealed class ServerDirectoryTests
         var world = new PoolWorld();
         world.Run(async pools =>
         {
-            var members = await pools.StartPoolAsync(3, AsServer);
+            var members = await pools.StartPoolAsync(3, static options => AsServer(options, Release.BuildTag));
             await members[0].StopAsync();
             await pools.UntilAsync(
                 "the first has failed",
@@ -32,7 +36,21 @@ public sealed class ServerDirectoryTests
         });
     }
 
-    private static PoolOptions AsServer(PoolOptions options) =>
+    /// <summary>Consul 1.16 closes the connection on a pre-vote, so a candidate that waited for its answer would never be elected.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Raft_asks_only_servers_of_Praetor_for_a_pre_vote(bool isPraetor) =>
+        new PoolWorld().Run(async pools =>
+        {
+            var build = isPraetor ? Release.BuildTag : ConsulBuild;
+            var members = await pools.StartPoolAsync(3, options => AsServer(options, build));
+            IRaftPeers peers = new ServerDirectory(members[2].Pool, wan: null, "dc1");
+
+            Assert.Equal(isPraetor, peers.Find(new ServerId(Id))?.SupportsPreVote);
+        });
+
+    private static PoolOptions AsServer(PoolOptions options, string build) =>
         options with
         {
             Member = options.Member with
@@ -42,6 +60,7 @@ public sealed class ServerDirectoryTests
                     ["role"] = "consul",
                     ["dc"] = "dc1",
                     ["port"] = "8300",
+                    ["build"] = build,
                     ["id"] = options.Member.Name == "node-3" ? "0d9a5a5c-0000-0000-0000-000000000003" : Id,
                 },
             },
