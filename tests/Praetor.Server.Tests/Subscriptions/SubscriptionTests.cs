@@ -98,6 +98,19 @@ public sealed class SubscriptionTests
         Assert.IsType<SnapshotEnd>(await NextAsync(again));
     }
 
+    [Fact]
+    public async Task Subscription_for_another_datacenter_is_not_answered_with_the_local_instances()
+    {
+        await using var server = await RunningServer.StartAsync();
+        await server.RegisterAsync("n1", "web");
+
+        await using var local = Subscribe(server, "web", datacenter: "dc1");
+        await using var remote = Subscribe(server, "web", datacenter: "dc2");
+
+        Assert.IsType<InstancesChanged>(await NextAsync(local));
+        Assert.Equal(CallCode.Unavailable, Assert.IsType<SubscriptionEnd>(await NextAsync(remote)).Status.Code);
+    }
+
     private static Task RegisterProxyAsync(RunningServer server, string destination) =>
         server.CallAsync(
             ServerMethods.CatalogRegister,
@@ -119,7 +132,8 @@ public sealed class SubscriptionTests
         RunningServer server,
         string service,
         SubscriptionTopic topic = SubscriptionTopic.ServiceHealth,
-        ulong index = 0
+        ulong index = 0,
+        string datacenter = ""
     ) =>
         server
             .Subscriptions.SubscribeAsync(
@@ -128,6 +142,7 @@ public sealed class SubscriptionTests
                     Topic = topic,
                     Key = service,
                     Index = index,
+                    Datacenter = datacenter,
                 },
                 CancellationToken.None
             )
