@@ -227,6 +227,38 @@ public sealed class ResponderTests
         Assert.Equal([Soa], Ask("web.service.consul", RecordType.Ptr).Authority);
     }
 
+    /// <summary>A service that has only IPv4 addresses is answered by a loop of its own.</summary>
+    [Fact]
+    public void An_IPv4_address_that_two_instances_share_is_answered_once()
+    {
+        _catalog.Add("a", "10.1.0.1", "web", 80);
+        _catalog.Add("b", "10.1.0.2", "web", 80);
+        _catalog.Add("c", "10.1.0.1", "web", 81);
+
+        Assert.Equal(
+            ["web.service.consul. 0 A 10.1.0.1", "web.service.consul. 0 A 10.1.0.2"],
+            Ask("web.service.consul", RecordType.A).Answers.Order()
+        );
+    }
+
+    [Fact]
+    public void The_addresses_of_a_service_have_its_TTL_also_after_an_alias()
+    {
+        _catalog.Add("a", "10.1.0.1", "web", 80);
+        _catalog.AddNode("front", "web.service.consul");
+        var settings = Client.Settings with
+        {
+            NodeTtl = 5,
+            ServiceTtl = new SortedList<string, uint> { ["web"] = 7 },
+        };
+
+        Assert.Equal(["web.service.consul. 7 A 10.1.0.1"], Ask("web.service.consul", RecordType.A, settings).Answers);
+        Assert.Equal(
+            ["front.node.consul. 5 CNAME web.service.consul.", "web.service.consul. 7 A 10.1.0.1"],
+            Ask("front.node.consul", RecordType.A, settings).Answers
+        );
+    }
+
     [Fact]
     public void Services_name_their_nodes_or_their_own_addresses()
     {
