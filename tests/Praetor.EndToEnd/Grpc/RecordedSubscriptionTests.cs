@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Praetor.EndToEnd.Processes;
@@ -16,6 +17,14 @@ namespace Praetor.EndToEnd.Grpc;
 public sealed partial class RecordedSubscriptionTests
 {
     private static readonly IReadOnlyDictionary<int, RecordedSubscription> Recorded = RecordedSubscription.ReadAll();
+
+    // The requests that give the service the instances on which the later rows were recorded.
+    private static readonly string[] ChangesUpToRow2 =
+    [
+        .. Recorded[1].During,
+        .. Recorded[2].Before,
+        .. Recorded[2].During,
+    ];
 
     // What Go's protobuf library writes with a space that is none.
     private const char NoBreakSpace = '\u00a0';
@@ -59,11 +68,80 @@ public sealed partial class RecordedSubscriptionTests
             }
         }
 
-        // Subjects and topics of all kinds, refusals included. Token and rights are not checked here.
-        foreach (var row in Recorded.Keys.Where(static row => row is >= 8 and <= 23 and not (16 or 21)))
+        // Subjects, topics and datacenters of all kinds, refusals included. Token and rights are not checked here.
+        foreach (var row in Recorded.Keys.Where(static row => row is (>= 8 and <= 23 and not (16 or 21)) or 59))
         {
             await ReplayAsync(agent, row);
         }
+    }
+
+    [Fact]
+    public async Task Subscription_that_resumes_where_no_event_is_kept_gets_the_recorded_snapshot()
+    {
+        await using var agent = new AgentProcess();
+        await agent.StartAsync();
+        await DoAsync(agent, ChangesUpToRow2);
+        using var health = await agent.Http.GetAsync("/v1/health/service/web");
+        var last = ulong.Parse(health.Headers.GetValues("X-Consul-Index").Single(), CultureInfo.InvariantCulture);
+
+        await using var alone = new GoSubscription(agent.ServerPort, AtIndex(Recorded[6].Request, last));
+        await ExpectAsync(alone, row: 6);
+
+        await using var second = new GoSubscription(agent.ServerPort, AtIndex(Recorded[7].Request, last));
+        await ExpectAsync(second, row: 7);
+    }
+
+    [Fact]
+    public async Task Subscription_to_another_datacenter_is_forwarded_as_recorded()
+    {
+        await using var remote = new AgentProcess(static _ => new JsonObject { ["datacenter"] = "dc2" });
+        await using var agent = new AgentProcess(_ => new JsonObject
+        {
+            ["retry_join_wan"] = new JsonArray($"127.0.0.1:{remote.SerfWanPort}"),
+        });
+        await remote.StartAsync();
+        await agent.StartAsync();
+        await Eventually.HoldsAsync(
+            "the datacenters are joined",
+            () => agent.Http.GetStringAsync("/v1/catalog/datacenters"),
+            static names => names.Contains("dc2", StringComparison.Ordinal)
+        );
+        await DoAsync(remote, Recorded[60].Before);
+
+        await using var subscription = new GoSubscription(agent.ServerPort, Recorded[60].Request);
+
+        await ExpectAsync(subscription, row: 60, () => DoAsync(remote, Recorded[60].During));
+    }
+
+    [Fact]
+    public async Task Subscriptions_end_as_recorded_when_a_snapshot_is_restored_and_when_the_server_stops()
+    {
+        await using var agent = new AgentProcess();
+        await agent.StartAsync();
+        await DoAsync(agent, ChangesUpToRow2);
+        await DoAsync(agent, OfCatalog([.. Recorded[27].Before, .. Recorded[27].During, .. Recorded[29].During]));
+
+        await using var restored = new GoSubscription(agent.ServerPort, Recorded[61].Request);
+        await ExpectAsync(restored, row: 61, () => SaveAndRestoreAsync(agent));
+        await DoAsync(agent, OfCatalog(Recorded[61].During));
+        await ReplayAsync(agent, 65);
+
+        await using var stopped = new GoSubscription(agent.ServerPort, Recorded[66].Request);
+        await ExpectAsync(stopped, row: 66, () => agent.Process.SignalAsync("INT"));
+    }
+
+    /// <summary>The requests that change the catalog; the others are about rights, snapshots and configuration entries.</summary>
+    private static IEnumerable<string> OfCatalog(IEnumerable<string> lines) =>
+        lines.Where(static line =>
+            line.Contains("/v1/catalog/", StringComparison.Ordinal)
+            || line.Contains("/v1/txn", StringComparison.Ordinal)
+        );
+
+    private static async Task SaveAndRestoreAsync(AgentProcess agent)
+    {
+        using var archive = new ByteArrayContent(await agent.Http.GetByteArrayAsync("/v1/snapshot"));
+        using var answer = await agent.Http.PutAsync("/v1/snapshot", archive);
+        answer.EnsureSuccessStatusCode();
     }
 
     private static async Task ReplayAsync(AgentProcess agent, int row)
@@ -71,15 +149,16 @@ public sealed partial class RecordedSubscriptionTests
         var recorded = Recorded[row];
         await DoAsync(agent, recorded.Before);
         await using var subscription = new GoSubscription(agent.ServerPort, recorded.Request);
-        var events = new List<string>();
-        if (recorded.During.Count > 0)
-        {
-            events.Add(await subscription.NextAsync());
-            await DoAsync(agent, recorded.During);
-        }
+        await ExpectAsync(subscription, row, () => DoAsync(agent, recorded.During));
+    }
 
-        await ReadAsync(subscription, events, recorded.Responses.Count);
-        AssertEqual(recorded.Responses, events);
+    /// <summary>Compares the messages with those of a row. The first one shows that the subscription is open; then the action runs.</summary>
+    private static async Task ExpectAsync(GoSubscription subscription, int row, Func<Task>? meanwhile = null)
+    {
+        List<string> events = [await subscription.NextAsync()];
+        await (meanwhile?.Invoke() ?? Task.CompletedTask);
+        await ReadAsync(subscription, events, Recorded[row].Responses.Count);
+        AssertEqual(Recorded[row].Responses, events);
     }
 
     /// <summary>Repeats requests such as <c>s1: PUT /v1/catalog/register {...} -> 200</c>; other lines describe the cluster.</summary>
@@ -174,6 +253,6 @@ public sealed partial class RecordedSubscriptionTests
                 .ToList(),
         };
 
-    [GeneratedRegex("^s1: PUT (?<path>[^ ]+) (?<body>.*) -> 200$")]
+    [GeneratedRegex("^[sd]1: PUT (?<path>[^ ]+) (?<body>.*) -> 200$")]
     private static partial Regex HttpRequest();
 }
