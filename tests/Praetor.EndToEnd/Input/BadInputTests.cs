@@ -14,6 +14,7 @@ namespace Praetor.EndToEnd.Input;
 public sealed partial class BadInputTests
 {
     private const long ResidentMax = 400L * 1024 * 1024;
+    private const string Token = "11111111-2222-3333-4444-555555555555";
 
     private static readonly string[] AnyMethod = ["GET", "PUT", "POST", "DELETE"];
 
@@ -28,7 +29,7 @@ public sealed partial class BadInputTests
         foreach (var (method, target) in Targets())
         {
             var usual = await new RawRequest(method, target, Fault.None).SendAsync(address);
-            foreach (var fault in method == "GET" ? Fault.OfParameters : Fault.OfBodies)
+            foreach (var fault in FaultsOf(method, target))
             {
                 var request = new RawRequest(method, target, fault);
                 var answer = await AnswerAsync(request, address);
@@ -56,6 +57,64 @@ public sealed partial class BadInputTests
         await NothingChangesAsync(agent, address, refused);
         Assert.InRange(Resident(agent), 1, ResidentMax);
     }
+
+    /// <summary>The routes that read a body all wait side by side, since each waits for the agent's whole grace time.</summary>
+    [Fact]
+    public async Task Every_route_that_reads_a_body_times_out_when_it_stops_arriving_and_changes_nothing()
+    {
+        await using var agent = new AgentProcess(static _ => WithAllRights());
+        await agent.StartAsync();
+        await Eventually.HoldsAsync(
+            "the leader has created the token",
+            () => agent.Http.GetStringAsync("/v1/acl/token/self"),
+            static token => token.Contains(Token, StringComparison.Ordinal)
+        );
+        var address = new IPEndPoint(IPAddress.Loopback, agent.HttpPort);
+        var reading = new List<RawRequest>();
+        foreach (var (method, target) in Targets())
+        {
+            var slow = new RawRequest(method, target, Fault.Slow);
+            var withheld = await (slow with { Fault = Fault.Withheld }).SendAsync(address);
+            if (withheld.Status == Fault.Withheld.Status)
+            {
+                reading.Add(slow);
+                continue;
+            }
+
+            var usual = await (slow with { Fault = Fault.None }).SendAsync(address);
+            var answer = await AnswerAsync(slow, address);
+            Assert.True(answer.Status == usual.Status, $"{slow}: {answer}; without the fault: {usual.Status}");
+        }
+
+        Assert.True(reading.Count > 30, $"Only {reading.Count} routes read a body.");
+        var before = await StateAtRestAsync(agent);
+
+        var answers = await Task.WhenAll(reading.Select(request => AnswerAsync(request, address)));
+
+        Assert.All(reading.Zip(answers), static sent => Assert.Equal(Fault.Slow.Status, sent.Second.Status));
+        Assert.Equal(before, await StateAsync(agent));
+    }
+
+    /// <summary>Some routes refuse a request before they read its body if access control is off, or if the token lacks a right.</summary>
+    private static JsonObject WithAllRights() =>
+        new()
+        {
+            ["disable_coordinates"] = true,
+            ["acl"] = new JsonObject
+            {
+                ["enabled"] = true,
+                ["tokens"] = new JsonObject { ["initial_management"] = Token, ["default"] = Token },
+            },
+        };
+
+    private static IEnumerable<Fault> FaultsOf(string method, string target) =>
+        (method, target) switch
+        {
+            ("GET", _) => Fault.OfParameters,
+            // A snapshot may have any length: one that is announced and not sent is a body that stops arriving.
+            ("PUT", "/v1/snapshot") => Fault.OfBodies.Where(static fault => fault != Fault.Terabyte),
+            _ => Fault.OfBodies,
+        };
 
     private static async Task NothingChangesAsync(AgentProcess agent, IPEndPoint address, List<RawRequest> refused)
     {
@@ -98,12 +157,9 @@ public sealed partial class BadInputTests
         }
     }
 
-    /// <summary>
-    /// Two routes take any bytes, and not all of them: an event has a small payload, and a snapshot is read as it comes, until nothing
-    /// comes any more.
-    /// </summary>
+    /// <summary>An event takes any bytes as its payload, but only a few.</summary>
     private static bool IsOwnLimit(RawAnswer answer) =>
-        answer.Status == 408 || answer.Text.Contains("user event exceeds configured limit", StringComparison.Ordinal);
+        answer.Text.Contains("user event exceeds configured limit", StringComparison.Ordinal);
 
     private static bool IsBug(RawAnswer answer) => answer.Text.StartsWith("Internal error", StringComparison.Ordinal);
 

@@ -17,6 +17,21 @@ internal sealed record Fault(string Name, int Status)
     /// <summary>Nothing is wrong: what the others are compared with.</summary>
     public static Fault None { get; } = new("no fault", 200);
 
+    /// <summary>A length above every limit, and no byte of the body.</summary>
+    public static Fault Terabyte { get; } =
+        new("a terabyte announced", 413) { BodyHeader = "Content-Length: 1099511627776\r\n" };
+
+    /// <summary>Finds out whether a route reads its body: only then does the agent ask for it (RFC 9110, section 10.1.1).</summary>
+    public static Fault Withheld { get; } =
+        new("a body that waits to be asked for", 100)
+        {
+            BodyHeader = "Content-Length: 100\r\nExpect: 100-continue\r\n",
+        };
+
+    /// <summary>The agent waits ten seconds for the rest of this body, so it is not among <see cref="OfBodies"/>.</summary>
+    public static Fault Slow { get; } =
+        new("a body that stops arriving", 408) { BodyHeader = "Content-Length: 100\r\n", Body = [(byte[])[.. "{"u8]] };
+
     /// <summary>The parameters, as sent.</summary>
     public string Parameters { get; private init; } = "";
 
@@ -44,7 +59,7 @@ internal sealed record Fault(string Name, int Status)
             BodyHeader = $"Content-Length: {5 * Megabyte}\r\n",
             Body = Enumerable.Repeat<ReadOnlyMemory<byte>>(Spaces, 5),
         },
-        new Fault("a terabyte announced", 413) { BodyHeader = "Content-Length: 1099511627776\r\n" },
+        Terabyte,
         new Fault("chunks without end", 413)
         {
             BodyHeader = "Transfer-Encoding: chunked\r\n",
