@@ -9,7 +9,7 @@ internal static class TlsKeys
 
     public static readonly TlsStanza Defaults = new(Keys, "tls.defaults", "every listener", hasEffect: true);
 
-    public static readonly TlsStanza Rpc = new(Keys, "tls.internal_rpc", "server RPC", hasEffect: true);
+    public static readonly TlsStanza Rpc = new(Keys, TlsStanza.RpcPath, "server RPC", hasEffect: true);
 
     public static readonly TlsStanza Https = new(Keys, "tls.https", "HTTPS", hasEffect: true);
 

@@ -5,6 +5,8 @@ namespace Praetor.Agent.Configuration.Keys;
 /// <summary>The keys of one stanza under <c>tls</c>. All stanzas have the same ones; some are refused in some.</summary>
 internal sealed class TlsStanza
 {
+    public const string RpcPath = "tls.internal_rpc";
+
     /// <param name="keys">Where they are declared.</param>
     /// <param name="path">The path of the stanza.</param>
     /// <param name="purpose">What it is for, as the end of a sentence.</param>
@@ -40,13 +42,17 @@ internal sealed class TlsStanza
         VerifyOutgoing = Key(
             keys.Bool($"{path}.verify_outgoing", false, $"Use TLS for connections that the agent opens, for {purpose}.")
         );
-        VerifyServerHostname = Key(
-            keys.Bool(
-                $"{path}.verify_server_hostname",
-                false,
-                $"Expect servers to have certificates for their datacenter, for {purpose}."
-            )
-        );
+        var hostname = $"{path}.verify_server_hostname";
+        VerifyServerHostname =
+            path == RpcPath
+                ? Key(
+                    keys.Bool(
+                        hostname,
+                        false,
+                        $"Expect servers to have certificates for their datacenter, for {purpose}."
+                    )
+                )
+                : keys.Bool(hostname, false, $"Refused, as in Consul: the key is valid only in {RpcPath}.").Refused();
         UseAutoCertificate = keys.Bool(
             $"{path}.use_auto_cert",
             false,

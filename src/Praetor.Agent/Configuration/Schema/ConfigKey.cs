@@ -148,6 +148,13 @@ internal sealed class ConfigKey<T> : ConfigKey
         return this;
     }
 
+    /// <summary>For a key that is known only so that a check can refuse it with Consul's text.</summary>
+    public ConfigKey<T> Refused()
+    {
+        Effect = KeyEffect.None;
+        return this;
+    }
+
     public ConfigKey<T> Alias(string path)
     {
         Aliases = [.. Aliases, path];
