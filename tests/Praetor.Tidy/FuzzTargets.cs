@@ -9,6 +9,8 @@ namespace Praetor.Tidy;
 /// </summary>
 public sealed partial class FuzzTargets
 {
+    private const string KeptFolder = "tests/Praetor.TestKit/Fuzzing/Kept";
+
     [Fact]
     public void Every_decoder_is_fuzzed()
     {
@@ -33,6 +35,20 @@ public sealed partial class FuzzTargets
         );
     }
 
+    /// <summary>DecoderFuzz finds kept messages by the name of the test, so it would not try those of a test that was renamed.</summary>
+    [Fact]
+    public void Every_file_of_kept_messages_has_the_name_of_a_fuzz_test()
+    {
+        var expected = Repository
+            .Files("tests", ".cs")
+            .SelectMany(static file => FuzzTest().Matches(file.Text))
+            .Select(static test => $"{KeptFolder}/{test.Groups[1].Value}.txt");
+        var kept = Repository.Files(KeptFolder, "").Select(static file => file.Path).ToList();
+
+        Assert.NotEmpty(kept);
+        Assert.Empty(kept.Except(expected, StringComparer.Ordinal));
+    }
+
     /// <summary>The nearest type above the method that is indented less.</summary>
     private static string TypeOf(string text, Match method) =>
         TypeName()
@@ -43,6 +59,12 @@ public sealed partial class FuzzTargets
 
     [GeneratedRegex(@"FuzzTarget\(typeof\((\w+)")]
     private static partial Regex Target();
+
+    [GeneratedRegex(
+        @"^    \[FuzzTarget\(.*\n(?:    \[.*\n)*    public (?:async )?(?:void|Task) (\w+)\(",
+        RegexOptions.Multiline
+    )]
+    private static partial Regex FuzzTest();
 
     [GeneratedRegex(
         @"^( +)(?:public|internal) (?!override)[^=;(]*[ .](?:Try)?(?:Read|Decode|Parse)(?:Async)?(?:<\w+>)?\(\s*(?:(?:ReadOnlySpan<byte>|ReadOnlyMemory<byte>|byte\[\]|Stream) \w+|string text)\b",

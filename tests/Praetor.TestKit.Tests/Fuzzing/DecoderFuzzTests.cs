@@ -1,0 +1,28 @@
+using Praetor.TestKit.Fuzzing;
+using Xunit;
+
+namespace Praetor.TestKit.Tests.Fuzzing;
+
+public sealed class DecoderFuzzTests
+{
+    [Fact]
+    public void Kept_messages_are_tried_after_the_good_ones_and_before_all_new_ones()
+    {
+        // Large enough from the start: memory for growing it would be counted as the decoder's.
+        var tried = new List<byte[]>(DecoderFuzz.Rounds + 10);
+
+        DecoderFuzz.Run(
+            [
+                [1],
+            ],
+            bytes =>
+            {
+                tried.Add(bytes);
+                return true;
+            },
+            test: "Broken_binary_times"
+        );
+
+        Assert.Equal(["01", "010401800ED78AEC0000000000003C"], tried.Take(2).Select(Convert.ToHexString));
+    }
+}
