@@ -6,19 +6,21 @@ namespace Praetor.Tidy;
 /// <summary>
 /// Keeps tests/surface/core.tsv: every endpoint, parameter, command, key, name and message of Consul that the core has to serve, each with what
 /// drives it. That is the name of a test, a recorded step (<c>scenario/step</c>) that is replayed, a file below tests that has the item's
-/// last word, or a phrase of docs/compatibility.md that says why nothing does.
+/// last word, or a phrase of docs/compatibility.md that says why nothing does. A row may have several drivers, with commas between.
 /// </summary>
 public sealed partial class SurfaceTable
 {
     private const string Exception = "compatibility: ";
 
-    private readonly HashSet<string> _tests =
-    [
-        .. Repository
-            .Files("tests", ".cs")
-            .SelectMany(static file => Test().Matches(file.Text))
-            .Select(static test => test.Groups[1].Value),
-    ];
+    // It takes the keys from a table. Rows name it for keys that are refused or have no effect in Consul either.
+    private const string TestOfAllKeys = "Every_key_of_Consul_is_read_from_JSON_and_HCL_and_lands_somewhere";
+
+    // The text of a test's file, by the name of the test.
+    private readonly ILookup<string, string> _tests = (
+        from file in Repository.Files("tests", ".cs")
+        from test in Test().Matches(file.Text)
+        select (Name: test.Groups[1].Value, file.Text)
+    ).ToLookup(static test => test.Name, static test => test.Text);
 
     private readonly HashSet<string> _steps =
     [
@@ -39,36 +41,79 @@ public sealed partial class SurfaceTable
     [Fact]
     public void Every_row_is_driven_or_excused()
     {
-        var page = File.ReadAllText(Path.Combine(Repository.Root, "docs/compatibility.md"));
-        var rows = File.ReadLines(Path.Combine(Repository.Root, "tests/surface/core.tsv"))
-            .Where(static line => !line.StartsWith('#'))
-            .Select(static line => line.Split('\t'))
-            .ToList();
+        var page = Read("docs/compatibility.md");
+        var rows = Rows();
 
         Assert.True(rows.Count > 700, "The table has lost rows.");
         Assert.Empty(
             from row in rows
-            let driver = row[2]
             where
                 !(
-                    driver.StartsWith(Exception, StringComparison.Ordinal)
-                        ? page.Contains(driver[Exception.Length..], StringComparison.Ordinal)
-                        : IsDriven(row[1], driver)
+                    IsExcused(row)
+                        ? page.Contains(row[2][Exception.Length..], StringComparison.Ordinal)
+                        : Drivers(row).All(driver => IsDriven(row[1], driver))
                 )
-            select $"tests/surface/core.tsv: {row[1]}: there is no {driver}"
+            select $"tests/surface/core.tsv: {row[1]}: there is no {row[2]}"
         );
     }
 
+    /// <summary>A test of a component that is handed its settings does not show that the key reaches them.</summary>
+    [Fact]
+    public void Every_configuration_key_or_its_flag_is_in_the_file_of_one_of_its_drivers()
+    {
+        var flags = KeyWithFlag()
+            .Matches(Read("docs/reference/config.md"))
+            .ToLookup(static key => key.Groups[1].Value, static key => key.Groups[2].Value);
+        var keys = Rows()
+            .Where(static row => row[0] == "config" && !row[1].Contains(' ', StringComparison.Ordinal))
+            .ToList();
+
+        Assert.True(keys.Count > 300, "The table has lost keys.");
+        Assert.Empty(
+            from row in keys
+            where !IsExcused(row) && row[2] != TestOfAllKeys
+            let names = string.Join('|', flags[row[1]].Append(LastWord(row[1])).Select(Regex.Escape))
+            where !Drivers(row).SelectMany(TextsOf).Any(text => Regex.IsMatch(text, $@"(?<![\w-])({names})(?![\w-])"))
+            select $"tests/surface/core.tsv: {row[1]}: {row[2]} does not set the key"
+        );
+    }
+
+    private static List<string[]> Rows() =>
+        [
+            .. File.ReadLines(Path.Combine(Repository.Root, "tests/surface/core.tsv"))
+                .Where(static line => !line.StartsWith('#'))
+                .Select(static line => line.Split('\t')),
+        ];
+
+    private static bool IsExcused(string[] row) => row[2].StartsWith(Exception, StringComparison.Ordinal);
+
+    private static string[] Drivers(string[] row) => row[2].Split(", ");
+
     private bool IsDriven(string item, string driver) =>
         driver.StartsWith("tests/", StringComparison.Ordinal)
-            ? File.ReadAllText(Path.Combine(Repository.Root, driver)).Contains(LastWord(item), StringComparison.Ordinal)
+            ? Read(driver).Contains(LastWord(item), StringComparison.Ordinal)
         : driver.Contains('/', StringComparison.Ordinal) ? _steps.Contains(driver)
         : _tests.Contains(driver);
 
+    private IEnumerable<string> TextsOf(string driver) =>
+        driver.Split('/') switch
+        {
+            ["tests", ..] => [Read(driver)],
+            [var scenario, _] => [Read($"tests/golden/scenarios/{scenario}.json")],
+            _ => _tests[driver],
+        };
+
+    private static string Read(string path) => File.ReadAllText(Path.Combine(Repository.Root, path));
+
     /// <summary>The name of a method whole, and of a key its last part: configuration files nest the others.</summary>
     private static string LastWord(string item) =>
-        item.Split(item.Contains(' ', StringComparison.Ordinal) ? ' ' : '.')[^1];
+        item.Split(item.Contains(' ', StringComparison.Ordinal) ? ' ' : '.')[^1]
+            .Replace("[]", "", StringComparison.Ordinal);
 
     [GeneratedRegex(@"^    public (?:async )?(?:void|Task) (\w+)\(", RegexOptions.Multiline)]
     private static partial Regex Test();
+
+    // | `key` | type | default | `-flag` |
+    [GeneratedRegex(@"^\| `([^`]+)` \|(?:[^|\n]*\|){2} `(-[^`]+)`", RegexOptions.Multiline)]
+    private static partial Regex KeyWithFlag();
 }
