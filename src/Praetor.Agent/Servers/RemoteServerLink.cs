@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Logging;
+using Praetor.Foundation.Loops;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Model.Membership;
@@ -10,9 +11,9 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Servers;
 
 /// <summary>
-/// Sends the requests of a client agent to the servers of its datacenter, which gossip knows. When a server does not answer, the
-/// next one is called; while none can, requests are held for up to <c>performance.rpc_hold_timeout</c>. Where gossip knows no live
-/// server they fail at once.
+/// Sends the requests of a client agent to the servers of its datacenter, which gossip knows. When a server does not answer or has
+/// no leader, the next one is called; while none can, requests are held for up to <c>performance.rpc_hold_timeout</c>. Where gossip knows
+/// no live server they fail at once.
 /// </summary>
 /// <param name="lan">The pool of the datacenter.</param>
 /// <param name="remote">Calls servers.</param>
@@ -37,6 +38,9 @@ public sealed partial class RemoteServerLink(
 
     // A request that is held is tried many times a second, and all requests fail alike. The debug log has every failure.
     private static readonly TimeSpan FailureLogInterval = TimeSpan.FromSeconds(10);
+
+    // A server of the same datacenter names its leader within milliseconds. A request that has been held already waits this much longer.
+    private static readonly TimeSpan LeaderSearchMax = TimeSpan.FromSeconds(1);
 
     private readonly CancellationTokenSource _stopping = new();
     private readonly CallMetrics _metrics = new(meters);
@@ -135,15 +139,25 @@ public sealed partial class RemoteServerLink(
     )
     {
         var hold = new RequestHold(request, time, holdTimeout);
-        var (result, canRepeat) = await TryAsync(method, request, cancellationToken);
-        while (canRepeat && hold.TryHold(out var pause))
+        var (result, fault) = await TryAsync(method, request, cancellationToken);
+        while (CanRepeat(request, fault) && hold.TryHold(out var pause))
         {
             await Task.Delay(Jittered(pause), time, cancellationToken);
-            (result, canRepeat) = await TryAsync(method, hold.Again(request), cancellationToken);
+            (result, fault) = await TryAsync(method, hold.Again(request), cancellationToken);
+        }
+
+        // A server without a leader has used up the whole hold. Repeating the request everywhere would multiply that in an outage.
+        if (fault == ServerFault.NoLeader && await TryChooseServerWithLeaderAsync(cancellationToken))
+        {
+            (result, _) = await TryAsync(method, hold.Again(request), cancellationToken);
         }
 
         return result;
     }
+
+    // A write whose connection broke may have been done: only the client can know whether to repeat it.
+    private static bool CanRepeat<TRequest>(TRequest request, ServerFault? fault) =>
+        fault is not null && (fault != ServerFault.Broken || request is QueryOptions);
 
     /// <summary>Chooses another server from time to time, until stopping.</summary>
     public async Task RunAsync(CancellationToken stopping)
@@ -159,7 +173,7 @@ public sealed partial class RemoteServerLink(
         }
     }
 
-    private async ValueTask<(RpcResult<TReply> Result, bool CanRepeat)> TryAsync<TRequest, TReply>(
+    private async ValueTask<(RpcResult<TReply> Result, ServerFault? Fault)> TryAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
         CancellationToken cancellationToken
@@ -167,7 +181,7 @@ public sealed partial class RemoteServerLink(
     {
         if (Current() is not { } server)
         {
-            return (new RpcError(RpcErrorKind.Unavailable, WellKnownErrors.NoServers), CanRepeat: false);
+            return (new RpcError(RpcErrorKind.Unavailable, WellKnownErrors.NoServers), Fault: null);
         }
 
         var result = await remote.CallWhileCurrentAsync(
@@ -180,34 +194,89 @@ public sealed partial class RemoteServerLink(
         );
         if (result.Error is not { } error)
         {
-            return (result, CanRepeat: false);
+            return (result, Fault: null);
         }
 
-        var isUnreached =
-            error.Kind == RpcErrorKind.Unavailable
-            && error.Text.StartsWith(WellKnownErrors.ConnectPrefix, StringComparison.Ordinal);
-        var isBroken = error.Kind == RpcErrorKind.NoLeader && error.Text != WellKnownErrors.NoLeader;
-        // It refused before it did anything, and others may have less to do.
-        var isLimited = error.Text == WellKnownErrors.RateLimited;
-        if (isUnreached || isBroken || isLimited)
+        var fault = FaultOf(error);
+        if (fault is not null)
         {
-            _metrics.Failed();
-            Failed(server, error);
+            Failed(server, fault.Value, error);
         }
 
-        // A write whose connection broke may have been done: only the client can know whether to repeat it.
-        var canRepeat =
-            isUnreached || isLimited || error.Text == WellKnownErrors.NoLeader || (isBroken && request is QueryOptions);
-        return (isUnreached ? error : error with { Text = WellKnownErrors.CallPrefix + error.Text }, canRepeat);
+        return (
+            fault == ServerFault.Unreached ? error : error with { Text = WellKnownErrors.CallPrefix + error.Text },
+            fault
+        );
     }
 
-    private void Failed(ServerAddress server, RpcError error)
+    /// <summary>Null for an error that every server would answer.</summary>
+    private static ServerFault? FaultOf(RpcError error) =>
+        error switch
+        {
+            { Text: WellKnownErrors.NoLeader } => ServerFault.NoLeader,
+            { Text: WellKnownErrors.RateLimited } => ServerFault.RateLimited,
+            { Kind: RpcErrorKind.NoLeader } => ServerFault.Broken,
+            { Kind: RpcErrorKind.Unavailable }
+                when error.Text.StartsWith(WellKnownErrors.ConnectPrefix, StringComparison.Ordinal) =>
+                ServerFault.Unreached,
+            _ => null,
+        };
+
+    private void Failed(ServerAddress server, ServerFault fault, RpcError error)
     {
+        lock (_gate)
+        {
+            _choice.Failed(server);
+        }
+
+        // While the datacenter has no leader, every server answers so, and none is at fault.
+        if (fault != ServerFault.NoLeader)
+        {
+            Report(server, error);
+        }
+    }
+
+    /// <summary>Asks the other servers for their leader, and takes the first that has one. The server that had none is last in the order.</summary>
+    private async ValueTask<bool> TryChooseServerWithLeaderAsync(CancellationToken cancellationToken)
+    {
+        var servers = Servers;
+        using var timeout = new ResettableTimeout(LeaderSearchMax, time, cancellationToken);
+        try
+        {
+            foreach (var server in servers.SkipLast(1))
+            {
+                var asked = await remote.CallAsync(server, ServerMethods.StatusLeader, new(), timeout.Token);
+                if (asked.TryGet(out var leader, out _) && leader.Length > 0)
+                {
+                    Choose(server);
+                    Report(servers[^1], RpcError.NoLeader);
+                    return true;
+                }
+            }
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            // A server hangs. The request ends with the error that it has.
+        }
+
+        return false;
+    }
+
+    private void Choose(ServerAddress server)
+    {
+        lock (_gate)
+        {
+            _choice.Choose(server);
+        }
+    }
+
+    private void Report(ServerAddress server, RpcError error)
+    {
+        _metrics.Failed();
         bool isDue;
         long suppressed;
         lock (_gate)
         {
-            _choice.Failed(server);
             isDue = _failures.IsDue(out suppressed);
         }
 
@@ -240,4 +309,13 @@ public sealed partial class RemoteServerLink(
         Message = "RPC failed to server, the next one is called: server={Server} error={Error} failed_since_last_line={Suppressed}"
     )]
     private static partial void LogServerFailed(ILogger logger, string server, string error, long suppressed);
+
+    /// <summary>Why another server may do better. Only with <see cref="Broken"/> may the request have had an effect.</summary>
+    private enum ServerFault
+    {
+        Unreached,
+        Broken,
+        RateLimited,
+        NoLeader,
+    }
 }

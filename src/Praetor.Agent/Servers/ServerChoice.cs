@@ -40,6 +40,15 @@ public sealed class ServerChoice(Random random)
         }
     }
 
+    /// <summary>Takes this server, unless it is no longer alive.</summary>
+    public void Choose(ServerAddress server)
+    {
+        if (_order.Remove(server))
+        {
+            _order.Insert(0, server);
+        }
+    }
+
     /// <summary>Chooses another server, so that agents spread evenly after servers came back.</summary>
     public void Rebalance()
     {

@@ -147,7 +147,7 @@ public sealed class RemoteServerLinkTests
         });
     }
 
-    private static SortedList<string, string> Tags() =>
+    internal static SortedList<string, string> Tags() =>
         new(StringComparer.Ordinal)
         {
             ["role"] = "consul",

@@ -1,0 +1,104 @@
+using Microsoft.Extensions.Logging;
+using Praetor.Agent.Servers;
+using Praetor.Model.Kv;
+using Praetor.Model.Rpc;
+using Praetor.TestKit.Logging;
+using Praetor.TestKit.Pools;
+using Xunit;
+
+namespace Praetor.Agent.Tests.Servers;
+
+/// <summary>What the users of a client agent see while its three servers, which are all alive in gossip, lose their leader or restart.</summary>
+public sealed class ServerFailoverTests
+{
+    private static readonly TimeSpan Hold = TimeSpan.FromSeconds(7);
+    private static readonly KvsRequest Write = new() { Entry = new DirEntry { Key = "a" } };
+
+    /// <summary>Bug: the agent stayed with a server that was partitioned from the others, and all its writes failed.</summary>
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void Request_goes_on_to_a_server_that_has_a_leader(int leaderless) =>
+        Run(
+            async (link, servers, log) =>
+            {
+                servers.Leaderless.UnionWith(link.Servers.Take(leaderless));
+
+                Assert.Null((await link.CallAsync(ServerMethods.KvsApply, Write, default)).Error);
+                Assert.Null((await link.CallAsync(ServerMethods.KvsApply, Write, default)).Error);
+
+                Assert.Equal(1, servers.Held);
+                Assert.Contains("error=No cluster leader", Assert.Single(log.Lines).Text, StringComparison.Ordinal);
+            }
+        );
+
+    [Fact]
+    public void Request_is_held_once_and_not_logged_if_no_server_has_a_leader() =>
+        Run(
+            async (link, servers, log) =>
+            {
+                var first = link.Servers[0];
+                servers.Leaderless.UnionWith(link.Servers);
+
+                var result = await link.CallAsync(ServerMethods.KvsApply, Write, default);
+
+                Assert.Equal("rpc error making call: No cluster leader", result.Error?.Text);
+                Assert.Equal(1, servers.Held);
+                Assert.Empty(log.Lines);
+                // The next one may still answer stale reads.
+                Assert.NotEqual(first, link.Servers[0]);
+            }
+        );
+
+    private static void Run(Func<RemoteServerLink, ScriptedServers, LogRecorder, Task> test) =>
+        new PoolWorld(seed: 7).Run(async pools =>
+        {
+            var members = await pools.StartPoolAsync(
+                3,
+                options => options with { Member = options.Member with { Tags = RemoteServerLinkTests.Tags() } }
+            );
+            using var log = new LogRecorder();
+            var servers = new ScriptedServers(pools.World);
+            using var link = new RemoteServerLink(
+                members[0].Pool,
+                servers,
+                Hold,
+                new Random(1),
+                pools.World,
+                meters: null,
+                log.CreateLogger<RemoteServerLink>()
+            );
+            link.MembersChanged();
+            await test(link, servers, log);
+        });
+
+    private sealed class ScriptedServers(TimeProvider time) : IRemoteServers
+    {
+        public HashSet<ServerAddress> Leaderless { get; } = [];
+
+        /// <summary>How many requests a server without a leader has held and refused.</summary>
+        public int Held { get; private set; }
+
+        public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
+            ServerAddress server,
+            RpcMethod<TRequest, TReply> method,
+            TRequest request,
+            CancellationToken cancellationToken
+        )
+        {
+            if (method.Name == ServerMethods.StatusLeader.Name)
+            {
+                return RpcResult.Of((TReply)(object)(Leaderless.Contains(server) ? "" : "10.0.0.9:8300"));
+            }
+
+            if (Leaderless.Contains(server))
+            {
+                Held++;
+                await Task.Delay(Hold, time, cancellationToken);
+                return RpcError.NoLeader;
+            }
+
+            return RpcResult.Of((TReply)(request is KeyRequest ? new IndexedDirEntries() : (object)true));
+        }
+    }
+}
