@@ -70,7 +70,7 @@ internal sealed partial class ServerParts
     private void AddAclMethods(AclMethodTable methods, CallerRights callers)
     {
         AuthorizeMethod.AddTo(methods);
-        new TokenReadMethods(_queries, _store, callers, UnappliedAcls, _settings, _seams.Time).AddTo(methods);
+        new TokenReadMethods(_queries, _store, callers, _settings, _seams.Time).AddTo(methods);
         _acl.AddTo(methods, _queries, Raft);
         new AclLogin(_proposals, _store, _settings, _seams).AddTo(methods, _queries, _acl.Writer, Raft);
     }

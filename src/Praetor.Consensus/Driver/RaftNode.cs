@@ -33,6 +33,8 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     private RaftTransport? _transport;
     private MessageCodec? _codec;
     private RequestReceiver? _receiver;
+    private LogIndex _lastAtStart;
+    private volatile bool _hasCaughtUp;
 
     /// <summary>The latest view; never waits.</summary>
     public RaftView View
@@ -53,6 +55,28 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     /// </summary>
     public bool ServesNewest =>
         Started(_core).View is { IsReadyLeader: true, Term: var term } && Started(_apply).LedTerm == term;
+
+    /// <summary>
+    /// Whether the state is at least as new as before the last start. Until a leader says how much of the log is committed, the state is only
+    /// the snapshot, which may be days old. Once true it stays so, and allocates nothing.
+    /// </summary>
+    public bool HasCaughtUp
+    {
+        get
+        {
+            // A new leader may have shortened the log, so that its former end is not reached for long.
+            if (
+                !_hasCaughtUp
+                && View is { LastContact: not null, Applied.Value: > 0 } view
+                && view.Applied >= LogIndex.Min(_lastAtStart, view.LastLog)
+            )
+            {
+                _hasCaughtUp = true;
+            }
+
+            return _hasCaughtUp;
+        }
+    }
 
     /// <summary>The current term. Allocates nothing.</summary>
     public Term Term => Started(_core).View.Term;
@@ -119,6 +143,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
             _metrics,
             logger
         );
+        _lastAtStart = _core.View.LastLog;
         _receiver = new RequestReceiver(_inbox, () => _core.View, _disk.Snapshots, _transport, seams.Time, _metrics);
         _metrics.Observe(this, new OldestEntry(_disk.Log, seams.Time));
     }

@@ -7,7 +7,7 @@ internal enum AnsweredBy
     Leader,
 
     /// <summary>
-    /// As <see cref="Leader"/>; and the answer is not read from the state, so that a server gives a stale one before it has applied anything.
+    /// As <see cref="Leader"/>; and the answer is not read from the state, so that a server gives a stale one before it has applied its log.
     /// </summary>
     LeaderWithoutState,
 

@@ -1,4 +1,3 @@
-using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Model.Rpc;
 
@@ -8,7 +7,8 @@ namespace Praetor.Server.Requests;
 /// <remarks>
 /// <list type="number">
 /// <item>The datacenter: a server of the requested one answers.</item>
-/// <item>The server: writes, and reads that do not allow stale answers, are answered by the leader.</item>
+/// <item>The server: writes, and reads that do not allow stale answers, are answered by the leader. So are all reads until this server has
+/// caught up after its start.</item>
 /// <item>The caller: the token is resolved to its rights; an unknown token ends the request.</item>
 /// <item>The method runs with the caller's rights.</item>
 /// </list>
@@ -80,8 +80,9 @@ internal sealed class RequestPath(
                 return forwarding.ToLeaderAsync(method.Method, request, cancellationToken);
             }
 
-            // A new leader that has not applied its whole log may still have a token that was deleted.
-            if (settings.Acl.Enabled)
+            // A new leader that has not applied its whole log may still have a token that was deleted, and a stale read would get
+            // its snapshot.
+            if (settings.Acl.Enabled || request is QueryOptions { AllowStale: true })
             {
                 return ValueTask.FromResult<RpcResult<TReply>>(RpcError.NoLeader);
             }
@@ -91,8 +92,7 @@ internal sealed class RequestPath(
         return rights.RunAsync(method, request, cancellationToken);
     }
 
-    private bool HasStaleAnswer(AnsweredBy by) =>
-        by == AnsweredBy.LeaderWithoutState || raft.Applied > default(LogIndex);
+    private bool HasStaleAnswer(AnsweredBy by) => by == AnsweredBy.LeaderWithoutState || raft.HasCaughtUp;
 
     private async ValueTask<RpcResult<TReply>> HoldAsync<TRequest, TReply>(
         ValueTask<RpcResult<TReply>> answer,

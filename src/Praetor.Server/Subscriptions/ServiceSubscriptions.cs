@@ -2,7 +2,6 @@ using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Logging;
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Tokens;
-using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
@@ -180,7 +179,7 @@ internal sealed partial class ServiceSubscriptions(
     private async ValueTask<bool> HasStateAsync(CancellationToken cancellationToken)
     {
         var hold = new RequestHold(request: null, time, settings.RpcHoldTimeout);
-        while (!(raft.ServesNewest || (!raft.View.IsLeader && raft.KnowsLeader && raft.Applied > default(LogIndex))))
+        while (!(raft.ServesNewest || (!raft.View.IsLeader && raft.KnowsLeader && raft.HasCaughtUp)))
         {
             if (!hold.TryHold(out var pause))
             {

@@ -19,7 +19,6 @@ internal sealed class TokenReadMethods(
     BlockingQuery queries,
     StateStore store,
     CallerRights callers,
-    UnappliedChanges unapplied,
     ServerSettings settings,
     TimeProvider time
 )
@@ -101,11 +100,7 @@ internal sealed class TokenReadMethods(
         CancellationToken cancellationToken
     )
     {
-        var state = store.View();
-        if (
-            (settings.IsPrimary && !request.AllowStale && !AclInitialisation.IsDone(state))
-            || (state.AclTokenBySecret(request.TokenID) is { } token && unapplied.Affect(token, state))
-        )
+        if (settings.IsPrimary && !request.AllowStale && !AclInitialisation.IsDone(store.View()))
         {
             return RpcError.NoLeader;
         }
@@ -213,9 +208,8 @@ internal sealed class TokenReadMethods(
             return new RpcError(RpcErrorKind.PermissionDenied, WellKnownErrors.AclNotFound);
         }
 
-        return unapplied.Affect(token, view) ? RpcError.NoLeader
-            : (ids ?? []).Except(linked(token, view), StringComparer.OrdinalIgnoreCase).Any()
-                ? RpcError.PermissionDenied
+        return (ids ?? []).Except(linked(token, view), StringComparer.OrdinalIgnoreCase).Any()
+            ? RpcError.PermissionDenied
             : null;
     }
 }

@@ -1,4 +1,3 @@
-using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Consensus.Log;
 using Praetor.Foundation.Wire;
@@ -11,13 +10,12 @@ namespace Praetor.Server.Acl.Resolution;
 
 /// <summary>
 /// The tokens, roles, policies and auth methods that the log changes after the snapshot from which this server started. Until a leader
-/// confirms the log, the state is that snapshot, in which a token that was revoked days ago is valid. From any thread after <see cref="Load"/>.
+/// confirms the log, the state is that snapshot, in which a token that was revoked days ago is valid. The server answers no reads
+/// meanwhile, but it resolves tokens for what an operator needs in an outage: a stale snapshot, the Raft configuration, the agent's endpoints.
+/// From any thread after <see cref="Load"/>.
 /// </summary>
 internal sealed class UnappliedChanges(RaftNode raft, ServerSettings settings)
 {
-    private LogIndex _startedAt;
-    private LogIndex _loadedTo;
-
     // Null once the log is applied.
     private volatile HashSet<string>? _changed;
 
@@ -30,11 +28,9 @@ internal sealed class UnappliedChanges(RaftNode raft, ServerSettings settings)
             return;
         }
 
-        _startedAt = raft.Applied;
         var changed = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
         foreach (var entry in raft.UnappliedEntries())
         {
-            _loadedTo = entry.Index;
             // An entry with extensions is a part of a command, and cannot be decoded alone.
             if (entry is { Type: LogEntryType.Command, Extensions.IsEmpty: true, Data.Span: [var type, .. var record] })
             {
@@ -53,11 +49,7 @@ internal sealed class UnappliedChanges(RaftNode raft, ServerSettings settings)
             return false;
         }
 
-        // A new leader may have shortened the log, so that its former end is not reached for long.
-        if (
-            raft.View is var now
-            && (now.Applied >= _loadedTo || (now.Commit > _startedAt && now.Applied >= now.Commit))
-        )
+        if (raft.HasCaughtUp)
         {
             _changed = null;
             return false;
