@@ -22,6 +22,12 @@ internal sealed class RequestForwarding(
     CancellationToken leaving
 )
 {
+    // Several round trips between continents. A connection that takes longer is still made, and serves the next request. Without the limit
+    // each request to a datacenter that drops all packets, and each failover of a prepared query, would wait ten seconds for each server.
+    private static readonly TimeSpan PingTimeout = TimeSpan.FromSeconds(1);
+
+    private static readonly RpcError NoPath = new(RpcErrorKind.Unavailable, WellKnownErrors.NoDatacenterPath);
+
     private int _turn;
 
     /// <summary>Has the leader answer. <see cref="RpcError.NoLeader"/> if the request can be repeated.</summary>
@@ -51,7 +57,10 @@ internal sealed class RequestForwarding(
         bool IsLostLeader() => raft.View is { Leader: not null } view && view.Term != asked.Term;
     }
 
-    /// <summary>Has a server of another datacenter answer; the next one if one cannot be reached.</summary>
+    /// <summary>
+    /// Has a server of another datacenter answer; the next one if one cannot be reached. Servers that gossip takes for failed are called last:
+    /// the fault may be in the WAN pool alone.
+    /// </summary>
     public async ValueTask<RpcResult<TReply>> ToDatacenterAsync<TRequest, TReply>(
         string name,
         RpcMethod<TRequest, TReply> method,
@@ -59,32 +68,64 @@ internal sealed class RequestForwarding(
         CancellationToken cancellationToken
     )
     {
-        if (!ServersOf(name).TryGet(out var servers, out var unknown))
+        var known = InTurn(name);
+        if (known.Count == 0)
         {
-            return unknown;
+            return NoPath;
         }
 
         metrics.SentTo(name);
-        foreach (var server in servers)
-        {
-            var result = await CallAsync(server, method, request, () => !IsAlive(name, server), cancellationToken);
-            // It was not sent, or it is a read whose connection broke.
-            var isNext =
-                result.Error is { Kind: RpcErrorKind.Unavailable }
-                || (
-                    request is QueryOptions
-                    && result.Error is { Kind: RpcErrorKind.NoLeader, Text: not WellKnownErrors.NoLeader }
-                );
-            if (!isNext)
-            {
-                return result.Error is { } error ? Forwarded(error) : result;
-            }
-        }
+        return await FirstAnswerAsync(known.Where(static it => it.IsAlive))
+            ?? await FirstAnswerAsync(await FailedThatAnswerAsync(name, cancellationToken))
+            ?? new RpcError(RpcErrorKind.Unavailable, WellKnownErrors.DatacenterUnreachable);
 
-        return new RpcError(RpcErrorKind.Unavailable, WellKnownErrors.DatacenterUnreachable);
+        async ValueTask<RpcResult<TReply>?> FirstAnswerAsync(IEnumerable<KnownServer> servers)
+        {
+            foreach (var it in servers)
+            {
+                var address = it.Server.Address;
+                var result = await CallAsync(
+                    address,
+                    method,
+                    request,
+                    () => it.IsAlive && !IsAlive(name, address),
+                    cancellationToken
+                );
+                if (!IsForNextServer(request, result.Error))
+                {
+                    return result.Error is { } error ? Forwarded(error) : result;
+                }
+            }
+
+            return default(RpcResult<TReply>?);
+        }
     }
 
-    private bool IsAlive(string name, ServerAddress server) => directory.ServersOf(name)?.Contains(server) == true;
+    // It was not sent, or it is a read whose connection broke.
+    private static bool IsForNextServer<TRequest>(TRequest request, RpcError? error) =>
+        error is { Kind: RpcErrorKind.Unavailable }
+        || (request is QueryOptions && error is { Kind: RpcErrorKind.NoLeader, Text: not WellKnownErrors.NoLeader });
+
+    private bool IsAlive(string name, ServerAddress server) =>
+        directory.ServersOf(name).Any(it => it.IsAlive && it.Server.Address == server);
+
+    private async Task<IEnumerable<KnownServer>> FailedThatAnswerAsync(string name, CancellationToken cancellationToken)
+    {
+        var failed = directory.ServersOf(name).Where(static it => !it.IsAlive).ToList();
+        var answers = await Task.WhenAll(failed.Select(it => AnswersAsync(it.Server.Address, cancellationToken)));
+        return failed.Where((_, at) => answers[at]);
+    }
+
+    private async Task<bool> AnswersAsync(ServerAddress server, CancellationToken cancellationToken)
+    {
+        var result = await CallDeadline.RunAsync(
+            ended => remote.CallAsync(server, ServerMethods.StatusPing, new EmptyRequest(), ended),
+            PingTimeout,
+            time,
+            cancellationToken
+        );
+        return result.Error is null;
+    }
 
     /// <summary>The address of the leader, where it is another server; otherwise <see cref="RpcError.NoLeader"/>.</summary>
     public RpcResult<IReadOnlyList<ServerAddress>> Leader() => LeaderIn(raft.View);
@@ -106,17 +147,25 @@ internal sealed class RequestForwarding(
             null => new ServerAddress("", datacenter, server.Address, UsesTls: false),
         };
 
-    /// <summary>The living servers of another datacenter, in the order in which they are to be tried.</summary>
-    public RpcResult<IReadOnlyList<ServerAddress>> ServersOf(string name)
-    {
-        if (directory.ServersOf(name) is not { } servers)
-        {
-            return new RpcError(RpcErrorKind.Unavailable, WellKnownErrors.NoDatacenterPath);
-        }
+    /// <summary>The servers of another datacenter, in the order in which they are to be tried.</summary>
+    public RpcResult<IReadOnlyList<ServerAddress>> ServersOf(string name) =>
+        InTurn(name) is { Count: > 0 } known
+            ? RpcResult.Of<IReadOnlyList<ServerAddress>>([.. known.Select(static it => it.Server.Address)])
+            : NoPath;
 
-        // Each request begins with the next server, so that they share the requests.
-        var first = servers.Count == 0 ? 0 : (int)((uint)Interlocked.Increment(ref _turn) % servers.Count);
-        return RpcResult.Of<IReadOnlyList<ServerAddress>>([.. servers.Skip(first), .. servers.Take(first)]);
+    /// <summary>Those that are alive first. Each request begins with the next of them, so that they share the requests.</summary>
+    private List<KnownServer> InTurn(string name)
+    {
+        var turn = (uint)Interlocked.Increment(ref _turn);
+        var known = directory.ServersOf(name);
+        return [.. Rotated(isAlive: true), .. Rotated(isAlive: false)];
+
+        IEnumerable<KnownServer> Rotated(bool isAlive)
+        {
+            var servers = known.Where(it => it.IsAlive == isAlive).ToList();
+            var first = servers.Count == 0 ? 0 : (int)(turn % servers.Count);
+            return servers.Skip(first).Concat(servers.Take(first));
+        }
     }
 
     /// <summary>

@@ -62,13 +62,18 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
                 .Order(StringComparer.Ordinal),
         ];
 
-    /// <summary>The servers of another datacenter that are alive; null if the datacenter is not known.</summary>
-    public IReadOnlyList<ServerAddress>? ServersOf(string name)
+    /// <summary>The servers of another datacenter that did not leave; empty if the datacenter is not known.</summary>
+    public IReadOnlyList<KnownServer> ServersOf(string name)
     {
-        var known = Others().Where(member => member.Server.Address.Datacenter == name).ToList();
-        return known.Count == 0
-            ? null
-            : [.. known.Where(static member => member.IsAlive).Select(static member => member.Server.Address)];
+        var all = Others().ToList();
+        return
+        [
+            .. all.Where(it => it.Server.Address.Datacenter == name && (it.IsAlive || !IsTaken(it.Server.Address))),
+        ];
+
+        // A server of another datacenter that now has the address would forward the request to itself without end.
+        bool IsTaken(ServerAddress failed) =>
+            all.Exists(it => it.IsAlive && it.Server.Address.Address == failed.Address);
     }
 
     private IEnumerable<KnownServer> Others() => wan is null ? [] : Of(wan);

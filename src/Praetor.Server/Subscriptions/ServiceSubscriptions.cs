@@ -44,7 +44,7 @@ internal sealed partial class ServiceSubscriptions(
     {
         if (request.Datacenter.Length > 0 && request.Datacenter != settings.Datacenter)
         {
-            return forwarding.ServersOf(request.Datacenter).TryGet(out var servers, out _) && servers.Count > 0
+            return forwarding.ServersOf(request.Datacenter).TryGet(out var servers, out _)
                 ? remote.SubscribeAsync(servers[0], request, cancellationToken)
                 : EndAsync(NoAddresses);
         }

@@ -50,7 +50,30 @@ public sealed class ServerDirectoryTests
             Assert.Equal(isPraetor, peers.Find(new ServerId(Id))?.SupportsPreVote);
         });
 
-    private static PoolOptions AsServer(PoolOptions options, string build) =>
+    [Fact]
+    public void Failed_server_of_another_datacenter_is_offered_until_a_live_one_has_its_address() =>
+        new PoolWorld().Run(async pools =>
+        {
+            var own = pools.Start(3, options => AsServer(options, ConsulBuild));
+            var far = pools.Start(1, options => AsServer(options, ConsulBuild, "dc2"));
+            await far.JoinAsync(own);
+            await pools.UntilAsync("it has joined", () => own.Alive == 2);
+            await far.StopAsync();
+            await pools.UntilAsync("it has failed", () => own.StatusOf(far) == MemberStatus.Failed);
+            var directory = new ServerDirectory(own.Pool, own.Pool, "dc1");
+            Assert.Single(directory.ServersOf("dc2"));
+
+            var successor = pools.Start(
+                1,
+                options => AsServer(options with { Member = options.Member with { Name = "new" } }, ConsulBuild)
+            );
+            await successor.JoinAsync(own);
+            await pools.UntilAsync("the successor has joined", () => own.Alive == 2);
+
+            Assert.Empty(directory.ServersOf("dc2"));
+        });
+
+    private static PoolOptions AsServer(PoolOptions options, string build, string datacenter = "dc1") =>
         options with
         {
             Member = options.Member with
@@ -58,7 +81,7 @@ public sealed class ServerDirectoryTests
                 Tags = new SortedList<string, string>(StringComparer.Ordinal)
                 {
                     ["role"] = "consul",
-                    ["dc"] = "dc1",
+                    ["dc"] = datacenter,
                     ["port"] = "8300",
                     ["build"] = build,
                     ["id"] = options.Member.Name == "node-3" ? "0d9a5a5c-0000-0000-0000-000000000003" : Id,

@@ -114,6 +114,9 @@ internal sealed class SimulatedServer
         }
     }
 
+    /// <summary>The other members of the WAN pool will take it for failed, while it answers calls.</summary>
+    public Task StopWanGossipAsync() => _wan?.StopAsync() ?? Task.CompletedTask;
+
     /// <summary>Ends it at once: from the first moment on nothing reaches its disk.</summary>
     public async Task CrashAsync()
     {
@@ -123,7 +126,7 @@ internal sealed class SimulatedServer
         _stopping.Cancel();
         await _background.StoppedAsync();
         await _member.StopAsync();
-        await (_wan?.StopAsync() ?? Task.CompletedTask);
+        await StopWanGossipAsync();
         await _port.DisposeAsync();
         await _server.DisposeAsync();
     }

@@ -1,0 +1,49 @@
+using Praetor.Acl.Tokens;
+using Praetor.Foundation.Text;
+using Praetor.Model.Kv;
+using Praetor.Model.Rpc;
+using Xunit;
+
+namespace Praetor.TestKit.Tests.Servers;
+
+public sealed class OtherDatacenterTests
+{
+    /// <summary>Bug: a fault of the WAN pool alone, such as a closed port 8302, stopped all requests to the datacenter.</summary>
+    [Fact]
+    public void Servers_that_gossip_takes_for_failed_are_called_while_they_answer() =>
+        AclDatacenter.Run(
+            async (here, there) =>
+            {
+                var write = new KvsRequest
+                {
+                    Datacenter = "dc2",
+                    Op = KvOp.Set,
+                    Entry = new DirEntry { Key = "a" },
+                };
+                await here.World.UntilAsync(
+                    "the datacenters have joined",
+                    async () => (await here.TryAsync(ServerMethods.KvsApply, write)).Error is null
+                );
+
+                foreach (var slot in here.World.Slots.Where(static slot => slot.Datacenter == "dc2"))
+                {
+                    await (slot.Running?.StopWanGossipAsync() ?? Task.CompletedTask);
+                }
+
+                // It waits from before the failure is detected until long after.
+                var query = new KeyRequest
+                {
+                    Datacenter = "dc2",
+                    Key = "a",
+                    MinQueryIndex = 1_000_000,
+                    MaxQueryTime = GoDuration.FromSeconds(120),
+                };
+                await here.CallAsync(ServerMethods.KvsGet, query);
+                await here.CallAsync(ServerMethods.KvsApply, write);
+
+                there.CutOff(true);
+                await here.RefusesAsync(ServerMethods.KvsApply, write, WellKnownErrors.DatacenterUnreachable);
+            },
+            new AclSettings()
+        );
+}
