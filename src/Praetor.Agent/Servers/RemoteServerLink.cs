@@ -144,6 +144,10 @@ public sealed partial class RemoteServerLink(
         {
             await Task.Delay(Jittered(pause), time, cancellationToken);
             (result, fault) = await TryAsync(method, hold.Again(request), cancellationToken);
+            if (fault == ServerFault.Broken)
+            {
+                hold.TryRestart();
+            }
         }
 
         // A server without a leader has used up the whole hold. Repeating the request everywhere would multiply that in an outage.

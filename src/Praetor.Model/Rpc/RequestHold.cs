@@ -17,6 +17,9 @@ public sealed class RequestHold(object? request, TimeProvider time, TimeSpan tim
     // Each pause is about a quarter of the time waited so far: an election delays a request by hardly more than it takes.
     private const double PauseGrowth = 1.25;
 
+    // An attempt that takes longer was not just refused, also on a slow network.
+    private static readonly TimeSpan RefusalMax = TimeSpan.FromSeconds(2);
+
     private static readonly GoDuration ShortestWait = GoDuration.FromMilliseconds(1);
 
     private readonly bool _isBlocking = request is QueryOptions { MinQueryIndex: > 0 };
@@ -40,6 +43,21 @@ public sealed class RequestHold(object? request, TimeProvider time, TimeSpan tim
         pause = _pause;
         _pause = _pause * PauseGrowth < PauseMax ? _pause * PauseGrowth : PauseMax;
         return time.GetElapsedTime(_heldSince) < timeout;
+    }
+
+    /// <summary>
+    /// After an attempt failed: begins the hold anew if a blocking query has waited in that attempt. For a caller that knows that the attempt
+    /// met a new fault, which its duration alone does not show: a server may have held it for the old one.
+    /// </summary>
+    public bool TryRestart()
+    {
+        if (!_isBlocking || time.GetElapsedTime(_attemptBegan) < RefusalMax)
+        {
+            return false;
+        }
+
+        _pause = TimeSpan.Zero;
+        return true;
     }
 
     /// <summary>The request for the next attempt: a blocking query waits only for the rest of its time.</summary>

@@ -1,3 +1,4 @@
+using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Model.Rpc;
 
@@ -110,10 +111,17 @@ internal sealed class RequestPath(
             result = await AnswerAsync(method, hold.Again(request), cancellationToken);
         }
 
+        Term? restartedIn = null;
         while (IsLeaderless(result) && !leaving.IsCancellationRequested && hold.TryHold(out var pause))
         {
             await Task.Delay(pause, time, cancellationToken);
+            var term = raft.Term;
             result = await AnswerAsync(method, hold.Again(request), cancellationToken);
+            // Once for each leader: a query must end if the same leader fails it slowly again and again.
+            if (term != restartedIn && hold.TryRestart())
+            {
+                restartedIn = term;
+            }
         }
 
         return result;

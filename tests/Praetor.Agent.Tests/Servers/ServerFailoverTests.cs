@@ -50,6 +50,20 @@ public sealed class ServerFailoverTests
             }
         );
 
+    /// <summary>Bug: the query failed at once when its second server stopped 7 to 14 seconds after the first.</summary>
+    [Fact]
+    public void Blocking_query_survives_a_rolling_restart() =>
+        Run(
+            async (link, servers, _) =>
+            {
+                servers.Breaks = 3;
+
+                var result = await link.CallAsync(ServerMethods.KvsGet, new KeyRequest { MinQueryIndex = 1 }, default);
+
+                Assert.Null(result.Error);
+            }
+        );
+
     private static void Run(Func<RemoteServerLink, ScriptedServers, LogRecorder, Task> test) =>
         new PoolWorld(seed: 7).Run(async pools =>
         {
@@ -76,6 +90,9 @@ public sealed class ServerFailoverTests
     {
         public HashSet<ServerAddress> Leaderless { get; } = [];
 
+        /// <summary>For how many more requests the connection breaks, each after ten seconds.</summary>
+        public int Breaks { get; set; }
+
         /// <summary>How many requests a server without a leader has held and refused.</summary>
         public int Held { get; private set; }
 
@@ -96,6 +113,12 @@ public sealed class ServerFailoverTests
                 Held++;
                 await Task.Delay(Hold, time, cancellationToken);
                 return RpcError.NoLeader;
+            }
+
+            if (Breaks-- > 0)
+            {
+                await Task.Delay(TimeSpan.FromSeconds(10), time, cancellationToken);
+                return new RpcError(RpcErrorKind.NoLeader, "EOF");
             }
 
             return RpcResult.Of((TReply)(request is KeyRequest ? new IndexedDirEntries() : (object)true));

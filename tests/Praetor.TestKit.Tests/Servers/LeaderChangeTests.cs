@@ -1,0 +1,40 @@
+using Praetor.Acl.Tokens;
+using Praetor.Foundation.Text;
+using Praetor.Model.Kv;
+using Praetor.Model.Rpc;
+using Praetor.Server;
+using Xunit;
+
+namespace Praetor.TestKit.Tests.Servers;
+
+public sealed class LeaderChangeTests
+{
+    /// <summary>Bug: the query failed at once when it lost another leader 7 to 14 seconds after the last, as in a rolling restart.</summary>
+    [Fact]
+    public void Blocking_query_is_held_through_each_change_of_the_leader() =>
+        AclDatacenter.Run(
+            async servers =>
+            {
+                var asked = servers.World.Slots.First(slot => slot != servers.Leader);
+                var query = new KeyRequest
+                {
+                    Key = "a",
+                    MinQueryIndex = 1_000_000,
+                    MaxQueryTime = GoDuration.FromSeconds(60),
+                };
+                var waiting = Assert
+                    .IsType<PraetorServer>(asked.Running?.Server)
+                    .Link.CallAsync(ServerMethods.KvsGet, query, default);
+
+                for (var change = 0; change < 4; change++)
+                {
+                    await servers.World.Pools.PassAsync(TimeSpan.FromSeconds(10));
+                    var next = servers.World.Slots.Single(slot => slot != asked && slot != servers.Leader);
+                    await servers.CallAsync(ServerMethods.OperatorTransferLeader, new() { ID = next.Id.Value });
+                }
+
+                Assert.Null((await waiting).Error);
+            },
+            new AclSettings()
+        );
+}
