@@ -61,6 +61,9 @@ internal sealed partial class ApiExchange : IDisposable
     /// <summary>Why the request's token was refused, for the log of denials; null if it was not.</summary>
     public RpcError? Denial { get; set; }
 
+    /// <summary>The answer if it is a text, as errors are; otherwise null.</summary>
+    public string? AnswerText { get; private set; }
+
     /// <summary>The request's first event in the audit log; null if there is none.</summary>
     public AuditEvent? Audited { get; set; }
 
@@ -126,7 +129,11 @@ internal sealed partial class ApiExchange : IDisposable
     }
 
     /// <summary>Ends the request, whether it was answered or not, and frees what the answer took.</summary>
-    public void End() => ReleaseAnswer();
+    public void End()
+    {
+        AnswerText = null;
+        ReleaseAnswer();
+    }
 
     /// <summary>The token of a request whose body can have one too, which counts after the presented one and before the default.</summary>
     public string TokenOr(string inBody) =>
@@ -181,6 +188,7 @@ internal sealed partial class ApiExchange : IDisposable
     /// <summary>Answers with text.</summary>
     public ValueTask AnswerTextAsync(int status, string text, string contentType = PlainText)
     {
+        AnswerText = text;
         _buffer.Advance(Encoding.UTF8.GetBytes(text, _buffer.GetSpan(Encoding.UTF8.GetMaxByteCount(text.Length))));
         return SendBufferAsync(status, contentType);
     }

@@ -27,6 +27,8 @@ internal sealed partial class ApiApplication(
     private const string SlowBody =
         "Request body arrived too slowly: after 10 seconds at least 240 bytes a second are required";
 
+    private readonly RequestLog _requests = new(TimeProvider.System, logger);
+
     public ApiExchange CreateContext(IFeatureCollection contextFeatures)
     {
         // Kestrel keeps one container a connection: the exchange and its buffers are made once for all its requests.
@@ -80,7 +82,9 @@ internal sealed partial class ApiApplication(
         settings.Audit?.End(context);
         if (context.Route is { } route)
         {
-            metrics.Answered(context, route, Stopwatch.GetElapsedTime(began));
+            var latency = Stopwatch.GetElapsedTime(began);
+            metrics.Answered(context, route, latency);
+            _requests.Add(context, latency);
         }
 
         if (span is not null)

@@ -1,4 +1,5 @@
 using System.Net;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Http.Routing;
 using Praetor.Http.Serving;
@@ -14,13 +15,17 @@ internal sealed class RunningServer(HttpServer server, IPEndPoint address) : IAs
 
     public HttpClient Client { get; } = new() { BaseAddress = new Uri($"http://{address}") };
 
-    public static async Task<RunningServer> StartAsync(IReadOnlyList<Route> routes, ApiSettings? settings = null)
+    public static async Task<RunningServer> StartAsync(
+        IReadOnlyList<Route> routes,
+        ApiSettings? settings = null,
+        ILoggerFactory? loggers = null
+    )
     {
         var server = new HttpServer(
             [new IPEndPoint(IPAddress.Loopback, 0)],
             new RouteTable(routes),
             settings ?? new ApiSettings(),
-            NullLoggerFactory.Instance
+            loggers ?? NullLoggerFactory.Instance
         );
         await server.StartAsync(CancellationToken.None);
         return new RunningServer(server, server.BoundAddresses.OfType<IPEndPoint>().Single());

@@ -1,0 +1,62 @@
+using Microsoft.AspNetCore.Http;
+using Praetor.Acl.Tokens;
+using Praetor.Agent.Audit;
+using Praetor.Http.Exchanges;
+
+namespace Praetor.Http.Serving;
+
+/// <summary>The parts of a request as a log may have them: without secrets, and of a bounded length.</summary>
+/// <param name="hidesAnyToken">
+/// False hides the request's token only if it is a UUID. Without access control a request succeeds with any token, so a caller could hide a key
+/// from the audit log by presenting its name as one.
+/// </param>
+internal sealed class RequestRedaction(bool hidesAnyToken)
+{
+    // The parameters that say what a request does. The others are left out: a filter or a mistyped "token" may hold a secret, and a
+    // client must not be able to hide these behind many others.
+    private static readonly string[] Parameters =
+    [
+        "dc",
+        "peer",
+        "recurse",
+        "keys",
+        "cas",
+        "acquire",
+        "release",
+        "enable",
+        "prune",
+        "wan",
+        "id",
+        "address",
+        "index",
+        "stale",
+        "consistent",
+    ];
+
+    /// <summary>An ID in a path of access control may be a secret that a person took for an accessor, unless the request has succeeded.</summary>
+    public string PathOf(ApiExchange exchange, bool isAnswered)
+    {
+        var path = exchange.Target.Path;
+        var mayHoldSecret =
+            (path.StartsWith("/v1/acl/"u8) || path.StartsWith("/v1/agent/token/"u8))
+            && !(isAnswered && exchange.Status == StatusCodes.Status200OK);
+        var text = mayHoldSecret ? AuditText.WithoutUuids(path.ToString()) : path.ToString();
+        // The route's own part stays: a client could otherwise hide a bootstrap by presenting its path as the token.
+        var routeLength = text.AsSpan().CommonPrefixLength(exchange.Route?.Pattern);
+        return text[..routeLength] + Safe(text[routeLength..], exchange.Token);
+    }
+
+    public IEnumerable<KeyValuePair<string, string>> ParametersOf(ApiExchange exchange) =>
+        Parameters
+            .Where(exchange.Query.Has)
+            .Select(name => KeyValuePair.Create(name, Safe(exchange.Query.Get(name), exchange.Token)));
+
+    public string Safe(string text, string secret) =>
+        AuditText.Bounded(
+            secret is "" or AnonymousToken.Secret || !(hidesAnyToken || Guid.TryParseExact(secret, "D", out _))
+                ? text
+                : text.Replace(secret, AuditText.Hidden, StringComparison.OrdinalIgnoreCase)
+        );
+
+    public static string SourceOf(ApiExchange exchange) => exchange.ClientAddress?.ToString() ?? "unix";
+}

@@ -1,0 +1,81 @@
+using Microsoft.Extensions.Logging;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Routing;
+using Praetor.Model.Rpc;
+using Praetor.TestKit.Logging;
+using Xunit;
+
+namespace Praetor.Http.Tests.Serving;
+
+/// <summary>Bug: a request that failed was not logged at any level.</summary>
+public sealed class RequestLogTests
+{
+    private const string Secret = "7c1f0c52-4a7e-4d3b-8d9a-6a3b2c116b1d";
+
+    [Fact]
+    public async Task Failed_request_is_logged_with_its_error()
+    {
+        var lines = await LinesAsync(RpcError.NoLeader, "/v1/kv/a?dc=dc2&stale");
+
+        Assert.Equal([LogLevel.Error, LogLevel.Debug], lines.Select(static line => line.Level));
+        Assert.StartsWith(
+            "Request error: method=GET url=/v1/kv/a?dc=dc2&stale from=127.0.0.1 error=\"No cluster leader\"",
+            lines[0].Text,
+            StringComparison.Ordinal
+        );
+        Assert.StartsWith(
+            "Request finished: method=GET url=/v1/kv/a?dc=dc2&stale from=127.0.0.1 latency=",
+            lines[1].Text,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Theory]
+    [InlineData(RpcErrorKind.PermissionDenied)]
+    [InlineData(RpcErrorKind.NotFound)]
+    public async Task Denial_and_missing_object_are_no_errors(RpcErrorKind kind)
+    {
+        var lines = await LinesAsync(new RpcError(kind, "no"), "/v1/kv/a");
+
+        Assert.Equal(LogLevel.Debug, Assert.Single(lines).Level);
+    }
+
+    [Theory]
+    [InlineData($"/v1/kv/a?token={Secret}")]
+    [InlineData($"/v1/kv/a?Token={Secret}")]
+    [InlineData($"/v1/kv/{Secret}?token={Secret}")]
+    [InlineData($"/v1/acl/token/{Secret}")]
+    public async Task Lines_have_no_secret(string target)
+    {
+        var lines = await LinesAsync(RpcError.Invalid($"bad: {Secret}"), target);
+
+        Assert.Equal(2, lines.Count);
+        Assert.All(lines, static line => Assert.DoesNotContain(Secret, line.Text, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Many_errors_cost_few_lines()
+    {
+        var lines = await LinesAsync(RpcError.NoLeader, [.. Enumerable.Repeat("/v1/kv/a", 200)]);
+
+        Assert.InRange(lines.Count(static line => line.Level == LogLevel.Error), 1, 100);
+    }
+
+    private static async Task<List<RecordedLine>> LinesAsync(RpcError error, params string[] targets)
+    {
+        using var log = new LogRecorder();
+        Route[] routes = [new("/v1/kv/", ["GET"], FailAsync), new("/v1/acl/token/", ["GET"], FailAsync)];
+        // A request is logged after its answer; the server has logged all when it has stopped.
+        await using (var server = await RunningServer.StartAsync(routes, loggers: log))
+        {
+            foreach (var target in targets)
+            {
+                using var answer = await server.Client.GetAsync(target);
+            }
+        }
+
+        return [.. log.Lines.Where(static line => line.Text.StartsWith("Request ", StringComparison.Ordinal))];
+
+        ValueTask FailAsync(ApiExchange exchange) => exchange.AnswerErrorAsync(error);
+    }
+}
