@@ -79,12 +79,10 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent peers)
             return;
         }
 
+        var isConditional = exchange.Query.Has("cas");
         var condition = exchange.Query.Get("cas");
         var index = 0ul;
-        if (
-            condition.Length > 0
-            && GoNumber.ParseUnsigned(condition, out index) is var fault and not GoNumberFault.None
-        )
+        if (isConditional && GoNumber.ParseUnsigned(condition, out index) is var fault and not GoNumberFault.None)
         {
             await exchange.AnswerBadRequestAsync(
                 $"Error parsing cas value: {GoNumber.Describe("ParseUint", condition, fault)}"
@@ -102,7 +100,7 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent peers)
                 CreateIndex = 0,
                 ModifyIndex = index,
             },
-            CompareAndSet = condition.Length > 0,
+            CompareAndSet = isConditional,
         };
         var result = await peers.Server.CallAsync(
             ServerMethods.OperatorAutopilotSetConfiguration,
