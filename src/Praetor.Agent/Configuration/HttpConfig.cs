@@ -43,7 +43,7 @@ public sealed record HttpConfig
     public required GoDuration MaxQueryTime { get; init; }
 
     /// <summary><see cref="DefaultQueryTime"/> and <see cref="MaxQueryTime"/>, for the code that waits.</summary>
-    public WaitSettings QueryWaits => new(DefaultQueryTime.ToTimeSpan(), MaxQueryTime.ToTimeSpan());
+    public WaitSettings QueryWaits => new(DefaultQueryTime.ToTimeout(), MaxQueryTime.ToTimeout());
 
     /// <summary>Whether ?cached is honoured.</summary>
     public required bool UseCache { get; init; }

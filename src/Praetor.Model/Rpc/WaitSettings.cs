@@ -19,5 +19,6 @@ public readonly record struct WaitSettings(TimeSpan Default, TimeSpan Max)
     /// <summary>A wait time plus up to a sixteenth, so that clients which began to wait together do not all return together.</summary>
     /// <param name="wait">The wait time.</param>
     /// <param name="share">How much of the sixteenth is added, from 0 to 1.</param>
-    public static TimeSpan WithJitter(TimeSpan wait, double share) => wait + (wait / 16 * share);
+    public static TimeSpan WithJitter(TimeSpan wait, double share) =>
+        GoDuration.From(wait + (wait / 16 * share)).ToTimeout();
 }

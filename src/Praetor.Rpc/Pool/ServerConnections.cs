@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Diagnostics;
+using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
@@ -187,8 +188,8 @@ public sealed partial class ServerConnections(
             return CallTimeout;
         }
 
-        var wait = asked.ToTimeSpan() > TimeSpan.Zero ? asked.ToTimeSpan() : WaitDefault;
-        return CallTimeout + WaitSettings.WithJitter(wait, share: 1);
+        var wait = asked.ToTimeSpan() > TimeSpan.Zero ? asked.ToTimeout() : WaitDefault;
+        return GoDuration.From(CallTimeout + WaitSettings.WithJitter(wait, share: 1)).ToTimeout();
     }
 
     private Call BeginCall(ServerAddress server, bool waits)

@@ -42,14 +42,14 @@ internal sealed class ClientRole : IAgentRole
         _connections = new ServerConnections(
             dialer,
             _grpcClient,
-            config.Limits.RpcClientTimeout.ToTimeSpan(),
+            config.Limits.RpcClientTimeout.ToTimeout(),
             TimeProvider.System,
             loggers.CreateLogger<ServerConnections>()
         );
         _link = new RemoteServerLink(
             pools.Lan,
             _connections,
-            config.Performance.RpcHoldTimeout.ToTimeSpan(),
+            config.Performance.RpcHoldTimeout.ToTimeout(),
             new Random(),
             TimeProvider.System,
             meters,
@@ -101,7 +101,7 @@ internal sealed class ClientRole : IAgentRole
 
     public void Apply(AgentConfig config)
     {
-        _connections.CallTimeout = config.Limits.RpcClientTimeout.ToTimeSpan();
+        _connections.CallTimeout = config.Limits.RpcClientTimeout.ToTimeout();
         _link.LimitCalls(config.Limits.RpcRate, config.Limits.RpcMaxBurst);
     }
 

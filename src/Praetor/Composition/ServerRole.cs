@@ -76,7 +76,7 @@ internal sealed class ServerRole : IAgentRole
         _connections = new ServerConnections(
             dialer,
             _grpcClient,
-            config.Limits.RpcClientTimeout.ToTimeSpan(),
+            config.Limits.RpcClientTimeout.ToTimeout(),
             TimeProvider.System,
             loggers.CreateLogger<ServerConnections>()
         );
@@ -130,7 +130,7 @@ internal sealed class ServerRole : IAgentRole
                 Snapshot = (connection, client, stopping) =>
                     SnapshotConnection.ServeAsync(connection, calls with { Source = client.ToString() }, stopping),
                 Grpc = _grpcServer.ServeAsync,
-                HandshakeTimeout = config.Limits.RpcHandshakeTimeout.ToTimeSpan(),
+                HandshakeTimeout = config.Limits.RpcHandshakeTimeout.ToTimeout(),
                 ConnectionsPerClientMax = config.Limits.RpcMaxConnectionsPerClient,
                 Descriptors = ConnectionDescriptors.LimitOf(loggers),
                 Tls = tls.Current,
@@ -179,7 +179,7 @@ internal sealed class ServerRole : IAgentRole
 
     public void Apply(AgentConfig config)
     {
-        _connections.CallTimeout = config.Limits.RpcClientTimeout.ToTimeSpan();
+        _connections.CallTimeout = config.Limits.RpcClientTimeout.ToTimeout();
         _port.ConnectionsPerClientMax = config.Limits.RpcMaxConnectionsPerClient;
         _server.LimitRequests(RequestLimitsOf(config.Limits));
         _server.BootstrapEntries(config.BootstrapEntries);
@@ -229,7 +229,7 @@ internal sealed class ServerRole : IAgentRole
             CoordinateBatchSize = config.Internal.CoordinateBatchSize,
             CoordinateBatchesMax = config.Internal.CoordinateMaxBatches,
             LogVerificationInterval = config.Raft.VerificationInterval,
-            RpcHoldTimeout = config.Performance.RpcHoldTimeout.ToTimeSpan(),
+            RpcHoldTimeout = config.Performance.RpcHoldTimeout.ToTimeout(),
             RequestLimits = RequestLimitsOf(config.Limits),
         };
 

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Microsoft.Extensions.Logging.Abstractions;
+using Praetor.Foundation.Text;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
 using Praetor.Rpc.Grpc.Calls;
@@ -82,6 +83,36 @@ public sealed class ServerConnectionsTests
             )
                 .Error
                 ?.Kind;
+    }
+
+    /// <summary>Bug: <c>?index=1&amp;wait=1200h</c> ended with an ArgumentOutOfRangeException, and status 500.</summary>
+    [Theory]
+    [InlineData(1200 * 3600 * 1_000_000_000L)]
+    [InlineData(long.MaxValue)]
+    public async Task Query_may_ask_for_a_longer_wait_than_a_timer_takes(long nanoseconds)
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        var refusing = RefuseAsync(listener);
+        var dialer = new ServerDialer(static () => new PortTls(), TimeProvider.System);
+        using var grpc = new GrpcClient(dialer, TimeSpan.FromSeconds(30), TimeSpan.FromSeconds(20));
+        await using var connections = new ServerConnections(
+            dialer,
+            grpc,
+            TimeSpan.FromSeconds(60),
+            TimeProvider.System,
+            NullLogger<ServerConnections>.Instance
+        );
+
+        var result = await connections.CallAsync(
+            new ServerAddress("s1", "dc1", $"{listener.LocalEndpoint}", UsesTls: false),
+            ServerMethods.KvsGet,
+            new KeyRequest { MinQueryIndex = 1, MaxQueryTime = new GoDuration(nanoseconds) },
+            CancellationToken.None
+        );
+
+        await refusing;
+        Assert.Equal(RpcErrorKind.NoLeader, result.Error?.Kind);
     }
 
     /// <summary>Reads what the connection is for, and closes it, as a server with verify_incoming does.</summary>
