@@ -3,8 +3,8 @@
 # after another. Ends with a line `N passed, N failed`; the exit code says the same.
 #
 #   eng/test.sh         what every push runs: unit tests, a slice of each simulation, golden replays, end to end
-#   eng/test.sh full    the same with a hundred crashes, the walk-throughs, all proofs with a Go partner, the mutants built and hunted,
-#                       and thousands of seeds
+#   eng/test.sh full    the same with a hundred crashes, the walk-throughs, all field cases, all proofs with a Go partner, the mutants
+#                       built and hunted, and thousands of seeds
 set -euo pipefail
 cd "$(dirname "$0")/.."
 export PRAETOR_TESTS="${1:-fast}" DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1

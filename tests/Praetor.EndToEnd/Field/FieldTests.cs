@@ -15,7 +15,7 @@ public sealed class FieldTests
             "python3",
             [Path.Combine(Repository.Root, "tests/field/run"), Repository.Binary]
         );
-        await cases.ExitedAsync(TimeSpan.FromMinutes(10));
+        await cases.ExitedAsync(TimeSpan.FromMinutes(20));
 
         Assert.True(cases.ExitCode == 0, cases.Output + cases.Errors);
     }
