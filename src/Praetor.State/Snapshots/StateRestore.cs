@@ -72,13 +72,21 @@ public sealed class StateRestore
         }
 
         OlderIndexes.Complete(_content);
-        foreach (var record in Schema.Services.Prefix(_content, []))
-        {
-            Schema.Instances.Put(_content, Instances.Join(_content, record));
-        }
-
+        JoinInstances();
         _versions.Replace(_content);
         _observer?.Replaced();
+    }
+
+    private void JoinInstances()
+    {
+        foreach (var node in Schema.Nodes.Prefix(_content, []))
+        {
+            var nodeChecks = Instances.NodeChecks(_content, node.PeerName, node.Name);
+            foreach (var record in Schema.Services.Prefix(_content, Keys.Of(node.PeerName, node.Name)))
+            {
+                Schema.Instances.Put(_content, Instances.Join(_content, record, nodeChecks));
+            }
+        }
     }
 
     private void ReadHeader(ReadOnlySpan<byte> header)
