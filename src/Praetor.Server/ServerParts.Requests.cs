@@ -1,3 +1,4 @@
+using Praetor.Foundation.Loops;
 using Praetor.Model.Snapshots;
 using Praetor.Server.Acl;
 using Praetor.Server.Acl.Login;
@@ -31,7 +32,8 @@ internal sealed partial class ServerParts
         AddClusterMethods(methods);
         AddAclMethods(new AclMethodTable(methods, _settings), callers);
         aclReplication.AddTo(methods);
-        return new RequestPath(methods, callers, Raft, _forwarding, _settings, _seams.Time, _leaving);
+        var jitter = new Jitter(NewRandom());
+        return new RequestPath(methods, callers, Raft, _forwarding, _settings, _seams.Time, jitter, _leaving);
     }
 
     private void AddStoreMethods(MethodTable methods)

@@ -44,6 +44,7 @@ public sealed partial class RemoteServerLink(
 
     private readonly CancellationTokenSource _stopping = new();
     private readonly CallMetrics _metrics = new(meters);
+    private readonly Jitter _jitter = new(new Random(random.Next()));
     private volatile TokenBucket _rate = new(double.PositiveInfinity, 0, time);
 
     // Guards _choice, _failures and random.
@@ -142,7 +143,7 @@ public sealed partial class RemoteServerLink(
         var (result, fault) = await TryAsync(method, request, cancellationToken);
         while (CanRepeat(request, fault) && hold.TryHold(out var pause))
         {
-            await Task.Delay(Jittered(pause), time, cancellationToken);
+            await Task.Delay(_jitter.AddTo(pause), time, cancellationToken);
             (result, fault) = await TryAsync(method, hold.Again(request), cancellationToken);
             if (fault == ServerFault.Broken)
             {
@@ -169,7 +170,7 @@ public sealed partial class RemoteServerLink(
         while (true)
         {
             var spread = TimeSpan.FromSeconds(lan.View.Members.Length * KnownServers / RebalancesPerSecond);
-            await Task.Delay(Jittered(spread > RebalanceMin ? spread : RebalanceMin), time, stopping);
+            await Task.Delay(_jitter.AddTo(spread > RebalanceMin ? spread : RebalanceMin), time, stopping);
             lock (_gate)
             {
                 _choice.Rebalance();
@@ -295,15 +296,6 @@ public sealed partial class RemoteServerLink(
         lock (_gate)
         {
             return _choice.Current;
-        }
-    }
-
-    /// <summary>Up to half as long again, so that agents do not act together.</summary>
-    private TimeSpan Jittered(TimeSpan pause)
-    {
-        lock (_gate)
-        {
-            return pause * (1 + (random.NextDouble() / 2));
         }
     }
 

@@ -1,5 +1,6 @@
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
+using Praetor.Foundation.Loops;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Server.Requests;
@@ -24,6 +25,7 @@ internal sealed class RequestPath(
     RequestForwarding forwarding,
     ServerSettings settings,
     TimeProvider time,
+    Jitter jitter,
     CancellationToken leaving
 ) : IServerLink
 {
@@ -114,7 +116,7 @@ internal sealed class RequestPath(
         Term? restartedIn = null;
         while (IsLeaderless(result) && !leaving.IsCancellationRequested && hold.TryHold(out var pause))
         {
-            await Task.Delay(pause, time, cancellationToken);
+            await Task.Delay(jitter.AddTo(pause), time, cancellationToken);
             var term = raft.Term;
             result = await AnswerAsync(method, hold.Again(request), cancellationToken);
             // Once for each leader: a query must end if the same leader fails it slowly again and again.
