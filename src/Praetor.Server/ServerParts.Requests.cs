@@ -52,6 +52,7 @@ internal sealed partial class ServerParts
         new DumpMethods(_queries).AddTo(methods);
         new OverviewMethods(_store, _seams.Time).AddTo(methods);
         new DiscoveryChainMethods(_queries, _settings).AddTo(methods);
+        new CARootMethods(_queries).AddTo(methods);
         new CoordinateMethods(_coordinates, _queries, _seams.Servers).AddTo(methods);
         new PreparedQueryMethods(_proposals, _queries, _store, _seams.Ids).AddTo(methods);
         var failover = new QueryFailover(_directory, _forwarding, _seams.Servers, _settings, Logger<QueryFailover>());

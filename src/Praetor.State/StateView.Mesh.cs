@@ -1,3 +1,5 @@
+using Praetor.Foundation.Wire;
+using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
 using Praetor.State.Tables;
 using Praetor.State.Watches;
@@ -8,6 +10,26 @@ public sealed partial class StateView
 {
     /// <summary>The ID of the cluster in the names of the mesh; null without a certificate authority.</summary>
     public string? ClusterId => Schema.CAConfiguration.Find(_view, [])?.Text("ClusterID"u8);
+
+    /// <summary>The public part of the certificate authority's roots.</summary>
+    public IndexedCARoots CARoots(WatchSet? watch)
+    {
+        WatchIndex(watch, IndexTable.CARoots);
+        watch?.AddKey(this, Schema.CAConfiguration.Tree, []);
+        var roots = new List<CARoot>();
+        foreach (var root in Schema.CARoots.Prefix(_view, []))
+        {
+            roots.Add(WireRecords.Decode<CARoot>(root.Encoded));
+        }
+
+        return new IndexedCARoots
+        {
+            Index = IndexTable.Max(_view, IndexTable.CARoots),
+            ActiveRootID = roots.Find(static root => root.Active)?.ID ?? "",
+            TrustDomain = ClusterId is { } cluster ? $"{cluster}.consul" : "",
+            Roots = roots,
+        };
+    }
 
     /// <summary>The virtual addresses of one of our own services; null if it has none.</summary>
     public ServiceVirtualIP? VirtualIPs(WatchSet? watch, string service)

@@ -57,6 +57,7 @@ public sealed class AgentCache(
         || method == ServerMethods.CatalogServiceNodes
         || method == ServerMethods.HealthServiceNodes
         || method == ServerMethods.DiscoveryChainGet
+        || method == ServerMethods.ConnectCARoots
         || method == ServerMethods.PreparedQueryExecute;
 
     /// <summary>Answers from the cache. The first request for a reply waits until a server has answered.</summary>

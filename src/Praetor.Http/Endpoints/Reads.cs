@@ -20,6 +20,7 @@ internal static class Reads
     /// <param name="answer">Writes the answer.</param>
     /// <param name="marksErrors">Whether errors have these headers too; Consul's health queries of services do without.</param>
     /// <param name="fallsBackToStale">Whether any server may answer when there is no leader.</param>
+    /// <param name="isAlwaysCached">Whether the agent's cache answers also without <c>?cached</c>.</param>
     public static async ValueTask ReadAsync<TRequest, TReply>(
         ApiExchange exchange,
         ApiAgent peers,
@@ -28,7 +29,8 @@ internal static class Reads
         Action<IHeaderDictionary, QueryMeta> headers,
         Func<ApiExchange, TReply, ValueTask> answer,
         bool marksErrors = true,
-        bool fallsBackToStale = false
+        bool fallsBackToStale = false,
+        bool isAlwaysCached = false
     )
         where TRequest : QueryOptions
         where TReply : QueryMeta
@@ -40,6 +42,11 @@ internal static class Reads
         }
 
         var asked = options.With(peers.Agent.Config.Http, exchange).ApplyTo(request(options.Datacenter));
+        if (isAlwaysCached)
+        {
+            asked = (TRequest)(asked with { UseCache = true });
+        }
+
         var result = await AskAsync(exchange, peers, method, asked);
         if (
             fallsBackToStale

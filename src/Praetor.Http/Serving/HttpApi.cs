@@ -76,6 +76,7 @@ public static class HttpApi
             new ProfileEndpoints(peers).Routes,
             new GossipEndpoints(peers).Routes,
             new DiscoveryChainEndpoints(settings, peers).Routes,
+            new CARootEndpoints(peers).Routes,
             new ConsoleEndpoints(peers).Routes,
             new MetricsProxyEndpoints(settings, peers).Routes,
         ];

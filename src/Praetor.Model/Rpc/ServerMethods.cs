@@ -7,6 +7,7 @@ using Praetor.Model.Coordinates;
 using Praetor.Model.Events;
 using Praetor.Model.Keyrings;
 using Praetor.Model.Kv;
+using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Sessions;
@@ -137,6 +138,12 @@ public static class ServerMethods
         DiscoveryChainRequest,
         DiscoveryChainReply
     >("DiscoveryChain.Get");
+
+    /// <summary>The root certificates of the mesh.</summary>
+    public static readonly RpcMethod<DCSpecificRequest, IndexedCARoots> ConnectCARoots = Record<
+        DCSpecificRequest,
+        IndexedCARoots
+    >("ConnectCA.Roots");
 
     /// <summary>The virtual address of a service, or nothing.</summary>
     public static readonly RpcMethod<ServiceSpecificRequest, string> CatalogVirtualIPForService = Declare<

@@ -1,0 +1,32 @@
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+using Praetor.Server.Queries;
+using Praetor.Server.Requests;
+
+namespace Praetor.Server.Methods;
+
+/// <summary>
+/// <c>ConnectCA.Roots</c>: the root certificates that a leader of Consul has stored. Praetor has no certificate authority of its own yet. They are
+/// public, so the method needs no right.
+/// </summary>
+internal sealed class CARootMethods(BlockingQuery queries)
+{
+    public void AddTo(MethodTable table) => table.Add(ServerMethods.ConnectCARoots, AnsweredBy.Leader, ListAsync);
+
+    private async ValueTask<RpcResult<IndexedCARoots>> ListAsync(
+        DCSpecificRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        var result = await queries.RunAsync(
+            request,
+            caller,
+            static (view, watch, _) => view.CARoots(watch),
+            cancellationToken
+        );
+        return result.TryGet(out var reply, out _) && reply.TrustDomain.Length == 0
+            ? RpcError.Invalid(WellKnownErrors.ConnectDisabled)
+            : result;
+    }
+}
