@@ -7,18 +7,11 @@ Starts a busy loop for each core; with `--burners 0` other work, such as eng/tes
 """
 import argparse, json, os, subprocess, sys, time
 
-from run import call, three_servers
+from run import call, share_since, three_servers, ticks
 
 
 def term_of(servers):
     return max(int(json.loads(call(server.port, "GET", "/v1/agent/self", timeout=60)[1])["Stats"]["raft"]["term"]) for server in servers)
-
-
-def ticks():
-    """How many ticks all cores have been idle, and how many have passed."""
-    with open("/proc/stat") as stat:
-        spent = [int(field) for field in stat.readline().split()[1:9]]
-    return spent[3] + spent[4], sum(spent)
 
 
 def main():
@@ -35,13 +28,13 @@ def main():
             while time.monotonic() < end:
                 failed += call(servers[1].port, "PUT", "/v1/kv/load", "1", timeout=60)[1] != b"true"
                 time.sleep(1)
-            idle, passed = (now - then for now, then in zip(ticks(), before))
+            idle = share_since(before, "idle", "iowait")
             elections = term_of(servers) - first
         finally:
             for burner in burners:
                 burner.terminate()
     print("%d elections and %d failed writes in %d minutes; the cores were busy %.0f %% of the time" % (
-        elections, failed, args.minutes, 100 - 100 * idle / passed))
+        elections, failed, args.minutes, 100 - idle))
     sys.exit(elections > 0)
 
 

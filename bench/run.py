@@ -144,11 +144,24 @@ def measure(args, name, agent, floor, prepare, **load):
             nginx.close()
 
 
+def ticks():
+    """The time of all cores by what they did. Steal is what the host gave to other virtual machines: figures with much of it mean little."""
+    with open("/proc/stat") as stat:
+        return dict(zip(("user", "nice", "system", "idle", "iowait", "irq", "softirq", "steal"), map(int, stat.readline().split()[1:])))
+
+
+def share_since(before, *kinds):
+    """In percent."""
+    passed = {kind: now - before[kind] for kind, now in ticks().items()}
+    return 100 * sum(passed[kind] for kind in kinds) / sum(passed.values())
+
+
 def alternate(args, name, sides, load, latency="p99"):
     """Loads one side after the other, round after round, and prints the medians. The first side is compared with the second."""
     for side in sides.values():
         load(side, 2)  # warm
     results = {title: [] for title in sides}
+    before = ticks()
     for _ in range(args.rounds):
         for title, side in sides.items():
             results[title].append(load(side, args.seconds))
@@ -157,7 +170,7 @@ def alternate(args, name, sides, load, latency="p99"):
     text = ["%-11s %8.0f/s  %s %6.2f ms" % (name, rates[""], latency, tails[""])]
     text += ["%s %8.0f/s  %s %6.2f ms" % (title, rates[title], latency, tails[title]) for title in sides if title]
     second = list(sides)[1]
-    print("   ".join(text) + "   %5.1f %% of the %s" % (100 * rates[""] / rates[second], second))
+    print("   ".join(text) + "   %5.1f %% of the %s   steal %.0f %%" % (100 * rates[""] / rates[second], second, share_since(before, "steal")))
 
 
 def kv_put(args):
