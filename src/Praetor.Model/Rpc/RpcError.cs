@@ -36,7 +36,7 @@ public sealed record RpcError(RpcErrorKind Kind, string Text)
         {
             WellKnownErrors.NoLeader => RpcErrorKind.NoLeader,
             WellKnownErrors.NoDatacenterPath or WellKnownErrors.DatacenterUnreachable => RpcErrorKind.Unavailable,
-            WellKnownErrors.QueryNotFound => RpcErrorKind.NotFound,
+            WellKnownErrors.QueryNotFound or WellKnownErrors.NoCertificateAuthority => RpcErrorKind.NotFound,
             WellKnownErrors.RateLimited or WellKnownErrors.LeaderRateLimited => RpcErrorKind.RateLimited,
             _ when text.StartsWith(WellKnownErrors.PermissionDenied, StringComparison.Ordinal) =>
                 RpcErrorKind.PermissionDenied,

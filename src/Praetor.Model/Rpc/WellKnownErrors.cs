@@ -42,8 +42,8 @@ public static class WellKnownErrors
     /// <summary>A secondary datacenter that does not replicate tokens has no local ones, and so no auth methods.</summary>
     public const string LoginNeedsReplication = "Token replication is required for auth methods to function";
 
-    /// <summary>The mesh is asked for where it is off.</summary>
-    public const string ConnectDisabled = "Connect must be enabled in order to use this endpoint";
+    /// <summary>The state has no root certificates of the mesh. The text is ours: a leader of Consul creates them.</summary>
+    public const string NoCertificateAuthority = "No certificate authority: Praetor cannot create one yet";
 
     /// <summary>Segments are asked for, which the community edition does not have.</summary>
     public const string SegmentsNotSupported = "Network segments are not supported in this version of Consul";

@@ -25,8 +25,10 @@ internal sealed class CARootMethods(BlockingQuery queries)
             static (view, watch, _) => view.CARoots(watch),
             cancellationToken
         );
+
+        // Not found, so that tools can tell a missing feature from a certificate authority that is still starting, for which they wait.
         return result.TryGet(out var reply, out _) && reply.TrustDomain.Length == 0
-            ? RpcError.Invalid(WellKnownErrors.ConnectDisabled)
+            ? new RpcError(RpcErrorKind.NotFound, WellKnownErrors.NoCertificateAuthority)
             : result;
     }
 }

@@ -8,11 +8,12 @@ namespace Praetor.Server.Tests.Methods;
 public sealed class CARootTests
 {
     [Fact]
-    public async Task A_state_without_a_certificate_authority_is_refused_as_with_the_mesh_off()
+    public async Task A_state_without_a_certificate_authority_has_no_roots_to_wait_for()
     {
         await using var server = await RunningServer.StartAsync();
         var result = await server.TryAsync(ServerMethods.ConnectCARoots, new DCSpecificRequest());
-        Assert.Equal(WellKnownErrors.ConnectDisabled, result.Error?.Text);
+        Assert.Equal(RpcErrorKind.NotFound, result.Error?.Kind);
+        Assert.Equal(result.Error, RpcError.Of(WellKnownErrors.NoCertificateAuthority));
     }
 
     [Fact]
