@@ -115,6 +115,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     {
         background.Run("raft", _raft.RunAsync, stopping);
         background.Run("tokens", Tokens.RunAsync, stopping);
+        background.Run("follower-reads", _parts.FollowerReads.RunAsync, stopping);
         _leaderLoop.Run(background, stopping);
         background.Run("coordinates", _coordinateLoop.RunAsync, stopping);
         background.Run("config-entries", _entryReplication.RunAsync, stopping);

@@ -33,7 +33,17 @@ internal sealed partial class ServerParts
         AddAclMethods(new AclMethodTable(methods, _settings), callers);
         aclReplication.AddTo(methods);
         var jitter = new Jitter(NewRandom());
-        return new RequestPath(methods, callers, Raft, _forwarding, _settings, _seams.Time, jitter, _leaving);
+        return new RequestPath(
+            methods,
+            callers,
+            Raft,
+            _forwarding,
+            FollowerReads,
+            _settings,
+            _seams.Time,
+            jitter,
+            _leaving
+        );
     }
 
     private void AddStoreMethods(MethodTable methods)
@@ -67,6 +77,7 @@ internal sealed partial class ServerParts
         new OperatorMethods(Raft, _store, _proposals, _directory, _progress, _autopilot).AddTo(methods);
         new StateHashMethods(Raft, _local, _proposals, Hashes, _directory, _seams.Remote, _seams.Time).AddTo(methods);
         LogChecksums.AddTo(methods, Raft);
+        FollowerReads.AddTo(methods);
         new UsageMethods(_queries, _directory, _forwarding, _settings).AddTo(methods);
     }
 

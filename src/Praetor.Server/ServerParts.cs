@@ -52,6 +52,7 @@ internal sealed partial class ServerParts
         Raft = CreateRaft(raftOptions);
         _proposals = new Proposals(Raft);
         _forwarding = CreateForwarding();
+        FollowerReads = new FollowerReads(Raft, _directory, seams.Remote, seams.Time);
         UnappliedAcls = new UnappliedChanges(Raft, settings);
         Tokens = CreateTokenResolver();
         _queries = CreateQueries();
@@ -64,6 +65,8 @@ internal sealed partial class ServerParts
     public ServerMetrics Metrics { get; }
 
     public RaftNode Raft { get; }
+
+    public FollowerReads FollowerReads { get; }
 
     public UnappliedChanges UnappliedAcls { get; }
 

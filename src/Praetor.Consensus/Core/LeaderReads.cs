@@ -12,9 +12,13 @@ internal sealed class LeaderReads(RaftCore core)
     /// <summary>The round that heartbeats carry.</summary>
     public ulong CurrentRound { get; private set; }
 
+    /// <summary>The highest index that a read was given.</summary>
+    public LogIndex NewestIndex { get; private set; }
+
     /// <param name="index">What a state must have applied to answer the read.</param>
     public void Ask(ReadRequest request, LogIndex index)
     {
+        NewestIndex = index;
         if (core.IsOnlyVoter)
         {
             core.End(request, RequestEnd.Confirmed, index);

@@ -202,6 +202,15 @@ internal sealed class LeaderRole : RoleState
             {
                 SendHeartbeat(id, follower);
             }
+
+            // A read may wait on this follower until it has applied the read index: the commit index must not wait for the next tick.
+            if (
+                follower.Mode == ProgressMode.Pipeline
+                && follower.CommitSent < LogIndex.Min(_reads.NewestIndex, _core.Commit)
+            )
+            {
+                SendProbe(id, follower);
+            }
         }
     }
 

@@ -24,7 +24,7 @@ internal sealed partial class ApplyLoop
     private readonly TimeProvider _time;
     private readonly RaftMetrics _metrics;
     private readonly ILogger _logger;
-    private readonly List<(LogIndex Index, PendingRead Read)> _reads = [];
+    private readonly List<ApplyJob.AnswerWhenApplied> _reads = [];
     private readonly Channel<ApplyJob> _jobs = Channel.CreateBounded<ApplyJob>(
         new BoundedChannelOptions(JobsMax) { SingleReader = true }
     );
@@ -104,7 +104,7 @@ internal sealed partial class ApplyLoop
 
                 break;
             case ApplyJob.AnswerWhenApplied waiting:
-                _reads.Add((waiting.Index, waiting.Read));
+                _reads.Add(waiting);
                 AnswerReads();
                 break;
             case ApplyJob.PublishLeadership publish:
@@ -199,15 +199,16 @@ internal sealed partial class ApplyLoop
 
     private void AnswerReads()
     {
-        foreach (var (index, read) in _reads)
+        foreach (var (index, term, read) in _reads)
         {
-            if (index <= _at.Index)
+            if (index <= _at.Index && term <= _at.Term)
             {
                 read.Completion.TrySetResult(new ReadOutcome(ReadStatus.Confirmed, index));
             }
         }
 
-        _reads.RemoveAll(waiting => waiting.Index <= _at.Index);
+        // Also removes the reads that their callers have cancelled: a follower that is cut off may never reach their index.
+        _reads.RemoveAll(static waiting => waiting.Read.Completion.Task.IsCompleted);
     }
 
     private void AnswerAllStopped()
@@ -224,9 +225,9 @@ internal sealed partial class ApplyLoop
             request.Stop();
         }
 
-        foreach (var (_, read) in _reads)
+        foreach (var waiting in _reads)
         {
-            read.Stop();
+            waiting.Abandon();
         }
     }
 

@@ -245,7 +245,7 @@ internal sealed partial class CoreLoop
         if (request is PendingRead read && end == RequestEnd.Confirmed)
         {
             // Answered when the state is as new as the index, behind what is already on its way there.
-            await HandOverAsync(new ApplyJob.AnswerWhenApplied(index, read), stopping);
+            await HandOverAsync(new ApplyJob.AnswerWhenApplied(index, Term: default, read), stopping);
         }
         else
         {

@@ -238,18 +238,6 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
         ProposeAsync(default, LogEntryType.Barrier, cancellationToken);
 
     /// <summary>
-    /// Confirms with a majority that this server still leads (Consul's VerifyLeader), and waits until its state has
-    /// applied what was committed when the question was asked: a read after it is linearizable.
-    /// </summary>
-    public async ValueTask<ReadOutcome> ReadIndexAsync(CancellationToken cancellationToken)
-    {
-        _metrics.LeadershipQuestioned();
-        using var span = Spans.Begin("raft.verify_leader");
-        var read = new PendingRead();
-        return await AskAsync(read, read.Completion, cancellationToken);
-    }
-
-    /// <summary>
     /// Serves a connection that another server has opened for Raft, after the type byte. Completes when it has ended; the caller
     /// closes the stream.
     /// </summary>

@@ -628,6 +628,15 @@ public static class ServerMethods
         IReadOnlyList<string>?
     >("Praetor.RaftServerIDs", WireCodecs.List(WireCodecs.Text));
 
+    /// <summary>
+    /// The index that a follower must have applied to answer a consistent read; fails at once on a server that does not lead. Praetor's own.
+    /// Needs no token, as <see cref="StatusRaftStats"/>.
+    /// </summary>
+    public static readonly RpcMethod<DCSpecificRequest, ulong> PraetorReadIndex = Declare<DCSpecificRequest, ulong>(
+        "Praetor.ReadIndex",
+        WireCodecs.Number
+    );
+
     /// <summary>All methods, each at its ordinal.</summary>
     public static IReadOnlyList<RpcMethod> All => Declared;
 

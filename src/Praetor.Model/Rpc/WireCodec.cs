@@ -29,6 +29,11 @@ internal static class WireCodecs
         static (ref MsgPackReader reader) => reader.ReadBoolean()
     );
 
+    public static readonly WireCodec<ulong> Number = new(
+        static (ref MsgPackWriter writer, ulong value) => writer.WriteUInt64(value),
+        static (ref MsgPackReader reader) => reader.ReadUInt64()
+    );
+
     public static WireCodec<T> Record<T>()
         where T : IWireRecord<T> =>
         new(static (ref MsgPackWriter writer, T value) => value.WriteMsgPack(ref writer), T.ReadMsgPack);

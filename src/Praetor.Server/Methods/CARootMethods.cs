@@ -11,7 +11,8 @@ namespace Praetor.Server.Methods;
 /// </summary>
 internal sealed class CARootMethods(BlockingQuery queries)
 {
-    public void AddTo(MethodTable table) => table.Add(ServerMethods.ConnectCARoots, AnsweredBy.Leader, ListAsync);
+    public void AddTo(MethodTable table) =>
+        table.Add(ServerMethods.ConnectCARoots, AnsweredBy.UpToDateServer, ListAsync);
 
     private async ValueTask<RpcResult<IndexedCARoots>> ListAsync(
         DCSpecificRequest request,

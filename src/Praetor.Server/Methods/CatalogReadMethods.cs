@@ -33,14 +33,14 @@ internal sealed class CatalogReadMethods(
             ListDatacentersAsync,
             resolvesToken: false
         );
-        table.Add(ServerMethods.CatalogListNodes, AnsweredBy.Leader, ListNodesAsync);
-        table.Add(ServerMethods.CatalogListServices, AnsweredBy.Leader, ListServicesAsync);
-        table.Add(ServerMethods.CatalogServiceList, AnsweredBy.Leader, ServiceListAsync);
-        table.Add(ServerMethods.CatalogServiceNodes, AnsweredBy.Leader, ServiceNodesAsync);
-        table.Add(ServerMethods.CatalogNodeServices, AnsweredBy.Leader, NodeServicesAsync);
-        table.Add(ServerMethods.CatalogNodeServiceList, AnsweredBy.Leader, NodeServiceListAsync);
+        table.Add(ServerMethods.CatalogListNodes, AnsweredBy.UpToDateServer, ListNodesAsync);
+        table.Add(ServerMethods.CatalogListServices, AnsweredBy.UpToDateServer, ListServicesAsync);
+        table.Add(ServerMethods.CatalogServiceList, AnsweredBy.UpToDateServer, ServiceListAsync);
+        table.Add(ServerMethods.CatalogServiceNodes, AnsweredBy.UpToDateServer, ServiceNodesAsync);
+        table.Add(ServerMethods.CatalogNodeServices, AnsweredBy.UpToDateServer, NodeServicesAsync);
+        table.Add(ServerMethods.CatalogNodeServiceList, AnsweredBy.UpToDateServer, NodeServiceListAsync);
         table.Add(ServerMethods.CatalogVirtualIPForService, AnsweredBy.Leader, VirtualIPAsync);
-        table.Add(ServerMethods.PraetorAddressOwner, AnsweredBy.Leader, AddressOwnerAsync);
+        table.Add(ServerMethods.PraetorAddressOwner, AnsweredBy.UpToDateServer, AddressOwnerAsync);
     }
 
     private ValueTask<RpcResult<IReadOnlyList<string>?>> ListDatacentersAsync(

@@ -21,10 +21,10 @@ internal sealed class ConfigEntryMethods(
     {
         table.Add(ServerMethods.ConfigEntryApply, AnsweredBy.Leader, ApplyAsync);
         table.Add(ServerMethods.ConfigEntryDelete, AnsweredBy.Leader, DeleteAsync);
-        table.Add(ServerMethods.ConfigEntryGet, AnsweredBy.Leader, GetAsync);
-        table.Add(ServerMethods.ConfigEntryList, AnsweredBy.Leader, ListAsync);
-        table.Add(ServerMethods.ConfigEntryListAll, AnsweredBy.Leader, ListAllAsync);
-        table.Add(ServerMethods.ConfigEntryResolveServiceConfig, AnsweredBy.Leader, ResolveServiceConfigAsync);
+        table.Add(ServerMethods.ConfigEntryGet, AnsweredBy.UpToDateServer, GetAsync);
+        table.Add(ServerMethods.ConfigEntryList, AnsweredBy.UpToDateServer, ListAsync);
+        table.Add(ServerMethods.ConfigEntryListAll, AnsweredBy.UpToDateServer, ListAllAsync);
+        table.Add(ServerMethods.ConfigEntryResolveServiceConfig, AnsweredBy.UpToDateServer, ResolveServiceConfigAsync);
     }
 
     private async ValueTask<RpcResult<bool>> ApplyAsync(

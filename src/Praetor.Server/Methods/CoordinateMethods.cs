@@ -27,8 +27,8 @@ internal sealed class CoordinateMethods(
             ListDatacentersAsync,
             resolvesToken: false
         );
-        table.Add(ServerMethods.CoordinateListNodes, AnsweredBy.Leader, ListNodesAsync);
-        table.Add(ServerMethods.CoordinateNode, AnsweredBy.Leader, NodeAsync);
+        table.Add(ServerMethods.CoordinateListNodes, AnsweredBy.UpToDateServer, ListNodesAsync);
+        table.Add(ServerMethods.CoordinateNode, AnsweredBy.UpToDateServer, NodeAsync);
     }
 
     /// <summary>Accepts a coordinate. It is written later, in a batch, and the sender does not wait for that.</summary>

@@ -11,7 +11,8 @@ namespace Praetor.Server.Methods;
 /// <summary><c>DiscoveryChain.Get</c>, for services that have the default chain.</summary>
 internal sealed class DiscoveryChainMethods(BlockingQuery queries, ServerSettings settings)
 {
-    public void AddTo(MethodTable table) => table.Add(ServerMethods.DiscoveryChainGet, AnsweredBy.Leader, GetAsync);
+    public void AddTo(MethodTable table) =>
+        table.Add(ServerMethods.DiscoveryChainGet, AnsweredBy.UpToDateServer, GetAsync);
 
     private async ValueTask<RpcResult<DiscoveryChainReply>> GetAsync(
         DiscoveryChainRequest request,

@@ -14,10 +14,10 @@ internal sealed class DumpMethods(BlockingQuery queries)
 {
     public void AddTo(MethodTable table)
     {
-        table.Add(ServerMethods.InternalNodeDump, AnsweredBy.Leader, NodesAsync);
-        table.Add(ServerMethods.InternalNodeInfo, AnsweredBy.Leader, NodeAsync);
-        table.Add(ServerMethods.InternalServiceDump, AnsweredBy.Leader, ServicesAsync);
-        table.Add(ServerMethods.InternalGatewayServiceDump, AnsweredBy.Leader, GatewayServicesAsync);
+        table.Add(ServerMethods.InternalNodeDump, AnsweredBy.UpToDateServer, NodesAsync);
+        table.Add(ServerMethods.InternalNodeInfo, AnsweredBy.UpToDateServer, NodeAsync);
+        table.Add(ServerMethods.InternalServiceDump, AnsweredBy.UpToDateServer, ServicesAsync);
+        table.Add(ServerMethods.InternalGatewayServiceDump, AnsweredBy.UpToDateServer, GatewayServicesAsync);
     }
 
     private ValueTask<RpcResult<IndexedNodeDump>> NodesAsync(

@@ -16,10 +16,10 @@ internal sealed class HealthMethods(BlockingQuery queries, ServerSettings settin
 {
     public void AddTo(MethodTable table)
     {
-        table.Add(ServerMethods.HealthNodeChecks, AnsweredBy.Leader, NodeChecksAsync);
-        table.Add(ServerMethods.HealthServiceChecks, AnsweredBy.Leader, ServiceChecksAsync);
-        table.Add(ServerMethods.HealthChecksInState, AnsweredBy.Leader, ChecksInStateAsync);
-        table.Add(ServerMethods.HealthServiceNodes, AnsweredBy.Leader, ServiceNodesAsync);
+        table.Add(ServerMethods.HealthNodeChecks, AnsweredBy.UpToDateServer, NodeChecksAsync);
+        table.Add(ServerMethods.HealthServiceChecks, AnsweredBy.UpToDateServer, ServiceChecksAsync);
+        table.Add(ServerMethods.HealthChecksInState, AnsweredBy.UpToDateServer, ChecksInStateAsync);
+        table.Add(ServerMethods.HealthServiceNodes, AnsweredBy.UpToDateServer, ServiceNodesAsync);
     }
 
     private ValueTask<RpcResult<IndexedHealthChecks>> NodeChecksAsync(

@@ -15,9 +15,9 @@ internal sealed class KvsMethods(Proposals proposals, BlockingQuery queries, Loc
     public void AddTo(MethodTable table)
     {
         table.Add(ServerMethods.KvsApply, AnsweredBy.Leader, ApplyAsync);
-        table.Add(ServerMethods.KvsGet, AnsweredBy.Leader, GetAsync);
-        table.Add(ServerMethods.KvsList, AnsweredBy.Leader, ListAsync);
-        table.Add(ServerMethods.KvsListKeys, AnsweredBy.Leader, ListKeysAsync);
+        table.Add(ServerMethods.KvsGet, AnsweredBy.UpToDateServer, GetAsync);
+        table.Add(ServerMethods.KvsList, AnsweredBy.UpToDateServer, ListAsync);
+        table.Add(ServerMethods.KvsListKeys, AnsweredBy.UpToDateServer, ListKeysAsync);
     }
 
     private async ValueTask<RpcResult<bool>> ApplyAsync(

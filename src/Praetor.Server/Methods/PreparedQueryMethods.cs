@@ -15,8 +15,8 @@ internal sealed class PreparedQueryMethods(Proposals proposals, BlockingQuery qu
     public void AddTo(MethodTable table)
     {
         table.Add(ServerMethods.PreparedQueryApply, AnsweredBy.Leader, ApplyAsync);
-        table.Add(ServerMethods.PreparedQueryGet, AnsweredBy.Leader, GetAsync);
-        table.Add(ServerMethods.PreparedQueryList, AnsweredBy.Leader, ListAsync);
+        table.Add(ServerMethods.PreparedQueryGet, AnsweredBy.UpToDateServer, GetAsync);
+        table.Add(ServerMethods.PreparedQueryList, AnsweredBy.UpToDateServer, ListAsync);
     }
 
     private async ValueTask<RpcResult<string>> ApplyAsync(

@@ -19,9 +19,9 @@ internal sealed class QueryExecutionMethods(
 {
     public void AddTo(MethodTable table)
     {
-        table.Add(ServerMethods.PreparedQueryExecute, AnsweredBy.Leader, ExecuteAsync);
-        table.Add(ServerMethods.PreparedQueryExecuteRemote, AnsweredBy.Leader, ExecuteRemoteAsync);
-        table.Add(ServerMethods.PreparedQueryExplain, AnsweredBy.Leader, ExplainAsync);
+        table.Add(ServerMethods.PreparedQueryExecute, AnsweredBy.UpToDateServer, ExecuteAsync);
+        table.Add(ServerMethods.PreparedQueryExecuteRemote, AnsweredBy.UpToDateServer, ExecuteRemoteAsync);
+        table.Add(ServerMethods.PreparedQueryExplain, AnsweredBy.UpToDateServer, ExplainAsync);
     }
 
     private async ValueTask<RpcResult<PreparedQueryExecuteResponse>> ExecuteAsync(

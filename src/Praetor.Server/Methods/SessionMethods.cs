@@ -25,9 +25,9 @@ internal sealed class SessionMethods(
     public void AddTo(MethodTable table)
     {
         table.Add(ServerMethods.SessionApply, AnsweredBy.Leader, ApplyAsync);
-        table.Add(ServerMethods.SessionGet, AnsweredBy.Leader, GetAsync);
-        table.Add(ServerMethods.SessionList, AnsweredBy.Leader, ListAsync);
-        table.Add(ServerMethods.SessionNodeSessions, AnsweredBy.Leader, NodeSessionsAsync);
+        table.Add(ServerMethods.SessionGet, AnsweredBy.UpToDateServer, GetAsync);
+        table.Add(ServerMethods.SessionList, AnsweredBy.UpToDateServer, ListAsync);
+        table.Add(ServerMethods.SessionNodeSessions, AnsweredBy.UpToDateServer, NodeSessionsAsync);
         table.Add(ServerMethods.SessionRenew, AnsweredBy.Leader, RenewAsync);
     }
 

@@ -25,7 +25,7 @@ internal sealed class TxnMethods(
     public void AddTo(MethodTable table)
     {
         table.Add(ServerMethods.TxnApply, AnsweredBy.Leader, ApplyAsync);
-        table.Add(ServerMethods.TxnRead, AnsweredBy.Leader, ReadAsync);
+        table.Add(ServerMethods.TxnRead, AnsweredBy.UpToDateServer, ReadAsync);
     }
 
     private async ValueTask<RpcResult<TxnResponse>> ApplyAsync(

@@ -55,9 +55,9 @@ internal sealed partial class BlockingQuery(
         where TReply : QueryMeta
     {
         metrics.Asked();
-        return options.MinQueryIndex == 0
-            ? ServeAsync(options, caller.Rights, query, null, cancellationToken)
-            : WaitAndServeAsync(options, caller, query, cancellationToken);
+        return options.MinQueryIndex > 0 ? WaitAndServeAsync(options, caller, query, cancellationToken)
+            : caller.IsStateConfirmed ? ValueTask.FromResult(Serve(options, caller.Rights, query, null))
+            : ServeAsync(options, caller.Rights, query, null, cancellationToken);
     }
 
     private async ValueTask<RpcResult<TReply>> WaitAndServeAsync<TReply>(

@@ -11,6 +11,12 @@ internal enum AnsweredBy
     /// </summary>
     LeaderWithoutState,
 
+    /// <summary>
+    /// As <see cref="Leader"/>; and the method only reads the state, so that a follower answers a consistent read once it has applied the
+    /// leader's read index (<see cref="FollowerReads"/>).
+    /// </summary>
+    UpToDateServer,
+
     /// <summary>The server that gets the request.</summary>
     AnyServer,
 }

@@ -11,4 +11,7 @@ namespace Praetor.Server.Requests;
 /// <param name="Rights">
 /// What the token allowed when the request arrived. A query that waits runs again when that changes, see <see cref="CallerRights"/>.
 /// </param>
-internal readonly record struct Caller(string Method, string Token, Authorizer Rights);
+/// <param name="IsStateConfirmed">
+/// Whether this follower has applied everything that was committed when the request arrived, see <see cref="FollowerReads"/>.
+/// </param>
+internal readonly record struct Caller(string Method, string Token, Authorizer Rights, bool IsStateConfirmed);

@@ -15,14 +15,16 @@ internal sealed class CallerRights(TokenResolver tokens, StateStore store)
     public ValueTask<RpcResult<TReply>> RunAsync<TRequest, TReply>(
         MethodEntry<TRequest, TReply> method,
         TRequest request,
+        bool isStateConfirmed,
         CancellationToken cancellationToken
     )
     {
         var token = (request as IServerRequest)?.Token ?? "";
         var unresolved = tokens.IsEnabled ? Authorizer.DenyAll : Authorizer.ManageAll;
+        var caller = new Caller(method.Method.Name, token, unresolved, isStateConfirmed);
         return tokens.IsEnabled && method.ResolvesToken
-            ? ResolveAndRunAsync(method, request, token, cancellationToken)
-            : method.Run(request, new Caller(method.Method.Name, token, unresolved), cancellationToken);
+            ? ResolveAndRunAsync(method, request, caller, cancellationToken)
+            : method.Run(request, caller, cancellationToken);
     }
 
     /// <summary>The request as another datacenter receives it: a local token stays here, and the request is anonymous there.</summary>
@@ -47,16 +49,16 @@ internal sealed class CallerRights(TokenResolver tokens, StateStore store)
     private async ValueTask<RpcResult<TReply>> ResolveAndRunAsync<TRequest, TReply>(
         MethodEntry<TRequest, TReply> method,
         TRequest request,
-        string token,
+        Caller unresolved,
         CancellationToken cancellationToken
     )
     {
-        if (!(await tokens.ResolveAsync(token, cancellationToken)).TryGet(out var rights, out var refusal))
+        if (!(await tokens.ResolveAsync(unresolved.Token, cancellationToken)).TryGet(out var rights, out var refusal))
         {
             return refusal;
         }
 
-        var caller = new Caller(method.Method.Name, token, rights);
+        var caller = unresolved with { Rights = rights };
         if (request is not QueryOptions { MinQueryIndex: > 0 } query)
         {
             return await method.Run(request, caller, cancellationToken);
@@ -66,7 +68,7 @@ internal sealed class CallerRights(TokenResolver tokens, StateStore store)
             ?? await ResolveAndRunAsync(
                 method,
                 (TRequest)(object)(query with { MinQueryIndex = 0 }),
-                token,
+                unresolved,
                 cancellationToken
             );
     }

@@ -10,7 +10,7 @@ namespace Praetor.Server.Requests;
 /// <list type="number">
 /// <item>The datacenter: a server of the requested one answers.</item>
 /// <item>The server: writes, and reads that do not allow stale answers, are answered by the leader. So are all reads until this server has
-/// caught up after its start.</item>
+/// caught up after its start. A follower answers a consistent read itself once it has applied the leader's read index.</item>
 /// <item>The caller: the token is resolved to its rights; an unknown token ends the request.</item>
 /// <item>The method runs with the caller's rights.</item>
 /// </list>
@@ -23,6 +23,7 @@ internal sealed class RequestPath(
     CallerRights rights,
     RaftNode raft,
     RequestForwarding forwarding,
+    FollowerReads followerReads,
     ServerSettings settings,
     TimeProvider time,
     Jitter jitter,
@@ -80,7 +81,12 @@ internal sealed class RequestPath(
         {
             if (!raft.View.IsLeader)
             {
-                return forwarding.ToLeaderAsync(method.Method, request, cancellationToken);
+                // A blocking query stays with the leader, which confirms it again each time it wakes.
+                return
+                    method.AnsweredBy == AnsweredBy.UpToDateServer
+                    && request is QueryOptions { RequireConsistent: true, MinQueryIndex: 0 }
+                    ? ReadAsFollowerAsync(method, request, cancellationToken)
+                    : forwarding.ToLeaderAsync(method.Method, request, cancellationToken);
             }
 
             // A new leader that has not applied its whole log may still have a token that was deleted, and a stale read would get
@@ -92,8 +98,22 @@ internal sealed class RequestPath(
         }
 
         // 3. The caller, and 4. the method.
-        return rights.RunAsync(method, request, cancellationToken);
+        return rights.RunAsync(method, request, isStateConfirmed: false, cancellationToken);
     }
+
+    /// <summary>
+    /// The state is confirmed before the token is resolved, so that a revoked token reads nothing. A request that fails here is forwarded too:
+    /// clients then get the error as from a follower of Consul, with the prefix of a forwarded call.
+    /// </summary>
+    private async ValueTask<RpcResult<TReply>> ReadAsFollowerAsync<TRequest, TReply>(
+        MethodEntry<TRequest, TReply> method,
+        TRequest request,
+        CancellationToken cancellationToken
+    ) =>
+        await followerReads.TryConfirmAsync(cancellationToken)
+        && await rights.RunAsync(method, request, isStateConfirmed: true, cancellationToken) is { Error: null } result
+            ? result
+            : await forwarding.ToLeaderAsync(method.Method, request, cancellationToken);
 
     private bool HasStaleAnswer(AnsweredBy by) => by == AnsweredBy.LeaderWithoutState || raft.HasCaughtUp;
 

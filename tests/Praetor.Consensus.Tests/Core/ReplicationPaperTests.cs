@@ -219,6 +219,15 @@ public sealed class ReplicationPaperTests
         Assert.Equal((RequestEnd.Confirmed, 2UL), (bench.Ended[0].End, bench.Ended[0].Index.Value));
     }
 
+    [Fact] // 6.4: A follower answers a read when it has applied the read index, so it must learn that the index is committed.
+    public void Read_sends_the_commit_index_to_a_follower_that_lacks_it_and_only_once()
+    {
+        var bench = new CoreBench().Lead().Match("b", 2);
+        Assert.Empty(bench.Sent.OfType<RaftMessage.AppendEntries>());
+        Assert.Equal(new LogIndex(2), bench.Step(new ReadRequest()).Only<RaftMessage.AppendEntries>("b").LeaderCommit);
+        Assert.Empty(bench.Step(new ReadRequest()).Sent.OfType<RaftMessage.AppendEntries>());
+    }
+
     [Fact] // Thesis, 4.1: one change at a time, and only after an entry of the own term is committed.
     public void Members_change_one_at_a_time()
     {

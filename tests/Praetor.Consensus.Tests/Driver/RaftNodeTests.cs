@@ -49,6 +49,27 @@ public sealed class RaftNodeTests
     }
 
     [Fact]
+    public void A_read_index_is_reached_only_by_an_entry_of_the_leaders_term()
+    {
+        Run(async node =>
+        {
+            await ReadyAsync(node);
+            var next = node.Applied.Next;
+            using var patience = new CancellationTokenSource();
+            var inThisTerm = node.AwaitAppliedAsync(next, node.Term, patience.Token);
+            var inLaterTerm = node.AwaitAppliedAsync(next, node.Term.Next, patience.Token);
+            await node.ReadIndexAsync(CancellationToken.None);
+            Assert.False(inThisTerm.IsCompleted);
+
+            await ProposeAsync(node, "a");
+            Assert.True(await inThisTerm);
+            await node.ReadIndexAsync(CancellationToken.None);
+            patience.Cancel();
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(async () => await inLaterTerm);
+        });
+    }
+
+    [Fact]
     public void A_traced_proposal_shows_its_way_through_the_log()
     {
         Run(async node =>

@@ -25,7 +25,7 @@ public sealed class ServerMethodsTests
             .OfType<RpcMethod>()
             .ToList();
         Assert.Equal(declared, ServerMethods.All);
-        Assert.Equal(103, declared.Count);
+        Assert.Equal(104, declared.Count);
     }
 
     [Fact]

@@ -33,6 +33,9 @@ internal sealed class ServerSlot(ServerWorld world, int number)
     public SimDisk Disk { get; set; } =
         new(new Random(world.Time.Random.Next()), world.Time) { KeepsReservedSpace = true };
 
+    /// <summary>Its tag <c>build</c>, by which the others tell Praetor from Consul.</summary>
+    public string Build { get; set; } = Release.BuildTag;
+
     /// <summary>The server that runs; null while it is down.</summary>
     public SimulatedServer? Running { get; private set; }
 
@@ -44,7 +47,7 @@ internal sealed class ServerSlot(ServerWorld world, int number)
             ["id"] = Id.Value,
             ["port"] = ServerPort.ToString(CultureInfo.InvariantCulture),
             ["expect"] = ServerWorld.Count.ToString(CultureInfo.InvariantCulture),
-            ["build"] = Release.BuildTag,
+            ["build"] = Build,
         };
 
     public async Task StartAsync()

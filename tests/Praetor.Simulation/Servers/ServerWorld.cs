@@ -1,4 +1,5 @@
 using System.Net;
+using Praetor.Model.Rpc;
 using Praetor.Server;
 using Praetor.TestKit.Metrics;
 using Praetor.TestKit.Pools;
@@ -24,6 +25,9 @@ internal sealed class ServerWorld
 
     /// <summary>Where the servers create their instruments; null if no test reads them.</summary>
     public Measurements? Measurements { get; init; }
+
+    /// <summary>Sees each call that a server makes to another. An <see cref="RpcError"/> or a reply that it returns replaces the answer.</summary>
+    public Func<RpcMethod, object?> Intercept { get; set; } = static _ => null;
 
     public PoolWorld Pools { get; }
 

@@ -18,13 +18,19 @@ internal sealed class SimulatedCalls(ServerWorld world, SimulatedServer caller) 
         CancellationToken cancellationToken
     )
     {
+        var replacement = world.Intercept(method);
         await Task.Delay(world.Pools.Network.Delay, world.Time, cancellationToken);
         if (world.Find(server.Address) is not { } called || !IsConnected(called))
         {
             return new RpcError(RpcErrorKind.Unavailable, $"dial tcp {server.Address}: connect: connection refused");
         }
 
-        var result = await called.Server.Link.CallAsync(method, request, cancellationToken);
+        var result = replacement switch
+        {
+            RpcError error => error,
+            TReply reply => RpcResult.Of(reply),
+            _ => await called.Server.Link.CallAsync(method, request, cancellationToken),
+        };
         await Task.Delay(world.Pools.Network.Delay, world.Time, cancellationToken);
         if (IsConnected(called))
         {

@@ -37,7 +37,7 @@ internal sealed class TokenReadMethods(
             AnsweredBy.Leader,
             (request, caller, cancellationToken) =>
                 IsByAccessor(request)
-                    ? callers.RunAsync(byAccessor, request, cancellationToken)
+                    ? callers.RunAsync(byAccessor, request, caller.IsStateConfirmed, cancellationToken)
                     : BySecretAsync(request, caller, cancellationToken),
             resolvesToken: false,
             inPrimary: it => IsByAccessor(it) ? !settings.HasLocalTokens : !IsReplicated(it.TokenID)

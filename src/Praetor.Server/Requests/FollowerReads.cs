@@ -1,0 +1,144 @@
+using System.Threading.Channels;
+using Praetor.Consensus;
+using Praetor.Consensus.Driver;
+using Praetor.Foundation.Loops;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Server.Requests;
+
+/// <summary>
+/// Lets a follower answer consistent reads from its own state (thesis, 6.4), so that the leader neither runs them nor sends their replies.
+/// Where that is not possible, the caller forwards the read to the leader, as Consul's followers always do. From any thread.
+/// </summary>
+/// <remarks>
+/// <list type="number">
+/// <item>The loop takes all reads that wait. A read that arrives later waits for the next round: the index of this one may be too old for it.</item>
+/// <item>The leader confirms with a majority that it still leads, and returns its commit index (<c>Praetor.ReadIndex</c>).</item>
+/// <item>This server waits until it has applied that index.</item>
+/// </list>
+/// </remarks>
+internal sealed class FollowerReads(RaftNode raft, ServerDirectory directory, IRemoteServers remote, TimeProvider time)
+{
+    // As many as calls fit on one connection to the leader. Further reads are forwarded.
+    private const int WaitingMax = 4096;
+
+    // More than a round trip between continents. A follower that needs longer is behind, and the leader answers sooner.
+    private static readonly TimeSpan RoundMax = TimeSpan.FromMilliseconds(500);
+
+    // How long reads are forwarded after a round has failed: a follower that stays behind delays reads for a tenth of the time.
+    private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromSeconds(5);
+
+    // Not RpcError.NoLeader, for which the server would hold the call and the follower's reads with it.
+    private static readonly RpcError NotLeader = RpcError.Invalid("node is not the leader");
+
+    private readonly Channel<TaskCompletionSource<bool>> _waiting = Channel.CreateBounded<TaskCompletionSource<bool>>(
+        new BoundedChannelOptions(WaitingMax) { SingleReader = true }
+    );
+
+    // The timestamp at which the pause ends. Written by the loop only.
+    private long _pausedUntil = long.MinValue;
+
+    /// <summary>Adds the method that followers call on the leader.</summary>
+    public void AddTo(MethodTable table) =>
+        table.Add(
+            ServerMethods.PraetorReadIndex,
+            AnsweredBy.AnyServer,
+            async (_, _, cancellationToken) =>
+                await raft.ReadIndexAsync(cancellationToken) is { IsConfirmed: true } read
+                    ? read.Index.Value
+                    : NotLeader,
+            resolvesToken: false
+        );
+
+    /// <summary>Waits until this server has applied everything that was committed before the call. False if the leader must answer the read.</summary>
+    public ValueTask<bool> TryConfirmAsync(CancellationToken cancellationToken)
+    {
+        var read = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
+        return LeaderToAsk(raft.View) is not null && _waiting.Writer.TryWrite(read)
+            ? CancellableWait.WaitAsync(read, cancellationToken)
+            : ValueTask.FromResult(false);
+    }
+
+    public async Task RunAsync(CancellationToken stopping)
+    {
+        var reads = new List<TaskCompletionSource<bool>>();
+        try
+        {
+            while (await _waiting.Reader.WaitToReadAsync(stopping))
+            {
+                TakeWaiting(reads);
+                Answer(reads, await ConfirmAsync(stopping));
+            }
+        }
+        finally
+        {
+            _waiting.Writer.TryComplete();
+            TakeWaiting(reads);
+            Answer(reads, isConfirmed: false);
+        }
+    }
+
+    /// <summary>Null without a leader, for a leader of Consul, which lacks the method, and during the pause after a failure.</summary>
+    private ServerAddress? LeaderToAsk(RaftView view) =>
+        time.GetTimestamp() >= Volatile.Read(ref _pausedUntil)
+        && view is { IsLeader: false, Leader: { } leader }
+        && directory.Find(leader.Id.Value) is { IsAlive: true, Server.IsPraetor: true } known
+            ? known.Server.Address
+            : null;
+
+    private void TakeWaiting(List<TaskCompletionSource<bool>> reads)
+    {
+        for (var taken = 0; taken < WaitingMax && _waiting.Reader.TryRead(out var read); taken++)
+        {
+            reads.Add(read);
+        }
+    }
+
+    private static void Answer(List<TaskCompletionSource<bool>> reads, bool isConfirmed)
+    {
+        foreach (var read in reads)
+        {
+            read.TrySetResult(isConfirmed);
+        }
+
+        reads.Clear();
+    }
+
+    private async ValueTask<bool> ConfirmAsync(CancellationToken stopping)
+    {
+        var view = raft.View;
+        if (LeaderToAsk(view) is not { } leader)
+        {
+            return false;
+        }
+
+        var result = await CallDeadline.RunAsync(
+            ended => CatchUpAsync(leader, view.Term, ended),
+            RoundMax,
+            time,
+            stopping
+        );
+        if (result.TryGet(out var isApplied, out _))
+        {
+            return isApplied;
+        }
+
+        // The error is not reported: if its cause lasts, the forwarded reads fail with it.
+        var pause = (long)(PauseAfterFailure.TotalSeconds * time.TimestampFrequency);
+        Volatile.Write(ref _pausedUntil, time.GetTimestamp() + pause);
+        return false;
+    }
+
+    private async ValueTask<RpcResult<bool>> CatchUpAsync(
+        ServerAddress leader,
+        Term term,
+        CancellationToken cancellationToken
+    )
+    {
+        var request = new DCSpecificRequest { Datacenter = leader.Datacenter };
+        var result = await remote.CallAsync(leader, ServerMethods.PraetorReadIndex, request, cancellationToken);
+        return result.TryGet(out var index, out var error)
+            ? await raft.AwaitAppliedAsync(new LogIndex(index), term, cancellationToken)
+            : error;
+    }
+}

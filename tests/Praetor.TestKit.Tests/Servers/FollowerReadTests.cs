@@ -1,0 +1,181 @@
+using System.Text;
+using Praetor.Model.Kv;
+using Praetor.Model.Rpc;
+using Praetor.Simulation.Servers;
+using Xunit;
+
+namespace Praetor.TestKit.Tests.Servers;
+
+/// <summary>
+/// Goal: a follower answers consistent reads from its own state, never with an old value, and forwards them where it cannot.
+/// Method: three simulated servers; the test notes which methods the servers call on each other.
+/// </summary>
+public sealed class FollowerReadTests
+{
+    private const string ReadIndex = "Praetor.ReadIndex";
+    private const string Forwarded = "KVS.Get";
+
+    private static readonly KeyRequest Read = new() { Key = "key", RequireConsistent = true };
+
+    private readonly ServerWorld _world = new(seed: 1);
+    private readonly List<string> _calls = [];
+    private readonly TaskCompletionSource _firstCall = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    // What the leader answers instead of its read index; null for the real one.
+    private object? _readIndex;
+
+    private IServerLink Leader => _world.Running.Single(static it => it.Server.Raft.IsLeader).Server.Link;
+
+    private SimulatedServer Follower => _world.Running.First(static it => !it.Server.Raft.IsLeader);
+
+    [Fact]
+    public void Follower_answers_with_the_write_that_the_leader_has_just_acknowledged() =>
+        Run(async () =>
+        {
+            for (var value = 0; value < 20; value++)
+            {
+                await PutAsync($"{value}");
+                var reply = (await GetAsync(Read)).Value;
+                Assert.Equal($"{value}", ValueOf(reply));
+                Assert.Equal(
+                    ("consistent", true, 0),
+                    (reply.ConsistencyLevel, reply.KnownLeader, reply.LastContact.Nanoseconds)
+                );
+            }
+
+            Assert.Equal(Enumerable.Repeat(ReadIndex, 20), _calls);
+        });
+
+    [Fact]
+    public void Reads_that_arrive_together_share_a_call_and_a_later_one_does_not_join_it() =>
+        Run(async () =>
+        {
+            var together = Enumerable.Range(0, 100).Select(_ => GetAsync(Read)).ToList();
+            await _firstCall.Task;
+            var later = GetAsync(Read);
+            Assert.All(await Task.WhenAll([.. together, later]), static result => Assert.Null(result.Error));
+            Assert.Equal([ReadIndex, ReadIndex], _calls);
+        });
+
+    [Fact]
+    public void Follower_that_is_cut_off_answers_no_consistent_read() =>
+        Run(async () =>
+        {
+            var follower = Follower.Address.Address;
+            _world.Pools.Network.SideOf = address => address.Equals(follower) ? 1 : 0;
+            await PutAsync("newer");
+            Assert.Equal(WellKnownErrors.NoLeader, (await GetAsync(Read)).Error?.Text);
+        });
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Follower_forwards_reads_for_a_while_if_it_is_behind_or_its_leader_lacks_the_method(bool isBehind) =>
+        Run(async () =>
+        {
+            _readIndex = isBehind ? ulong.MaxValue : RpcError.Invalid($"rpc: can't find method {ReadIndex}");
+            await PutAsync("newer");
+            Assert.Equal("newer", ValueOf((await GetAsync(Read)).Value));
+            Assert.Equal("newer", ValueOf((await GetAsync(Read)).Value));
+            Assert.Equal([ReadIndex, Forwarded, Forwarded], _calls);
+
+            _readIndex = null;
+            _calls.Clear();
+            await _world.Pools.PassAsync(TimeSpan.FromSeconds(5));
+            await GetAsync(Read);
+            Assert.Equal([ReadIndex], _calls);
+        });
+
+    [Fact]
+    public void Leader_of_Consul_is_not_asked_for_a_read_index()
+    {
+        _world.Slots.ToList().ForEach(static slot => slot.Build = "1.16.4:0a1b2c3d");
+        Run(async () =>
+        {
+            Assert.Equal("first", ValueOf((await GetAsync(Read)).Value));
+            Assert.Equal([Forwarded], _calls);
+        });
+    }
+
+    [Fact]
+    public void Blocking_query_waits_at_the_leader() =>
+        Run(async () =>
+        {
+            var index = (await Leader.CallAsync(ServerMethods.KvsGet, Read, CancellationToken.None)).Value.Index;
+            var waiting = GetAsync(Read with { MinQueryIndex = index });
+            await PutAsync("newer");
+            Assert.Equal("newer", ValueOf((await waiting).Value));
+            Assert.Equal([Forwarded], _calls);
+        });
+
+    [Fact]
+    public void Server_that_does_not_lead_refuses_the_call_for_a_read_index() =>
+        Run(async () =>
+        {
+            var result = await Follower.Server.Link.CallAsync(
+                ServerMethods.PraetorReadIndex,
+                new(),
+                CancellationToken.None
+            );
+            Assert.Equal("node is not the leader", result.Error?.Text);
+        });
+
+    [Fact]
+    public void Token_that_the_leader_has_just_deleted_reads_nothing_on_a_follower() =>
+        AclDatacenter.Run(async servers =>
+        {
+            await servers.SetAsync(
+                new Model.Acl.AclPolicy { Name = "keys", Rules = "key \"key\" { policy = \"read\" }" }
+            );
+            var token = await servers.CreateAsync(new() { Policies = [new() { Name = "keys" }] });
+            var read = Read with { Token = token.SecretID };
+            await servers.CallAsync(ServerMethods.KvsGet, read);
+
+            var leader = Assert.IsType<SimulatedServer>(servers.Leader.Running).Server.Link;
+            var deletion = await leader.CallAsync(
+                ServerMethods.AclTokenDelete,
+                new() { TokenID = token.AccessorID, Token = AclDatacenter.Management },
+                CancellationToken.None
+            );
+            Assert.Null(deletion.Error);
+            await servers.RefusesAsync(ServerMethods.KvsGet, read, "rpc error making call: ACL not found");
+        });
+
+    private static string ValueOf(IndexedDirEntries reply) =>
+        Encoding.UTF8.GetString(Assert.Single(reply.Entries ?? []).Value ?? []);
+
+    private void Run(Func<Task> test) =>
+        _world.Pools.Run(async _ =>
+        {
+            await Task.WhenAll(_world.Slots.Select(static slot => slot.StartAsync()));
+            await _world.UntilAsync(
+                "all servers know the leader",
+                () => Task.FromResult(_world.Running.All(static it => it.Server.Raft.Leader is not null))
+            );
+            await PutAsync("first");
+            _world.Intercept = Note;
+            await test();
+            await Task.WhenAll(_world.Slots.Select(static slot => slot.CrashAsync(losesPower: false)));
+        });
+
+    private object? Note(RpcMethod method)
+    {
+        if (method.Name is ReadIndex or Forwarded)
+        {
+            _calls.Add(method.Name);
+            _firstCall.TrySetResult();
+        }
+
+        return method.Name == ReadIndex ? _readIndex : null;
+    }
+
+    private async Task PutAsync(string value)
+    {
+        var entry = new DirEntry { Key = Read.Key, Value = Encoding.UTF8.GetBytes(value) };
+        var request = new KvsRequest { Op = KvOp.Set, Entry = entry };
+        Assert.Null((await Leader.CallAsync(ServerMethods.KvsApply, request, CancellationToken.None)).Error);
+    }
+
+    private async Task<RpcResult<IndexedDirEntries>> GetAsync(KeyRequest request) =>
+        await Follower.Server.Link.CallAsync(ServerMethods.KvsGet, request, CancellationToken.None);
+}
