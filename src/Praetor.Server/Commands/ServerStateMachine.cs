@@ -156,6 +156,9 @@ internal sealed partial class ServerStateMachine(
                 return FederationState(transaction, Operation(EncodedRecord.Decode(record)));
             case >= CommandType.PeeringWrite and <= CommandType.PeeringSecretsWrite:
                 return Done(PeeringCommands.Apply(transaction, type, ProtobufRecord.Decode(record)));
+            case CommandType.ResourceOperation
+                when ResourceCommands.Apply(transaction, new ProtobufMessage(record)) is { } outcome:
+                return Condition(outcome);
             case CommandType.UpdateVirtualIP:
                 return ManualVirtualIPs(transaction, Read<ServiceVirtualIP>(record));
             case CommandType.RaftLogVerifierCheckpoint:
@@ -183,7 +186,8 @@ internal sealed partial class ServerStateMachine(
         type switch
         {
             (int)CommandType.Area or >= 64 => "written by Consul Enterprise",
-            (int)CommandType.ResourceOperation => "written by Consul's experiment resource-apis; switch it off",
+            (int)CommandType.ResourceOperation =>
+                "an operation of Consul's resource API in an unknown form; keep Consul on this server, and report the version of the leader",
             _ => "written by a newer server; upgrade this one",
         };
 

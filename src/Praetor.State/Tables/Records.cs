@@ -22,11 +22,6 @@ internal sealed record Tombstone(ByteString Key, ulong Index);
 /// <param name="Data">The part's bytes.</param>
 internal sealed record CommandChunk(ulong OpNum, uint SequenceNum, uint Count, ulong Term, byte[] Data);
 
-/// <summary>A snapshot record of a resource, kept as it came.</summary>
-/// <param name="Place">Which one it is, counted from 0.</param>
-/// <param name="Encoded">Its msgpack value.</param>
-internal sealed record SnapshotResource(ulong Place, byte[] Encoded);
-
 /// <summary>The checks that end a session.</summary>
 internal static class SessionChecks
 {

@@ -72,11 +72,6 @@ internal static partial class Schema
         static secrets => Keys.Of(secrets.Text(PeeringSecretsFields.PeerId))
     );
 
-    /// <summary>
-    /// Snapshot records of the experiment <c>resource-apis</c>, in the order in which they came. They are only carried along.
-    /// </summary>
-    public static readonly Table<SnapshotResource> Resources = new(
-        StoreTree.Resources,
-        static resource => Keys.Of(resource.Place)
-    );
+    /// <summary>Resources by type, tenancy and name. Nothing reads them here; they are kept for Consul's servers.</summary>
+    public static readonly Table<Resource> Resources = new(StoreTree.Resources, static resource => resource.Key);
 }

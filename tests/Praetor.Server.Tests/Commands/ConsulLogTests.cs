@@ -123,7 +123,7 @@ public sealed class ConsulLogTests
     [Theory]
     [InlineData(64, "Consul Enterprise")]
     [InlineData(90, "Consul Enterprise")]
-    [InlineData(42, "resource-apis")]
+    [InlineData(42, "resource API in an unknown form")]
     [InlineData(50, "newer server")]
     public void A_type_that_cannot_be_applied_is_named(byte type, string reason)
     {

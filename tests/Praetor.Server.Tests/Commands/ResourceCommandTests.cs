@@ -1,0 +1,191 @@
+using System.Buffers;
+using System.Text;
+using Praetor.Foundation;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Operations;
+using Praetor.Server.Commands;
+using Praetor.State;
+using Praetor.TestKit.Fuzzing;
+using Xunit;
+
+namespace Praetor.Server.Tests.Commands;
+
+/// <summary>
+/// Goal: resources that a leader of Consul writes are in this server's snapshots. Method: entries that are built here, since no capture has
+/// one. So these tests show the rules, and not that the field numbers are Consul's.
+/// </summary>
+public sealed class ResourceCommandTests
+{
+    private const string Uid = "01HCZ8X5V3Q9M2K7T4B6N0R1SA";
+    private const string OtherUid = "01HCZ8X5V3Q9M2K7T4B6N0R1SB";
+    private const byte Type = (byte)MessageType.ResourceOperation;
+
+    private readonly StateStore _store = new();
+    private readonly ServerStateMachine _machine;
+    private ulong _index = 10;
+
+    public ResourceCommandTests() => _machine = ConsulLogTests.Machine(_store);
+
+    [Fact]
+    public void Written_resource_has_the_index_of_its_entry_as_version_and_keeps_its_other_fields()
+    {
+        Assert.Equal(true, Apply(Write(Resource(Id(), "", "first"))));
+        Assert.Equal([Resource(Id(), "11", "first")], Saved(_store));
+
+        Assert.Equal(true, Apply(Write(Resource(Id(groupVersion: "v2"), "11", "second"))));
+        Assert.Equal([Resource(Id(groupVersion: "v2"), "12", "second")], Saved(_store));
+    }
+
+    [Theory]
+    [InlineData("web", Uid, "")]
+    [InlineData("web", Uid, "10")]
+    [InlineData("web", OtherUid, "11")]
+    [InlineData("absent", Uid, "11")]
+    public void Write_with_another_version_or_UID_changes_nothing(string name, string uid, string version)
+    {
+        Apply(Write(Resource(Id(), "", "first")));
+        Assert.Equal(false, Apply(Write(Resource(Id(name, uid), version, "second"))));
+        Assert.Equal([Resource(Id(), "11", "first")], Saved(_store));
+    }
+
+    [Theory]
+    [InlineData("web", Uid, "11", 0)]
+    [InlineData("web", Uid, "10", 1)]
+    [InlineData("web", OtherUid, "11", 1)]
+    [InlineData("absent", Uid, "11", 1)]
+    public void Deletion_needs_the_version_and_the_UID(string name, string uid, string version, int left)
+    {
+        Apply(Write(Resource(Id(), "", "first")));
+        Apply(Delete(Id(name, uid), version));
+        Assert.Equal(left, Saved(_store).Count);
+    }
+
+    [Fact]
+    public void Resources_differ_by_name_kind_and_namespace()
+    {
+        byte[][] ids = [Id(), Id("Web"), Id(kind: "Workload"), Id(space: "other")];
+        Assert.All(ids, id => Assert.Equal(true, Apply(Write(Resource(id, "", "")))));
+        Assert.Equal(ids.Length, Saved(_store).Count);
+    }
+
+    [Fact]
+    public void Entry_changes_a_resource_that_came_in_a_snapshot()
+    {
+        Restore(_store, Resource(Id(), "7", "first"));
+        Assert.Equal(true, Apply(Write(Resource(Id(), "7", "second"))));
+        Assert.Equal([Resource(Id(), "11", "second")], Saved(_store));
+    }
+
+    [Fact]
+    public void Order_of_the_metadata_does_not_change_the_state_hash()
+    {
+        var (a, b) = (Field(5, Field(1, "a")), Field(5, Field(1, "b")));
+        var other = new StateStore();
+        Restore(_store, [.. Field(1, Id()), .. a, .. b]);
+        Restore(other, [.. Field(1, Id()), .. b, .. a]);
+        Assert.Equal(_store.View().Hash(), other.View().Hash());
+    }
+
+    [Fact]
+    public void Snapshot_records_of_another_form_are_kept_unchanged()
+    {
+        byte[][] records =
+        [
+            [0xff, 0xff],
+            Resource(Id(uid: "short"), "7", "a"),
+            Resource(Id(uid: "short"), "7", "b"),
+        ];
+        Restore(_store, records);
+        Assert.Equal(records.Select(Convert.ToHexString).Order(), Saved(_store).Select(Convert.ToHexString).Order());
+    }
+
+    [Fact]
+    public void Entry_of_another_form_stops_the_server()
+    {
+        byte[][] entries =
+        [
+            [],
+            [0x08, 3],
+            [0x08, 1, .. Field(3, Field(1, Resource(Id(), "", "")))],
+            Write(Resource(Id(name: Uid, uid: "web"), "", "")),
+            Write(Resource(Id(kind: ""), "", "")),
+            Write(Resource(Id(), Uid, "")),
+            Delete(Id(name: ""), "11"),
+            Delete([0xff], "11"),
+        ];
+        Assert.All(entries, entry => Assert.Throws<InvariantException>(() => Apply(entry)));
+    }
+
+    [Fact]
+    [FuzzTarget(typeof(ResourceCommands))]
+    public void Broken_entries_are_applied_or_reported_as_unknown()
+    {
+        Apply(Write(Resource(Id(), "", "first")));
+        DecoderFuzz.Run(
+            [Write([.. Resource(Id(), "11", "second"), .. Field(5, Field(1, "a"))]), Delete(Id(), "11")],
+            bytes =>
+            {
+                using var transaction = _store.Begin(_index + 1);
+                return ResourceCommands.Apply(transaction, new ProtobufMessage(bytes)) is not null;
+            }
+        );
+    }
+
+    private object? Apply(byte[] entry) => _machine.ApplyAlone(ConsulLogTests.Entry(++_index, [Type, .. entry]));
+
+    private static byte[] Write(byte[] resource) => [0x08, 1, .. Field(2, Field(1, resource))];
+
+    private static byte[] Delete(byte[] id, string version) =>
+        [0x08, 2, .. Field(3, [.. Field(1, id), .. Field(2, version)])];
+
+    private static byte[] Resource(byte[] id, string version, string content) =>
+        [.. Field(1, id), .. Field(3, version), .. Field(4, OtherUid), .. Field(7, Field(2, content))];
+
+    private static byte[] Id(
+        string name = "web",
+        string uid = Uid,
+        string kind = "Service",
+        string groupVersion = "v1",
+        string space = "default"
+    ) =>
+        [
+            .. Field(1, uid),
+            .. Field(2, name),
+            .. Field(3, [.. Field(1, "catalog"), .. Field(2, groupVersion), .. Field(3, kind)]),
+            .. Field(4, [.. Field(1, "default"), .. Field(2, space), .. Field(3, "local")]),
+        ];
+
+    private static byte[] Field(int number, string text) =>
+        text.Length == 0 ? [] : Field(number, Encoding.UTF8.GetBytes(text));
+
+    private static byte[] Field(int number, byte[] message)
+    {
+        var output = new ProtobufWriter();
+        output.Message(number, message, static (writer, bytes) => writer.Raw(bytes));
+        return output.Written.ToArray();
+    }
+
+    private static void Restore(StateStore store, params byte[][] resources)
+    {
+        var state = new ArrayBufferWriter<byte>();
+        foreach (var resource in resources)
+        {
+            // The type of a record is one byte, as msgpack writes a small number.
+            new MsgPackWriter(state).WriteUInt64(Type);
+            new MsgPackWriter(state).WriteRaw(resource);
+        }
+
+        var restore = store.BeginRestore();
+        restore.Read([.. ConsulState.Save(new StateStore(), 10), .. state.WrittenSpan]);
+        restore.Commit();
+    }
+
+    private static List<byte[]> Saved(StateStore store) =>
+        [
+            .. store
+                .View()
+                .EncodeRecords(100)
+                .Where(static record => record.Span[0] == Type)
+                .Select(static record => new MsgPackReader(record.Span[1..]).ReadRaw().ToArray()),
+        ];
+}
