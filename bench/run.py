@@ -3,7 +3,8 @@
 
     bench/run.py --binary PATH [--floor PATH] [--rounds 3] [--seconds 5] [--only CASE,...]
 
-Cases: kv_put, kv_put3 (the leader of three servers), kv_get3 (a follower), failover, kv_get (64 connections, 100-byte values, beside the floor of bench/Praetor.Floor), startup (exec to the first
+Cases: kv_put, kv_put3 (the leader of three servers), kv_get3 (a follower), consistent3 (?consistent on a follower,
+beside the leader), failover, kv_get (64 connections, 100-byte values, beside the floor of bench/Praetor.Floor), startup (exec to the first
 accepted write), idle_rss (8 s after start), restart (kill -9 with 200,000 keys, to the first read), snapshot_p99 (p99 of
 PUT with and without a snapshot being written), health (50 instances), dns3 and dns50 (addresses of 3 and 50 instances, beside a UDP
 socket that sends the same bytes), through_client (health, DNS and registration at a client agent, beside the same at its server).
@@ -207,6 +208,13 @@ def kv_get3(args):
         measure(args, "kv_get3", servers[1], floor, lambda agent: None, path="/v1/kv/ready?stale")
 
 
+def consistent3(args):
+    """A consistent read on a follower, beside the same on the leader, which needs no call."""
+    with three_servers(args.binary) as servers:
+        sides = {"": servers[1], "leader": servers[0]}
+        alternate(args, "consistent3", sides, lambda side, seconds: wrk(side.port, seconds, "/v1/kv/ready?consistent"))
+
+
 def failover(args):
     times = []
     for _ in range(args.rounds):
@@ -382,7 +390,7 @@ def snapshot_p99(args):
         busy.close()
 
 
-CASES = {f.__name__: f for f in (startup, idle_rss, kv_get, kv_put, kv_put3, kv_get3, failover, health, dns3, dns50, through_client, restart, snapshot_p99)}
+CASES = {f.__name__: f for f in (startup, idle_rss, kv_get, kv_put, kv_put3, kv_get3, consistent3, failover, health, dns3, dns50, through_client, restart, snapshot_p99)}
 
 
 def main():
