@@ -113,8 +113,9 @@ internal sealed partial class ServerParts
             _seams.SnapshotDialer,
             request =>
                 request.Datacenter.Length > 0 && request.Datacenter != _settings.Datacenter
-                    ? _forwarding.ServersOf(request.Datacenter)
-                    : _forwarding.Leader()
+                    ? _forwarding.ServersForSnapshot(request.Datacenter)
+                    : _forwarding.LeaderForSnapshot(),
+            _seams.Time
         );
         return new SnapshotMethods(Raft, Tokens, remote, _settings, _seams.Time, Inbox.Wake);
     }

@@ -41,9 +41,10 @@ internal sealed class SnapshotEndpoints(ApiAgent peers)
             {
                 await saved.WriteArchiveAsync(answer, exchange.Aborted);
             }
-            catch (IOException)
+            catch (IOException broken)
             {
-                // The server that sent the archive has gone. The client must not take the part that it got for a backup.
+                // The server that sent the archive has gone or hangs. The client must not take the part that it got for a backup.
+                exchange.AbortReason = exchange.Aborted.IsCancellationRequested ? null : broken.Message;
                 exchange.Abort();
             }
         }

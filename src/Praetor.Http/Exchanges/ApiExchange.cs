@@ -64,6 +64,9 @@ internal sealed partial class ApiExchange : IDisposable
     /// <summary>The answer if it is a text, as errors are; otherwise null.</summary>
     public string? AnswerText { get; private set; }
 
+    /// <summary>Why the answer was aborted after its status was sent, for the log; null if it was not.</summary>
+    public string? AbortReason { get; set; }
+
     /// <summary>The request's first event in the audit log; null if there is none.</summary>
     public AuditEvent? Audited { get; set; }
 
@@ -132,6 +135,7 @@ internal sealed partial class ApiExchange : IDisposable
     public void End()
     {
         AnswerText = null;
+        AbortReason = null;
         ReleaseAnswer();
     }
 

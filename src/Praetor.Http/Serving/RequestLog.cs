@@ -23,7 +23,8 @@ internal sealed partial class RequestLog(TimeProvider time, ILogger logger)
     /// <param name="latency">How long it took.</param>
     public void Add(ApiExchange exchange, TimeSpan latency)
     {
-        if (exchange.AnswerText is { } text && IsError(exchange) && IsErrorDue(out var suppressed))
+        var text = exchange.AbortReason ?? (IsError(exchange) ? exchange.AnswerText : null);
+        if (text is not null && IsErrorDue(out var suppressed))
         {
             var (method, url, source) = Describe(exchange);
             // An error may quote an ID, which may be a secret that a person took for an accessor.

@@ -1,6 +1,7 @@
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Model.Rpc;
+using Praetor.Model.Snapshots;
 
 namespace Praetor.Server.Requests;
 
@@ -38,12 +39,12 @@ internal sealed class RequestForwarding(
     )
     {
         var asked = raft.View;
-        if (!LeaderIn(asked).TryGet(out var leader, out var unknown))
+        if (asked is not { IsLeader: false, Leader: { } leader })
         {
-            return unknown;
+            return RpcError.NoLeader;
         }
 
-        var result = await CallAsync(leader[0], method, request, IsLostLeader, cancellationToken);
+        var result = await CallAsync(AddressOf(leader), method, request, IsLostLeader, cancellationToken);
         return result.Error switch
         {
             null => result,
@@ -83,12 +84,11 @@ internal sealed class RequestForwarding(
         {
             foreach (var it in servers)
             {
-                var address = it.Server.Address;
                 var result = await CallAsync(
-                    address,
+                    it.Server.Address,
                     method,
                     request,
-                    () => it.IsAlive && !IsAlive(name, address),
+                    () => HasFailedSince(name, it),
                     cancellationToken
                 );
                 if (!IsForNextServer(request, result.Error))
@@ -106,8 +106,10 @@ internal sealed class RequestForwarding(
         error is { Kind: RpcErrorKind.Unavailable }
         || (request is QueryOptions && error is { Kind: RpcErrorKind.NoLeader, Text: not WellKnownErrors.NoLeader });
 
-    private bool IsAlive(string name, ServerAddress server) =>
-        directory.ServersOf(name).Any(it => it.IsAlive && it.Server.Address == server);
+    /// <summary>Whether a server of another datacenter was alive when it was chosen, and no longer is.</summary>
+    private bool HasFailedSince(string name, KnownServer chosen) =>
+        chosen.IsAlive
+        && !directory.ServersOf(name).Any(it => it.IsAlive && it.Server.Address == chosen.Server.Address);
 
     private async Task<IEnumerable<KnownServer>> FailedThatAnswerAsync(string name, CancellationToken cancellationToken)
     {
@@ -127,13 +129,30 @@ internal sealed class RequestForwarding(
         return result.Error is null;
     }
 
-    /// <summary>The address of the leader, where it is another server; otherwise <see cref="RpcError.NoLeader"/>.</summary>
-    public RpcResult<IReadOnlyList<ServerAddress>> Leader() => LeaderIn(raft.View);
+    /// <summary>The leader, where it is another server; otherwise <see cref="RpcError.NoLeader"/>.</summary>
+    public RpcResult<IReadOnlyList<SnapshotServer>> LeaderForSnapshot()
+    {
+        if (raft.View is not { IsLeader: false, Leader: { } leader })
+        {
+            return RpcError.NoLeader;
+        }
 
-    private RpcResult<IReadOnlyList<ServerAddress>> LeaderIn(RaftView view) =>
-        view is { IsLeader: false, Leader: { } leader }
-            ? RpcResult.Of<IReadOnlyList<ServerAddress>>([AddressOf(leader)])
-            : RpcError.NoLeader;
+        return RpcResult.Of<IReadOnlyList<SnapshotServer>>([new(AddressOf(leader), IsLost)]);
+
+        // Not by the term: a leader that is elected again still works on the snapshot. Gossip decides where no successor can be elected.
+        bool IsLost() =>
+            raft.View.Leader is { } current
+                ? current.Id != leader.Id
+                : directory.Find(leader.Id.Value) is not { IsAlive: true };
+    }
+
+    /// <summary>The servers of another datacenter, in the order in which they are to be tried.</summary>
+    public RpcResult<IReadOnlyList<SnapshotServer>> ServersForSnapshot(string name) =>
+        InTurn(name) is { Count: > 0 } known
+            ? RpcResult.Of<IReadOnlyList<SnapshotServer>>([
+                .. known.Select(it => new SnapshotServer(it.Server.Address, () => HasFailedSince(name, it))),
+            ])
+            : NoPath;
 
     /// <summary>
     /// The address of a server of the group. Gossip learns first that a server came back at another one; it keeps the old one of a server that

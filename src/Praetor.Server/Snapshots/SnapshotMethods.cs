@@ -32,11 +32,33 @@ internal sealed class SnapshotMethods(
         CancellationToken cancellationToken
     )
     {
-        if (!await IsForThisServerAsync(request, cancellationToken))
+        // A save whose leader did not reply is repeated, here if this server leads by then. The hold counts from the first failure: the
+        // leader may have worked or hung for minutes before.
+        long? failedAt = null;
+        while (!await IsForThisServerAsync(request, cancellationToken))
         {
-            return await others.SaveAsync(request, cancellationToken);
+            var result = await others.SaveAsync(request, cancellationToken);
+            failedAt ??= time.GetTimestamp();
+            if (
+                result.Error is not { Kind: RpcErrorKind.Unavailable }
+                || IsForOtherDatacenter(request)
+                || time.GetElapsedTime(failedAt.Value) > settings.RpcHoldTimeout
+            )
+            {
+                return result;
+            }
+
+            await Task.Delay(LeaderRetryInterval, time, cancellationToken);
         }
 
+        return await SaveOwnStateAsync(request, cancellationToken);
+    }
+
+    private async ValueTask<RpcResult<SavedSnapshot>> SaveOwnStateAsync(
+        SnapshotRequest request,
+        CancellationToken cancellationToken
+    )
+    {
         if (await RefusalAsync(request, cancellationToken) is { } refusal)
         {
             return refusal;
@@ -142,7 +164,7 @@ internal sealed class SnapshotMethods(
     /// </summary>
     private async ValueTask<bool> IsForThisServerAsync(SnapshotRequest request, CancellationToken cancellationToken)
     {
-        if (request.Datacenter.Length > 0 && request.Datacenter != settings.Datacenter)
+        if (IsForOtherDatacenter(request))
         {
             return false;
         }
@@ -166,6 +188,9 @@ internal sealed class SnapshotMethods(
 
         return true;
     }
+
+    private bool IsForOtherDatacenter(SnapshotRequest request) =>
+        request.Datacenter.Length > 0 && request.Datacenter != settings.Datacenter;
 
     /// <summary>Reads the whole state into a store of its own: a record that cannot be read would end every server that restores it.</summary>
     private static void CheckReadable(StateUpload upload)

@@ -80,7 +80,11 @@ internal sealed class ClientRole : IAgentRole
             loggers.CreateLogger<ServiceViews>()
         );
         Link = config.Performance.UsesStreams ? new StreamedHealth(_link, _views.WaitAsync) : _link;
-        Snapshots = new RemoteSnapshots(new SnapshotDialer(dialer), _ => RpcResult.Of(_link.Servers));
+        Snapshots = new RemoteSnapshots(
+            new SnapshotDialer(dialer),
+            _ => RpcResult.Of(SnapshotServers()),
+            TimeProvider.System
+        );
     }
 
     public IServerLink Link { get; }
@@ -134,4 +138,8 @@ internal sealed class ClientRole : IAgentRole
         _views.Dispose();
         _link.Dispose();
     }
+
+    /// <summary>The servers that are alive. As for calls, a server is lost when gossip no longer reports it as alive.</summary>
+    private IReadOnlyList<SnapshotServer> SnapshotServers() =>
+        [.. _link.Servers.Select(server => new SnapshotServer(server, () => !_link.Servers.Contains(server)))];
 }

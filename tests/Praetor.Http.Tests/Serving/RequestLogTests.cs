@@ -61,6 +61,30 @@ public sealed class RequestLogTests
         Assert.InRange(lines.Count(static line => line.Level == LogLevel.Error), 1, 100);
     }
 
+    [Fact]
+    public async Task Answer_that_was_aborted_is_logged_with_the_reason()
+    {
+        using var log = new LogRecorder();
+        await using (
+            var server = await RunningServer.StartAsync([new("/v1/snapshot", ["GET"], AbortAsync)], loggers: log)
+        )
+        {
+            await Assert.ThrowsAsync<HttpRequestException>(() => server.Client.GetAsync("/v1/snapshot"));
+        }
+
+        Assert.Contains(
+            log.Lines,
+            static line => line.Text.Contains("error=\"no progress\"", StringComparison.Ordinal)
+        );
+
+        static ValueTask AbortAsync(ApiExchange exchange)
+        {
+            exchange.AbortReason = "no progress";
+            exchange.Abort();
+            return ValueTask.CompletedTask;
+        }
+    }
+
     private static async Task<List<RecordedLine>> LinesAsync(RpcError error, params string[] targets)
     {
         using var log = new LogRecorder();

@@ -116,7 +116,7 @@ internal sealed class GroupServer : IAsyncDisposable
                 Web = new SimulatedWeb(),
                 RemoteSubscriptions = new UnreachableServers(),
                 RaftDialer = group,
-                SnapshotDialer = new UnreachableServers(),
+                SnapshotDialer = group,
                 Loggers = group.Log,
             }
         );
@@ -147,16 +147,22 @@ internal sealed class GroupServer : IAsyncDisposable
     }
 
     /// <summary>Serves a connection of Raft until either side is gone. A server that has stopped closes it at once.</summary>
-    public void Serve(Stream connection) =>
+    public void Serve(Stream connection) => Serve(connection, _server.ServeRaftAsync);
+
+    /// <summary>Serves a connection for one snapshot.</summary>
+    public void ServeSnapshot(Stream connection) =>
+        Serve(connection, (stream, stopping) => SnapshotConnection.ServeAsync(stream, Snapshots, stopping));
+
+    private void Serve(Stream connection, Func<Stream, CancellationToken, Task> serve) =>
         _background.Run(
-            "raft connection",
+            "connection",
             async stopping =>
             {
                 await using (connection)
                 {
                     try
                     {
-                        await _server.ServeRaftAsync(connection, stopping);
+                        await serve(connection, stopping);
                     }
                     catch (Exception ended)
                         when (ended is IOException or WireFormatException or InvalidOperationException)

@@ -2,6 +2,7 @@ using Praetor.Consensus;
 using Praetor.Consensus.Transport;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
+using Praetor.Model.Snapshots;
 using Praetor.TestKit.Gossip;
 using Praetor.TestKit.Logging;
 using Praetor.TestKit.Network;
@@ -13,7 +14,7 @@ namespace Praetor.Server.Tests.Running;
 /// Several whole servers in real time, connected in memory: Raft's connections are streams, calls between servers are calls in the
 /// process. Each has a gossip pool of its own, in which this class plays the other members.
 /// </summary>
-internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServers
+internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServers, ISnapshotDialer
 {
     // Members that nobody plays any more would be suspected and fail after some seconds.
     private static readonly TimeSpan GossipInterval = TimeSpan.FromMilliseconds(200);
@@ -151,6 +152,17 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
         var (here, there) = DuplexStream.Connect();
         server.Serve(there);
         return ValueTask.FromResult<Stream>(here);
+    }
+
+    ValueTask<SnapshotChannel> ISnapshotDialer.DialAsync(ServerAddress server, CancellationToken cancellationToken)
+    {
+        var (here, there) = DuplexStream.Connect();
+        if (server.Address != HungAddress)
+        {
+            (Find(server.Address) ?? throw new IOException("connection refused")).ServeSnapshot(there);
+        }
+
+        return ValueTask.FromResult(new SnapshotChannel(here, static () => ValueTask.CompletedTask));
     }
 
     async ValueTask<RpcResult<TReply>> IRemoteServers.CallAsync<TRequest, TReply>(

@@ -107,6 +107,42 @@ public sealed class SnapshotMethodsTests
         Assert.Contains("raft/peers.json", result.Error?.Text, StringComparison.Ordinal);
     }
 
+    /// <summary>
+    /// Bug: snapshots waited for as long as the leader's process was stopped. Both followers ask, so one of them becomes the leader and saves
+    /// its own state, and the other one forwards its request again.
+    /// </summary>
+    [Fact]
+    public async Task Successor_of_a_hanging_leader_answers_a_save_and_is_not_sent_a_restore()
+    {
+        await using var group = new ServerGroup();
+        await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
+        await group.StartAsync(new GroupServerOptions("b", 8402));
+        await group.StartAsync(new GroupServerOptions("c", 8403));
+        await group.UntilAsync(
+            "all vote",
+            () =>
+                group.Leader is not null
+                && group.Servers.All(static it => it.Raft is { Leader: not null, Configuration.VoterCount: 3 })
+        );
+        var hung = group.Leader!; // There is one: see above.
+        var followers = group.Servers.Where(it => it != hung).ToList();
+        group.HungAddress = hung.Options.Address;
+
+        var saves = followers.ConvertAll(static it => it.Snapshots.SaveAsync(new SnapshotRequest(), default).AsTask());
+        var restore = followers[0].Snapshots.RestoreAsync(Restore, new MemoryStream(OfConsul), default).AsTask();
+        await group.KillAsync(hung);
+        await group.UntilAsync("all requests end", () => restore.IsCompleted && saves.All(static it => it.IsCompleted));
+
+        foreach (var result in await Task.WhenAll(saves))
+        {
+            Assert.Null(result.Error);
+            await using var saved = result.Value;
+            await saved.WriteArchiveAsync(Stream.Null, default);
+        }
+
+        Assert.Contains("may have been restored", (await restore)?.Text, StringComparison.Ordinal);
+    }
+
     private static async Task RefusedAsync(RunningServer server, byte[] archive, string text)
     {
         var error = await server.Snapshots.RestoreAsync(Restore, new MemoryStream(archive), default);
