@@ -39,9 +39,7 @@ internal sealed class TlsStanza
         VerifyIncoming = Key(
             keys.Bool($"{path}.verify_incoming", false, $"Require a certificate from clients, for {purpose}.")
         );
-        VerifyOutgoing = Key(
-            keys.Bool($"{path}.verify_outgoing", false, $"Use TLS for connections that the agent opens, for {purpose}.")
-        );
+        VerifyOutgoing = Key(keys.Bool($"{path}.verify_outgoing", false, HelpOfVerifyOutgoing(path)));
         var hostname = $"{path}.verify_server_hostname";
         VerifyServerHostname =
             path == RpcPath
@@ -79,4 +77,13 @@ internal sealed class TlsStanza
     public ConfigKey<bool> VerifyServerHostname { get; }
 
     public ConfigKey<bool> UseAutoCertificate { get; }
+
+    private static string HelpOfVerifyOutgoing(string path) =>
+        path switch
+        {
+            RpcPath => "Connect to servers only with TLS, and verify their certificates. Needs ca_file or ca_path.",
+            "tls.https" => "Changes no connection. If it is set, HTTPS must have ca_file or ca_path.",
+            "tls.grpc" => "Refused, as in Consul: the key is not valid in this stanza.",
+            _ => $"The value of verify_outgoing in {RpcPath} and tls.https, where they do not set it.",
+        };
 }
