@@ -1,0 +1,97 @@
+using System.Net;
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Microsoft.Extensions.Logging.Abstractions;
+using Praetor.Model.Rpc;
+using Praetor.Rpc.Port;
+using Praetor.TestKit.Clocks;
+using Xunit;
+
+namespace Praetor.Rpc.Tests.Port;
+
+/// <summary>The server port over a real socket, with a clock that the test moves.</summary>
+public sealed class ServerPortTests : IServerLink
+{
+    /// <summary>Anyone can open such a connection, without a certificate, and must not be able to keep it.</summary>
+    [Fact]
+    public async Task Connection_with_first_byte_7_is_closed_when_it_is_idle_after_its_handshake()
+    {
+        using var certificate = SelfSigned();
+        var accepted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var clock = new TimerClock();
+        var options = new ServerPortOptions
+        {
+            Address = FreeAddress(),
+            LinkFor = _ => this,
+            Raft = static (_, _) => Task.CompletedTask,
+            Tls = () => new PortTls { AcceptInsecure = AcceptAsync },
+        };
+        using var port = new ServerPort(options, clock, NullLogger<ServerPort>.Instance);
+        using var stop = new CancellationTokenSource();
+        port.Bind();
+        var running = port.RunAsync(stop.Token);
+        await using var client = await ConnectAsync(options.Address, certificate);
+        await accepted.Task;
+
+        // The test cannot see when the server sets its timer, so it moves the clock until the read ends.
+        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        var reading = client.ReadAsync(new byte[1], patience.Token).AsTask();
+        while (!reading.IsCompleted)
+        {
+            clock.Advance(options.HandshakeTimeout);
+            await Task.WhenAny(reading, Task.Delay(10));
+        }
+
+        await stop.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+        Assert.False(reading.IsCanceled, "The server did not close the connection.");
+        Assert.Equal(0, await reading);
+
+        async ValueTask<SslStream> AcceptAsync(Stream connection, CancellationToken cancellationToken)
+        {
+            var tls = new SslStream(connection);
+            await tls.AuthenticateAsServerAsync(new() { ServerCertificate = certificate }, cancellationToken);
+            accepted.SetResult();
+            return tls;
+        }
+    }
+
+    ValueTask<RpcResult<TReply>> IServerLink.CallAsync<TRequest, TReply>(
+        RpcMethod<TRequest, TReply> method,
+        TRequest request,
+        CancellationToken cancellationToken
+    ) => throw new NotSupportedException();
+
+    private static async Task<SslStream> ConnectAsync(IPEndPoint address, X509Certificate2 expected)
+    {
+        var socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+        await socket.ConnectAsync(address);
+        await socket.SendAsync(new byte[] { 7 });
+        var tls = new SslStream(
+            new NetworkStream(socket, ownsSocket: true),
+            false,
+            (_, shown, _, _) => expected.Equals(shown)
+        );
+        await tls.AuthenticateAsClientAsync("server");
+        return tls;
+    }
+
+    private static X509Certificate2 SelfSigned()
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var now = DateTimeOffset.UtcNow;
+        return new CertificateRequest("CN=server", key, HashAlgorithmName.SHA256).CreateSelfSigned(
+            now.AddDays(-1),
+            now.AddDays(1)
+        );
+    }
+
+    private static IPEndPoint FreeAddress()
+    {
+        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        return (IPEndPoint)socket.LocalEndPoint!; // It is bound.
+    }
+}
