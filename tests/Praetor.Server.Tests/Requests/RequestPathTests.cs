@@ -1,6 +1,8 @@
+using Praetor.Foundation.Storage;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
 using Praetor.Server.Tests.Running;
+using Praetor.TestKit.Simulation;
 using Xunit;
 
 namespace Praetor.Server.Tests.Requests;
@@ -39,6 +41,30 @@ public sealed class RequestPathTests
         };
 
         Assert.True(await server.CallAsync(ServerMethods.KvsApply, request));
+    }
+
+    /// <summary>Without jitter in their pauses, requests that began to wait together would all reach a new leader at one moment.</summary>
+    [Fact]
+    public void Requests_that_wait_for_a_leader_are_retried_at_different_times()
+    {
+        var world = new SimWorld(seed: 1);
+        TimeSpan[] answered = [];
+        world.Run(
+            async () =>
+            {
+                await using var server = await RunningServer.StartAsync(world, new MemoryDisk());
+                answered = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => AnsweredAtAsync(server)));
+            },
+            limit: TimeSpan.FromMinutes(1)
+        );
+
+        Assert.InRange(answered.Max() - answered.Min(), TimeSpan.FromMilliseconds(2), TimeSpan.FromSeconds(1));
+
+        async Task<TimeSpan> AnsweredAtAsync(RunningServer server)
+        {
+            await server.CallAsync(ServerMethods.KvsGet, new KeyRequest { Key = "a" });
+            return world.Now;
+        }
     }
 
     [Fact]
