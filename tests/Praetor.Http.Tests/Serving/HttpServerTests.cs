@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Routing;
@@ -170,6 +171,30 @@ public sealed class HttpServerTests
         );
 
         Assert.Equal("x", await client.GetStringAsync("http://agent/v1/echo/x"));
+    }
+
+    /// <summary>
+    /// Bug: when the agent stopped during a stalled upload, Kestrel went on to read the body and logged an error. That needs the handler's read
+    /// to fail before Kestrel notices the closed connection, which is rare, so the handler here throws that read's exception itself.
+    /// </summary>
+    [Fact]
+    public async Task Upload_whose_read_was_aborted_at_shutdown_is_neither_answered_nor_read_further()
+    {
+        await using var server = await RunningServer.StartAsync([
+            new(
+                "/v1/upload",
+                ["PUT"],
+                static _ => throw new TaskCanceledException("aborted", new ConnectionAbortedException())
+            ),
+        ]);
+        using var client = new TcpClient();
+        await client.ConnectAsync(server.Address);
+
+        await client.Client.SendAsync(
+            "PUT /v1/upload HTTP/1.1\r\nHost: a\r\nContent-Length: 100\r\n\r\npart"u8.ToArray()
+        );
+
+        await Assert.ThrowsAnyAsync<IOException>(() => client.GetStream().ReadExactlyAsync(new byte[1]).AsTask());
     }
 
     [Fact]
