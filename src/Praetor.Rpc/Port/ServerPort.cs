@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Logging;
+using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
 using Praetor.Rpc.Calls;
 using Praetor.Rpc.Yamux;
@@ -163,9 +164,9 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
             await using var secured = await WithinAsync(token => acceptInsecure(stream, token), stopping);
             // Consul offers two methods here, with which an agent gets its certificate: AutoEncrypt.Sign and
             // AutoConfig.InitialConfiguration. This server has neither, so it offers none, and the client has no reason to stay.
-            using var slow = new CancellationTokenSource(options.HandshakeTimeout, time);
-            using var ended = CancellationTokenSource.CreateLinkedTokenSource(slow.Token, stopping);
-            await new CallServer(options.LinkFor(client), static _ => false).ServeAsync(secured, ended.Token);
+            var calls = new CallServer(options.LinkFor(client), static _ => false);
+            using var deadline = HandshakeDeadline(stopping);
+            await calls.ServeAsync(secured, deadline.Token);
         }
         else if (tls.IsRequiredIncoming && kind is not null)
         {
@@ -267,10 +268,12 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         CancellationToken stopping
     )
     {
-        using var slow = new CancellationTokenSource(options.HandshakeTimeout, time);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(slow.Token, stopping);
-        return await handshake(ended.Token);
+        using var deadline = HandshakeDeadline(stopping);
+        return await handshake(deadline.Token);
     }
+
+    private ResettableTimeout HandshakeDeadline(CancellationToken stopping) =>
+        new(options.HandshakeTimeout, time, stopping);
 
     private bool TryEnter(IPAddress client)
     {
