@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Abstractions;
@@ -24,8 +25,11 @@ internal sealed partial class ApiApplication(
     private const string UiDisabled =
         "Consul Agent: UI disabled. To enable, set ui_config.enabled=true in the agent configuration and restart.";
 
-    private const string SlowBody =
-        "Request body arrived too slowly: after 10 seconds at least 240 bytes a second are required";
+    private static readonly string SlowBody = string.Create(
+        CultureInfo.InvariantCulture,
+        $"Request body arrived too slowly: after {HttpServer.BodyRateMin.GracePeriod.TotalSeconds} seconds "
+            + $"at least {HttpServer.BodyRateMin.BytesPerSecond} bytes a second are required"
+    );
 
     private readonly RequestLog _requests = new(TimeProvider.System, logger);
 

@@ -21,6 +21,9 @@ public sealed class HttpServer : IAsyncDisposable
     // Go's server accepts headers that are this many bytes longer than its limit.
     private const int HeaderSlack = 4096;
 
+    /// <summary>A request whose body arrives more slowly is refused with status 408.</summary>
+    internal static readonly MinDataRate BodyRateMin = new(bytesPerSecond: 240, gracePeriod: TimeSpan.FromSeconds(10));
+
     private readonly IReadOnlyList<EndPoint> _addresses;
     private readonly IServer _kestrel;
     private readonly ApiApplication _application;
@@ -114,7 +117,7 @@ public sealed class HttpServer : IAsyncDisposable
         options.Limits.MaxRequestHeaderCount = 10_000;
         // A client that does not read its answer, or does not finish its request, is disconnected. A blocking query is neither:
         // nothing is sent while it waits.
-        options.Limits.MinRequestBodyDataRate = new MinDataRate(240, TimeSpan.FromSeconds(10));
+        options.Limits.MinRequestBodyDataRate = BodyRateMin;
         options.Limits.MinResponseDataRate = new MinDataRate(2048, TimeSpan.FromSeconds(10));
         options.Limits.MaxResponseBufferSize = 16 * 1024;
     }
