@@ -10,8 +10,12 @@ public static class MemberVersion
     /// <summary>The numbers at the start of the tag <c>build</c>, as in "1.16.4+ent:f8cda0a9"; null if there are none.</summary>
     public static Version? Of(IReadOnlyDictionary<string, string> tags)
     {
-        var build = tags.GetValueOrDefault("build", "").AsSpan();
+        var build = TextOf(tags).AsSpan();
         var end = build.IndexOfAnyExcept(VersionCharacters);
         return Version.TryParse(end < 0 ? build : build[..end], out var version) ? version : null;
     }
+
+    /// <summary>The tag <c>build</c> without the colon and what follows it (the revision, or our own version), as in "1.16.4+ent".</summary>
+    public static string TextOf(IReadOnlyDictionary<string, string> tags) =>
+        tags.GetValueOrDefault("build", "").Split(':')[0];
 }

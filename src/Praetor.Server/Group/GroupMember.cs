@@ -27,11 +27,8 @@ internal sealed record GroupMember(ServerMember Server, MemberStatus Status, str
             let server = ServerMember.Of(member.Name, member.Address, member.Tags)
             where server is not null && server.Id.Length > 0 && server.Address.Datacenter == datacenter
             orderby server.Name, member.Name
-            select new GroupMember(server, member.Status, VersionOf(member)),
+            select new GroupMember(server, member.Status, MemberVersion.TextOf(member.Tags)),
         ];
-
-    /// <summary>The version in a member's <c>build</c> tag, without what follows the colon: the revision, or our own version.</summary>
-    public static string VersionOf(SerfMember member) => member.Tags.GetValueOrDefault("build", "").Split(':')[0];
 
     public override string ToString() => $"{Name} ({Id} at {Address})";
 }

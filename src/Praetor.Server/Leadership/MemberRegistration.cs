@@ -2,7 +2,6 @@ using System.Globalization;
 using Praetor.Gossip.Serf;
 using Praetor.Model.Catalog;
 using Praetor.Model.Membership;
-using Praetor.Server.Group;
 using Praetor.State;
 
 namespace Praetor.Server.Leadership;
@@ -87,7 +86,7 @@ internal static class MemberRegistration
 
     private static RegisterRequest Registration(SerfMember member, string datacenter, string status, string output)
     {
-        var version = GroupMember.VersionOf(member);
+        var version = MemberVersion.TextOf(member.Tags);
         return new RegisterRequest
         {
             Datacenter = datacenter,
