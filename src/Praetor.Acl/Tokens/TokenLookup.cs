@@ -1,4 +1,5 @@
 using Praetor.Acl.Rules;
+using Praetor.Foundation.Loops;
 using Praetor.Model.Acl;
 using Praetor.Model.Rpc;
 

@@ -1,4 +1,5 @@
 using Praetor.Foundation.Bytes;
+using Praetor.Foundation.Loops;
 
 namespace Praetor.Server.Leadership;
 
@@ -25,11 +26,11 @@ internal sealed class LockDelays(TimeProvider time)
         }
 
         var now = time.GetTimestamp();
-        var ticks = (long)((delay < DelayMax ? delay : DelayMax).TotalSeconds * time.TimestampFrequency);
+        var until = time.TimestampAfter(delay < DelayMax ? delay : DelayMax);
         lock (_gate)
         {
             RemovePastLocked(now);
-            _until[key] = now + ticks;
+            _until[key] = until;
         }
     }
 

@@ -124,8 +124,7 @@ internal sealed class FollowerReads(RaftNode raft, ServerDirectory directory, IR
         }
 
         // The error is not reported: if its cause lasts, the forwarded reads fail with it.
-        var pause = (long)(PauseAfterFailure.TotalSeconds * time.TimestampFrequency);
-        Volatile.Write(ref _pausedUntil, time.GetTimestamp() + pause);
+        Volatile.Write(ref _pausedUntil, time.TimestampAfter(PauseAfterFailure));
         return false;
     }
 

@@ -1,8 +1,9 @@
-namespace Praetor.Acl.Tokens;
+namespace Praetor.Foundation.Loops;
 
 /// <summary>Deadlines on the monotonic clock, which a change of the time of day does not move.</summary>
-internal static class Timestamps
+public static class Timestamps
 {
+    /// <summary>A deadline that does not pass.</summary>
     public const long Never = long.MaxValue;
 
     /// <summary>Saturates at <see cref="Never"/>: a configured time to live may be centuries.</summary>
