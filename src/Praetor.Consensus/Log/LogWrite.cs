@@ -14,10 +14,7 @@ internal sealed record LogWrite(ulong Sequence)
 }
 
 /// <summary>Term and vote: one durable write, or an election could be decided twice.</summary>
-internal sealed record HardState(Term Term, ServerId? Vote)
-{
-    public static HardState Initial { get; } = new(default, null);
-}
+internal sealed record HardState(Term Term, ServerId? Vote);
 
 /// <summary>A change of the log.</summary>
 internal abstract record LogOperation

@@ -57,7 +57,8 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
             tail = TailOf(segments, snapshot);
         }
 
-        if (state is null && (tail.Last > default(LogIndex) || HardStateFile.Exists(disk, _folder)))
+        // Also term 0 of a new server: its leader's snapshot may be stored before the core writes a term (regression: raft seed 86).
+        if (state is null)
         {
             state = new HardState(tail.LastTerm, null);
             await HardStateFile.WriteAsync(disk, _folder, state);
@@ -69,7 +70,7 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
         {
             Recovered = new RecoveredLog
             {
-                State = state ?? HardState.Initial,
+                State = state,
                 Snapshot = snapshot,
                 Tail = tail,
                 Configurations = new ConfigurationHistory(
@@ -104,7 +105,7 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
             return new DataLoss($"the log is missing: {why}", null);
         }
 
-        // The term is written before the first entry.
+        // The term is written before the first entry or snapshot.
         return state is null && (hasTermOrSnapshot || segments.Terms.Count > 0)
             ? new DataLoss("the file term, which holds this server's term and vote, is missing or damaged", null)
             : null;

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Runtime.CompilerServices;
 using CsCheck;
+using Praetor.Consensus.Core;
 using Praetor.Consensus.Log;
 using Praetor.Foundation.Storage;
 using Praetor.TestKit.Fuzzing;
@@ -15,6 +16,33 @@ public sealed class LogRecoveryTests
 {
     private const string First = "raft/log/00000000000000000001.log";
     private const int RecordBytes = LogRecord.HeadBytes + 4;
+
+    /// <summary>
+    /// Raft seed 86. The first message that a new server got was its leader's snapshot, which is stored before the core sees its term. After a
+    /// crash in between, the server took the missing term for lost data and did not start.
+    /// </summary>
+    [Fact]
+    public async Task New_server_that_has_stored_nothing_but_a_snapshot_starts_again()
+    {
+        var disk = new MemoryDisk();
+        var options = new RaftDiskOptions
+        {
+            Folder = Folder,
+            SegmentBytes = 1 << 20,
+            SnapshotsRetained = 2,
+            Salt = 0x5a17,
+        };
+        var group = new ServerConfiguration([new(new ServerId("a"), "a:8300", Suffrage.Voter)]);
+        var mark = new SnapshotMark(new LogIndex(252), new Term(3), group, new LogIndex(1));
+        using (var first = await RaftDisk.OpenAsync(disk, options))
+        {
+            using var writer = first.Snapshots.Create(mark, DateTimeOffset.UnixEpoch);
+            await writer.CompleteAsync();
+        }
+
+        using var second = await RaftDisk.OpenAsync(disk, options);
+        Assert.Equal(mark.Index, second.Recovered.Tail.Last);
+    }
 
     /// <summary>Bug: entry 2 was written behind the zeros reserved after the bootstrap entry, and the next start found the log corrupt.</summary>
     [Fact]

@@ -21,8 +21,7 @@ internal static class LogTesting
             AppendedAt = new GoTime(63_900_000_000 + (long)index, 123_456_789, GoTime.Utc),
         };
 
-    /// <summary>Opens the log, and writes a term where there is none: no server has entries without one.</summary>
-    public static async ValueTask<RaftDisk> OpenAsync(IDisk disk, int segmentBytes = 400)
+    public static ValueTask<RaftDisk> OpenAsync(IDisk disk, int segmentBytes = 400)
     {
         var options = new RaftDiskOptions
         {
@@ -31,13 +30,7 @@ internal static class LogTesting
             SnapshotsRetained = 2,
             Salt = 0x5a17,
         };
-        var open = await RaftDisk.OpenAsync(disk, options);
-        if (!disk.FileExists($"{Folder}/term"))
-        {
-            await HardStateFile.WriteAsync(disk, Folder, new HardState(new Term(1), null));
-        }
-
-        return open;
+        return RaftDisk.OpenAsync(disk, options);
     }
 
     public static ValueTask AppendAsync(this RaftDisk open, params IEnumerable<LogEntry> entries) =>
