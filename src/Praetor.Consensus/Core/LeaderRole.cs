@@ -203,11 +203,7 @@ internal sealed class LeaderRole : RoleState
                 SendHeartbeat(id, follower);
             }
 
-            // A read may wait on this follower until it has applied the read index: the commit index must not wait for the next tick.
-            if (
-                follower.Mode == ProgressMode.Pipeline
-                && follower.CommitSent < LogIndex.Min(_reads.NewestIndex, _core.Commit)
-            )
+            if (IsCommitAwaited(follower))
             {
                 SendProbe(id, follower);
             }
@@ -352,6 +348,14 @@ internal sealed class LeaderRole : RoleState
         follower.Match < _core.Log.Last
             ? _core.Now >= follower.ProbeAt && _core.Now - _core.Options.ProbeInterval >= follower.LastSent
             : _core.Commit > follower.CommitSent;
+
+    /// <summary>
+    /// A read may wait on the follower until it has applied the read index, so the commit index must not wait for the next tick. Only entries
+    /// that the follower has confirmed count: one that does not answer is not sent a message for each read.
+    /// </summary>
+    private bool IsCommitAwaited(Progress follower) =>
+        follower.Mode == ProgressMode.Pipeline
+        && follower.CommitSent < LogIndex.Min(_reads.NewestIndex, LogIndex.Min(_core.Commit, follower.Match));
 
     private bool IsBehind(Progress follower) => follower.Match < _core.Log.Last || follower.CommitSent < _core.Commit;
 

@@ -12,8 +12,8 @@ namespace Praetor.Consensus.Transport;
 /// </summary>
 internal sealed partial class OutgoingConnection(OutgoingOptions options)
 {
-    // The core sends 16 batches ahead of their replies. More than this wait only when the other server does not read: then they
-    // are dropped.
+    // The core sends 16 batches ahead of their replies, and a heartbeat for each round of reads. More than this wait only when the other
+    // server does not answer: then they are dropped.
     private const int WaitingMax = 64;
 
     // What is written at once. Larger messages are written in pieces, so that a slow link shows progress.
@@ -124,12 +124,15 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
     )
     {
         var output = new ArrayBufferWriter<byte>(BufferBytesMin);
-        while (await _waiting.Reader.WaitToReadAsync(ending))
+        while (await _waiting.Reader.WaitToReadAsync(ending) && await sent.WaitToWriteAsync(ending))
         {
-            // Everything that waits goes out with one write.
-            while (output.WrittenCount < PieceBytes && _waiting.Reader.TryRead(out var request))
+            // Everything that waits goes out with one write. No wait for room in here: only replies make room, and requests that are
+            // still in the buffer get none.
+            while (
+                output.WrittenCount < PieceBytes && _waiting.Reader.TryPeek(out var request) && sent.TryWrite(request)
+            )
             {
-                await sent.WriteAsync(request, ending);
+                _waiting.Reader.TryRead(out _);
                 options.Codec.WriteRequest(request, output);
             }
 

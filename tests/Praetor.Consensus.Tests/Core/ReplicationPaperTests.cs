@@ -228,6 +228,17 @@ public sealed class ReplicationPaperTests
         Assert.Empty(bench.Step(new ReadRequest()).Sent.OfType<RaftMessage.AppendEntries>());
     }
 
+    [Fact] // Bug: each read after a commit sent one more message to a follower that had stopped, until its connection was full.
+    public void Reads_send_nothing_more_to_a_follower_that_does_not_answer()
+    {
+        var bench = new CoreBench().Lead().Match("b", 2).Match("c", 2);
+        for (var index = 3UL; index < 10; index++)
+        {
+            bench.Propose("x").Persist().Match("b", index).Step(new ReadRequest());
+            Assert.Equal("b", bench.Only<RaftMessage.AppendEntries>().To.Value);
+        }
+    }
+
     [Fact] // Thesis, 4.1: one change at a time, and only after an entry of the own term is committed.
     public void Members_change_one_at_a_time()
     {

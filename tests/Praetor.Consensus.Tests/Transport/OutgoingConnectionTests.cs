@@ -1,0 +1,96 @@
+using System.Buffers;
+using System.Threading.Channels;
+using Microsoft.Extensions.Logging.Abstractions;
+using Praetor.Consensus.Core;
+using Praetor.Consensus.Transport;
+using Praetor.Consensus.Transport.Messages;
+using Praetor.TestKit.Clocks;
+using Praetor.TestKit.Network;
+using Xunit;
+
+namespace Praetor.Consensus.Tests.Transport;
+
+public sealed class OutgoingConnectionTests : IRaftDialer
+{
+    // How many requests are sent without a reply, and how many more may wait.
+    private const int Window = 64;
+
+    private static readonly RaftMessage.Heartbeat Heartbeat = new(new ServerId("a"), new ServerId("b"), new Term(1))
+    {
+        Round = 1,
+    };
+
+    private readonly MessageCodec _codec = new(Heartbeat.From, "a:8300");
+    private readonly (DuplexStream Leader, DuplexStream Follower) _ends = DuplexStream.Connect();
+
+    /// <summary>
+    /// Bug: after a pause of the follower, the connection counted a full window of requests as sent while they were still in its buffer, and
+    /// waited for their replies. The follower then got nothing for ten seconds.
+    /// </summary>
+    [Fact]
+    public async Task Requests_that_waited_during_a_pause_of_the_other_server_are_all_written()
+    {
+        var replies = Channel.CreateBounded<RaftMessage>(4 * Window);
+        var connection = new OutgoingConnection(
+            new OutgoingOptions
+            {
+                Peer = Heartbeat.To,
+                Address = "b:8300",
+                Dialer = this,
+                Codec = _codec,
+                ReceiveAsync = replies.Writer.WriteAsync,
+                Time = new TimerClock(),
+                Logger = NullLogger.Instance,
+            }
+        );
+        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        Send(connection, Window);
+        var running = connection.RunAsync(patience.Token);
+        await ReadRequestsAsync(Window, patience.Token);
+        Send(connection, Window);
+
+        // One reply makes room for one request. It must be written, although the next one has no room yet.
+        for (var answered = 0; answered < Window; answered++)
+        {
+            await ReplyAsync(patience.Token);
+            await replies.Reader.ReadAsync(patience.Token);
+            await ReadRequestsAsync(1, patience.Token);
+        }
+
+        await patience.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+    }
+
+    ValueTask<Stream> IRaftDialer.DialAsync(string address, CancellationToken cancellationToken) =>
+        ValueTask.FromResult<Stream>(_ends.Leader);
+
+    private static void Send(OutgoingConnection connection, int count)
+    {
+        for (var sent = 0; sent < count; sent++)
+        {
+            connection.Send(Heartbeat);
+        }
+    }
+
+    private ValueTask ReadRequestsAsync(int count, CancellationToken cancellationToken)
+    {
+        var request = new ArrayBufferWriter<byte>();
+        _codec.WriteRequest(Heartbeat, request);
+        return _ends.Follower.ReadExactlyAsync(new byte[count * request.WrittenCount], cancellationToken);
+    }
+
+    private ValueTask ReplyAsync(CancellationToken cancellationToken)
+    {
+        var reply = new ArrayBufferWriter<byte>();
+        _codec.WriteReply(
+            RaftRpc.AppendEntries,
+            new RaftMessage.HeartbeatReply(Heartbeat.To, Heartbeat.From, Heartbeat.Term)
+            {
+                IsSuccess = true,
+                Round = 1,
+            },
+            reply
+        );
+        return _ends.Follower.WriteAsync(reply.WrittenMemory, cancellationToken);
+    }
+}
