@@ -26,7 +26,7 @@ public sealed partial class StateTransaction
     }
 
     /// <summary>Deletes a resource if it has that version. A newer resource with the same name and another UID stays.</summary>
-    /// <returns>Null if the ID or the version does not have its form.</returns>
+    /// <returns>Null if the ID does not have its form.</returns>
     /// <exception cref="WireFormatException">The ID is no protobuf message.</exception>
     public WriteOutcome? DeleteResource(ProtobufMessage id, string version)
     {

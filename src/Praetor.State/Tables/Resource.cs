@@ -52,20 +52,14 @@ internal sealed record Resource(byte[] Key, string? Uid, string Version, byte[] 
         return new Resource(SHA256.HashData(message), Uid: null, "", message.ToArray());
     }
 
-    /// <summary>A resource without content, from the message of its ID; null if the ID or the version does not have the expected form.</summary>
+    /// <summary>A resource without content, from the message of its ID; null if the ID does not have the expected form.</summary>
     /// <exception cref="WireFormatException">The ID is no protobuf message.</exception>
     public static Resource? Named(ProtobufMessage id, string version)
     {
         var type = id.Message(TypeField);
         var tenancy = id.Message(TenancyField);
         var (uid, name, group, kind) = (id.Text(UidField), id.Text(NameField), type.Text(1), type.Text(3));
-        if (
-            uid.Length != UidLength
-            || name.Length == 0
-            || group.Length == 0
-            || kind.Length == 0
-            || !version.All(char.IsAsciiDigit)
-        )
+        if (uid.Length != UidLength || name.Length == 0 || group.Length == 0 || kind.Length == 0)
         {
             return null;
         }

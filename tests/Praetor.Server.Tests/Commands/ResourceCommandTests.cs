@@ -39,6 +39,7 @@ public sealed class ResourceCommandTests
     [Theory]
     [InlineData("web", Uid, "")]
     [InlineData("web", Uid, "10")]
+    [InlineData("web", Uid, "abc")]
     [InlineData("web", OtherUid, "11")]
     [InlineData("absent", Uid, "11")]
     public void Write_with_another_version_or_UID_changes_nothing(string name, string uid, string version)
@@ -49,21 +50,30 @@ public sealed class ResourceCommandTests
     }
 
     [Theory]
-    [InlineData("web", Uid, "11", 0)]
-    [InlineData("web", Uid, "10", 1)]
-    [InlineData("web", OtherUid, "11", 1)]
-    [InlineData("absent", Uid, "11", 1)]
-    public void Deletion_needs_the_version_and_the_UID(string name, string uid, string version, int left)
+    [InlineData("web", Uid, "11", true, 0)]
+    [InlineData("web", Uid, "10", false, 1)]
+    [InlineData("web", OtherUid, "11", true, 1)]
+    [InlineData("absent", Uid, "11", true, 1)]
+    public void Deletion_needs_the_version_and_the_UID(string name, string uid, string version, bool isDone, int left)
     {
         Apply(Write(Resource(Id(), "", "first")));
-        Apply(Delete(Id(name, uid), version));
+        Assert.Equal(isDone, Apply(Delete(Id(name, uid), version)));
         Assert.Equal(left, Saved(_store).Count);
     }
 
     [Fact]
-    public void Resources_differ_by_name_kind_and_namespace()
+    public void Resources_differ_by_name_type_and_tenancy()
     {
-        byte[][] ids = [Id(), Id("Web"), Id(kind: "Workload"), Id(space: "other")];
+        byte[][] ids =
+        [
+            Id(),
+            Id("Web"),
+            Id(kind: "Workload"),
+            Id(group: "mesh"),
+            Id(tenancy: "a/default/local"),
+            Id(tenancy: "default/a/local"),
+            Id(tenancy: "default/default/a"),
+        ];
         Assert.All(ids, id => Assert.Equal(true, Apply(Write(Resource(id, "", "")))));
         Assert.Equal(ids.Length, Saved(_store).Count);
     }
@@ -76,10 +86,12 @@ public sealed class ResourceCommandTests
         Assert.Equal([Resource(Id(), "11", "second")], Saved(_store));
     }
 
-    [Fact]
-    public void Order_of_the_metadata_does_not_change_the_state_hash()
+    [Theory]
+    [InlineData(5)]
+    [InlineData(6)]
+    public void Order_of_the_metadata_or_the_status_does_not_change_the_state_hash(int map)
     {
-        var (a, b) = (Field(5, Field(1, "a")), Field(5, Field(1, "b")));
+        var (a, b) = (Field(map, Field(1, "a")), Field(map, Field(1, "b")));
         var other = new StateStore();
         Restore(_store, [.. Field(1, Id()), .. a, .. b]);
         Restore(other, [.. Field(1, Id()), .. b, .. a]);
@@ -109,7 +121,6 @@ public sealed class ResourceCommandTests
             [0x08, 1, .. Field(3, Field(1, Resource(Id(), "", "")))],
             Write(Resource(Id(name: Uid, uid: "web"), "", "")),
             Write(Resource(Id(kind: ""), "", "")),
-            Write(Resource(Id(), Uid, "")),
             Delete(Id(name: ""), "11"),
             Delete([0xff], "11"),
         ];
@@ -146,13 +157,14 @@ public sealed class ResourceCommandTests
         string uid = Uid,
         string kind = "Service",
         string groupVersion = "v1",
-        string space = "default"
+        string group = "catalog",
+        string tenancy = "default/default/local"
     ) =>
         [
             .. Field(1, uid),
             .. Field(2, name),
-            .. Field(3, [.. Field(1, "catalog"), .. Field(2, groupVersion), .. Field(3, kind)]),
-            .. Field(4, [.. Field(1, "default"), .. Field(2, space), .. Field(3, "local")]),
+            .. Field(3, [.. Field(1, group), .. Field(2, groupVersion), .. Field(3, kind)]),
+            .. Field(4, [.. tenancy.Split('/').SelectMany(static (part, at) => Field(at + 1, part))]),
         ];
 
     private static byte[] Field(int number, string text) =>
