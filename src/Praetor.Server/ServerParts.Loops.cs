@@ -78,6 +78,7 @@ internal sealed partial class ServerParts
             _directory,
             _lockDelays,
             _settings,
+            _seams.Ids,
             metrics,
             Logger<LeaderDuties>()
         );

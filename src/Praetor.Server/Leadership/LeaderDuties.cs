@@ -1,6 +1,7 @@
 using System.Text;
 using Microsoft.Extensions.Logging;
 using Praetor.Consensus.Driver;
+using Praetor.Foundation.Ids;
 using Praetor.Gossip.Pool;
 using Praetor.Model.Events;
 using Praetor.Model.Kv;
@@ -29,6 +30,7 @@ internal sealed partial class LeaderDuties(
     ServerDirectory servers,
     LockDelays lockDelays,
     ServerSettings settings,
+    IIdSource ids,
     LeaderMetrics metrics,
     ILogger<LeaderDuties> logger
 )
@@ -68,8 +70,14 @@ internal sealed partial class LeaderDuties(
     )
     {
         await acl.Initialisation.RoundAsync(cancellationToken);
+        var hasOldServer = HasOldServer();
+        if (!hasOldServer)
+        {
+            await EnsureServerSecretAsync(cancellationToken);
+        }
+
         await EnsureAutopilotConfigAsync(cancellationToken);
-        if (!HasOldServer())
+        if (!hasOldServer)
         {
             await EnsureIntentionFormatAsync(cancellationToken);
             await EnsureServerFactsAsync(cancellationToken);
@@ -163,20 +171,24 @@ internal sealed partial class LeaderDuties(
         var view = store.View();
         foreach (var fact in ServerFacts.All.Where(fact => view.SystemMetadata(null, fact).Value is null))
         {
-            var request = new SystemMetadataRequest
-            {
-                Op = "upsert",
-                Entry = new SystemMetadataEntry { Key = fact, Value = "true" },
-            };
-            var result = await proposals.ProposeAsync<SystemMetadataRequest, EmptyReply>(
-                CommandType.SystemMetadata,
-                request,
+            await WriteServerFactAsync(new() { Key = fact, Value = "true" }, cancellationToken);
+        }
+    }
+
+    private ValueTask EnsureServerSecretAsync(CancellationToken cancellationToken) =>
+        settings.Acl.Enabled && store.View().ServerSecret.Length == 0
+            ? WriteServerFactAsync(
+                new() { Key = ServerFacts.ManagementSecret, Value = ids.NewUuid() },
                 cancellationToken
-            );
-            if (result.Error is { } error)
-            {
-                LogNoServerFact(logger, fact, error.Text);
-            }
+            )
+            : ValueTask.CompletedTask;
+
+    private async ValueTask WriteServerFactAsync(SystemMetadataEntry fact, CancellationToken cancellationToken)
+    {
+        var request = new SystemMetadataRequest { Op = "upsert", Entry = fact };
+        if (await proposals.WriteAsync(CommandType.SystemMetadata, request, cancellationToken) is { } error)
+        {
+            LogNoServerFact(logger, fact.Key, error.Text);
         }
     }
 

@@ -1,6 +1,8 @@
+using System.IO.Compression;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 using Praetor.Server.Tests.Running;
+using Praetor.State;
 using Praetor.TestKit.Gossip;
 using Xunit;
 
@@ -42,6 +44,42 @@ public sealed class ServerFactsTests
             "the service has a virtual address",
             async () => await VirtualAddressAsync(server) == "240.0.0.1"
         );
+    }
+
+    /// <summary>Bug: with access control on, the leader still wrote one such entry, and a server of Consul 1.7 stopped at it.</summary>
+    [Fact]
+    public async Task Secret_of_the_servers_is_not_written_until_the_last_old_server_is_upgraded()
+    {
+        const string Token = "11111111-2222-3333-4444-555555555555";
+        var tags = RunningServer.Tags("dc1");
+        tags["build"] = "1.7.3:8b4a3d95";
+        await using var server = await RunningServer.StartAsync(
+            LonePool.Of("alpha", tags, TimeProvider.System),
+            wan: null,
+            settings: RunningServer.Settings with
+            {
+                Acl = new() { Enabled = true, InitialManagement = Token },
+            }
+        );
+        await UntilAsync(
+            "the leader has registered itself",
+            async () => (await server.CallAsync(ServerMethods.CatalogListNodes, new() { Token = Token })).Nodes is [_]
+        );
+        Assert.False(await HasSecretAsync());
+
+        await server.Lan.SetTagsAsync(RunningServer.Tags("dc1"), CancellationToken.None);
+        await UntilAsync("the state has the secret", HasSecretAsync);
+
+        async Task<bool> HasSecretAsync()
+        {
+            await using var saved = (await server.Snapshots.SaveAsync(new() { Token = Token }, default)).Value;
+            using var archive = new MemoryStream();
+            await saved.WriteArchiveAsync(archive, default);
+            using var content = new StreamReader(
+                new GZipStream(new MemoryStream(archive.ToArray()), CompressionMode.Decompress)
+            );
+            return (await content.ReadToEndAsync()).Contains(ServerFacts.ManagementSecret, StringComparison.Ordinal);
+        }
     }
 
     private static async Task UntilAsync(string what, Func<Task<bool>> holds)

@@ -133,14 +133,16 @@ internal sealed class RunningServer : IAsyncDisposable
     /// <param name="wan">The pool between datacenters.</param>
     /// <param name="disk">What an earlier server left; null for an empty disk.</param>
     /// <param name="remote">Answers what it asks other servers; null: none can be reached.</param>
+    /// <param name="settings">Null for <see cref="Settings"/>.</param>
     public static async Task<RunningServer> StartAsync(
         GossipPool lan,
         GossipPool? wan,
         IDisk? disk = null,
-        IRemoteServers? remote = null
+        IRemoteServers? remote = null,
+        ServerSettings? settings = null
     )
     {
-        var server = new RunningServer(Settings, static () => [], lan, wan, disk, remote: remote);
+        var server = new RunningServer(settings ?? Settings, static () => [], lan, wan, disk, remote: remote);
         await server.StartAsync();
         return server;
     }

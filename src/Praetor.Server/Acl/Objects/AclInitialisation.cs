@@ -1,10 +1,8 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Acl.Rules;
 using Praetor.Acl.Tokens;
-using Praetor.Foundation.Ids;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Acl;
-using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Methods;
 using Praetor.State;
@@ -13,8 +11,8 @@ namespace Praetor.Server.Acl.Objects;
 
 /// <summary>Writes what access control starts with, where it is missing. For the leader's loop alone.</summary>
 /// <remarks>
-/// In the primary datacenter: the built-in policies, the token of <c>acl.tokens.initial_management</c>, and last the anonymous token. In
-/// every datacenter: the secret that servers use among themselves. As in Consul it runs once for each leader and after each restore, so an
+/// In the primary datacenter: the built-in policies, the token of <c>acl.tokens.initial_management</c>, and last the anonymous token.
+/// As in Consul it runs once for each leader and after each restore, so an
 /// initial management token that was deleted returns then, unless it was removed from the configuration.
 /// </remarks>
 internal sealed partial class AclInitialisation(
@@ -22,7 +20,6 @@ internal sealed partial class AclInitialisation(
     StateStore store,
     TokenWriter writer,
     ServerSettings settings,
-    IIdSource ids,
     TimeProvider time,
     ILogger<AclInitialisation> logger
 )
@@ -58,17 +55,19 @@ internal sealed partial class AclInitialisation(
     /// <summary>After an error the next round tries again.</summary>
     public async ValueTask RoundAsync(CancellationToken cancellationToken)
     {
-        if (!settings.Acl.Enabled || store.View() is var view && view.Version.Epoch == _initialisedEpoch)
+        if (
+            !settings.Acl.Enabled
+            || !settings.IsPrimary
+            || store.View() is var view && view.Version.Epoch == _initialisedEpoch
+        )
         {
             return;
         }
 
-        var error = settings.IsPrimary
-            ? await WritePoliciesAsync(view, cancellationToken)
-                ?? await WriteManagementAsync(view, cancellationToken)
-                ?? await WriteAnonymousAsync(view, cancellationToken)
-            : null;
-        error ??= await WriteServerSecretAsync(view, cancellationToken);
+        var error =
+            await WritePoliciesAsync(view, cancellationToken)
+            ?? await WriteManagementAsync(view, cancellationToken)
+            ?? await WriteAnonymousAsync(view, cancellationToken);
         if (error is null)
         {
             _initialisedEpoch = view.Version.Epoch;
@@ -136,21 +135,6 @@ internal sealed partial class AclInitialisation(
         return IsDone(view)
             ? null
             : Logged(await WriteAsync(token.Hashed(), cancellationToken), "anonymous token from configuration");
-    }
-
-    private async ValueTask<RpcError?> WriteServerSecretAsync(StateView view, CancellationToken cancellationToken)
-    {
-        if (view.SystemMetadata(null, ServerFacts.ManagementSecret).Value is not null)
-        {
-            return null;
-        }
-
-        var entry = new SystemMetadataEntry { Key = ServerFacts.ManagementSecret, Value = ids.NewUuid() };
-        return await proposals.WriteAsync(
-            CommandType.SystemMetadata,
-            new SystemMetadataRequest { Op = "upsert", Entry = entry },
-            cancellationToken
-        );
     }
 
     private ValueTask<RpcError?> WriteAsync(AclToken token, CancellationToken cancellationToken) =>

@@ -12,15 +12,7 @@ internal sealed class AclObjects(Proposals proposals, StateStore store, ServerSe
     public TokenWriter Writer { get; } = new(proposals, store, settings, seams.Ids, seams.Time);
 
     public AclInitialisation Initialisation =>
-        field ??= new(
-            proposals,
-            store,
-            Writer,
-            settings,
-            seams.Ids,
-            seams.Time,
-            seams.Loggers.CreateLogger<AclInitialisation>()
-        );
+        field ??= new(proposals, store, Writer, settings, seams.Time, seams.Loggers.CreateLogger<AclInitialisation>());
 
     public TokenExpiry Expiry { get; } =
         new(proposals, store, settings, seams.Time, seams.Loggers.CreateLogger<TokenExpiry>());
