@@ -52,7 +52,7 @@ internal sealed partial class ServerParts
         Raft = CreateRaft(raftOptions);
         _proposals = new Proposals(Raft);
         _forwarding = CreateForwarding();
-        FollowerReads = new FollowerReads(Raft, _directory, seams.Remote, seams.Time);
+        FollowerReads = CreateFollowerReads();
         UnappliedAcls = new UnappliedChanges(Raft, settings);
         Tokens = CreateTokenResolver();
         _queries = CreateQueries();
@@ -101,6 +101,9 @@ internal sealed partial class ServerParts
 
     private RequestForwarding CreateForwarding() =>
         new(_directory, _seams.Remote, Raft, _settings.Datacenter, Metrics.Requests, _seams.Time, _leaving);
+
+    private FollowerReads CreateFollowerReads() =>
+        new(Raft, _directory, _seams.Remote, _settings, Metrics.Queries, _seams.Time, Logger<FollowerReads>());
 
     private TokenResolver CreateTokenResolver()
     {

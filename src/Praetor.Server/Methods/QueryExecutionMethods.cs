@@ -19,7 +19,8 @@ internal sealed class QueryExecutionMethods(
 {
     public void AddTo(MethodTable table)
     {
-        table.Add(ServerMethods.PreparedQueryExecute, AnsweredBy.UpToDateServer, ExecuteAsync);
+        // Not on a follower: the failover depends on the server's own view of other datacenters.
+        table.Add(ServerMethods.PreparedQueryExecute, AnsweredBy.Leader, ExecuteAsync);
         table.Add(ServerMethods.PreparedQueryExecuteRemote, AnsweredBy.UpToDateServer, ExecuteRemoteAsync);
         table.Add(ServerMethods.PreparedQueryExplain, AnsweredBy.UpToDateServer, ExplainAsync);
     }

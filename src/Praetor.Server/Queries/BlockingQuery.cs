@@ -183,7 +183,8 @@ internal sealed partial class BlockingQuery(
                 Index = Math.Max(reply.Index, 1),
                 // An anonymous client is not told that there is more.
                 ResultsFilteredByAcls = reply.ResultsFilteredByAcls && !rights.IsAnonymous,
-                KnownLeader = raft.KnowsLeader,
+                // A leader has confirmed a consistent read, also if an election has begun since.
+                KnownLeader = options.RequireConsistent || raft.KnowsLeader,
                 LastContact =
                     options.AllowStale && raft.View.LastContact is { } contact
                         ? GoDuration.From(contact)

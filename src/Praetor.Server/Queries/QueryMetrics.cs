@@ -27,7 +27,7 @@ internal sealed class QueryMetrics(Meter meter, TimeProvider time)
     private readonly Histogram<double> _consistent = meter.CreateHistogram<double>(
         "rpc.consistentRead",
         "s",
-        "How long it took to confirm with a majority that this server still leads, for a read with ?consistent"
+        "How long it took to confirm with a majority that the leader still leads, for ?consistent; on a follower also to apply its read index"
     );
 
     public void Asked() => _queries.Add(1);

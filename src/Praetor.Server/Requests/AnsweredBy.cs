@@ -12,7 +12,7 @@ internal enum AnsweredBy
     LeaderWithoutState,
 
     /// <summary>
-    /// As <see cref="Leader"/>; and the method only reads the state, so that a follower answers a consistent read once it has applied the
+    /// As <see cref="Leader"/>; and the answer depends on nothing but the state, so that a follower answers a consistent read once it has applied the
     /// leader's read index (<see cref="FollowerReads"/>).
     /// </summary>
     UpToDateServer,

@@ -1,8 +1,10 @@
 using System.Threading.Channels;
+using Microsoft.Extensions.Logging;
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Loops;
 using Praetor.Model.Rpc;
+using Praetor.Server.Queries;
 
 namespace Praetor.Server.Requests;
 
@@ -17,7 +19,15 @@ namespace Praetor.Server.Requests;
 /// <item>This server waits until it has applied that index.</item>
 /// </list>
 /// </remarks>
-internal sealed class FollowerReads(RaftNode raft, ServerDirectory directory, IRemoteServers remote, TimeProvider time)
+internal sealed partial class FollowerReads(
+    RaftNode raft,
+    ServerDirectory directory,
+    IRemoteServers remote,
+    ServerSettings settings,
+    QueryMetrics metrics,
+    TimeProvider time,
+    ILogger<FollowerReads> logger
+)
 {
     // As many as calls fit on one connection to the leader. Further reads are forwarded.
     private const int WaitingMax = 4096;
@@ -53,8 +63,13 @@ internal sealed class FollowerReads(RaftNode raft, ServerDirectory directory, IR
     /// <summary>Waits until this server has applied everything that was committed before the call. False if the leader must answer the read.</summary>
     public ValueTask<bool> TryConfirmAsync(CancellationToken cancellationToken)
     {
+        if (!HasRightsInState || LeaderToAsk(raft.View) is null)
+        {
+            return ValueTask.FromResult(false);
+        }
+
         var read = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
-        return LeaderToAsk(raft.View) is not null && _waiting.Writer.TryWrite(read)
+        return _waiting.Writer.TryWrite(read)
             ? CancellableWait.WaitAsync(read, cancellationToken)
             : ValueTask.FromResult(false);
     }
@@ -77,6 +92,12 @@ internal sealed class FollowerReads(RaftNode raft, ServerDirectory directory, IR
             Answer(reads, isConfirmed: false);
         }
     }
+
+    /// <summary>
+    /// In a secondary datacenter, rights may come from each server's own cache of the primary's answers. When the primary is down, a follower
+    /// that has not cached a token would filter out everything that the leader shows.
+    /// </summary>
+    private bool HasRightsInState => !settings.Acl.Enabled || settings.IsPrimary;
 
     /// <summary>Null without a leader, for a leader of Consul, which lacks the method, and during the pause after a failure.</summary>
     private ServerAddress? LeaderToAsk(RaftView view) =>
@@ -112,18 +133,20 @@ internal sealed class FollowerReads(RaftNode raft, ServerDirectory directory, IR
             return false;
         }
 
+        using var timed = metrics.Confirmation();
         var result = await CallDeadline.RunAsync(
             ended => CatchUpAsync(leader, view.Term, ended),
             RoundMax,
             time,
             stopping
         );
-        if (result.TryGet(out var isApplied, out _))
+        if (result.TryGet(out var isApplied, out var error))
         {
             return isApplied;
         }
 
-        // The error is not reported: if its cause lasts, the forwarded reads fail with it.
+        // No warning: this happens at each change of the leader, and the reads are answered nevertheless.
+        LogForwarding(logger, PauseAfterFailure.TotalSeconds, error.Text);
         Volatile.Write(ref _pausedUntil, time.TimestampAfter(PauseAfterFailure));
         return false;
     }
@@ -140,4 +163,11 @@ internal sealed class FollowerReads(RaftNode raft, ServerDirectory directory, IR
             ? await raft.AwaitAppliedAsync(new LogIndex(index), term, cancellationToken)
             : error;
     }
+
+    [LoggerMessage(
+        EventId = 5432,
+        Level = LogLevel.Debug,
+        Message = "Forwarding consistent reads to the leader for {Seconds} s, because its read index was not received and applied: {Error}"
+    )]
+    private static partial void LogForwarding(ILogger logger, double seconds, string error);
 }

@@ -120,6 +120,26 @@ public sealed class FollowerReadTests
             Assert.Equal("node is not the leader", result.Error?.Text);
         });
 
+    /// <summary>It has not noticed yet, and cannot know whether the others have elected another leader.</summary>
+    [Fact]
+    public void Leader_that_reaches_no_majority_gives_no_read_index() =>
+        Run(async () =>
+        {
+            var leader = _world.Running.Single(static it => it.Server.Raft.IsLeader).Address.Address;
+            _world.Pools.Network.SideOf = address => address.Equals(leader) ? 1 : 0;
+            var result = await Leader.CallAsync(ServerMethods.PraetorReadIndex, new(), CancellationToken.None);
+            Assert.Equal("node is not the leader", result.Error?.Text);
+        });
+
+    [Fact]
+    public void Method_that_needs_more_than_the_state_asks_for_no_read_index() =>
+        Run(async () =>
+        {
+            var request = new Model.PreparedQueries.PreparedQueryExecuteRequest { RequireConsistent = true };
+            await Follower.Server.Link.CallAsync(ServerMethods.PreparedQueryExecute, request, CancellationToken.None);
+            Assert.Empty(_calls);
+        });
+
     [Fact]
     public void Token_that_the_leader_has_just_deleted_reads_nothing_on_a_follower() =>
         AclDatacenter.Run(async servers =>
@@ -140,6 +160,31 @@ public sealed class FollowerReadTests
             Assert.Null(deletion.Error);
             await servers.RefusesAsync(ServerMethods.KvsGet, read, "rpc error making call: ACL not found");
         });
+
+    /// <summary>Bug: the follower had not cached the token, and with the rights of the down policy it answered that no key exists.</summary>
+    [Fact]
+    public void Secondary_datacenter_without_its_primary_answers_with_the_rights_that_its_leader_has_cached() =>
+        AclDatacenter.Run(
+            async (primary, secondary) =>
+            {
+                var write = new KvsRequest
+                {
+                    Op = KvOp.Set,
+                    Entry = new DirEntry { Key = Read.Key },
+                };
+                await secondary.World.UntilAsync(
+                    "the datacenters have joined",
+                    async () => (await secondary.TryAsync(ServerMethods.KvsApply, write)).Error is null
+                );
+                primary.CutOff(true);
+                var list = await secondary.CallAsync(ServerMethods.KvsList, Read);
+                Assert.Single(list.Entries ?? []);
+            },
+            AclDatacenter.Settings with
+            {
+                EnableTokenReplication = false,
+            }
+        );
 
     private static string ValueOf(IndexedDirEntries reply) =>
         Encoding.UTF8.GetString(Assert.Single(reply.Entries ?? []).Value ?? []);
