@@ -73,7 +73,11 @@ public sealed class AutopilotDutyTests
         Assert.Null(transferred.Error);
         await group.UntilAsync("the target leads", () => target.Raft.IsReadyLeader);
 
+        // A server that is still alive in gossip would be added again at once.
         var other = group.Servers.First(it => it != target);
+        await group.UntilAsync("the leader knows all members", () => target.MemberCount == 3);
+        await group.KillAsync(other);
+        await group.UntilAsync("the leader sees the failure", () => target.MemberCount == 2);
         request = new RaftPeerRequest { Address = other.Options.Address };
         var removed = await target.Link.CallAsync(ServerMethods.OperatorRaftRemovePeerByAddress, request, default);
         Assert.Null(removed.Error);

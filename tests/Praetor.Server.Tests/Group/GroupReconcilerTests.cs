@@ -12,7 +12,9 @@ public sealed class GroupReconcilerTests
     {
         await using var group = new ServerGroup();
         var first = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
-        var second = await group.StartAsync(new GroupServerOptions("b", 8402));
+
+        // A read replica, because autopilot may give any other server a vote at once, and the first could then not remove it alone.
+        var second = await group.StartAsync(new GroupServerOptions("b", 8402) { IsReadReplica = true });
         await group.UntilAsync("the second follows", () => second.Raft.Leader?.Id == first.Options.Id);
 
         await group.LeaveAsync(second);
