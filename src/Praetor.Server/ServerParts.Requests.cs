@@ -111,6 +111,7 @@ internal sealed partial class ServerParts
     {
         var remote = new RemoteSnapshots(
             _seams.SnapshotDialer,
+            _seams.Remote,
             request =>
                 request.Datacenter.Length > 0 && request.Datacenter != _settings.Datacenter
                     ? _forwarding.ServersForSnapshot(request.Datacenter)

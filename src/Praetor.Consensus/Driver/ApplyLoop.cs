@@ -101,6 +101,10 @@ internal sealed partial class ApplyLoop
                 {
                     LogSnapshotInstalled(_logger);
                 }
+                else
+                {
+                    LogSnapshotRestored(_logger, restore.Mark.Index);
+                }
 
                 break;
             case ApplyJob.AnswerWhenApplied waiting:
@@ -234,4 +238,11 @@ internal sealed partial class ApplyLoop
     // HashiCorp Raft's text, which people and their log filters search for.
     [LoggerMessage(EventId = 2018, Level = LogLevel.Information, Message = "Installed remote snapshot")]
     private static partial void LogSnapshotInstalled(ILogger logger);
+
+    [LoggerMessage(
+        EventId = 2029,
+        Level = LogLevel.Information,
+        Message = "restored user snapshot, which replaces the state of all servers: index={Index}"
+    )]
+    private static partial void LogSnapshotRestored(ILogger logger, LogIndex index);
 }

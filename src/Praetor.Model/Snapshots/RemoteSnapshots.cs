@@ -1,21 +1,27 @@
+using Praetor.Foundation.Loops;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Snapshots;
 
 /// <summary>Has other servers save and restore: of a client agent, and of a server for what it may not do itself.</summary>
 /// <remarks>
-/// A save goes to the next server until one replies. A restore goes to the first server that can be reached and to no other: that server
+/// A save goes to the next server until one replies. A restore goes to the first server that answers a ping and to no other: that server
 /// may have done it, and a second restore would undo the writes in between.
 /// </remarks>
 /// <param name="dialer">Connects to servers.</param>
+/// <param name="remote">Pings them.</param>
 /// <param name="serversFor">The servers that can answer a request, in the order in which they are tried, or why there are none.</param>
 /// <param name="time">To notice a server that hangs.</param>
 public sealed class RemoteSnapshots(
     ISnapshotDialer dialer,
+    IRemoteServers remote,
     Func<SnapshotRequest, RpcResult<IReadOnlyList<SnapshotServer>>> serversFor,
     TimeProvider time
 ) : ISnapshotLink
 {
+    // Enough for a new connection with TLS between continents, and for a busy server.
+    private static readonly TimeSpan PingTimeout = TimeSpan.FromSeconds(5);
+
     private static readonly RpcError NoServers = new(RpcErrorKind.Unavailable, WellKnownErrors.NoServers);
 
     /// <inheritdoc/>
@@ -63,7 +69,11 @@ public sealed class RemoteSnapshots(
 
         foreach (var server in servers)
         {
-            if (!(await ConnectAsync(server, cancellationToken)).TryGet(out var channel, out error))
+            error = await PingAsync(server.Address, cancellationToken);
+            if (
+                error is not null
+                || !(await ConnectAsync(server, cancellationToken)).TryGet(out var channel, out error)
+            )
             {
                 continue;
             }
@@ -76,12 +86,32 @@ public sealed class RemoteSnapshots(
             {
                 return new RpcError(
                     RpcErrorKind.Unavailable,
-                    $"the snapshot may have been restored, or may still be: {broken.Message}"
+                    $"the snapshot may have been restored, or may still be: {broken.Message}. If that server hangs, kill it before you restore again"
                 );
             }
         }
 
         return error ?? NoServers;
+    }
+
+    /// <summary>
+    /// The kernel of a stopped process accepts a connection and a small archive. The process would restore it whenever it continues, perhaps
+    /// long after the operator has repeated the restore, and undo all writes since.
+    /// </summary>
+    private async ValueTask<RpcError?> PingAsync(ServerAddress server, CancellationToken cancellationToken)
+    {
+        using var deadline = new ResettableTimeout(PingTimeout, time, cancellationToken);
+        try
+        {
+            return (await remote.CallAsync(server, ServerMethods.StatusPing, new EmptyRequest(), deadline.Token)).Error;
+        }
+        catch (OperationCanceledException) when (deadline.IsOver && !cancellationToken.IsCancellationRequested)
+        {
+            return new RpcError(
+                RpcErrorKind.Unavailable,
+                $"server {server.Address} does not answer, so the snapshot was not sent; try again"
+            );
+        }
     }
 
     private async ValueTask<RpcResult<SnapshotChannel>> ConnectAsync(

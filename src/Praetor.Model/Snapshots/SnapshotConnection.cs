@@ -1,5 +1,6 @@
 using System.Buffers;
 using Praetor.Foundation.Archives;
+using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Rpc;
 
@@ -17,10 +18,18 @@ public static class SnapshotConnection
     // As Stream.CopyToAsync has it.
     private const int CopyBytes = 80 * 1024;
 
+    // Clients end their sending right after the request, so this is only waited for one that does not.
+    private static readonly TimeSpan EndOfRequestMax = TimeSpan.FromSeconds(1);
+
     /// <summary>Answers the request of a connection whose first byte was read. The caller closes the connection.</summary>
     /// <exception cref="IOException">The connection broke.</exception>
     /// <exception cref="WireFormatException">The client sent something else.</exception>
-    public static async Task ServeAsync(Stream connection, ISnapshotLink link, CancellationToken cancellationToken)
+    public static async Task ServeAsync(
+        Stream connection,
+        ISnapshotLink link,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
     {
         var request = WireRecords.Decode<SnapshotRequest>(await ReadMessageAsync(connection, cancellationToken));
         if (request.Op == SnapshotOp.Restore)
@@ -42,6 +51,8 @@ public static class SnapshotConnection
             await SendAsync(connection, saved.Reply, cancellationToken);
             await saved.WriteArchiveAsync(connection, cancellationToken);
         }
+
+        await ReadEndOfRequestAsync(connection, time, cancellationToken);
     }
 
     /// <summary>Has another server save its state. The connection belongs to the result, or is closed.</summary>
@@ -90,6 +101,27 @@ public static class SnapshotConnection
         {
             var reply = await AskAsync(server, request, archive, cancellationToken);
             return reply.Error.Length == 0 ? null : RpcError.Of(reply.Error);
+        }
+    }
+
+    /// <summary>
+    /// With TLS the end of the client's sending is a record of its own. A socket that is closed with unread bytes resets the connection,
+    /// and the kernel drops the part of the archive that it has not sent yet.
+    /// </summary>
+    private static async ValueTask ReadEndOfRequestAsync(
+        Stream connection,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
+    {
+        using var deadline = new ResettableTimeout(EndOfRequestMax, time, cancellationToken);
+        try
+        {
+            await connection.ReadAtLeastAsync(new byte[1], 1, throwOnEndOfStream: false, deadline.Token);
+        }
+        catch (OperationCanceledException) when (deadline.IsOver)
+        {
+            // The client has not ended its sending, and may wait for the end of the connection.
         }
     }
 

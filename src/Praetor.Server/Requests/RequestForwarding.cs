@@ -28,6 +28,7 @@ internal sealed class RequestForwarding(
     private static readonly TimeSpan PingTimeout = TimeSpan.FromSeconds(1);
 
     private static readonly RpcError NoPath = new(RpcErrorKind.Unavailable, WellKnownErrors.NoDatacenterPath);
+    private static readonly RpcError Unreachable = new(RpcErrorKind.Unavailable, WellKnownErrors.DatacenterUnreachable);
 
     private int _turn;
 
@@ -55,7 +56,7 @@ internal sealed class RequestForwarding(
             var error => Forwarded(error),
         };
 
-        bool IsLostLeader() => raft.View is { Leader: not null } view && view.Term != asked.Term;
+        bool IsLostLeader() => raft.View is { Leader: not null } view ? view.Term != asked.Term : HasFailed(leader);
     }
 
     /// <summary>
@@ -78,7 +79,7 @@ internal sealed class RequestForwarding(
         metrics.SentTo(name);
         return await FirstAnswerAsync(known.Where(static it => it.IsAlive))
             ?? await FirstAnswerAsync(await FailedThatAnswerAsync(name, cancellationToken))
-            ?? new RpcError(RpcErrorKind.Unavailable, WellKnownErrors.DatacenterUnreachable);
+            ?? Unreachable;
 
         async ValueTask<RpcResult<TReply>?> FirstAnswerAsync(IEnumerable<KnownServer> servers)
         {
@@ -139,20 +140,30 @@ internal sealed class RequestForwarding(
 
         return RpcResult.Of<IReadOnlyList<SnapshotServer>>([new(AddressOf(leader), IsLost)]);
 
-        // Not by the term: a leader that is elected again still works on the snapshot. Gossip decides where no successor can be elected.
-        bool IsLost() =>
-            raft.View.Leader is { } current
-                ? current.Id != leader.Id
-                : directory.Find(leader.Id.Value) is not { IsAlive: true };
+        // Not by the term: a leader that is elected again still works on the snapshot.
+        bool IsLost() => raft.View.Leader is { } current ? current.Id != leader.Id : HasFailed(leader);
     }
 
-    /// <summary>The servers of another datacenter, in the order in which they are to be tried.</summary>
-    public RpcResult<IReadOnlyList<SnapshotServer>> ServersForSnapshot(string name) =>
-        InTurn(name) is { Count: > 0 } known
-            ? RpcResult.Of<IReadOnlyList<SnapshotServer>>([
-                .. known.Select(it => new SnapshotServer(it.Server.Address, () => HasFailedSince(name, it))),
-            ])
+    /// <summary>
+    /// The servers of another datacenter that are alive. Nothing would end the wait for one that is known as failed and hangs, and it might do a
+    /// restore days later.
+    /// </summary>
+    public RpcResult<IReadOnlyList<SnapshotServer>> ServersForSnapshot(string name)
+    {
+        var known = InTurn(name);
+        IReadOnlyList<SnapshotServer> alive =
+        [
+            .. from it in known
+            where it.IsAlive
+            select new SnapshotServer(it.Server.Address, () => HasFailedSince(name, it)),
+        ];
+        return alive.Count > 0 ? RpcResult.Of(alive)
+            : known.Count > 0 ? Unreachable
             : NoPath;
+    }
+
+    /// <summary>For a follower that knows no leader: without a quorum no successor is elected, and only gossip says that the former leader is gone.</summary>
+    private bool HasFailed(RaftServer server) => directory.Find(server.Id.Value) is not { IsAlive: true };
 
     /// <summary>
     /// The address of a server of the group. Gossip learns first that a server came back at another one; it keeps the old one of a server that

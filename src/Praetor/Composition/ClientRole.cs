@@ -82,6 +82,7 @@ internal sealed class ClientRole : IAgentRole
         Link = config.Performance.UsesStreams ? new StreamedHealth(_link, _views.WaitAsync) : _link;
         Snapshots = new RemoteSnapshots(
             new SnapshotDialer(dialer),
+            _connections,
             _ => RpcResult.Of(SnapshotServers()),
             TimeProvider.System
         );

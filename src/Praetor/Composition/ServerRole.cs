@@ -128,7 +128,15 @@ internal sealed class ServerRole : IAgentRole
                 LinkFor = client => calls with { Source = client.ToString() },
                 Raft = _server.ServeRaftAsync,
                 Snapshot = (connection, client, stopping) =>
-                    SnapshotConnection.ServeAsync(connection, calls with { Source = client.ToString() }, stopping),
+                    SnapshotConnection.ServeAsync(
+                        connection,
+                        calls with
+                        {
+                            Source = client.ToString(),
+                        },
+                        TimeProvider.System,
+                        stopping
+                    ),
                 Grpc = _grpcServer.ServeAsync,
                 HandshakeTimeout = config.Limits.RpcHandshakeTimeout.ToTimeout(),
                 ConnectionsPerClientMax = config.Limits.RpcMaxConnectionsPerClient,

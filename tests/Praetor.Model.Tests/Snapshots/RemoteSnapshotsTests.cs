@@ -11,7 +11,7 @@ namespace Praetor.Model.Tests.Snapshots;
 /// <summary>
 /// Bug: a snapshot waited for as long as the process of its server was stopped. The tests play two servers, and move the clock.
 /// </summary>
-public sealed class RemoteSnapshotsTests : ISnapshotDialer
+public sealed class RemoteSnapshotsTests : ISnapshotDialer, IRemoteServers
 {
     // Only so that a test fails and does not hang.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
@@ -25,9 +25,11 @@ public sealed class RemoteSnapshotsTests : ISnapshotDialer
     private readonly RemoteSnapshots _snapshots;
     private Func<ValueTask> _endSending = static () => ValueTask.CompletedTask;
     private bool _isFirstLost;
+    private bool _isFirstStopped;
 
     public RemoteSnapshotsTests() =>
         _snapshots = new RemoteSnapshots(
+            this,
             this,
             _ =>
                 RpcResult.Of<IReadOnlyList<SnapshotServer>>([
@@ -69,7 +71,7 @@ public sealed class RemoteSnapshotsTests : ISnapshotDialer
 
         Pass(seconds: 60 * 60);
 
-        Assert.EndsWith("made no progress for 1h0m0s", (await restoring)?.Text, StringComparison.Ordinal);
+        Assert.Contains("made no progress for 1h0m0s", (await restoring)?.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -84,6 +86,22 @@ public sealed class RemoteSnapshotsTests : ISnapshotDialer
 
         var failure = await Assert.ThrowsAsync<IOException>(() => copying.WaitAsync(Patience));
         Assert.Equal("the snapshot connection to server first made no progress for 1m0s", failure.Message);
+    }
+
+    [Fact]
+    public async Task Archive_may_pause_after_its_server_has_lost_the_leadership()
+    {
+        var archive = await ArchiveAsync();
+        await _first.Server.WriteAsync((byte[])[.. Reply, .. archive[..20]]);
+        await using var saved = (await SaveAsync()).Value;
+        var copying = saved.WriteArchiveAsync(Stream.Null, default);
+
+        _isFirstLost = true;
+        Pass(seconds: 30);
+        await _first.Server.WriteAsync(archive.AsMemory(20));
+        await _first.Server.DisposeAsync();
+
+        await copying.WaitAsync(Patience);
     }
 
     [Fact]
@@ -114,10 +132,25 @@ public sealed class RemoteSnapshotsTests : ISnapshotDialer
         Pass(seconds: 2);
 
         Assert.Equal(
-            "the snapshot may have been restored, or may still be: server first failed or lost its leadership before it replied",
+            "the snapshot may have been restored, or may still be: server first failed or lost its leadership before it replied. "
+                + "If that server hangs, kill it before you restore again",
             (await restoring)?.Text
         );
         Assert.Equal(["first"], _dialed);
+    }
+
+    /// <summary>Bug: the stopped server got the archive, and restored it when it continued, which undid the writes of all the time between.</summary>
+    [Fact]
+    public async Task Restore_is_not_sent_to_a_server_that_is_stopped()
+    {
+        _isFirstStopped = true;
+        await _second.Server.WriteAsync(Reply);
+        var restoring = RestoreAsync(archiveBytes: 100);
+
+        Pass(seconds: 5);
+
+        Assert.Null(await restoring);
+        Assert.Equal(["second"], _dialed);
     }
 
     [Fact]
@@ -127,7 +160,7 @@ public sealed class RemoteSnapshotsTests : ISnapshotDialer
 
         Pass(seconds: 60);
 
-        Assert.EndsWith("made no progress for 1m0s", (await restoring)?.Text, StringComparison.Ordinal);
+        Assert.Contains("made no progress for 1m0s", (await restoring)?.Text, StringComparison.Ordinal);
         Assert.Equal(["first"], _dialed);
     }
 
@@ -144,7 +177,7 @@ public sealed class RemoteSnapshotsTests : ISnapshotDialer
 
         Pass(seconds: 60);
 
-        Assert.EndsWith("made no progress for 1m0s", (await restoring)?.Text, StringComparison.Ordinal);
+        Assert.Contains("made no progress for 1m0s", (await restoring)?.Text, StringComparison.Ordinal);
     }
 
     ValueTask<SnapshotChannel> ISnapshotDialer.DialAsync(ServerAddress server, CancellationToken cancellationToken)
@@ -152,6 +185,21 @@ public sealed class RemoteSnapshotsTests : ISnapshotDialer
         _dialed.Add(server.Address);
         var connection = server.Address == "first" ? _first : _second;
         return ValueTask.FromResult(new SnapshotChannel(connection.Client, _endSending));
+    }
+
+    async ValueTask<RpcResult<TReply>> IRemoteServers.CallAsync<TRequest, TReply>(
+        ServerAddress server,
+        RpcMethod<TRequest, TReply> method,
+        TRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        if (_isFirstStopped && server.Address == "first")
+        {
+            await Task.Delay(Timeout.InfiniteTimeSpan, cancellationToken);
+        }
+
+        return RpcResult.Of((TReply)(object)new EmptyReply());
     }
 
     private Task<RpcResult<SavedSnapshot>> SaveAsync() =>

@@ -2,6 +2,8 @@ using Praetor.Foundation.Archives;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
+using Praetor.TestKit.Clocks;
+using Praetor.TestKit.Network;
 using Xunit;
 
 namespace Praetor.Model.Tests.Snapshots;
@@ -30,9 +32,29 @@ public sealed class SnapshotConnectionTests
     {
         var connection = new ScriptedConnection(Request);
         var link = new ScriptedLink();
-        await SnapshotConnection.ServeAsync(connection, link, default);
+        await SnapshotConnection.ServeAsync(connection, link, TimeProvider.System, default);
         Assert.Equal(Save, link.Request);
         Assert.Equal([.. Reply, .. "archive"u8], connection.Sent);
+    }
+
+    /// <summary>Bug: the close_notify of a TLS client stayed unread, so closing the socket reset the connection and cut the archive off.</summary>
+    [Fact]
+    public async Task A_server_reads_the_end_of_the_request_before_it_closes_the_connection()
+    {
+        var connection = new ScriptedConnection([.. Request, 0]);
+        await SnapshotConnection.ServeAsync(connection, new ScriptedLink(), TimeProvider.System, default);
+        Assert.Equal(connection.Length, connection.Position);
+    }
+
+    [Fact]
+    public async Task A_server_does_not_wait_for_ever_for_a_client_that_does_not_end_its_sending()
+    {
+        var (client, server) = DuplexStream.Connect();
+        var clock = new TimerClock();
+        await client.WriteAsync(Request);
+        var serving = SnapshotConnection.ServeAsync(server, new ScriptedLink(), clock, default);
+        clock.Advance(TimeSpan.FromSeconds(1));
+        await serving.WaitAsync(TimeSpan.FromSeconds(30));
     }
 
     [Fact]
@@ -88,7 +110,7 @@ public sealed class SnapshotConnectionTests
         Assert.Equal(RpcError.NoLeader, error);
 
         var link = new ScriptedLink();
-        await SnapshotConnection.ServeAsync(new ScriptedConnection(client.Sent), link, default);
+        await SnapshotConnection.ServeAsync(new ScriptedConnection(client.Sent), link, TimeProvider.System, default);
         Assert.Equal(restore, link.Request);
         Assert.Equal("archive"u8.ToArray(), link.Restored);
     }

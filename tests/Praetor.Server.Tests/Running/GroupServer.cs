@@ -151,7 +151,10 @@ internal sealed class GroupServer : IAsyncDisposable
 
     /// <summary>Serves a connection for one snapshot.</summary>
     public void ServeSnapshot(Stream connection) =>
-        Serve(connection, (stream, stopping) => SnapshotConnection.ServeAsync(stream, Snapshots, stopping));
+        Serve(
+            connection,
+            (stream, stopping) => SnapshotConnection.ServeAsync(stream, Snapshots, TimeProvider.System, stopping)
+        );
 
     private void Serve(Stream connection, Func<Stream, CancellationToken, Task> serve) =>
         _background.Run(

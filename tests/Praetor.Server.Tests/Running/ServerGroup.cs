@@ -33,6 +33,7 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
     private uint _incarnation;
 
     private int _breaks;
+    private int _hungRequests;
 
     public ServerGroup() => _gossip = GossipAsync();
 
@@ -44,6 +45,9 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
 
     /// <summary>The server that takes requests and answers none, as a process that was stopped by SIGSTOP.</summary>
     public string HungAddress { get; set; } = "";
+
+    /// <summary>How many calls and snapshot connections have reached that server.</summary>
+    public int HungRequests => Volatile.Read(ref _hungRequests);
 
     /// <summary>What all servers logged.</summary>
     public LogRecorder Log { get; } = new();
@@ -157,7 +161,11 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
     ValueTask<SnapshotChannel> ISnapshotDialer.DialAsync(ServerAddress server, CancellationToken cancellationToken)
     {
         var (here, there) = DuplexStream.Connect();
-        if (server.Address != HungAddress)
+        if (server.Address == HungAddress)
+        {
+            Interlocked.Increment(ref _hungRequests);
+        }
+        else
         {
             (Find(server.Address) ?? throw new IOException("connection refused")).ServeSnapshot(there);
         }
@@ -174,6 +182,7 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
     {
         if (server.Address == HungAddress)
         {
+            Interlocked.Increment(ref _hungRequests);
             await Task.Delay(Timeout.InfiniteTimeSpan, cancellationToken);
         }
 

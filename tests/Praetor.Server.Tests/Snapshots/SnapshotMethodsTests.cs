@@ -130,6 +130,7 @@ public sealed class SnapshotMethodsTests
 
         var saves = followers.ConvertAll(static it => it.Snapshots.SaveAsync(new SnapshotRequest(), default).AsTask());
         var restore = followers[0].Snapshots.RestoreAsync(Restore, new MemoryStream(OfConsul), default).AsTask();
+        await group.UntilAsync("all three are forwarded", () => group.HungRequests >= 3);
         await group.KillAsync(hung);
         await group.UntilAsync("all requests end", () => restore.IsCompleted && saves.All(static it => it.IsCompleted));
 
@@ -140,7 +141,7 @@ public sealed class SnapshotMethodsTests
             await saved.WriteArchiveAsync(Stream.Null, default);
         }
 
-        Assert.Contains("may have been restored", (await restore)?.Text, StringComparison.Ordinal);
+        Assert.Contains("the snapshot was not sent", (await restore)?.Text, StringComparison.Ordinal);
     }
 
     private static async Task RefusedAsync(RunningServer server, byte[] archive, string text)

@@ -37,4 +37,29 @@ public sealed class LeaderChangeTests
             },
             new AclSettings()
         );
+
+    /// <summary>Bug: the follower waited for a successor of its leader, which cannot be elected without a quorum.</summary>
+    [Fact]
+    public void Forwarded_request_ends_when_gossip_reports_the_leader_as_failed_and_no_other_is_known() =>
+        AclDatacenter.Run(
+            async servers =>
+            {
+                await servers.CallAsync(ServerMethods.KvsGet, new() { Key = "a" });
+                var asked = servers.World.Running.Single(it => it.Server == servers.Follower).Address.Address;
+                var query = new KeyRequest
+                {
+                    Key = "a",
+                    MinQueryIndex = 1_000_000,
+                    MaxQueryTime = GoDuration.FromSeconds(600),
+                };
+                var waiting = servers.TryAsync(ServerMethods.KvsGet, query);
+                await servers.World.Pools.PassAsync(TimeSpan.FromSeconds(1));
+
+                servers.World.Pools.Network.SideOf = address => address.Equals(asked) ? 1 : 0;
+
+                await servers.World.UntilAsync("the query ends", () => Task.FromResult(waiting.IsCompleted));
+                Assert.Equal(WellKnownErrors.NoLeader, (await waiting).Error?.Text);
+            },
+            new AclSettings()
+        );
 }

@@ -41,6 +41,13 @@ public sealed class OtherDatacenterTests
                 await here.CallAsync(ServerMethods.KvsGet, query);
                 await here.CallAsync(ServerMethods.KvsApply, write);
 
+                // Bug: a snapshot, whose reply may take minutes, waited an hour for a server that hangs and is known as failed.
+                var snapshot = await here.Follower.Snapshots.SaveAsync(
+                    new() { Datacenter = "dc2" },
+                    CancellationToken.None
+                );
+                Assert.Equal(WellKnownErrors.DatacenterUnreachable, snapshot.Error?.Text);
+
                 there.CutOff(true);
                 await here.RefusesAsync(ServerMethods.KvsApply, write, WellKnownErrors.DatacenterUnreachable);
             },
