@@ -1,5 +1,4 @@
 using System.Threading.Channels;
-using Praetor.Foundation;
 
 namespace Praetor.Agent.Loops;
 
@@ -22,23 +21,44 @@ internal sealed class SerialQueue
     /// </summary>
     /// <param name="job">What to run.</param>
     /// <param name="cancellationToken">Ends the wait for room in the queue. A job in the queue is always run.</param>
+    /// <exception cref="OperationCanceledException">The caller cancelled, or the queue has stopped; the job was not run.</exception>
     public async ValueTask<T> EnqueueAsync<T>(Func<ValueTask<T>> job, CancellationToken cancellationToken)
     {
         var done = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
-        await _jobs.Writer.WriteAsync(() => RunAsync(job, done), cancellationToken);
+        try
+        {
+            await _jobs.Writer.WriteAsync(() => RunAsync(job, done), cancellationToken);
+        }
+        catch (ChannelClosedException closed)
+        {
+            throw new OperationCanceledException("The agent is stopping.", closed);
+        }
+
         return await done.Task;
     }
 
-    /// <summary>Runs the jobs until stopping.</summary>
+    /// <summary>Runs the jobs until stopping, and then those that still wait: their callers are loops that the agent waits for.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
-        while (true)
+        try
         {
-            Invariant.Check(await _jobs.Reader.WaitToReadAsync(stopping), "the queue of jobs is never closed");
-            while (_jobs.Reader.TryRead(out var job))
+            while (await _jobs.Reader.WaitToReadAsync(stopping))
             {
-                await job();
+                await RunWaitingAsync();
             }
+        }
+        finally
+        {
+            _jobs.Writer.Complete();
+            await RunWaitingAsync();
+        }
+    }
+
+    private async ValueTask RunWaitingAsync()
+    {
+        while (_jobs.Reader.TryRead(out var job))
+        {
+            await job();
         }
     }
 
