@@ -106,7 +106,8 @@ internal sealed class MemberList(SerfCore core)
             return Remember(leave.Node, new Intent(leave.Time, IsLeave: true, core.Now));
         }
 
-        if (leave.Time <= entry.StatusTime)
+        // Each push/pull raises the time of a member that has left, so a new request to prune it can have an earlier time.
+        if (leave.Time <= entry.StatusTime && !(leave.Prune && entry.Status == MemberStatus.Left))
         {
             return false;
         }

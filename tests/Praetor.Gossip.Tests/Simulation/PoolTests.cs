@@ -14,6 +14,9 @@ public sealed class PoolTests
 {
     private readonly GossipNetwork _network = new(seed: 42);
 
+    /// <summary>Up to two rounds of push/pull.</summary>
+    public static TheoryData<int> PausesInSeconds { get; } = [.. Enumerable.Range(1, 12).Select(static it => 5 * it)];
+
     [Fact]
     public void Members_that_join_one_of_them_all_find_each_other()
     {
@@ -52,6 +55,23 @@ public sealed class PoolTests
         _network.Run(TimeSpan.FromSeconds(5));
 
         Assert.All(members[..3], member => Assert.Equal(status, member.StatusOf(members[3]).ToString()));
+    }
+
+    /// <summary>Each push/pull raises the time of a member that has left by one, so the clock of the member that prunes can be behind it.</summary>
+    [Theory]
+    [MemberData(nameof(PausesInSeconds))]
+    public void A_member_that_has_left_is_pruned_also_after_others_have_exchanged_their_states(int pause)
+    {
+        var members = Joined(4);
+        members[3].IsDown = true;
+        _network.Run(TimeSpan.FromSeconds(60));
+        members[0].Step(new SerfInput.ForceLeave(members[3].Name, Prune: false));
+        _network.Run(TimeSpan.FromSeconds(pause));
+
+        members[0].Step(new SerfInput.ForceLeave(members[3].Name, Prune: true));
+        _network.Run(TimeSpan.FromSeconds(5));
+
+        Assert.All(members[..3], member => Assert.Equal(MemberStatus.None, member.StatusOf(members[3])));
     }
 
     [Fact]
