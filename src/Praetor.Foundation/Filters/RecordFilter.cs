@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
 
 namespace Praetor.Foundation.Filters;
 
@@ -110,13 +111,14 @@ public sealed class RecordFilter<T>
     /// Await this before applying a client's filter. The HTTP port and the server port read on, and so notice that the client has
     /// disconnected, only after the request has given up its thread once. Without an expression it does nothing.
     /// </summary>
-    public async ValueTask YieldToConnectionAsync()
-    {
-        if (!MatchesAll)
-        {
-            await Task.Yield();
-        }
-    }
+    /// <remarks>
+    /// Not an async method that yields: another thread can complete its task before the caller awaits it, and the caller would keep its thread.
+    /// </remarks>
+    public ConfiguredTaskAwaitable YieldToConnectionAsync() =>
+        Task.CompletedTask.ConfigureAwait(
+            ConfigureAwaitOptions.ContinueOnCapturedContext
+                | (MatchesAll ? ConfigureAwaitOptions.None : ConfigureAwaitOptions.ForceYielding)
+        );
 
     public bool Matches(T record) => _matches is null || _matches(record);
 

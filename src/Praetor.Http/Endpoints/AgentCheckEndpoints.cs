@@ -58,7 +58,11 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent api)
             return;
         }
 
-        await (filter?.YieldToConnectionAsync() ?? ValueTask.CompletedTask);
+        if (filter is not null)
+        {
+            await filter.YieldToConnectionAsync();
+        }
+
         var checks = new SortedList<string, HealthCheck>(StringComparer.Ordinal);
         foreach (var check in filter?.Apply(readable) ?? readable)
         {

@@ -96,6 +96,17 @@ public sealed class RecordFilterTests
         Assert.Throws<OperationCanceledException>(() => pattern.Search("a", cancelled));
     }
 
+    /// <summary>A caller that found the yield completed would apply the filter on the thread of its connection.</summary>
+    [Fact]
+    public async Task Yield_to_the_connection_suspends_its_caller_however_late_it_is_awaited()
+    {
+        var yielding = Read("Size == 5").YieldToConnectionAsync();
+        await yielding;
+
+        Assert.False(yielding.GetAwaiter().IsCompleted);
+        Assert.True(Read("").YieldToConnectionAsync().GetAwaiter().IsCompleted);
+    }
+
     private static RecordFilter<Box> Read(string text) =>
         RecordFilter.TryRead<Box>(text, CancellationToken.None, out var filter, out var error)
             ? filter
