@@ -257,7 +257,9 @@ internal sealed class MessageCodec(ServerId self, string address)
                 PrevLogEntry = append.Previous.Value,
                 PrevLogTerm = append.PreviousTerm.Value,
                 Entries = append.Entries,
-                LeaderCommitIndex = append.LeaderCommit.Value,
+                // A follower of HashiCorp Raft commits up to this index whatever its log has there, also entries of a deposed leader that
+                // come after those of this message.
+                LeaderCommitIndex = LogIndex.Min(append.LeaderCommit, append.Last).Value,
             }
         );
 

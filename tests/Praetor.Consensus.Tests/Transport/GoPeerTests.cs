@@ -1,8 +1,14 @@
+using System.Buffers;
+using System.Text;
+using System.Text.Json.Nodes;
 using Microsoft.Extensions.Logging.Abstractions;
+using Praetor.Consensus.Core;
 using Praetor.Consensus.Driver;
 using Praetor.Consensus.Log;
+using Praetor.Consensus.Transport;
 using Praetor.Foundation.Storage;
 using Xunit;
+using static Praetor.Consensus.Tests.Log.LogTesting;
 
 namespace Praetor.Consensus.Tests.Transport;
 
@@ -87,6 +93,47 @@ public sealed class GoPeerTests
             GroupStatus.Done,
             await leader.Node.PutServerAsync(new RaftServer(id, peer.Address, Suffrage.Voter), CancellationToken.None)
         );
+    }
+
+    /// <summary>
+    /// Bug: HashiCorp Raft commits its own entries up to the leader's commit index, also behind those that the message has compared. After a
+    /// probe of ours, it applied the entry of a deposed leader in place of the committed one.
+    /// </summary>
+    [Fact]
+    public async Task Go_server_applies_no_entry_of_a_deposed_leader_after_a_probe()
+    {
+        await using var peer = await GoPeer.StartAsync("127.0.13.17");
+        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(60));
+        await using var stream = await new TcpMember.Dialer().DialAsync(peer.Address, patience.Token);
+        var replies = new RaftStreamReader(stream);
+
+        await AppendAsync(term: 1, previous: 0, commit: 0, Entry(1, 1, "\0kept"), Entry(2, 1, "\0deposed"));
+        await AppendAsync(term: 2, previous: 1, commit: 2);
+        await AppendAsync(term: 2, previous: 1, commit: 3, Entry(2, 2, "\0committed"), Entry(3, 2, "\0last"));
+
+        await TcpGroupTests.UntilAsync(() => Applied().Contains("\0last"), () => peer.Entries(1));
+        Assert.Equal(["\0kept", "\0committed", "\0last"], Applied());
+
+        async Task AppendAsync(ulong term, ulong previous, ulong commit, params LogEntry[] entries)
+        {
+            var request = new RaftMessage.AppendEntries(new ServerId("one"), new ServerId("go"), new Term(term))
+            {
+                Previous = new LogIndex(previous),
+                PreviousTerm = new Term(previous),
+                Entries = entries,
+                LeaderCommit = new LogIndex(commit),
+            };
+            var bytes = new ArrayBufferWriter<byte>();
+            new MessageCodec(request.From, "127.0.13.18:8300").WriteRequest(request, bytes);
+            await stream.WriteAsync(bytes.WrittenMemory, patience.Token);
+            await replies.ReadFrameAsync(2, patience.Token);
+        }
+
+        List<string> Applied() =>
+            [
+                .. from entry in JsonNode.Parse(peer.Entries(1))?.AsArray() ?? []
+                select Encoding.UTF8.GetString(Convert.FromHexString($"{entry["data"]}")),
+            ];
     }
 
     private static TcpMember NewMember(string id, string address) =>

@@ -138,7 +138,7 @@ internal sealed class TcpMember : IAsyncDisposable
         }
     }
 
-    private sealed class Dialer : IRaftDialer
+    internal sealed class Dialer : IRaftDialer
     {
         public async ValueTask<Stream> DialAsync(string address, CancellationToken cancellationToken)
         {
