@@ -376,11 +376,8 @@ internal sealed class LeaderRole : RoleState
             return;
         }
 
+        // Also the retry of a probe that was lost. Its entries follow the answer: on a slow link, a copy of them for each retry would fill the link.
         Ship(id, follower, []);
-        if (follower.Mode == ProgressMode.Probe)
-        {
-            follower.IsWaiting = false; // Also the retry of a probe that was lost.
-        }
     }
 
     private void Ship(ServerId id, Progress follower, IReadOnlyList<LogEntry> entries)

@@ -68,7 +68,7 @@ internal sealed class Progress
     /// <summary>The newest round it has answered.</summary>
     public ulong Round { get; private set; }
 
-    /// <summary>A probe is out, or old entries are being read: wait for its answer, or the next heartbeat.</summary>
+    /// <summary>A probe is out, or old entries are being read: no entries are sent until the answer comes.</summary>
     public bool IsWaiting { get; set; }
 
     /// <param name="isFull">Whether there are enough entries for a full batch.</param>

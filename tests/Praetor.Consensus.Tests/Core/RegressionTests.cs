@@ -159,6 +159,22 @@ public sealed class RegressionTests
         Assert.Equal((default, new LogIndex(1)), (follower.Match, follower.Next));
     }
 
+    /// <summary>
+    /// Catch-up seed 1. Each retry of an unanswered probe sent its batch again, ten times a second. On a slow link the copies took minutes, and
+    /// the entries behind them waited.
+    /// </summary>
+    [Fact]
+    public void Retry_of_a_probe_has_no_entries_until_the_follower_answers()
+    {
+        var bench = new CoreBench().Lead().Match("c", 2);
+        for (var retry = 0; retry < 3; retry++)
+        {
+            Assert.Empty(bench.Tick(0.11).Only<RaftMessage.AppendEntries>("b").Entries);
+        }
+
+        Assert.Single(bench.Match("b", 1).Only<RaftMessage.AppendEntries>("b").Entries);
+    }
+
     /// <summary>The process of a removed leader lives on: the others waited for an election timeout until they elected another.</summary>
     [Fact]
     public void Leader_that_was_removed_has_another_server_campaign()
