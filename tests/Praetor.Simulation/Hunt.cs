@@ -22,6 +22,7 @@ internal sealed record Hunt(Func<int, SimulationReport> Scenario, int FirstSeed,
             "raft" => RaftScenario.Raft,
             "disk" => RaftScenario.Disk,
             "servers" => ServerScenario.Run,
+            "catch-up" => CatchUpScenario.Run,
             _ => null,
         };
         return
@@ -44,6 +45,8 @@ internal sealed record Hunt(Func<int, SimulationReport> Scenario, int FirstSeed,
         var done = Parallel.For(
             0,
             Seeds,
+            // Without a limit it takes every thread of the pool, and work that waits there keeps finished runs in memory.
+            new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount },
             (at, state) =>
             {
                 try

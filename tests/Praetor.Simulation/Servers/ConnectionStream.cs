@@ -3,7 +3,7 @@ using Praetor.Foundation.Network;
 namespace Praetor.Simulation.Servers;
 
 /// <summary>A connection of the simulated network, for code that reads and writes a <see cref="Stream"/>.</summary>
-internal sealed class ConnectionStream(ITransportConnection connection) : Stream
+internal sealed class ConnectionStream(ITransportConnection connection, ServerWorld world) : Stream
 {
     public override bool CanRead => true;
 
@@ -29,6 +29,7 @@ internal sealed class ConnectionStream(ITransportConnection connection) : Stream
         CancellationToken cancellationToken = default
     )
     {
+        await world.TransmitAsync(buffer.Length, cancellationToken);
         try
         {
             await connection.WriteAsync(buffer, cancellationToken);

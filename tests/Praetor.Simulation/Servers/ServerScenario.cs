@@ -36,19 +36,7 @@ public sealed class ServerScenario
     {
         var world = new ServerWorld(seed);
         var scenario = new ServerScenario(world, seed);
-        try
-        {
-            world.Pools.Run(_ => scenario.RunAsync());
-        }
-        catch (Exception failure)
-        {
-            // Whatever it is, it is what the run has found.
-            throw new SimulationException(
-                $"seed {seed}, {world.Time.Now}: {failure.Message}{Environment.NewLine}{world}",
-                failure
-            );
-        }
-
+        world.Run(scenario.RunAsync);
         return new SimulationReport(
             world.Time.Steps,
             scenario._load.History.Answers,

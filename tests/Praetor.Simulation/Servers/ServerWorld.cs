@@ -1,6 +1,7 @@
 using System.Net;
 using Praetor.Model.Rpc;
 using Praetor.Server;
+using Praetor.TestKit.Consensus;
 using Praetor.TestKit.Metrics;
 using Praetor.TestKit.Pools;
 using Praetor.TestKit.Simulation;
@@ -14,8 +15,11 @@ internal sealed class ServerWorld
 
     private static readonly TimeSpan HappensWithin = TimeSpan.FromMinutes(5);
 
+    private readonly int _seed;
+
     public ServerWorld(int seed, int datacenters = 1)
     {
+        _seed = seed;
         Pools = new PoolWorld(seed);
         Slots = [.. Enumerable.Range(1, Count * datacenters).Select(number => new ServerSlot(this, number))];
     }
@@ -28,6 +32,9 @@ internal sealed class ServerWorld
 
     /// <summary>Sees each call that a server makes to another. An <see cref="RpcError"/> or a reply that it returns replaces the answer.</summary>
     public Func<RpcMethod, object?> Intercept { get; set; } = static _ => null;
+
+    /// <summary>How fast each connection of Raft takes requests; null for no limit.</summary>
+    public int? RaftBytesPerSecond { get; set; }
 
     public PoolWorld Pools { get; }
 
@@ -45,6 +52,30 @@ internal sealed class ServerWorld
 
     public bool Reaches(IPEndPoint from, IPEndPoint to) =>
         Pools.Network.SideOf(from.Address) == Pools.Network.SideOf(to.Address);
+
+    /// <summary>Runs a scenario to its end.</summary>
+    /// <exception cref="SimulationException">It failed; names the seed, the time and what the servers logged last.</exception>
+    public void Run(Func<Task> scenario)
+    {
+        try
+        {
+            Pools.Run(_ => scenario());
+        }
+        catch (Exception failure)
+        {
+            // Whatever it is, it is what the run has found.
+            throw new SimulationException(
+                $"seed {_seed}, {Time.Now}: {failure.Message}{Environment.NewLine}{this}",
+                failure
+            );
+        }
+    }
+
+    /// <summary>Lets the time pass that a connection of Raft needs for so many bytes.</summary>
+    public Task TransmitAsync(int bytes, CancellationToken cancellationToken) =>
+        RaftBytesPerSecond is { } speed
+            ? Task.Delay(TimeSpan.FromMilliseconds(1 + bytes * 1000L / speed), Time, cancellationToken)
+            : Task.CompletedTask;
 
     /// <summary>Lets time pass until something is so.</summary>
     public async Task UntilAsync(string what, Func<Task<bool>> isSo)

@@ -9,13 +9,16 @@ using Praetor.TestKit.Network;
 namespace Praetor.Simulation.Servers;
 
 /// <summary>Raft's connections over the simulated network. Archives of snapshots and subscriptions do not pass between servers here.</summary>
-internal sealed class SimulatedDialer(MemoryTransport port) : IRaftDialer, ISnapshotDialer, IRemoteSubscriptions
+internal sealed class SimulatedDialer(MemoryTransport port, ServerWorld world)
+    : IRaftDialer,
+        ISnapshotDialer,
+        IRemoteSubscriptions
 {
     public async ValueTask<Stream> DialAsync(string address, CancellationToken cancellationToken)
     {
         try
         {
-            return new ConnectionStream(await port.DialAsync(IPEndPoint.Parse(address), cancellationToken));
+            return new ConnectionStream(await port.DialAsync(IPEndPoint.Parse(address), cancellationToken), world);
         }
         catch (TransportException refused)
         {

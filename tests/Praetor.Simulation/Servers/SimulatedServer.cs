@@ -75,10 +75,10 @@ internal sealed class SimulatedServer
                 Threads = new SimLoops(world.Time),
                 Servers = static () => [],
                 Remote = new SimulatedCalls(world, this),
-                RaftDialer = new SimulatedDialer(_port),
-                SnapshotDialer = new SimulatedDialer(_port),
+                RaftDialer = new SimulatedDialer(_port, world),
+                SnapshotDialer = new SimulatedDialer(_port, world),
                 Web = new SimulatedWeb(),
-                RemoteSubscriptions = new SimulatedDialer(_port),
+                RemoteSubscriptions = new SimulatedDialer(_port, world),
                 Loggers = Log,
                 Meters = world.Measurements,
             }
@@ -155,7 +155,7 @@ internal sealed class SimulatedServer
     {
         while (true)
         {
-            var stream = new ConnectionStream(await _port.AcceptAsync(stopping));
+            var stream = new ConnectionStream(await _port.AcceptAsync(stopping), _world);
             _background.Run("raft connection", ending => ServeAsync(stream, ending), stopping);
         }
     }

@@ -10,6 +10,13 @@ public sealed class ServerSimulationTests
     public void Whole_servers_keep_their_promises_in_a_hundred_runs() =>
         Parallel.For(1, 101, static seed => ServerScenario.Run(seed));
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(4)]
+    public void A_follower_catches_up_on_a_slow_link_by_the_log_or_by_a_snapshot(int seed) => CatchUpScenario.Run(seed);
+
     [Fact]
     public void A_run_follows_from_its_seed() => Assert.Equal(ServerScenario.Run(1), ServerScenario.Run(1));
 }

@@ -17,6 +17,9 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
     private const int SegmentBytes = 700;
     private const string Folder = "raft";
 
+    // The newest segment, however many the log has.
+    private const int OpenFilesMax = 1;
+
     private readonly Queue<(ProposeRequest Request, LogIndex Index, Term Term)> _awaited = new();
     private readonly Dictionary<RaftRequest, LogIndex> _reads = [];
     private readonly List<LogWrite> _pending = [];
@@ -312,6 +315,11 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
         foreach (var operation in writes.SelectMany(write => write.Operations))
         {
             Mirror(operation);
+        }
+
+        if (disk.OpenFiles > OpenFilesMax)
+        {
+            throw new SafetyException($"{id} keeps {disk.OpenFiles} files open");
         }
 
         _isFlushing = false;
