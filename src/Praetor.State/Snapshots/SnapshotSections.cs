@@ -77,12 +77,7 @@ internal static class SnapshotSections
         Protobuf(MessageType.PeeringWrite, Schema.Peerings, PeeringFields.Meta),
         Protobuf(MessageType.PeeringTrustBundleWrite, Schema.PeeringTrustBundles),
         Protobuf(MessageType.PeeringSecretsWrite, Schema.PeeringSecrets),
-        new TableSection<Resource>(
-            MessageType.ResourceOperation,
-            Schema.Resources,
-            static (resource, output) => new MsgPackWriter(output).WriteRaw(resource.Encoded),
-            static value => Resource.Of(new MsgPackReader(value).ReadRaw())
-        ),
+        new ResourceSection(),
         new ChunkingSection(),
     ];
 

@@ -9,7 +9,7 @@ namespace Praetor.State.Tables;
 /// <summary>A record of Consul's experimental resource API, kept in its protobuf form.</summary>
 /// <remarks>
 /// No capture has such a record, so the field numbers here have not been compared with bytes of Consul (docs/compatibility.md). Therefore
-/// every field that is read must have its expected form, and a record of another form is never taken for a known one.
+/// a record counts as known only if its ID has a UID of the right length, a name, a group and a kind.
 /// </remarks>
 /// <param name="Key">Its type, tenancy and name; the hash of its bytes if it does not have the expected form.</param>
 /// <param name="Uid">Differs between resources that had the same name one after another; null without the expected form.</param>
@@ -49,8 +49,12 @@ internal sealed record Resource(byte[] Key, string? Uid, string Version, byte[] 
             // Not the expected form either.
         }
 
-        return new Resource(SHA256.HashData(message), Uid: null, "", message.ToArray());
+        return Unknown(message);
     }
+
+    /// <summary>A record that is only kept: no log entry finds it.</summary>
+    public static Resource Unknown(ReadOnlySpan<byte> message) =>
+        new(SHA256.HashData(message), Uid: null, "", message.ToArray());
 
     /// <summary>A resource without content, from the message of its ID; null if the ID does not have the expected form.</summary>
     /// <exception cref="WireFormatException">The ID is no protobuf message.</exception>

@@ -112,6 +112,14 @@ public sealed class ResourceCommandTests
     }
 
     [Fact]
+    public void Snapshot_records_that_seem_to_be_one_resource_are_all_kept()
+    {
+        byte[][] records = [Resource(Id(), "7", "a"), Resource(Id(groupVersion: "v2"), "8", "b")];
+        Restore(_store, records);
+        Assert.Equal(records.Select(Convert.ToHexString).Order(), Saved(_store).Select(Convert.ToHexString).Order());
+    }
+
+    [Fact]
     public void Entry_of_another_form_stops_the_server()
     {
         byte[][] entries =
