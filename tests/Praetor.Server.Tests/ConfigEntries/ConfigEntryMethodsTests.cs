@@ -72,9 +72,7 @@ public sealed class ConfigEntryMethodsTests
             await server.CallAsync(ServerMethods.ConfigEntryApply, write with { Op = ConfigEntryOp.UpsertCas })
         );
 
-        // The entry's index: that of the table also moves once in the leader's first round, which may come in between.
-        Assert.NotNull(before.Entry);
-        Assert.Equal(before.Entry.Content.ModifyIndex, (await GetAsync(server, "web")).Entry?.Content.ModifyIndex);
+        Assert.Equal(before.Index, (await GetAsync(server, "web")).Index);
     }
 
     [Fact]

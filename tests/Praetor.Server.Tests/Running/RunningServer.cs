@@ -95,12 +95,13 @@ internal sealed class RunningServer : IAsyncDisposable
             CoordinatePeriod = TimeSpan.FromMilliseconds(1),
         };
 
-    /// <summary>Starts one.</summary>
+    /// <summary>Starts one, and waits until it has done what a new leader does.</summary>
     /// <param name="servers">What the pool between datacenters knows.</param>
     public static async Task<RunningServer> StartAsync(params ServerCoordinate[] servers)
     {
         var server = new RunningServer(Settings, () => servers);
         await server.StartAsync();
+        await server.AwaitFirstRoundAsync();
         return server;
     }
 
@@ -222,5 +223,21 @@ internal sealed class RunningServer : IAsyncDisposable
         Lan.Run(_background, _stop.Token);
         _wan?.Run(_background, _stop.Token);
         _server.Run(_background, _stop.Token);
+    }
+
+    /// <summary>The leader registers its own node last in its first round. After that, only the test changes the state.</summary>
+    private async Task AwaitFirstRoundAsync()
+    {
+        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+        for (var nodes = new IndexedNodes(); nodes.Nodes is not [_, ..]; )
+        {
+            var request = new DCSpecificRequest { MinQueryIndex = nodes.Index };
+            nodes = (await TryAsync(ServerMethods.CatalogListNodes, request, patience.Token)).TryGet(
+                out var reply,
+                out var error
+            )
+                ? reply
+                : throw new InvalidOperationException(error.Text);
+        }
     }
 }
