@@ -113,7 +113,7 @@ internal sealed partial class ServerParts
             _seams.SnapshotDialer,
             _seams.Remote,
             request =>
-                request.Datacenter.Length > 0 && request.Datacenter != _settings.Datacenter
+                _settings.IsOtherDatacenter(request.Datacenter)
                     ? _forwarding.ServersForSnapshot(request.Datacenter)
                     : _forwarding.LeaderForSnapshot(),
             _seams.Time

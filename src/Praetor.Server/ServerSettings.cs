@@ -70,4 +70,7 @@ public sealed record ServerSettings
 
     /// <summary>The pause between two comparisons of the servers' logs; null for no comparisons.</summary>
     public TimeSpan? LogVerificationInterval { get; init; }
+
+    /// <summary>Whether a request that names this datacenter must be forwarded. An empty name means the server's own.</summary>
+    internal bool IsOtherDatacenter(string name) => name is { Length: > 0 } && name != Datacenter;
 }

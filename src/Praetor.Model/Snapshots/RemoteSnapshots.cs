@@ -1,4 +1,3 @@
-using Praetor.Foundation.Loops;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Snapshots;
@@ -100,18 +99,18 @@ public sealed class RemoteSnapshots(
     /// </summary>
     private async ValueTask<RpcError?> PingAsync(ServerAddress server, CancellationToken cancellationToken)
     {
-        using var deadline = new ResettableTimeout(PingTimeout, time, cancellationToken);
-        try
-        {
-            return (await remote.CallAsync(server, ServerMethods.StatusPing, new EmptyRequest(), deadline.Token)).Error;
-        }
-        catch (OperationCanceledException) when (deadline.IsOver && !cancellationToken.IsCancellationRequested)
-        {
-            return new RpcError(
-                RpcErrorKind.Unavailable,
-                $"server {server.Address} does not answer, so the snapshot was not sent; try again"
-            );
-        }
+        var result = await CallDeadline.RunAsync(
+            ended => remote.CallAsync(server, ServerMethods.StatusPing, new EmptyRequest(), ended),
+            PingTimeout,
+            time,
+            cancellationToken
+        );
+        return result.Error is { } error
+            ? error with
+            {
+                Text = $"the snapshot was not sent to server {server.Address}, try again: {error.Text}",
+            }
+            : null;
     }
 
     private async ValueTask<RpcResult<SnapshotChannel>> ConnectAsync(

@@ -43,7 +43,7 @@ internal sealed class RequestPath(
 
         // 1. The datacenter.
         request = entry.Redirect is { } redirect ? redirect(request) : request;
-        if (request is IServerRequest { Datacenter: { Length: > 0 } datacenter } && datacenter != settings.Datacenter)
+        if (request is IServerRequest { Datacenter: var datacenter } && settings.IsOtherDatacenter(datacenter))
         {
             return forwarding.ToDatacenterAsync(
                 datacenter,

@@ -41,7 +41,7 @@ internal sealed class SnapshotMethods(
             failedAt ??= time.GetTimestamp();
             if (
                 result.Error is not { Kind: RpcErrorKind.Unavailable }
-                || IsForOtherDatacenter(request)
+                || settings.IsOtherDatacenter(request.Datacenter)
                 || time.GetElapsedTime(failedAt.Value) > settings.RpcHoldTimeout
             )
             {
@@ -164,7 +164,7 @@ internal sealed class SnapshotMethods(
     /// </summary>
     private async ValueTask<bool> IsForThisServerAsync(SnapshotRequest request, CancellationToken cancellationToken)
     {
-        if (IsForOtherDatacenter(request))
+        if (settings.IsOtherDatacenter(request.Datacenter))
         {
             return false;
         }
@@ -188,9 +188,6 @@ internal sealed class SnapshotMethods(
 
         return true;
     }
-
-    private bool IsForOtherDatacenter(SnapshotRequest request) =>
-        request.Datacenter.Length > 0 && request.Datacenter != settings.Datacenter;
 
     /// <summary>Reads the whole state into a store of its own: a record that cannot be read would end every server that restores it.</summary>
     private static void CheckReadable(StateUpload upload)

@@ -42,7 +42,7 @@ internal sealed partial class ServiceSubscriptions(
         CancellationToken cancellationToken
     )
     {
-        if (request.Datacenter.Length > 0 && request.Datacenter != settings.Datacenter)
+        if (settings.IsOtherDatacenter(request.Datacenter))
         {
             return forwarding.ServersOf(request.Datacenter).TryGet(out var servers, out _)
                 ? remote.SubscribeAsync(servers[0], request, cancellationToken)

@@ -1,9 +1,7 @@
-using Praetor.Model.Rpc;
+namespace Praetor.Model.Rpc;
 
-namespace Praetor.Server.Requests;
-
-/// <summary>Limits how long this server waits for the answer of a server.</summary>
-internal static class CallDeadline
+/// <summary>Limits how long a caller waits for the answer of a server.</summary>
+public static class CallDeadline
 {
     /// <summary>The call's result, or an error if it takes too long. Only the caller's own cancellation throws.</summary>
     public static async ValueTask<RpcResult<TReply>> RunAsync<TReply>(
