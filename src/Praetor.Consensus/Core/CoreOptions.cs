@@ -12,6 +12,9 @@ internal sealed record CoreOptions
     /// <summary>After this time without an answer, a follower that lacks entries is asked again for its log.</summary>
     public TimeSpan ProbeInterval { get; init; } = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>How often a follower that has all entries is asked for its log. A restarted one gives no stale answers until then.</summary>
+    public TimeSpan IdleProbeInterval { get; init; } = TimeSpan.FromSeconds(1);
+
     public TimeSpan ElectionTimeout { get; init; } = TimeSpan.FromSeconds(1);
 
     /// <summary>

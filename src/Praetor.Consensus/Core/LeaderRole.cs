@@ -342,12 +342,12 @@ internal sealed class LeaderRole : RoleState
 
     /// <summary>
     /// A follower that lacks entries is asked when it was sent nothing for a while: something may be lost. One that has them all is
-    /// sent the commit index, if no later entries have carried it.
+    /// sent the commit index, if no later entries have carried it; and again from time to time, because it may have restarted or lost its data.
     /// </summary>
     private bool IsProbeDue(Progress follower) =>
         follower.Match < _core.Log.Last
             ? _core.Now >= follower.ProbeAt && _core.Now - _core.Options.ProbeInterval >= follower.LastSent
-            : _core.Commit > follower.CommitSent;
+            : _core.Commit > follower.CommitSent || _core.Now - _core.Options.IdleProbeInterval >= follower.LastSent;
 
     /// <summary>
     /// A read may wait on the follower until it has applied the read index, so the commit index must not wait for the next tick. Only entries
@@ -394,7 +394,10 @@ internal sealed class LeaderRole : RoleState
                 LeaderCommit = _core.Commit,
             }
         );
-        (follower.LastSent, follower.CommitSent) = (_core.Now, _core.Commit);
+        (follower.LastSent, follower.CommitSent) = (
+            _core.Now,
+            LogIndex.Min(_core.Commit, previous.Plus(entries.Count))
+        );
         if (entries.Count > 0)
         {
             follower.Sent(entries[^1].Index);

@@ -135,6 +135,20 @@ internal sealed class CoreBench
             }
         );
 
+    /// <summary>A follower refuses what came after an index.</summary>
+    public CoreBench Refuse(string from, ulong previous, ulong lastLog) =>
+        Receive(
+            new RaftMessage.AppendReply(new ServerId(from), Me, Core.Term)
+            {
+                IsSuccess = false,
+                Index = new LogIndex(previous),
+                LastLog = new LogIndex(lastLog),
+            }
+        );
+
+    /// <summary>What the core, a leader, knows of a follower.</summary>
+    public Progress Follower(string id) => ((LeaderRole)Core.Role).Followers[new ServerId(id)];
+
     /// <summary>A follower answers a heartbeat.</summary>
     public CoreBench Beat(string from, ulong round) =>
         Receive(new RaftMessage.HeartbeatReply(new ServerId(from), Me, Core.Term) { IsSuccess = true, Round = round });

@@ -26,7 +26,7 @@ public sealed class RegressionTests
         var mark = new SnapshotMark(bench.Core.Commit, bench.Core.Term, bench.Core.Configuration, new LogIndex(1));
         bench.Step(new RaftInput.SnapshotTaken(mark));
         Assert.Equal(mark.Index, bench.Core.Log.Previous);
-        var follower = ((LeaderRole)bench.Core.Role).Followers[new ServerId("b")];
+        var follower = bench.Follower("b");
         Assert.Equal(ProgressMode.Pipeline, follower.Mode);
         bench.Tick(0.2);
         Assert.Equal(ProgressMode.Snapshot, follower.Mode);
@@ -93,7 +93,7 @@ public sealed class RegressionTests
         bench.Propose("x").Persist().Match("c", 3);
         var mark = new SnapshotMark(new LogIndex(2), bench.Core.Term, bench.Core.Configuration, new LogIndex(1));
         bench.Step(new RaftInput.SnapshotTaken(mark));
-        var follower = ((LeaderRole)bench.Core.Role).Followers[new ServerId("b")];
+        var follower = bench.Follower("b");
         follower.BeginProbe(new LogIndex(3));
         bench.Receive(
             new RaftMessage.AppendReply(new ServerId("b"), Me, bench.Core.Term)
@@ -117,7 +117,7 @@ public sealed class RegressionTests
                 new SnapshotMark(new LogIndex(3), bench.Core.Term, bench.Core.Configuration, new LogIndex(1))
             )
         );
-        var follower = ((LeaderRole)bench.Core.Role).Followers[new ServerId("b")];
+        var follower = bench.Follower("b");
         var pauses = Enumerable.Range(0, 9).Select(_ => TicksUntilSnapshot(bench, follower)).ToList();
         Assert.Equal(pauses.Order(), pauses);
         Assert.InRange(pauses[0], 1, 3);
@@ -147,15 +147,8 @@ public sealed class RegressionTests
         var bench = new CoreBench().Lead().Match("b", 2).Match("c", 2);
         bench.Propose("x").Persist().Match("c", 3).Match("b", 3);
         bench.Propose("y").Persist();
-        bench.Receive(
-            new RaftMessage.AppendReply(new ServerId("b"), Me, bench.Core.Term)
-            {
-                IsSuccess = false,
-                Index = new LogIndex(3),
-                LastLog = default,
-            }
-        );
-        var follower = ((LeaderRole)bench.Core.Role).Followers[new ServerId("b")];
+        bench.Refuse("b", previous: 3, lastLog: 0);
+        var follower = bench.Follower("b");
         Assert.Equal((default, new LogIndex(1)), (follower.Match, follower.Next));
     }
 
@@ -173,6 +166,31 @@ public sealed class RegressionTests
         }
 
         Assert.Single(bench.Match("b", 1).Only<RaftMessage.AppendEntries>("b").Entries);
+    }
+
+    /// <summary>A retry without entries cannot commit the batch before it, so the leader must not count the commit index as sent.</summary>
+    [Fact]
+    public void Follower_that_answers_its_first_batch_late_is_sent_the_commit_index()
+    {
+        var bench = new CoreBench().Lead().Match("c", 2).Tick(0.11).Match("b", 2);
+
+        var probe = bench.Tick(0.01).Only<RaftMessage.AppendEntries>("b");
+
+        Assert.Equal((new LogIndex(2), new LogIndex(2)), (probe.Previous, probe.LeaderCommit));
+    }
+
+    /// <summary>Heartbeats have no commit index: a follower that restarted applied nothing until the next write, and one without its data got none.</summary>
+    [Fact]
+    public void Followers_of_an_idle_group_are_sent_the_commit_index_once_a_second()
+    {
+        var bench = new CoreBench().Lead().Match("b", 2).Match("c", 2).Tick(0.01);
+        var probes = new List<RaftMessage.AppendEntries>();
+        for (var tenth = 0; tenth < 35; tenth++)
+        {
+            probes.AddRange(bench.Beat("c", 0).Tick(0.1).Sent.OfType<RaftMessage.AppendEntries>());
+        }
+
+        Assert.Equal(3, probes.Count(static probe => probe is { To.Value: "b", LeaderCommit.Value: 2 }));
     }
 
     /// <summary>The process of a removed leader lives on: the others waited for an election timeout until they elected another.</summary>
