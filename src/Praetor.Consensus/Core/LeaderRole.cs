@@ -122,7 +122,7 @@ internal sealed class LeaderRole : RoleState
                 break;
             case RaftMessage.AppendReply reply:
                 follower.Answered(_core.Now);
-                follower.Refused(reply.Index, reply.LastLog, _core.Log.FirstOfTermAt(reply.Index));
+                follower.Refused(reply.Index, reply.LastLog, _core.Log.Last);
                 break;
             default:
                 break; // Late votes.

@@ -65,23 +65,6 @@ internal sealed class LogTail
         return _terms[at].Term;
     }
 
-    /// <summary>The first entry of the term that the entry at an index has; the index itself where the log does not say.</summary>
-    public LogIndex FirstOfTermAt(LogIndex index)
-    {
-        if (index <= Previous || index > Last)
-        {
-            return index;
-        }
-
-        var at = _terms.Count - 1;
-        while (at > 0 && _terms[at].First > index)
-        {
-            at--;
-        }
-
-        return _terms[at].First;
-    }
-
     /// <summary>
     /// The last entry up to an index whose term is not above another; <see cref="Previous"/> if there is none. A log whose entry at
     /// the index is of that term can match this one no later.

@@ -25,14 +25,11 @@ internal sealed class Progress
     // more entries. Two, so that the follower has the next batch when it has written the last.
     private const int PartialInFlightMax = 2;
 
-    // Doubled steps: a log of a million entries is searched in 20 rounds.
-    private const int StepBitsMax = 20;
-
     // The last index of each batch sent and not answered, in order.
     private readonly Deque<LogIndex> _inFlight = new();
 
-    // How often the follower has refused a probe since the logs last matched.
-    private int _refusals;
+    // Whether the search has gone to the end of the follower's log since the snapshot was delivered.
+    private bool _hasProbedBehindSnapshot;
 
     public Progress(LogIndex next, TimeSpan now)
     {
@@ -56,13 +53,16 @@ internal sealed class Progress
     /// <summary>When it was last sent entries, or asked for its log; for retries.</summary>
     public TimeSpan LastSent { get; set; } = TimeSpan.MinValue;
 
-    /// <summary>How many times in a row a snapshot could not be delivered.</summary>
+    /// <summary>How many times in a row a snapshot could not be delivered, or did not help.</summary>
     public int SnapshotFailures { get; set; }
+
+    /// <summary>The index of the snapshot that was delivered last; null once the logs match.</summary>
+    public LogIndex? DeliveredSnapshot { get; private set; }
 
     /// <summary>The earliest time of the next probe; later than others after a snapshot could not be delivered.</summary>
     public TimeSpan ProbeAt { get; set; } = TimeSpan.MinValue;
 
-    /// <summary>The last commit index that was sent to it.</summary>
+    /// <summary>How far the last message lets it commit.</summary>
     public LogIndex CommitSent { get; set; }
 
     /// <summary>The newest round it has answered.</summary>
@@ -116,19 +116,22 @@ internal sealed class Progress
         {
             Mode = ProgressMode.Pipeline;
             IsWaiting = false;
-            _refusals = 0;
+            DeliveredSnapshot = null;
         }
     }
 
     /// <summary>
     /// The follower refused what came after <paramref name="previous"/>: its entry there is missing, or of another term. The next
-    /// probe goes back to what the follower says. Where that says nothing new, it goes back in steps that double, and no further than
-    /// the leader's term there began.
+    /// probe goes back to what the follower says. Where that says nothing new, it goes back by one entry.
     /// </summary>
+    /// <remarks>
+    /// Only followers of HashiCorp Raft say nothing new. They also refuse a previous entry that they have in their snapshot only, so a larger
+    /// step could pass over all entries that they accept.
+    /// </remarks>
     /// <param name="previous">The index that was refused.</param>
     /// <param name="lastLog">The follower's hint.</param>
-    /// <param name="firstOfTerm">The leader's first entry of the term that it has at <paramref name="previous"/>.</param>
-    public void Refused(LogIndex previous, LogIndex lastLog, LogIndex firstOfTerm)
+    /// <param name="leaderLast">The leader's last entry.</param>
+    public void Refused(LogIndex previous, LogIndex lastLog, LogIndex leaderLast)
     {
         if (lastLog < Match && previous >= Match)
         {
@@ -145,14 +148,22 @@ internal sealed class Progress
             return;
         }
 
-        if (lastLog < previous.Previous)
+        if (previous == DeliveredSnapshot && lastLog > previous && !_hasProbedBehindSnapshot)
         {
-            BeginProbe(lastLog.Next);
+            // The snapshot cannot conflict. The follower has entries behind it, perhaps from a batch whose reply was lost.
+            _hasProbedBehindSnapshot = true;
+            BeginProbe(LogIndex.Min(lastLog, leaderLast).Next);
             return;
         }
 
-        var step = Math.Min(1L << Math.Min(_refusals++, StepBitsMax), (long)(previous.Value - firstOfTerm.Value) + 1);
-        BeginProbe(previous.Plus(1 - step));
+        BeginProbe(LogIndex.Min(lastLog.Next, previous));
+    }
+
+    /// <summary>The follower has installed a snapshot: the entries behind it are next.</summary>
+    public void Installed(LogIndex snapshot)
+    {
+        (DeliveredSnapshot, _hasProbedBehindSnapshot) = (snapshot, false);
+        BeginProbe(snapshot.Next);
     }
 
     public void BeginProbe(LogIndex next)

@@ -12,7 +12,10 @@ internal static class SnapshotTransfer
     // 100 ms doubled six times is more than the longest pause.
     private const int DoublingsMax = 6;
 
-    /// <summary>On the leader: the transfer is over. After a failure the next probe leads to another try, later each time.</summary>
+    /// <summary>
+    /// On the leader: the transfer is over. After a failure the next probe leads to another try, later each time. So does a snapshot that the
+    /// follower had already: one of HashiCorp Raft that keeps conflicting entries behind it takes nothing until a newer one covers them.
+    /// </summary>
     public static void Sent(RaftInput.SnapshotSent sent, Progress follower, CoreOptions options, TimeSpan now)
     {
         if (follower.Mode != ProgressMode.Snapshot)
@@ -21,15 +24,23 @@ internal static class SnapshotTransfer
         }
 
         follower.LastSent = now;
+        var isProgress = sent.IsDelivered && sent.Index != follower.DeliveredSnapshot;
         if (sent.IsDelivered)
         {
+            follower.Installed(sent.Index);
+        }
+        else
+        {
+            follower.BeginProbe(follower.Match.Next);
+        }
+
+        if (isProgress)
+        {
             follower.SnapshotFailures = 0;
-            follower.BeginProbe(sent.Index.Next);
             return;
         }
 
         var pause = options.ProbeInterval * (1 << Math.Min(follower.SnapshotFailures++, DoublingsMax));
-        follower.BeginProbe(follower.Match.Next);
         follower.IsWaiting = true;
         follower.ProbeAt = now + (pause < PauseMax ? pause : PauseMax);
     }

@@ -165,29 +165,6 @@ public sealed class ReplicationPaperTests
         Assert.Equal(("b", false, 2UL), (reply.To.Value, reply.IsSuccess, reply.Term.Value));
     }
 
-    [Fact] // raft.md, F7: lag costs rounds, not entries.
-    public void Leader_goes_back_in_steps_that_double_where_the_follower_gives_no_hint()
-    {
-        var bench = new CoreBench(term: 3, entryTerms: [1, 1, 1, .. Enumerable.Repeat(3UL, 100)]).Lead();
-        var follower = ((LeaderRole)bench.Core.Role).Followers[new ServerId("b")];
-        var next = new List<ulong>();
-        while (follower.Next.Value > 4)
-        {
-            // As Consul's servers answer: the follower's log is as long, but of another term.
-            bench.Receive(
-                new RaftMessage.AppendReply(new ServerId("b"), Me, bench.Core.Term)
-                {
-                    IsSuccess = false,
-                    Index = follower.Next.Previous,
-                    LastLog = new LogIndex(103),
-                }
-            );
-            next.Add(follower.Next.Value);
-        }
-
-        Assert.Equal([103, 101, 97, 89, 73, 41, 4], next);
-    }
-
     [Fact] // raft.md, rule 4.
     public void Batches_are_bounded()
     {

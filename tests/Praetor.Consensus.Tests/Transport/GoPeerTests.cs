@@ -1,20 +1,24 @@
 using System.Buffers;
-using System.Text;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Consensus.Core;
 using Praetor.Consensus.Driver;
 using Praetor.Consensus.Log;
+using Praetor.Consensus.Tests.Log;
 using Praetor.Consensus.Transport;
 using Praetor.Foundation.Storage;
 using Xunit;
-using static Praetor.Consensus.Tests.Log.LogTesting;
 
 namespace Praetor.Consensus.Tests.Transport;
 
 /// <summary>One group with a real HashiCorp Raft node, as leader and as follower.</summary>
 public sealed class GoPeerTests
 {
+    // {LastIndex: 1}, as Consul's states begin.
+    private static readonly byte[] EmptyState = Convert.FromHexString("81a94c617374496e64657801");
+
+    private static readonly MessageCodec OldLeader = new(new ServerId("old"), "127.0.13.18:8300");
+
     /// <summary>
     /// 1. The Go server founds a group alone and adds two of ours; its entries arrive. 2. It hands over the leadership; ours replicate
     /// to it. 3. Ours hand it back. 4. It restores a snapshot, which ours must install.
@@ -51,7 +55,7 @@ public sealed class GoPeerTests
 
         var snapshot = new byte[3_000_000];
         new Random(1).NextBytes(snapshot);
-        Convert.FromHexString("81a94c617374496e64657801").CopyTo(snapshot, 0); // {LastIndex: 1}, as Consul's states begin.
+        EmptyState.CopyTo(snapshot, 0);
         await peer.RestoreAsync(snapshot);
         foreach (var member in (TcpMember[])[first, second])
         {
@@ -103,38 +107,77 @@ public sealed class GoPeerTests
     public async Task Go_server_applies_no_entry_of_a_deposed_leader_after_a_probe()
     {
         await using var peer = await GoPeer.StartAsync("127.0.13.17");
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(60));
-        await using var stream = await new TcpMember.Dialer().DialAsync(peer.Address, patience.Token);
-        var replies = new RaftStreamReader(stream);
 
-        await AppendAsync(term: 1, previous: 0, commit: 0, Entry(1, 1, "\0kept"), Entry(2, 1, "\0deposed"));
-        await AppendAsync(term: 2, previous: 1, commit: 2);
-        await AppendAsync(term: 2, previous: 1, commit: 3, Entry(2, 2, "\0committed"), Entry(3, 2, "\0last"));
+        await AppendAsync(peer.Address, term: 1, previous: 0, commit: 0, [.. Entries(1, 2, term: 1)]);
+        await AppendAsync(peer.Address, term: 2, previous: 1, commit: 2, []);
+        await AppendAsync(peer.Address, term: 2, previous: 1, commit: 3, [.. Entries(2, 3, term: 2)]);
 
-        await TcpGroupTests.UntilAsync(() => Applied().Contains("\0last"), () => peer.Entries(1));
-        Assert.Equal(["\0kept", "\0committed", "\0last"], Applied());
+        await TcpGroupTests.UntilAsync(() => AppliedTerms(peer).Count == 3, () => peer.Entries(1));
+        Assert.Equal([1, 2, 2], AppliedTerms(peer));
+    }
 
-        async Task AppendAsync(ulong term, ulong previous, ulong commit, params LogEntry[] entries)
-        {
-            var request = new RaftMessage.AppendEntries(new ServerId("one"), new ServerId("go"), new Term(term))
+    /// <summary>
+    /// Bug: the Go server has a snapshot at 100, and its log matches ours up to 105. Our leader's search passed over these five entries, and the
+    /// server refuses every probe below them.
+    /// </summary>
+    [Fact]
+    public async Task Go_server_whose_log_conflicts_soon_after_its_snapshot_catches_up()
+    {
+        await using var peer = await GoPeer.StartAsync("127.0.13.19");
+        await using var leader = NewMember("one", "127.0.13.20:8300");
+        await leader.StartAsync();
+        var id = new ServerId(peer.State().GetProperty("id").GetString()!);
+        var group = new ServerConfiguration([leader.Server, new RaftServer(id, peer.Address, Suffrage.NonVoter)]);
+        var snapshot = new ArrayBufferWriter<byte>();
+        var mark = new SnapshotMark(new LogIndex(100), new Term(1), group, new LogIndex(1));
+        OldLeader.WriteSnapshotHead(mark, mark.Term, EmptyState.Length, snapshot);
+        snapshot.Write(EmptyState);
+        await SendAsync(peer.Address, snapshot.WrittenMemory);
+        await AppendAsync(
+            peer.Address,
+            2,
+            previous: 100,
+            commit: 100,
+            [.. Entries(101, 105, 1), .. Entries(106, 300, 2)]
+        );
+
+        LogEntry[] log = [ConfigurationCodec.FirstEntry(group), .. Entries(2, 200, term: 1)];
+        await AppendAsync(leader.Server.Address, term: 2, previous: 0, commit: 100, log);
+
+        await TcpGroupTests.UntilAsync(() => AppliedTerms(peer).Count == 100, () => $"{peer.State()}");
+        Assert.All(AppliedTerms(peer), static term => Assert.Equal(1, term));
+    }
+
+    /// <summary>Sends entries as a leader that is gone afterwards. The previous entry is of term 1.</summary>
+    private static Task AppendAsync(string address, ulong term, ulong previous, ulong commit, LogEntry[] entries)
+    {
+        var request = new ArrayBufferWriter<byte>();
+        OldLeader.WriteRequest(
+            new RaftMessage.AppendEntries(new ServerId("old"), new ServerId("any"), new Term(term))
             {
                 Previous = new LogIndex(previous),
-                PreviousTerm = new Term(previous),
+                PreviousTerm = new Term(Math.Min(previous, 1)),
                 Entries = entries,
                 LeaderCommit = new LogIndex(commit),
-            };
-            var bytes = new ArrayBufferWriter<byte>();
-            new MessageCodec(request.From, "127.0.13.18:8300").WriteRequest(request, bytes);
-            await stream.WriteAsync(bytes.WrittenMemory, patience.Token);
-            await replies.ReadFrameAsync(2, patience.Token);
-        }
-
-        List<string> Applied() =>
-            [
-                .. from entry in JsonNode.Parse(peer.Entries(1))?.AsArray() ?? []
-                select Encoding.UTF8.GetString(Convert.FromHexString($"{entry["data"]}")),
-            ];
+            },
+            request
+        );
+        return SendAsync(address, request.WrittenMemory);
     }
+
+    private static async Task SendAsync(string address, ReadOnlyMemory<byte> request)
+    {
+        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(60));
+        await using var stream = await new TcpMember.Dialer().DialAsync(address, patience.Token);
+        await stream.WriteAsync(request, patience.Token);
+        await new RaftStreamReader(stream).ReadFrameAsync(2, patience.Token);
+    }
+
+    private static IEnumerable<LogEntry> Entries(int first, int last, ulong term) =>
+        Enumerable.Range(first, last - first + 1).Select(index => LogTesting.Entry((ulong)index, term, "\0"));
+
+    private static List<int> AppliedTerms(GoPeer peer) =>
+        [.. from entry in JsonNode.Parse(peer.Entries(1))?.AsArray() ?? [] select (int)entry["term"]!];
 
     private static TcpMember NewMember(string id, string address) =>
         new(
