@@ -52,8 +52,11 @@ internal sealed class PeerTrust(X509Certificate2Collection authorities)
 
     /// <summary>
     /// Whether the chain ends at an intermediate certificate that is configured as an authority. Its own issuer is missing then, which
-    /// the framework reports and Go ignores.
+    /// the framework reports and Go ignores. All bytes are compared: <c>X509Certificate.Equals</c> compares only issuer and serial number.
     /// </summary>
     private bool IsAnchored(X509Chain chain, X509ChainStatusFlags status) =>
-        status == X509ChainStatusFlags.PartialChain && authorities.Contains(chain.ChainElements[^1].Certificate);
+        status == X509ChainStatusFlags.PartialChain
+        && authorities.Any(authority =>
+            authority.RawDataMemory.Span.SequenceEqual(chain.ChainElements[^1].Certificate.RawDataMemory.Span)
+        );
 }

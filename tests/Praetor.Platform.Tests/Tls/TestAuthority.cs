@@ -18,6 +18,7 @@ internal sealed class TestAuthority : IDisposable
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest(name, key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, critical: true));
+        request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
         return new TestAuthority(request.CreateSelfSigned(Before(), After()));
     }
 
@@ -38,6 +39,17 @@ internal sealed class TestAuthority : IDisposable
         return (Sign(new CertificateRequest("CN=x", key, HashAlgorithmName.SHA256), name), key.ExportECPrivateKeyPem());
     }
 
+    /// <summary>The same with the serial number of another authority's own certificate.</summary>
+    public (string Certificate, string Key) IssueWithSerialOf(TestAuthority other, string name)
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest("CN=x", key, HashAlgorithmName.SHA256);
+        request.CertificateExtensions.Add(
+            X509AuthorityKeyIdentifierExtension.CreateFromCertificate(_certificate, true, false)
+        );
+        return (Sign(request, name, other._certificate.SerialNumberBytes.ToArray()), key.ExportECPrivateKeyPem());
+    }
+
     /// <summary>The same with an RSA key.</summary>
     public (string Certificate, string Key) IssueRsa(string name)
     {
@@ -48,7 +60,7 @@ internal sealed class TestAuthority : IDisposable
 
     public void Dispose() => _certificate.Dispose();
 
-    private string Sign(CertificateRequest request, string name)
+    private string Sign(CertificateRequest request, string name, byte[]? serial = null)
     {
         var names = new SubjectAlternativeNameBuilder();
         names.AddDnsName(name);
@@ -59,7 +71,7 @@ internal sealed class TestAuthority : IDisposable
             X509SignatureGenerator.CreateForECDsa(issuer),
             Before(),
             After(),
-            RandomNumberGenerator.GetBytes(8)
+            serial ?? RandomNumberGenerator.GetBytes(8)
         );
         return signed.ExportCertificatePem();
     }

@@ -84,6 +84,21 @@ public sealed class TlsProfileTests : IDisposable
         Assert.Contains("the peer's certificate is not trusted", server, StringComparison.Ordinal);
     }
 
+    /// <summary><c>X509Certificate.Equals</c> compares only the issuer's name and the serial number, which are public.</summary>
+    [Fact]
+    public async Task Certificate_with_the_issuer_and_serial_number_of_the_authority_is_refused()
+    {
+        using var forger = TestAuthority.Root();
+        _server.With(_root.Issue(Name)).Trusting(_root.Pem);
+        _client.With(forger.IssueWithSerialOf(_root, Name)).Trusting(_root.Pem);
+
+        var (server, _) = await HandshakeAsync(_server.Settings, _client.Settings);
+        var (_, client) = await HandshakeAsync(_client.Settings, _server.Settings);
+
+        Assert.Contains("the peer's certificate is not trusted", server, StringComparison.Ordinal);
+        Assert.Contains("the peer's certificate is not trusted", client, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Intermediate_certificates_of_the_certificate_file_are_sent()
     {
