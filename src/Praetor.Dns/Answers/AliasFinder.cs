@@ -91,6 +91,7 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
         CancellationToken cancellationToken
     )
     {
+        var wantsAll = type == RecordType.Any;
         // The target of an SRV record may have addresses of both kinds.
         type = type == RecordType.Srv ? RecordType.Any : type;
         var name = DnsName.ToLower(host);
@@ -101,7 +102,7 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
 
         if (zones.Read(name, type) is not { } question)
         {
-            return await RecordsElsewhereAsync(host, cancellationToken);
+            return await RecordsElsewhereAsync(host, wantsAll, cancellationToken);
         }
 
         if (question.Lookup is Lookup.Reverse or Lookup.NameServers)
@@ -119,15 +120,18 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
         return Plan(question, host, type, found);
     }
 
-    /// <summary>IPv4 addresses, whatever is asked for, as in Consul.</summary>
+    /// <summary>Asks for IPv4 addresses, whatever the client asks for, as Consul does. For ANY all records of the answer are kept.</summary>
     private async ValueTask<IReadOnlyList<Record>> RecordsElsewhereAsync(
         byte[] host,
+        bool wantsAll,
         CancellationToken cancellationToken
     )
     {
         var question = QuestionMessage.Of(host, RecordType.A);
         var reply = await recursors.AskAsync(question, Transport.Udp, zones.Settings, cancellationToken);
-        return reply is null ? [] : [.. ReplyMessage.Hosts(reply).Take(_addressesMax)];
+        return reply is null
+            ? []
+            : [.. ReplyMessage.AnswerSection(reply).Where(it => wantsAll || it.LeadsToHost).Take(_addressesMax)];
     }
 
     private List<Record> Plan(Question question, byte[] host, RecordType type, in Found found)
@@ -138,7 +142,7 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
         var records = new List<Record>();
         foreach (var record in (Record[])[.. plan.Answers, .. plan.Addresses.Records])
         {
-            if (record.Type is RecordType.A or RecordType.Aaaa or RecordType.Cname)
+            if (record.LeadsToHost)
             {
                 records.Add(record with { Owner = record.Owner ?? host });
             }

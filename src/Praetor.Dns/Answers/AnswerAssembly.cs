@@ -8,6 +8,8 @@ namespace Praetor.Dns.Answers;
 /// 2. If that is too long: without the extras that belong to no record.
 /// 3. Else as many answers, from the first, as fit with their extras.
 /// 4. If none fits, without the authority.
+/// Where step 1 has cut an answer for 512 bytes, two or more records must also fit without compression, as in Consul: some forwarders
+/// write the names in full and keep the limit.
 /// </remarks>
 internal sealed class AnswerAssembly(DnsSettings settings)
 {
@@ -33,7 +35,10 @@ internal sealed class AnswerAssembly(DnsSettings settings)
 
         // 1.
         var count = Math.Min(plan.AnswerCount, limits.AnswersMax);
-        var part = new Part(count, count < plan.AnswerCount, HasFreeExtras: true, HasAuthority: true);
+        var part = new Part(count, count < plan.AnswerCount, HasFreeExtras: true, HasAuthority: true)
+        {
+            MustFitInFull = count < plan.AnswerCount && limits.IsDefaultSize && !settings.DisableCompression,
+        };
         if (TryWrite(query, plan, part, buffer, out var length))
         {
             return length;
@@ -87,10 +92,23 @@ internal sealed class AnswerAssembly(DnsSettings settings)
         return writer.Length;
     }
 
-    private bool TryWrite(in QueryMessage query, AnswerPlan plan, in Part part, Span<byte> buffer, out int length)
+    private bool TryWrite(in QueryMessage query, AnswerPlan plan, in Part part, Span<byte> buffer, out int length) =>
+        (
+            part is not { MustFitInFull: true, Answers: > 1 }
+            || TryWrite(query, plan, part, names: null, buffer, out length)
+        ) && TryWrite(query, plan, part, settings.DisableCompression ? null : _names, buffer, out length);
+
+    private bool TryWrite(
+        in QueryMessage query,
+        AnswerPlan plan,
+        in Part part,
+        NameTable? names,
+        Span<byte> buffer,
+        out int length
+    )
     {
-        _names.Begin();
-        var writer = new MessageWriter(buffer, settings.DisableCompression ? null : _names);
+        names?.Begin();
+        var writer = new MessageWriter(buffer, names);
         WriteHeader(query, plan, part, ref writer);
         writer.Name(query.Name);
         writer.Bytes(query.Question[query.Name.Length..]);
@@ -187,5 +205,11 @@ internal sealed class AnswerAssembly(DnsSettings settings)
         writer.Bytes(query.ClientSubnet[4..]);
     }
 
-    private readonly record struct Part(int Answers, bool IsCut, bool HasFreeExtras, bool HasAuthority);
+    private readonly record struct Part(
+        int Answers,
+        bool IsCut,
+        bool HasFreeExtras,
+        bool HasAuthority,
+        bool MustFitInFull = false
+    );
 }

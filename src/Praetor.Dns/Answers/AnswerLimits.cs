@@ -18,6 +18,9 @@ internal readonly record struct AnswerLimits(int AnswersMax, int SizeMax)
     private const int TcpAnswersMax = 4096;
     private const int TcpServicesMax = 1024;
 
+    /// <summary>Whether it is the size of UDP without EDNS.</summary>
+    public bool IsDefaultSize => SizeMax == UdpSizeDefault - UdpReserve;
+
     /// <summary>What a client takes.</summary>
     public static AnswerLimits For(in QueryMessage query, Transport transport, DnsSettings settings)
     {

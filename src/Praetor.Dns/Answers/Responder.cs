@@ -30,6 +30,7 @@ internal sealed class Responder(
     private readonly Finder _finder = new(link, zones, metrics);
     private readonly AnswerPlan _plan = new();
     private readonly AnswerAssembly _assembly = new(zones.Settings);
+    private readonly RecursorAnswer _recursorAnswer = new(zones.Settings);
     private readonly CatalogAnswers _catalogAnswers = new(zones.Settings, random);
     private readonly ZoneAnswers _zoneAnswers = new(zones.Settings, time, random);
 
@@ -145,15 +146,14 @@ internal sealed class Responder(
     /// <summary>Makes the answer to a packet that <see cref="Begin"/> was given.</summary>
     public int Finish(ReadOnlySpan<byte> packet, Transport transport, in Found found, Span<byte> answer)
     {
-        if (found.Reply is { } reply)
-        {
-            reply.CopyTo(answer);
-            return reply.Length;
-        }
-
         if (QueryMessage.Read(packet, out var query) != QueryOutcome.Question)
         {
             return 0;
+        }
+
+        if (found.Reply is { } reply)
+        {
+            return _recursorAnswer.Write(reply, AnswerLimits.For(query, transport, _settings).SizeMax, answer);
         }
 
         if (_questions.Read(query) is { } question)
@@ -214,7 +214,8 @@ internal sealed class Responder(
         return _assembly.Write(query, _plan, limits, answer);
     }
 
-    /// <summary>What has an address. Where nothing has, the recursors were asked, and had no answer.</summary>
+    /// <summary>What has an address. Where nothing has, the name does not exist, unless recursors were asked and had no answer.</summary>
+    /// <remarks>A part of an address fails: for NXDOMAIN a resolver would not ask for the whole addresses below it (RFC 8020).</remarks>
     private void AddOwner(Question question, in Found found)
     {
         var zone = question.Zone;
@@ -223,13 +224,22 @@ internal sealed class Responder(
             : found.ServiceName is { } service
                 ? DnsName.FromText($"{service}.service.{_settings.Datacenter}.{zone.Text}")
             : null;
-        if (name is null)
+        if (name is not null)
+        {
+            _plan.Add(new Record(RecordType.Ptr, 0, null, Name: name));
+        }
+        else if (
+            found.Code == ResponseCode.NameError
+            && !_plan.IsRecursive
+            && question.Lookup is Lookup.Reverse { Value: not null }
+        )
+        {
+            _plan.AddAuthority(_zoneAnswers.Soa(question.Authority));
+        }
+        else
         {
             FailToRecurse();
-            return;
         }
-
-        _plan.Add(new Record(RecordType.Ptr, 0, null, Name: name));
     }
 
     private void FailToRecurse()

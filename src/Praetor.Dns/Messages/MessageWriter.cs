@@ -13,7 +13,6 @@ internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
 {
     private const int PointerMax = 0x3FFF;
     private const int HeaderLength = 12;
-    private const ushort ClassInternet = 1;
 
     private readonly Span<byte> _buffer = buffer;
 
@@ -61,11 +60,11 @@ internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
 
     /// <summary>Writes what follows a record's name: type, class, time to live, and the data with its length (RFC 1035 section 4.1.3).</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public void RecordFields(RecordType type, uint ttl, ReadOnlySpan<byte> data)
+    public void RecordFields(RecordType type, ushort recordClass, uint ttl, ReadOnlySpan<byte> data)
     {
         if (TryTake(10 + data.Length, out var target))
         {
-            BinaryPrimitives.WriteUInt64BigEndian(target, TypeClassAndTtl(type, ttl));
+            BinaryPrimitives.WriteUInt64BigEndian(target, TypeClassAndTtl(type, recordClass, ttl));
             BinaryPrimitives.WriteUInt16BigEndian(target[8..], (ushort)data.Length);
             data.CopyTo(target[10..]);
         }
@@ -79,7 +78,7 @@ internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
             AskedName(asked);
             if (TryTake(14, out var target))
             {
-                BinaryPrimitives.WriteUInt64BigEndian(target, TypeClassAndTtl(RecordType.A, ttl));
+                BinaryPrimitives.WriteUInt64BigEndian(target, TypeClassAndTtl(RecordType.A, Record.Internet, ttl));
                 BinaryPrimitives.WriteUInt16BigEndian(target[8..], sizeof(uint));
                 BinaryPrimitives.WriteUInt32BigEndian(target[10..], address);
             }
@@ -176,8 +175,8 @@ internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
         }
     }
 
-    private static ulong TypeClassAndTtl(RecordType type, uint ttl) =>
-        ((ulong)type << 48) | ((ulong)ClassInternet << 32) | ttl;
+    private static ulong TypeClassAndTtl(RecordType type, ushort recordClass, uint ttl) =>
+        ((ulong)type << 48) | ((ulong)recordClass << 32) | ttl;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool TryTake(int length, out Span<byte> target)

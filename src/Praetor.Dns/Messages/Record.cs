@@ -1,6 +1,6 @@
 namespace Praetor.Dns.Messages;
 
-/// <summary>A resource record of class IN.</summary>
+/// <summary>A resource record.</summary>
 /// <param name="Type">Its type.</param>
 /// <param name="Ttl">How long it is good for, seconds.</param>
 /// <param name="Owner">Whose it is, on the wire; null is the name asked for.</param>
@@ -18,6 +18,15 @@ internal readonly record struct Record(
     byte[]? Tail = null
 )
 {
+    /// <summary>The class IN, which all our own records have.</summary>
+    public const ushort Internet = 1;
+
+    /// <summary>Its class; in an OPT record the size of the sender's packets.</summary>
+    public ushort Class { get; init; } = Internet;
+
+    /// <summary>Whether it is an address or an alias.</summary>
+    public bool LeadsToHost => Type is RecordType.A or RecordType.Aaaa or RecordType.Cname;
+
     /// <summary>Writes it.</summary>
     public void Write(ref MessageWriter writer, ReadOnlySpan<byte> asked)
     {
@@ -30,7 +39,7 @@ internal readonly record struct Record(
             writer.Name(Owner);
         }
 
-        writer.RecordFields(Type, Ttl, Data);
+        writer.RecordFields(Type, Class, Ttl, Data);
         if (Name is not null || SecondName is not null || Tail is not null)
         {
             WriteRestOfData(ref writer);
@@ -40,14 +49,16 @@ internal readonly record struct Record(
     private void WriteRestOfData(ref MessageWriter writer)
     {
         var lengthAt = writer.Length - (Data?.Length ?? 0) - 2;
+        // Only in the types of RFC 1035 (RFC 3597 section 4).
+        var mayPoint = Type <= RecordType.Txt;
         if (Name is not null)
         {
-            writer.Name(Name, mayPoint: Type != RecordType.Srv);
+            writer.Name(Name, mayPoint);
         }
 
         if (SecondName is not null)
         {
-            writer.Name(SecondName);
+            writer.Name(SecondName, mayPoint);
         }
 
         writer.Bytes(Tail);

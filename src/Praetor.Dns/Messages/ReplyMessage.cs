@@ -9,9 +9,6 @@ internal static class ReplyMessage
     private const ushort CodeMask = 0x000F;
     private const int RecordHeadLength = 10;
 
-    // Priority, weight and port of an SRV record.
-    private const int PlaceLength = 6;
-
     /// <summary>How the question went.</summary>
     public static ResponseCode CodeOf(ReadOnlySpan<byte> message) =>
         (ResponseCode)(BinaryPrimitives.ReadUInt16BigEndian(message[2..]) & CodeMask);
@@ -30,73 +27,91 @@ internal static class ReplyMessage
             && DnsName.AreSame(message.Slice(QueryMessage.HeaderLength, length), asked[..length]);
     }
 
-    /// <summary>The addresses and aliases in the answer section, up to the first record that cannot be read.</summary>
+    /// <summary>Where the records begin.</summary>
     /// <param name="message">A message that <see cref="Answers"/> a question.</param>
-    public static IReadOnlyList<Record> Hosts(ReadOnlySpan<byte> message) =>
-        [
-            .. Read(message, BinaryPrimitives.ReadUInt16BigEndian(message[6..]))
-                .Where(static it => it.Type != RecordType.Srv),
-        ];
+    public static int EndOfQuestion(ReadOnlySpan<byte> message) =>
+        QueryMessage.HeaderLength + DnsName.Measure(message[QueryMessage.HeaderLength..]) + 4;
 
-    /// <summary>The addresses, aliases and places of services in all sections, up to the first record that cannot be read.</summary>
+    /// <summary>The records of the answer section, up to the first that cannot be read.</summary>
     /// <param name="message">A message that <see cref="Answers"/> a question.</param>
-    public static IReadOnlyList<Record> All(ReadOnlySpan<byte> message) =>
-        Read(
-            message,
-            BinaryPrimitives.ReadUInt16BigEndian(message[6..])
-                + BinaryPrimitives.ReadUInt16BigEndian(message[8..])
-                + BinaryPrimitives.ReadUInt16BigEndian(message[10..])
-        );
+    public static IReadOnlyList<Record> AnswerSection(ReadOnlySpan<byte> message) =>
+        Read(message, BinaryPrimitives.ReadUInt16BigEndian(message[6..]));
+
+    /// <summary>The records of all sections, up to the first that cannot be read.</summary>
+    /// <param name="message">A message that <see cref="Answers"/> a question.</param>
+    public static IReadOnlyList<Record> All(ReadOnlySpan<byte> message) => Read(message, CountOf(message));
+
+    /// <summary>The records of all sections; null if one cannot be read.</summary>
+    /// <param name="message">A message that <see cref="Answers"/> a question.</param>
+    public static IReadOnlyList<Record>? Whole(ReadOnlySpan<byte> message) =>
+        All(message) is var records && records.Count == CountOf(message) ? records : null;
+
+    private static int CountOf(ReadOnlySpan<byte> message) =>
+        BinaryPrimitives.ReadUInt16BigEndian(message[6..])
+        + BinaryPrimitives.ReadUInt16BigEndian(message[8..])
+        + BinaryPrimitives.ReadUInt16BigEndian(message[10..]);
 
     private static List<Record> Read(ReadOnlySpan<byte> message, int count)
     {
         var records = new List<Record>();
-        var position = QueryMessage.HeaderLength;
-        if (ReadName(message, ref position) is null)
+        var position = EndOfQuestion(message);
+        while (records.Count < count && ReadRecord(message, ref position) is { } record)
         {
-            return records;
-        }
-
-        position += 4;
-        for (; count > 0; count--)
-        {
-            if (ReadName(message, ref position) is not { } owner || message.Length - position < RecordHeadLength)
-            {
-                break;
-            }
-
-            var type = (RecordType)BinaryPrimitives.ReadUInt16BigEndian(message[position..]);
-            var ttl = BinaryPrimitives.ReadUInt32BigEndian(message[(position + 4)..]);
-            var length = BinaryPrimitives.ReadUInt16BigEndian(message[(position + 8)..]);
-            position += RecordHeadLength;
-            if (message.Length - position < length)
-            {
-                break;
-            }
-
-            var at = position;
-            position += length;
-            if ((type, length) is (RecordType.A, 4) or (RecordType.Aaaa, 16))
-            {
-                records.Add(new Record(type, ttl, owner, message.Slice(at, length).ToArray()));
-            }
-            else if (type == RecordType.Cname && ReadName(message, ref at) is { } target)
-            {
-                records.Add(new Record(type, ttl, owner, Name: target));
-            }
-            else if (type == RecordType.Srv && length > PlaceLength)
-            {
-                var place = message.Slice(at, PlaceLength).ToArray();
-                at += PlaceLength;
-                if (ReadName(message, ref at) is { } host)
-                {
-                    records.Add(new Record(type, ttl, owner, place, host));
-                }
-            }
+            records.Add(record);
         }
 
         return records;
     }
+
+    /// <summary>A record with its names in full, and the position behind it; null where there is none.</summary>
+    private static Record? ReadRecord(ReadOnlySpan<byte> message, ref int position)
+    {
+        if (ReadName(message, ref position) is not { } owner || message.Length - position < RecordHeadLength)
+        {
+            return null;
+        }
+
+        var head = message[position..];
+        var type = (RecordType)BinaryPrimitives.ReadUInt16BigEndian(head);
+        var (start, length) = (position + RecordHeadLength, (int)BinaryPrimitives.ReadUInt16BigEndian(head[8..]));
+        var (front, names) = LayoutOf(type, length);
+        position = start + length;
+        if (position > message.Length || front > length || (names == 0 && front != length))
+        {
+            return null;
+        }
+
+        var at = start + front;
+        var first = names > 0 ? ReadName(message[..position], ref at) : null;
+        var second = names > 1 && first is not null ? ReadName(message[..position], ref at) : null;
+        if ((names > 0 && first is null) || (names > 1 && second is null))
+        {
+            return null;
+        }
+
+        var ttl = BinaryPrimitives.ReadUInt32BigEndian(head[4..]);
+        var tail = at < position ? message[at..position].ToArray() : null;
+        return new Record(type, ttl, owner, message.Slice(start, front).ToArray(), first, second, tail)
+        {
+            Class = BinaryPrimitives.ReadUInt16BigEndian(head[2..]),
+        };
+    }
+
+    /// <summary>How many bytes of a type's data come before its names, and how many names follow that may be compressed (RFC 3597 section 4).</summary>
+    private static (int Front, int Names) LayoutOf(RecordType type, int length) =>
+        (ushort)type switch
+        {
+            (ushort)RecordType.A => (4, 0),
+            (ushort)RecordType.Aaaa => (16, 0),
+            // NS, MD, MF, CNAME, MB, MG, MR, PTR, DNAME.
+            2 or 3 or 4 or 5 or 7 or 8 or 9 or 12 or 39 => (0, 1),
+            // SOA, MINFO, RP.
+            6 or 14 or 17 => (0, 2),
+            // MX, AFSDB, RT, KX.
+            15 or 18 or 21 or 36 => (2, 1),
+            (ushort)RecordType.Srv => (6, 1),
+            _ => (length, 0),
+        };
 
     /// <summary>A name written in full, and the position behind it; null where there is none.</summary>
     private static byte[]? ReadName(ReadOnlySpan<byte> message, ref int position)

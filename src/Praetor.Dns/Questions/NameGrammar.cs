@@ -94,7 +94,7 @@ internal sealed class NameGrammar(DnsSettings settings)
         return new Lookup.Service(ServiceRequest(settings, parts[^1], string.Join('.', parts[..^1]), place));
     }
 
-    /// <summary>A name may have dots in it; as in RFC 2782 it may also be written <c>_name._tcp</c>.</summary>
+    /// <summary>A name may have dots in it; as in RFC 2782 it may also be written <c>_name._protocol</c>, and any protocol finds it.</summary>
     private Lookup.Query ReadQuery(List<string> parts, Place place) =>
         new(
             new PreparedQueryExecuteRequest
@@ -102,7 +102,9 @@ internal sealed class NameGrammar(DnsSettings settings)
                 Token = settings.Token,
                 AllowStale = settings.AllowStale,
                 Datacenter = place.Datacenter,
-                QueryIDOrName = parts is [['_', .. var name], "_tcp"] ? name : string.Join('.', parts),
+                QueryIDOrName = parts is [['_', ..], .., ['_', ..]]
+                    ? string.Join('.', parts[..^1])[1..]
+                    : string.Join('.', parts),
                 Agent = new QuerySource { Datacenter = settings.Datacenter, Node = settings.NodeName },
             }
         );

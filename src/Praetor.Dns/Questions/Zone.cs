@@ -25,9 +25,8 @@ internal sealed class Zone
     public Zone(string domain, DnsSettings settings)
     {
         _settings = settings;
-        Text = domain.Trim('.');
+        Text = domain.Trim('.').ToLowerInvariant();
         Name = Require(Text);
-        LowerName = Require(Text.ToLowerInvariant());
         Master = Require($"ns.{Text}");
         Contact = Require($"hostmaster.{Text}");
         _encodeInstance = instance => new InstanceRecords(this, instance);
@@ -35,14 +34,11 @@ internal sealed class Zone
         _encodeNode = node => new NodeRecords(this, node);
     }
 
-    /// <summary>Its name without the last dot.</summary>
+    /// <summary>Its name in lower case, without the last dot.</summary>
     public string Text { get; }
 
     /// <summary>Its name on the wire.</summary>
     public byte[] Name { get; }
-
-    /// <summary>The same in lower case, for comparing.</summary>
-    public byte[] LowerName { get; }
 
     /// <summary>The first name in its SOA.</summary>
     public byte[] Master { get; }

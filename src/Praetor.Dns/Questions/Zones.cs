@@ -45,7 +45,7 @@ internal sealed class Zones
             return null;
         }
 
-        var front = name[..DnsName.IndexOfZone(name, zone.LowerName)];
+        var front = name[..DnsName.IndexOfZone(name, zone.Name)];
         // The other zone's own name is not below it, and gets the SOA of the first.
         var authority = front.Length == 0 ? _main : zone;
         var lookup = ReadBelow(front, type);
@@ -71,12 +71,12 @@ internal sealed class Zones
     /// <summary>The zone with the longest name that the name is in.</summary>
     private Zone? ZoneOf(ReadOnlySpan<byte> name)
     {
-        var isMain = DnsName.IndexOfZone(name, _main.LowerName) >= 0;
-        if (_alternative is not { } other || DnsName.IndexOfZone(name, other.LowerName) < 0)
+        var isMain = DnsName.IndexOfZone(name, _main.Name) >= 0;
+        if (_alternative is not { } other || DnsName.IndexOfZone(name, other.Name) < 0)
         {
             return isMain ? _main : null;
         }
 
-        return isMain && _main.LowerName.Length > other.LowerName.Length ? _main : other;
+        return isMain && _main.Name.Length > other.Name.Length ? _main : other;
     }
 }

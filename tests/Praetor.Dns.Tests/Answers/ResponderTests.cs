@@ -443,7 +443,21 @@ public sealed class ResponderTests
         );
 
         var unknown = Ask("9.9.9.9.in-addr.arpa", RecordType.Ptr);
-        Assert.Equal((2, "qr rd ra"), (unknown.Code, unknown.Flags));
+        Assert.Equal((3, "qr aa rd"), (unknown.Code, unknown.Flags));
+        Assert.Contains(" SOA ", Assert.Single(unknown.Authority), StringComparison.Ordinal);
+        Assert.Equal(2, Ask("1.10.in-addr.arpa", RecordType.Ptr).Code);
+    }
+
+    [Fact]
+    public void Domain_is_answered_in_lower_case()
+    {
+        _catalog.AddNode("foo", "10.1.0.1");
+        var client = new Client(_catalog, Client.Settings with { Domain = "Corp.EXAMPLE." });
+
+        Assert.Equal(
+            ["1.0.1.10.in-addr.arpa. 0 PTR foo.node.dc1.corp.example."],
+            client.Ask("1.0.1.10.in-addr.arpa", RecordType.Ptr).Answers
+        );
     }
 
     [Fact]

@@ -110,6 +110,26 @@ public sealed class TrimmingTests
     }
 
     [Fact]
+    public void Cut_to_512_bytes_is_measured_without_compression()
+    {
+        var it = new Case(
+            Instances: 9,
+            NameLength: 50,
+            0,
+            Edns: 0,
+            RecordType.Srv,
+            3,
+            false,
+            DisableCompression: false
+        );
+
+        var compressed = Decoded.Read(it.AskRaw(Transport.Udp));
+        var plain = Decoded.Read((it with { DisableCompression = true }).AskRaw(Transport.Udp));
+
+        Assert.Equal((2, 2), (compressed.Answers.Count, plain.Answers.Count));
+    }
+
+    [Fact]
     public void A_large_answer_fits_into_a_TCP_message()
     {
         // Names of this length do not fit for 1024 services, so it is the size that limits.

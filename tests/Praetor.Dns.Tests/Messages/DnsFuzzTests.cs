@@ -1,6 +1,8 @@
 using Praetor.Dns.Messages;
 using Praetor.Dns.Questions;
+using Praetor.Dns.Recursion;
 using Praetor.Dns.Tests.Captures;
+using Praetor.Dns.Tests.Fakes;
 using Praetor.TestKit.Fuzzing;
 using Xunit;
 
@@ -34,6 +36,9 @@ public sealed class DnsFuzzTests
     public void Broken_answers()
     {
         var captures = Capture.All.ToList();
+        var compressed = new RecursorAnswer(Client.Settings);
+        var plain = new RecursorAnswer(Client.Settings with { DisableCompression = true });
+        var buffer = new byte[1 << 20];
         DecoderFuzz.Run(
             [.. captures.Select(static it => it.Answer)],
             bytes =>
@@ -43,8 +48,9 @@ public sealed class DnsFuzzTests
                     return false;
                 }
 
-                ReplyMessage.Hosts(bytes);
-                ReplyMessage.All(bytes);
+                ReplyMessage.AnswerSection(bytes);
+                plain.Write(bytes, 512, buffer);
+                compressed.Write(bytes, 512, buffer);
                 return true;
             }
         );

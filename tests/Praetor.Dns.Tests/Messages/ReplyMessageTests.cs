@@ -10,17 +10,16 @@ public sealed class ReplyMessageTests
     private static readonly byte[] Question = Client.Query("www.example.org", RecordType.A);
 
     [Fact]
-    public void Addresses_and_aliases_are_read_with_their_names_in_full()
+    public void Records_are_read_with_their_names_in_full()
     {
-        var records = ReplyMessage.Hosts(Reply.ToHosts(Question));
+        var records = ReplyMessage.AnswerSection(Reply.ToHosts(Question));
 
-        Assert.Equal([RecordType.Cname, RecordType.Txt, RecordType.A, RecordType.Aaaa], Reply.Types);
-        Assert.Equal([RecordType.Cname, RecordType.A, RecordType.Aaaa], records.Select(static it => it.Type));
+        Assert.Equal(Reply.Types, records.Select(static it => it.Type));
         Assert.Equal(DnsName.FromText("www.example.org"), records[0].Owner);
         Assert.Equal(DnsName.FromText("host.example.org"), records[0].Name);
-        Assert.Equal(DnsName.FromText("host.example.org"), records[1].Owner);
-        Assert.Equal([192, 0, 2, 7], records[1].Data);
-        Assert.Equal(60u, records[1].Ttl);
+        Assert.Equal(DnsName.FromText("host.example.org"), records[2].Owner);
+        Assert.Equal([192, 0, 2, 7], records[2].Data);
+        Assert.Equal(60u, records[2].Ttl);
     }
 
     [Theory]
@@ -46,7 +45,10 @@ public sealed class ReplyMessageTests
     public void Damaged_answers_are_read_as_far_as_they_go()
     {
         var good = Reply.ToHosts(Question);
-        Gen.Select(Gen.Select(Gen.Int[12, good.Length - 1], Gen.Byte).Array[0, 6], Gen.Int[12, good.Length])
+        Gen.Select(
+                Gen.Select(Gen.Int[Question.Length, good.Length - 1], Gen.Byte).Array[0, 6],
+                Gen.Int[Question.Length, good.Length]
+            )
             .Sample(
                 (changes, length) =>
                 {
@@ -56,7 +58,7 @@ public sealed class ReplyMessageTests
                         damaged[position] = value;
                     }
 
-                    Assert.InRange(ReplyMessage.Hosts(damaged.AsSpan(0, length)).Count, 0, 4);
+                    Assert.InRange(ReplyMessage.AnswerSection(damaged.AsSpan(0, length)).Count, 0, 4);
                 },
                 iter: 100_000
             );

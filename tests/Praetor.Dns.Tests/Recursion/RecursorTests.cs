@@ -112,6 +112,38 @@ public sealed class RecursorTests
     }
 
     [Fact]
+    public async Task Question_for_any_type_gets_all_records_of_a_host_elsewhere()
+    {
+        await using var recursor = new StubRecursor(static question => [Reply.ToHosts(question)]);
+        _catalog.AddNode("ext", "www.example.org");
+
+        var answer = await AskAsync(Client.Query("ext.node.consul", RecordType.Any), Transport.Tcp, recursor.Address);
+
+        Assert.Equal(Reply.Types, ReplyMessage.AnswerSection(answer).Skip(1).Select(static it => it.Type));
+    }
+
+    [Fact]
+    public void Answer_of_a_recursor_is_compressed_as_the_configuration_says()
+    {
+        static byte[] PassOn(byte[] reply, bool disableCompression, int sizeMax = 512)
+        {
+            var buffer = new byte[4096];
+            var settings = Client.Settings with { DisableCompression = disableCompression };
+            return buffer[..new RecursorAnswer(settings).Write(reply, sizeMax, buffer)];
+        }
+
+        var compressed = Reply.ToHosts(Client.Query("www.example.org", RecordType.A));
+        var plain = PassOn(compressed, disableCompression: true);
+
+        Assert.Equal(Decoded.Read(compressed).Answers, Decoded.Read(plain).Answers);
+        // Two pointers to www.example.org, two to host.example.org, and one to example.org.
+        Assert.Equal(compressed.Length + (2 * 15) + (2 * 16) + 11, plain.Length);
+        Assert.Equal(compressed, PassOn(plain, disableCompression: false));
+        var cut = Decoded.Read(PassOn(compressed, disableCompression: true, sizeMax: plain.Length - 1));
+        Assert.Equal(("qr tc rd ra", 0), (cut.Flags, cut.Answers.Count));
+    }
+
+    [Fact]
     public async Task Questions_beyond_the_bound_fail_at_once_and_hold_up_nobody()
     {
         await using var silent = new StubRecursor(static _ => []);
