@@ -1,5 +1,5 @@
-using System.Net.Security;
-using System.Security.Cryptography.X509Certificates;
+using Praetor.Certificates.Connections;
+using Praetor.Certificates.Trust;
 
 namespace Praetor.Probes;
 
@@ -7,8 +7,4 @@ namespace Praetor.Probes;
 /// <param name="Certificate">The certificate that services see; null for none.</param>
 /// <param name="Authorities">Whom to trust instead of the machine's authorities; null for these.</param>
 /// <param name="ServerName">The name to expect in the certificate of a service whose check names none.</param>
-public sealed record AgentTls(
-    SslStreamCertificateContext? Certificate,
-    X509Certificate2Collection? Authorities,
-    string ServerName
-);
+public sealed record AgentTls(OwnCertificate? Certificate, CertificateTrust? Authorities, string ServerName);

@@ -1,6 +1,7 @@
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Text;
+using Praetor.Certificates.Connections;
 using Praetor.Model.Services;
 
 namespace Praetor.Probes;
@@ -15,17 +16,18 @@ internal static class HttpConnections
     /// <param name="type">The check.</param>
     /// <param name="agent">The agent's own TLS, if checks use it.</param>
     /// <param name="protocol">The protocol to agree on where TLS is spoken; null for HTTP/1.1.</param>
-    public static SocketsHttpHandler Handler(CheckType type, AgentTls? agent, SslApplicationProtocol? protocol) =>
-        new()
-        {
-            UseCookies = false,
-            // A proxy could answer instead of the service.
-            UseProxy = false,
-            // As Go does. The default refuses to send anything but ASCII.
-            RequestHeaderEncodingSelector = static (_, _) => Encoding.UTF8,
-            ConnectCallback = (context, cancellationToken) =>
-                ConnectAsync(type, agent, protocol, context, cancellationToken),
-        };
+    public static SocketsHttpHandler Handler(CheckType type, AgentTls? agent, SslApplicationProtocol? protocol)
+    {
+        var handler = TlsClient.Default.Handler();
+        handler.UseCookies = false;
+        // A proxy could answer instead of the service.
+        handler.UseProxy = false;
+        // As Go does. The default refuses to send anything but ASCII.
+        handler.RequestHeaderEncodingSelector = static (_, _) => Encoding.UTF8;
+        handler.ConnectCallback = (context, cancellationToken) =>
+            ConnectAsync(type, agent, protocol, context, cancellationToken);
+        return handler;
+    }
 
     private static async ValueTask<Stream> ConnectAsync(
         CheckType type,

@@ -1,5 +1,5 @@
 using System.Net.Sockets;
-using System.Security.Authentication;
+using Praetor.Certificates.Connections;
 
 namespace Praetor.Probes;
 
@@ -22,14 +22,10 @@ internal static class Reasons
                     return "EOF";
                 case SocketException refused:
                     return Target.ReasonOf(refused);
-                case AuthenticationException { InnerException: null }:
-                    // SslStream throws this if the first bytes are not TLS. Errors of the TLS library have an inner
-                    // exception.
-                    return "tls: first record does not look like a TLS handshake";
             }
         }
 
-        return failure.GetBaseException().Message;
+        return TlsFailure.ReasonOf(failure) ?? failure.GetBaseException().Message;
     }
 }
 

@@ -1,4 +1,5 @@
 using Praetor.Agent.Checks;
+using Praetor.Certificates.Trust;
 using Praetor.Model.Catalog;
 using Praetor.Model.Services;
 using Xunit;
@@ -113,7 +114,11 @@ public sealed class TlsTests
     public async Task The_agents_authorities_and_server_name_are_used_where_it_lends_them()
     {
         await using var server = new TlsServer("agent.internal", Valid);
-        var agent = new AgentTls(Certificate: null, [server.Certificate], "agent.internal");
+        var agent = new AgentTls(
+            Certificate: null,
+            CertificateTrust.FromPem(server.Certificate.ExportCertificatePem()),
+            "agent.internal"
+        );
         var type = new CheckType { Http = $"https://{server.Address}/" };
         Assert.Equal(
             HealthStatus.Passing,

@@ -69,7 +69,9 @@ public sealed partial class RepositoryRules
     public void Links_in_the_docs_lead_somewhere()
     {
         var wrong =
-            from line in Repository.Lines("docs", ".md").Concat(Repository.Lines(".", "README.md", "CONTRIBUTING.md"))
+            from line in Repository
+                .Lines("docs", ".md")
+                .Concat(Repository.Lines(".", "README.md", "CONTRIBUTING.md", "SECURITY.md"))
             where !line.Place.StartsWith("tests/golden/", StringComparison.Ordinal)
             from Match link in RelativeLink().Matches(line.Line)
             let folder = Path.GetDirectoryName(line.Place.Split(':')[0])!

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Sockets;
-using System.Security.Authentication;
 using System.Text;
+using Praetor.Certificates.Connections;
 using Praetor.Client.Connecting;
 
 namespace Praetor.Client.Asking;
@@ -28,9 +28,13 @@ internal sealed class ApiTransport : IDisposable
         // In this order, which decides what is complained about first.
         _address = AgentAddress.Parse(settings.Address, settings.UseTls);
         _token = Token(settings);
+        var tls = handler is null && _address.Scheme == "https" ? TlsOptions.Of(settings.Tls) : TlsClient.Default;
         // Requests end when they are answered: blocking queries take minutes.
-        _reads = new HttpClient(handler ?? Network(true)) { Timeout = Timeout.InfiniteTimeSpan };
-        _writes = new HttpClient(handler ?? Network(false)) { Timeout = Timeout.InfiniteTimeSpan };
+        _reads = new HttpClient(handler ?? Network(tls, followsRedirects: true)) { Timeout = Timeout.InfiniteTimeSpan };
+        _writes = new HttpClient(handler ?? Network(tls, followsRedirects: false))
+        {
+            Timeout = Timeout.InfiniteTimeSpan,
+        };
     }
 
     /// <summary>Sends a request and reads the whole answer, whatever its status.</summary>
@@ -129,24 +133,17 @@ internal sealed class ApiTransport : IDisposable
         return message;
     }
 
-    private SocketsHttpHandler Network(bool followsRedirects)
+    private SocketsHttpHandler Network(TlsClient tls, bool followsRedirects)
     {
-        var handler = new SocketsHttpHandler
-        {
-            AllowAutoRedirect = followsRedirects,
-            UseCookies = false,
-            // Go asks no proxy for what is on this machine, and most agents are.
-            UseProxy = _address.SocketPath is null && !IsLocal(_address.Authority),
-            ConnectCallback = (connection, cancellationToken) =>
-                _address.SocketPath is { } path
-                    ? Dialer.UnixAsync(path, cancellationToken)
-                    : Dialer.TcpAsync(connection.DnsEndPoint, cancellationToken),
-        };
-        if (_address.Scheme == "https")
-        {
-            handler.SslOptions = TlsOptions.Of(_settings.Tls);
-        }
-
+        var handler = tls.Handler();
+        handler.AllowAutoRedirect = followsRedirects;
+        handler.UseCookies = false;
+        // Go asks no proxy for what is on this machine, and most agents are.
+        handler.UseProxy = _address.SocketPath is null && !IsLocal(_address.Authority);
+        handler.ConnectCallback = (connection, cancellationToken) =>
+            _address.SocketPath is { } path
+                ? Dialer.UnixAsync(path, cancellationToken)
+                : Dialer.TcpAsync(connection.DnsEndPoint, cancellationToken);
         return handler;
     }
 
@@ -182,7 +179,9 @@ internal sealed class ApiTransport : IDisposable
         {
             { InnerException: DialException dial } => dial.Message,
             { InnerException: SocketException socket } => Dialer.Words(socket),
-            { InnerException: AuthenticationException tls } => TlsOptions.Words(tls),
+            _ when TlsFailure.ReasonOf(failure) is { } tls => tls == TlsFailure.NotTls
+                ? "http: server gave HTTP response to HTTPS client"
+                : tls,
             { HttpRequestError: HttpRequestError.ResponseEnded } => "EOF",
             _ => failure.Message,
         };

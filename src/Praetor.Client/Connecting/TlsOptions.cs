@@ -1,89 +1,68 @@
-using System.Net.Security;
-using System.Security.Authentication;
 using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
-using Praetor.Foundation.Network;
+using Praetor.Certificates.Connections;
+using Praetor.Certificates.Pem;
+using Praetor.Certificates.Trust;
 
 namespace Praetor.Client.Connecting;
 
-/// <summary>Makes of the settings what the framework needs for TLS.</summary>
+/// <summary>Reads the files that the settings of TLS name.</summary>
 internal static class TlsOptions
 {
-    /// <summary>The options for connections to the agent.</summary>
+    /// <summary>The rules for connections to the agent.</summary>
     /// <exception cref="ApiException">A file is missing or holds no certificate.</exception>
-    public static SslClientAuthenticationOptions Of(ClientTlsSettings settings)
+    public static TlsClient Of(ClientTlsSettings settings) =>
+        new()
+        {
+            Certificate =
+                settings.CertificateFile.Length + settings.KeyFile.Length > 0 ? CertificateOf(settings) : null,
+            Trust = settings.Verify ? TrustOf(settings) : null,
+        };
+
+    private static OwnCertificate CertificateOf(ClientTlsSettings settings)
     {
-        var options = new SslClientAuthenticationOptions();
-        if (settings.CertificateFile.Length > 0 || settings.KeyFile.Length > 0)
+        const string Doing = "Error loading client certificate";
+        if (settings.CertificateFile.Length == 0 || settings.KeyFile.Length == 0)
         {
-            options.ClientCertificates = [OwnCertificate(settings)];
+            throw new ApiException("both client cert and client key must be provided");
         }
 
-        if (!settings.Verify)
-        {
-            // What CONSUL_HTTP_SSL_VERIFY=false asks for, in so many words.
-#pragma warning disable CA5359
-            options.RemoteCertificateValidationCallback = static (_, _, _, _) => true;
-#pragma warning restore CA5359
-        }
-        else if (settings.AuthorityFile.Length > 0 || settings.AuthorityFolder.Length > 0)
-        {
-            options.CertificateChainPolicy = new X509ChainPolicy
-            {
-                TrustMode = X509ChainTrustMode.CustomRootTrust,
-                RevocationMode = X509RevocationMode.NoCheck,
-            };
-            options.CertificateChainPolicy.CustomTrustStore.AddRange(Authorities(settings));
-        }
-
-        return options;
-    }
-
-    /// <summary>Why there is no secure connection; what people meet most often in Go's words.</summary>
-    public static string Words(AuthenticationException failure) =>
-        failure.Message.Contains("UntrustedRoot", StringComparison.Ordinal)
-        || failure.Message.Contains("PartialChain", StringComparison.Ordinal)
-        // With another offence beside it, the framework does not say what is wrong with the chain.
-        || failure.Message.Contains("RemoteCertificateChainErrors", StringComparison.Ordinal)
-            ? "tls: failed to verify certificate: x509: certificate signed by unknown authority"
-            : $"tls: failed to verify certificate: x509: {failure.Message}";
-
-    private static X509Certificate2 OwnCertificate(ClientTlsSettings settings) =>
-        Reading(
-            "Error loading client certificate",
-            settings.CertificateFile,
-            () => TlsKeyPair.FromPem(File.ReadAllText(settings.CertificateFile), File.ReadAllText(settings.KeyFile))
-        );
-
-    private static X509Certificate2Collection Authorities(ClientTlsSettings settings) =>
-        Reading(
-            settings.AuthorityFile.Length > 0 ? "Error loading CA File" : "Error loading CA Path",
-            settings.AuthorityFile.Length > 0 ? settings.AuthorityFile : settings.AuthorityFolder,
-            () =>
-            {
-                var authorities = new X509Certificate2Collection();
-                IEnumerable<string> files =
-                    settings.AuthorityFile.Length > 0
-                        ? [settings.AuthorityFile]
-                        : Directory.EnumerateFiles(settings.AuthorityFolder).Order(StringComparer.Ordinal);
-                foreach (var file in files)
-                {
-                    authorities.ImportFromPemFile(file);
-                }
-
-                return authorities;
-            }
-        );
-
-    private static T Reading<T>(string doing, string path, Func<T> read)
-    {
         try
         {
-            return read();
+            return OwnCertificate.FromPem(TextOf(Doing, settings.CertificateFile), TextOf(Doing, settings.KeyFile));
         }
         catch (CryptographicException failure)
         {
-            throw new ApiException($"{doing}: {path}: {failure.Message}", failure);
+            throw new ApiException($"{Doing}: {settings.CertificateFile}: {failure.Message}", failure);
+        }
+    }
+
+    private static CertificateTrust TrustOf(ClientTlsSettings settings)
+    {
+        var (file, folder) = (settings.AuthorityFile, settings.AuthorityFolder);
+        if (file.Length + folder.Length == 0)
+        {
+            return CertificateTrust.Machine;
+        }
+
+        var doing = file.Length > 0 ? "Error loading CA File" : "Error loading CA Path";
+        try
+        {
+            var paths = file.Length > 0 ? [file] : Reading(doing, folder, AuthorityFiles.Under);
+            return AuthorityFiles.TrustOf(paths, path => TextOf(doing, path), skipped: null);
+        }
+        catch (CryptographicException failure)
+        {
+            throw new ApiException($"{doing}: {failure.Message}", failure);
+        }
+    }
+
+    private static string TextOf(string doing, string path) => Reading(doing, path, File.ReadAllText);
+
+    private static T Reading<T>(string doing, string path, Func<string, T> read)
+    {
+        try
+        {
+            return read(path);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -5,7 +5,6 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
-using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Praetor.Http.Routing;
@@ -138,13 +137,7 @@ public sealed class HttpServer : IAsyncDisposable
         }
         else
         {
-            listen.UseHttps(
-                new TlsHandshakeCallbackOptions
-                {
-                    HandshakeTimeout = https.HandshakeTimeout,
-                    OnConnection = client => ValueTask.FromResult(https.Tls(client.Connection.RemoteEndPoint)),
-                }
-            );
+            HttpsHandshake.AddTo(listen, https);
         }
 
         listen.Use(FirstRequestReader.Wrap);

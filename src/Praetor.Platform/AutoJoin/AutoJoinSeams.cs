@@ -1,3 +1,5 @@
+using Praetor.Certificates.Connections;
+
 namespace Praetor.Platform.AutoJoin;
 
 /// <summary>What the providers need of the world; tests replace it.</summary>
@@ -7,7 +9,7 @@ namespace Praetor.Platform.AutoJoin;
 /// <param name="Time">For signatures.</param>
 public sealed record AutoJoinSeams(
     HttpMessageInvoker Network,
-    Func<KubernetesAccess, HttpMessageInvoker> Connect,
+    Func<TlsClient, HttpMessageInvoker> Connect,
     Func<string, string?> Environment,
     TimeProvider Time
 );

@@ -1,22 +1,16 @@
 using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json;
-using Praetor.Foundation.Network;
+using Praetor.Certificates.Connections;
+using Praetor.Certificates.Trust;
 
 namespace Praetor.Platform.AutoJoin;
 
 /// <summary>The API server of a Kubernetes cluster, and what opens it.</summary>
 /// <param name="Server">Its address.</param>
-/// <param name="Authority">The authorities whose certificate it must have; none for those of this machine.</param>
+/// <param name="Tls">The authorities whose certificate it must have, and our own certificate.</param>
 /// <param name="Token">A bearer token; empty for none.</param>
-/// <param name="Certificate">Our certificate; null for none.</param>
-public sealed record KubernetesAccess(
-    Uri Server,
-    X509Certificate2Collection Authority,
-    string Token,
-    X509Certificate2? Certificate
-)
+internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
 {
     // https://kubernetes.io/docs/tasks/run-application/access-api-from-pod/
     private const string AccountFolder = "/var/run/secrets/kubernetes.io/serviceaccount";
@@ -55,14 +49,13 @@ public sealed record KubernetesAccess(
             throw new AutoJoinException("discover-k8s: no kubeconfig is given, and the agent does not run in a pod");
         }
 
-        var authority = new X509Certificate2Collection();
-        authority.ImportFromPemFile(AccountFolder + "/ca.crt");
+        var tls = new TlsClient { Trust = TrustOf(File.ReadAllText(AccountFolder + "/ca.crt")) };
         var server = new UriBuilder(
             Uri.UriSchemeHttps,
             host,
             int.Parse(port, System.Globalization.CultureInfo.InvariantCulture)
         ).Uri;
-        return new KubernetesAccess(server, authority, File.ReadAllText(AccountFolder + "/token").Trim(), null);
+        return new KubernetesAccess(server, tls, File.ReadAllText(AccountFolder + "/token").Trim());
     }
 
     private static KubernetesAccess OfFile(string file)
@@ -77,16 +70,20 @@ public sealed record KubernetesAccess(
             throw new AutoJoinException($"discover-k8s: {file} names no server for its current context");
         }
 
-        var authority = new X509Certificate2Collection();
-        authority.ImportFromPem(Decode(cluster, "certificate-authority-data"));
+        var authority = Decode(cluster, "certificate-authority-data");
         var certificate = Decode(user, "client-certificate-data");
-        return new KubernetesAccess(
-            server,
-            authority,
-            user.TextAt("token"),
-            certificate.Length > 0 ? TlsKeyPair.FromPem(certificate, Decode(user, "client-key-data")) : null
-        );
+        var tls = new TlsClient
+        {
+            Trust = authority.Length > 0 ? TrustOf(authority) : CertificateTrust.Machine,
+            Certificate =
+                certificate.Length > 0 ? OwnCertificate.FromPem(certificate, Decode(user, "client-key-data")) : null,
+        };
+        return new KubernetesAccess(server, tls, user.TextAt("token"));
     }
+
+    private static CertificateTrust TrustOf(string pem) =>
+        CertificateTrust.FromPem(pem)
+        ?? throw new CryptographicException("the cluster's CA has no certificate in PEM form");
 
     private static JsonElement Named(JsonElement root, string list, string name) =>
         root.ItemsAt(list).FirstOrDefault(it => it.TextAt("name") == name);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Praetor.Certificates.Connections;
 
 namespace Praetor.Platform.AutoJoin;
 
@@ -9,10 +10,8 @@ namespace Praetor.Platform.AutoJoin;
 /// </summary>
 /// <param name="environment">Tells where the API server is.</param>
 /// <param name="connect">Makes a client that trusts this server.</param>
-internal sealed class KubernetesPods(
-    Func<string, string?> environment,
-    Func<KubernetesAccess, HttpMessageInvoker> connect
-) : IJoinProvider
+internal sealed class KubernetesPods(Func<string, string?> environment, Func<TlsClient, HttpMessageInvoker> connect)
+    : IJoinProvider
 {
     private const string PortAnnotation = "consul.hashicorp.com/auto-join-port";
 
@@ -20,8 +19,7 @@ internal sealed class KubernetesPods(
     {
         var usesHost = query.Flag("host_network");
         var access = KubernetesAccess.Find(query, environment);
-        using var certificate = access.Certificate;
-        using var network = connect(access);
+        using var network = connect(access.Tls);
         var space = query.Value("namespace") is { Length: > 0 } given ? $"namespaces/{given}/" : "";
         var selectors =
             $"labelSelector={Escape(query, "label_selector")}&fieldSelector={Escape(query, "field_selector")}";

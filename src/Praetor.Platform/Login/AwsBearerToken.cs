@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using Praetor.Certificates.Connections;
 using Praetor.Foundation.Aws;
 using Praetor.Foundation.Network;
 using Praetor.Platform.AutoJoin;
@@ -64,7 +65,7 @@ public static class AwsBearerToken
             return new AwsCredentials(options.AccessKeyId, options.SecretAccessKey, options.SessionToken);
         }
 
-        using var network = new HttpMessageInvoker(new SocketsHttpHandler());
+        using var network = new HttpMessageInvoker(TlsClient.Default.Handler());
         return await new AwsCredentialSource(new CloudApi(network), Environment.GetEnvironmentVariable).FindAsync(
             cancellationToken
         );

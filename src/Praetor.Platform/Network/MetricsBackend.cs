@@ -1,3 +1,5 @@
+using Praetor.Certificates.Connections;
+
 namespace Praetor.Platform.Network;
 
 /// <summary>The HTTP client of the console's metrics proxy. It is created by the first request.</summary>
@@ -9,20 +11,14 @@ public static class MetricsBackend
     private static readonly TimeSpan AnswerTimeMax = TimeSpan.FromSeconds(30);
 
     private static readonly Lazy<HttpClient> Client = new(static () =>
-        new HttpClient(
-            new SocketsHttpHandler
-            {
-                // A redirect would send the configured headers to a place that the operator did not name.
-                AllowAutoRedirect = false,
-                UseCookies = false,
-                MaxConnectionsPerServer = ConnectionsMax,
-            }
-        )
-        {
-            MaxResponseContentBufferSize = AnswerBytesMax,
-            Timeout = AnswerTimeMax,
-        }
-    );
+    {
+        var handler = TlsClient.Default.Handler();
+        // A redirect would send the configured headers to a place that the operator did not name.
+        handler.AllowAutoRedirect = false;
+        handler.UseCookies = false;
+        handler.MaxConnectionsPerServer = ConnectionsMax;
+        return new HttpClient(handler) { MaxResponseContentBufferSize = AnswerBytesMax, Timeout = AnswerTimeMax };
+    });
 
     /// <summary>Sends a GET and reads the whole answer.</summary>
     /// <exception cref="HttpRequestException">No whole answer came within the limits.</exception>

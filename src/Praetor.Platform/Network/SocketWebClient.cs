@@ -1,5 +1,6 @@
-using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using Praetor.Certificates.Connections;
+using Praetor.Certificates.Trust;
 using Praetor.Foundation.Network;
 
 namespace Praetor.Platform.Network;
@@ -45,26 +46,16 @@ public sealed class SocketWebClient(TimeProvider time) : IWebClient
 
     private static SocketsHttpHandler HandlerFor(WebCall request)
     {
-        var handler = new SocketsHttpHandler
-        {
-            AllowAutoRedirect = request is { Body: null, Headers: [] },
-            MaxAutomaticRedirections = RedirectsMax,
-            UseCookies = false,
-            ActivityHeadersPropagator = null,
-        };
-        if (request.Authorities.Length > 0)
-        {
-            var policy = new X509ChainPolicy
-            {
-                TrustMode = X509ChainTrustMode.CustomRootTrust,
-                // A private authority rarely publishes a list of what it has revoked.
-                RevocationMode = X509RevocationMode.NoCheck,
-                DisableCertificateDownloads = true,
-            };
-            policy.CustomTrustStore.ImportFromPem(request.Authorities);
-            handler.SslOptions.CertificateChainPolicy = policy;
-        }
-
+        var trust =
+            request.Authorities.Length == 0
+                ? CertificateTrust.Machine
+                : CertificateTrust.FromPem(request.Authorities)
+                    ?? throw new IOException("the CA certificate cannot be used");
+        var handler = new TlsClient { Trust = trust }.Handler();
+        handler.AllowAutoRedirect = request is { Body: null, Headers: [] };
+        handler.MaxAutomaticRedirections = RedirectsMax;
+        handler.UseCookies = false;
+        handler.ActivityHeadersPropagator = null;
         return handler;
     }
 

@@ -1,10 +1,13 @@
 using Microsoft.Extensions.Logging;
+using Praetor.Certificates.Trust;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Platform.Tls;
 
 /// <summary>
 /// Owns the agent's certificates. Everything that speaks TLS takes the current ones for each handshake, so that connections made after a
-/// reload use the new ones, and open connections stay. Files that cannot be used change nothing.
+/// reload use the new ones, and open connections stay. Files that cannot be used change nothing. The log says when a certificate is near
+/// its end, or past it.
 /// </summary>
 public sealed partial class AgentCertificates(
     TlsProfiles profiles,
@@ -18,23 +21,35 @@ public sealed partial class AgentCertificates(
     // Only a reload of the configuration can name files, and it loads them itself.
     private static readonly TimeSpan IntervalWithoutFiles = TimeSpan.FromSeconds(30);
 
+    // As in Consul.
+    private static readonly TimeSpan WarningInterval = TimeSpan.FromHours(1);
+
     private TlsProfiles _current = profiles;
 
     // Only for CheckFiles: the files in the last round, and those that could not be used.
     private string _seen = profiles.Fingerprint;
     private string _refused = "";
 
+    // Only for Report: the files that it has reported on, and when it has last logged each state of a certificate.
+    private string _reported = "";
+    private readonly Dictionary<(ChainExpiry, CertificateAge), DateTimeOffset> _warned = [];
+
     /// <summary>The certificates in use. From any thread.</summary>
     public TlsProfiles Current => Volatile.Read(ref _current);
+
+    /// <summary>Reads the files of a new configuration, for <see cref="Use"/>. From any thread.</summary>
+    /// <exception cref="TlsFileException">They cannot be used, or a certificate that is not valid now would replace one that is.</exception>
+    public TlsProfiles Load(TlsSettings settings) => Load(settings, TlsFiles.Read(settings));
 
     /// <summary>Replaces the certificates in use. From any thread.</summary>
     public void Use(TlsProfiles next) => Volatile.Write(ref _current, next);
 
-    /// <summary>Loads the files again when they have changed, until stopping.</summary>
+    /// <summary>Loads the files again when they have changed, and warns of certificates that expire, until stopping.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         while (true)
         {
+            Report();
             await Task.Delay(Current.Fingerprint.Length == 0 ? IntervalWithoutFiles : Interval, time, stopping);
             CheckFiles();
         }
@@ -42,7 +57,7 @@ public sealed partial class AgentCertificates(
 
     /// <summary>
     /// One round of <see cref="RunAsync"/>. A certificate and its key are replaced one after the other, so changed files are loaded when
-    /// they are the same in two rounds.
+    /// they are the same in two rounds. Refused files are tried in every round, since a certificate may become valid later.
     /// </summary>
     internal void CheckFiles()
     {
@@ -56,9 +71,52 @@ public sealed partial class AgentCertificates(
         var files = TlsFiles.Read(current.Settings);
         var isSettled = files.Fingerprint == _seen;
         _seen = files.Fingerprint;
-        if (isSettled && files.Fingerprint != current.Fingerprint && files.Fingerprint != _refused)
+        if (isSettled && files.Fingerprint != current.Fingerprint)
         {
             _refused = TryReplace(current, files) ? "" : files.Fingerprint;
+        }
+    }
+
+    /// <summary>Logs what is wrong with the certificates in use: at once when it begins, and what concerns their validity again each hour.</summary>
+    internal void Report()
+    {
+        var (current, now) = (Current, time.GetUtcNow());
+        if (current.Fingerprint != _reported)
+        {
+            _reported = current.Fingerprint;
+            _warned.Clear();
+            foreach (var damaged in current.Rpc.Skipped.Union(current.Https.Skipped))
+            {
+                LogAuthoritySkipped(logger, damaged);
+            }
+        }
+
+        Report(current.Rpc, now);
+        Report(current.Https, now);
+    }
+
+    private void Report(TlsProfile profile, DateTimeOffset now)
+    {
+        if (profile.Expiry is not { } expiry)
+        {
+            return;
+        }
+
+        var age = expiry.AgeAt(now);
+        var isRepeated = _warned.TryGetValue((expiry, age), out var last) && (now - last).Duration() < WarningInterval;
+        if (age == CertificateAge.Valid || isRepeated)
+        {
+            return;
+        }
+
+        _warned[(expiry, age)] = now;
+        if (age == CertificateAge.NearExpiry)
+        {
+            LogExpiresSoon(logger, expiry.Subject, expiry.Period);
+        }
+        else
+        {
+            LogNotValid(logger, expiry.Subject, expiry.Period);
         }
     }
 
@@ -66,7 +124,7 @@ public sealed partial class AgentCertificates(
     {
         try
         {
-            var next = TlsProfiles.Load(current.Settings, files);
+            var next = Load(current.Settings, files);
             // If the configuration was reloaded in the meantime, its certificates are newer.
             Interlocked.CompareExchange(ref _current, next, current);
             LogReloaded(logger);
@@ -74,8 +132,31 @@ public sealed partial class AgentCertificates(
         }
         catch (TlsFileException unusable)
         {
-            LogNotReloaded(logger, unusable.Message);
+            if (files.Fingerprint != _refused)
+            {
+                LogNotReloaded(logger, unusable.Message);
+            }
+
             return false;
+        }
+    }
+
+    private TlsProfiles Load(TlsSettings settings, TlsFiles files)
+    {
+        var (current, next) = (Current, TlsProfiles.Load(settings, files));
+        RefuseIfWorse(current.Rpc.Expiry, next.Rpc.Expiry);
+        RefuseIfWorse(current.Https.Expiry, next.Https.Expiry);
+        return next;
+    }
+
+    private void RefuseIfWorse(ChainExpiry? current, ChainExpiry? next)
+    {
+        var now = time.GetUtcNow();
+        if (next?.AgeAt(now) is CertificateAge.NotValid && current?.AgeAt(now) is not CertificateAge.NotValid)
+        {
+            throw new TlsFileException(
+                $"the new certificate has expired or is not yet valid: subject={next.Subject} valid={next.Period}"
+            );
         }
     }
 
@@ -92,4 +173,25 @@ public sealed partial class AgentCertificates(
         Message = "The files of the TLS certificates changed and cannot be used. The old certificates stay in use; correct the files: error={Error}"
     )]
     private static partial void LogNotReloaded(ILogger logger, string error);
+
+    [LoggerMessage(
+        EventId = 15003,
+        Level = LogLevel.Warning,
+        Message = "A TLS certificate of this agent or of its authority will expire soon; replace its file: subject={Subject} valid={Valid}"
+    )]
+    private static partial void LogExpiresSoon(ILogger logger, string subject, string valid);
+
+    [LoggerMessage(
+        EventId = 15004,
+        Level = LogLevel.Error,
+        Message = "A TLS certificate of this agent or of its authority has expired or is not yet valid, so new connections fail; replace its file, or correct the clock: subject={Subject} valid={Valid}"
+    )]
+    private static partial void LogNotValid(ILogger logger, string subject, string valid);
+
+    [LoggerMessage(
+        EventId = 15005,
+        Level = LogLevel.Warning,
+        Message = "A damaged certificate in the file of the authorities is skipped; remove or replace it: error={Error}"
+    )]
+    private static partial void LogAuthoritySkipped(ILogger logger, string error);
 }

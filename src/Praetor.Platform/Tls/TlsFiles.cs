@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Praetor.Certificates.Pem;
 using Praetor.Foundation.Network;
 
 namespace Praetor.Platform.Tls;
@@ -12,9 +13,6 @@ internal sealed class TlsFiles
 {
     // A file of all public authorities has 200 KiB.
     private const long SizeMax = 4 * 1024 * 1024;
-
-    // A folder of all public authorities has 300 files.
-    private const int FolderFilesMax = 2_000;
 
     private readonly SortedDictionary<string, string> _texts = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, string> _errors = new(StringComparer.Ordinal);
@@ -46,7 +44,7 @@ internal sealed class TlsFiles
     public string TextOf(string path) =>
         _texts.TryGetValue(path, out var text) ? text : throw new TlsFileException(_errors[path]);
 
-    /// <summary>The files of a folder, ordered by name.</summary>
+    /// <summary>The files in a folder and below it, ordered by path.</summary>
     /// <exception cref="TlsFileException">It could not be read.</exception>
     public IReadOnlyList<string> FilesOf(string folder) =>
         _folders.TryGetValue(folder, out var files) ? files : throw new TlsFileException(_errors[folder]);
@@ -83,13 +81,7 @@ internal sealed class TlsFiles
 
         try
         {
-            string[] files = [.. Directory.EnumerateFiles(path).Take(FolderFilesMax + 1).Order(StringComparer.Ordinal)];
-            if (files.Length > FolderFilesMax)
-            {
-                _errors[path] = $"{path} has more than {FolderFilesMax} files";
-                return;
-            }
-
+            var files = AuthorityFiles.Under(path);
             _folders[path] = files;
             foreach (var file in files)
             {

@@ -1,7 +1,9 @@
 using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
+using Praetor.Certificates.Connections;
+using Praetor.Certificates.Pem;
+using Praetor.Certificates.Trust;
 using Praetor.Foundation.Network;
 
 namespace Praetor.Platform.Tls;
@@ -16,8 +18,8 @@ public sealed class TlsProfile
         TlsCipherSuite.TLS_CHACHA20_POLY1305_SHA256,
     ];
 
-    private readonly PeerTrust? _trust;
     private readonly CipherSuitesPolicy? _suites;
+    private readonly List<string> _skipped = [];
 
     /// <exception cref="TlsFileException">A file is missing or wrong, or one is needed that is not configured.</exception>
     internal TlsProfile(TlsProtocolSettings settings, TlsFiles files)
@@ -29,8 +31,8 @@ public sealed class TlsProfile
 
         Settings = settings;
         Certificate = CertificateOf(settings, files);
-        Authorities = AuthoritiesOf(settings, files);
-        _trust = Authorities is null ? null : new PeerTrust(Authorities);
+        Authorities = AuthoritiesOf(settings, files, _skipped);
+        Expiry = ChainExpiry.Of(Certificate, Authorities);
         _suites = settings.CipherSuites.Count > 0 ? PolicyOf(settings.CipherSuites) : null;
     }
 
@@ -38,13 +40,16 @@ public sealed class TlsProfile
     public TlsProtocolSettings Settings { get; }
 
     /// <summary>The certificate that peers see, with its key; null for none.</summary>
-    public SslStreamCertificateContext? Certificate { get; }
-
-    /// <summary>When the certificate expires; null for none.</summary>
-    public DateTimeOffset? ValidUntil => Certificate?.TargetCertificate.NotAfter;
+    public OwnCertificate? Certificate { get; }
 
     /// <summary>The authorities that peers' certificates must be signed by; null if none are configured.</summary>
-    public X509Certificate2Collection? Authorities { get; }
+    public CertificateTrust? Authorities { get; }
+
+    /// <summary>The first certificate to expire between the agent's own and its authority; null without certificates.</summary>
+    internal ChainExpiry? Expiry { get; }
+
+    /// <summary>The damaged certificates in the files of the authorities, each with file and reason. They are not trusted.</summary>
+    internal IReadOnlyList<string> Skipped => _skipped;
 
     /// <summary>Does the server's side of a handshake.</summary>
     /// <param name="connection">Owned by the result, and closed if the handshake fails.</param>
@@ -87,22 +92,18 @@ public sealed class TlsProfile
         CancellationToken cancellationToken
     )
     {
-        string? fault = null;
-        var options = new SslClientAuthenticationOptions
+        var client = new TlsClient
         {
-            TargetHost = serverName,
-            EnabledSslProtocols = Settings.Versions,
-            CipherSuitesPolicy = _suites,
-            ClientCertificateContext = Certificate,
-            CertificateChainPolicy = _trust?.PolicyFor(isServer: true),
-            RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
-            {
-                fault = FaultOfServer(certificate, chain, errors, serverName);
-                return fault is null;
-            },
+            // As in Consul: without verify_outgoing a connection is encrypted, but the server is not authenticated.
+            Trust = Settings.VerifiesOutgoing ? Authorities : null,
+            VerifiesHost = Settings.VerifiesServerName,
+            Certificate = Certificate,
         };
+        var options = client.Options(serverName);
+        options.EnabledSslProtocols = Settings.Versions;
+        options.CipherSuitesPolicy = _suites;
         var tls = new SslStream(connection);
-        await CompleteAsync(tls, tls.AuthenticateAsClientAsync(options, cancellationToken), () => fault);
+        await CompleteAsync(tls, tls.AuthenticateAsClientAsync(options, cancellationToken), static () => null);
         return tls;
     }
 
@@ -115,58 +116,22 @@ public sealed class TlsProfile
         Action<string> refused
     ) => ServerOptions(protocols, refused, Settings.VerifiesIncoming);
 
-    /// <summary>Whether the peer of a connection has a certificate for a DNS name.</summary>
-    public static bool HasName(SslStream connection, string name) =>
-        connection.RemoteCertificate is X509Certificate2 certificate
-        && certificate.MatchesHostname(name, allowWildcards: true, allowCommonName: false);
-
     private SslServerAuthenticationOptions ServerOptions(
         IReadOnlyList<SslApplicationProtocol>? protocols,
         Action<string> refused,
         bool verifiesClient
-    ) =>
-        new()
-        {
-            ServerCertificateContext =
-                Certificate ?? throw new AuthenticationException("cert_file and key_file are not configured"),
-            ApplicationProtocols = protocols is null ? null : [.. protocols],
-            EnabledSslProtocols = Settings.Versions,
-            CipherSuitesPolicy = _suites,
-            ClientCertificateRequired = verifiesClient,
-            CertificateChainPolicy = _trust?.PolicyFor(isServer: false),
-            RemoteCertificateValidationCallback = (_, _, chain, errors) =>
-            {
-                var fault = verifiesClient ? _trust?.FaultOf(chain, errors) : null;
-                if (fault is not null)
-                {
-                    refused(fault);
-                }
-
-                return fault is null;
-            },
-        };
-
-    private string? FaultOfServer(X509Certificate? presented, X509Chain? chain, SslPolicyErrors errors, string name)
+    )
     {
-        // As in Consul: without verify_outgoing a connection is encrypted, but the server is not authenticated.
-        if (!Settings.VerifiesOutgoing)
+        var server = new TlsServer
         {
-            return null;
-        }
-
-        if (_trust?.FaultOf(chain, errors) is { } fault)
-        {
-            return fault;
-        }
-
-        return
-            !Settings.VerifiesServerName
-            || (
-                presented is X509Certificate2 certificate
-                && certificate.MatchesHostname(name, allowWildcards: true, allowCommonName: false)
-            )
-            ? null
-            : $"the server's certificate is not valid for {name}: subject={presented?.Subject}";
+            Certificate = Certificate ?? throw new AuthenticationException("cert_file and key_file are not configured"),
+            ClientTrust = verifiesClient ? Authorities : null,
+        };
+        var options = server.Options(refusal => refused(refusal.Details));
+        options.ApplicationProtocols = protocols is null ? null : [.. protocols];
+        options.EnabledSslProtocols = Settings.Versions;
+        options.CipherSuitesPolicy = _suites;
+        return options;
     }
 
     private static async ValueTask CompleteAsync(SslStream tls, Task handshake, Func<string?> fault)
@@ -183,11 +148,12 @@ public sealed class TlsProfile
                 throw;
             }
 
-            throw new IOException($"TLS handshake failed: {fault() ?? refused.GetBaseException().Message}", refused);
+            var reason = fault() ?? (refused as UntrustedPeerException)?.Details ?? TlsFailure.ReasonOf(refused);
+            throw new IOException($"TLS handshake failed: {reason}", refused);
         }
     }
 
-    /// <summary>Which files are missing for what is to be verified, in Consul's words.</summary>
+    /// <summary>Which files are missing for what is to be verified, in Consul's words. No setting that verifies runs without authorities.</summary>
     private static string? FaultOf(TlsProtocolSettings settings) =>
         settings switch
         {
@@ -197,7 +163,7 @@ public sealed class TlsProfile
             _ => null,
         };
 
-    private static SslStreamCertificateContext? CertificateOf(TlsProtocolSettings settings, TlsFiles files)
+    private static OwnCertificate? CertificateOf(TlsProtocolSettings settings, TlsFiles files)
     {
         if (settings.CertificateFile.Length == 0 && settings.KeyFile.Length == 0)
         {
@@ -212,11 +178,7 @@ public sealed class TlsProfile
 
         try
         {
-            var text = files.TextOf(settings.CertificateFile);
-            var certificate = TlsKeyPair.FromPem(text, files.TextOf(settings.KeyFile));
-            var all = new X509Certificate2Collection();
-            all.ImportFromPem(text);
-            return SslStreamCertificateContext.Create(certificate, all, offline: true);
+            return OwnCertificate.FromPem(files.TextOf(settings.CertificateFile), files.TextOf(settings.KeyFile));
         }
         catch (CryptographicException wrong)
         {
@@ -231,7 +193,7 @@ public sealed class TlsProfile
         }
     }
 
-    private static X509Certificate2Collection? AuthoritiesOf(TlsProtocolSettings settings, TlsFiles files)
+    private static CertificateTrust? AuthoritiesOf(TlsProtocolSettings settings, TlsFiles files, List<string> skipped)
     {
         if (!settings.HasAuthorities)
         {
@@ -239,27 +201,16 @@ public sealed class TlsProfile
         }
 
         var doing = settings.AuthorityFile.Length > 0 ? "Error loading CA File" : "Error loading CA Path";
-        var authorities = new X509Certificate2Collection();
         try
         {
             var paths =
                 settings.AuthorityFile.Length > 0 ? [settings.AuthorityFile] : files.FilesOf(settings.AuthorityFolder);
-            foreach (var path in paths)
-            {
-                var before = authorities.Count;
-                authorities.ImportFromPem(files.TextOf(path));
-                if (authorities.Count == before)
-                {
-                    throw new TlsFileException($"no certificate in PEM form in {path}");
-                }
-            }
+            return AuthorityFiles.TrustOf(paths, files.TextOf, skipped.Add);
         }
         catch (Exception wrong) when (wrong is CryptographicException or TlsFileException)
         {
             throw new TlsFileException($"{doing}: {wrong.Message}", wrong);
         }
-
-        return authorities.Count > 0 ? authorities : throw new TlsFileException($"{doing}: the folder is empty");
     }
 
     // OpenSSL takes one list for all versions, and a list without suites of TLS 1.3 would turn that version off.

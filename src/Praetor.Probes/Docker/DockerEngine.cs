@@ -1,6 +1,7 @@
 using System.Net.Http.Headers;
 using System.Net.Sockets;
 using System.Text.Json;
+using Praetor.Certificates.Connections;
 using Praetor.Foundation.Text;
 
 namespace Praetor.Probes.Docker;
@@ -83,14 +84,17 @@ internal sealed class DockerEngine(DockerHost host) : IDisposable
 
     public void Dispose() => _client.Dispose();
 
-    private static SocketsHttpHandler HandlerOf(DockerHost host) =>
-        host.SocketPath is not { } path
-            ? new SocketsHttpHandler { UseProxy = false }
-            : new SocketsHttpHandler
-            {
-                UseProxy = false,
-                ConnectCallback = (_, cancellationToken) => ConnectAsync(path, cancellationToken),
-            };
+    private static SocketsHttpHandler HandlerOf(DockerHost host)
+    {
+        var handler = TlsClient.Default.Handler();
+        handler.UseProxy = false;
+        if (host.SocketPath is { } path)
+        {
+            handler.ConnectCallback = (_, cancellationToken) => ConnectAsync(path, cancellationToken);
+        }
+
+        return handler;
+    }
 
     private static async ValueTask<Stream> ConnectAsync(string path, CancellationToken cancellationToken)
     {

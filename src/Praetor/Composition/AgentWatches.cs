@@ -1,7 +1,7 @@
-using System.Net.Security;
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
 using Praetor.Agent.Configuration;
+using Praetor.Certificates.Connections;
 using Praetor.Client;
 using Praetor.Client.Watches;
 using Praetor.Model.Watches;
@@ -19,18 +19,8 @@ internal sealed partial class AgentWatches(ILogger<AgentWatches> logger) : IDisp
     );
 
     // Handlers decide by themselves whom they trust, so there are two.
-    private readonly HttpMessageInvoker _network = new(new SocketsHttpHandler());
-    private readonly HttpMessageInvoker _trustingNetwork = new(
-        new SocketsHttpHandler
-        {
-#pragma warning disable CA5359 // What tls_skip_verify asks for.
-            SslOptions = new SslClientAuthenticationOptions
-            {
-                RemoteCertificateValidationCallback = static (_, _, _, _) => true,
-            },
-#pragma warning restore CA5359
-        }
-    );
+    private readonly HttpMessageInvoker _network = new(TlsClient.Default.Handler());
+    private readonly HttpMessageInvoker _trustingNetwork = new(new TlsClient { Trust = null }.Handler());
 
     /// <summary>Replaces the watches that run. From any thread; does not wait.</summary>
     public void Use(AgentConfig config) => _configs.Writer.TryWrite(config);

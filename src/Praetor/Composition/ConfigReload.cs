@@ -88,7 +88,7 @@ internal sealed partial class ConfigReload(
         TlsProfiles tls;
         try
         {
-            tls = TlsProfiles.Load(config.Tls);
+            tls = certificates.Load(config.Tls);
         }
         catch (TlsFileException unusable)
         {

@@ -2,6 +2,8 @@ using System.Net;
 using System.Net.Sockets;
 using Microsoft.Extensions.Logging;
 using Praetor.Agent.Configuration;
+using Praetor.Certificates.Connections;
+using Praetor.Foundation.Logging;
 using Praetor.Http.Endpoints;
 using Praetor.Http.Serving;
 using Praetor.Platform.Tls;
@@ -11,6 +13,9 @@ namespace Praetor.Composition;
 /// <summary>The agent's HTTP API, created from its configuration.</summary>
 internal static partial class HttpInterface
 {
+    // Anyone can fail a handshake, and must not fill the log.
+    private static readonly TimeSpan RefusalLogInterval = TimeSpan.FromSeconds(1);
+
     public static HttpServer Create(
         AgentConfig config,
         ApiAgent agent,
@@ -38,14 +43,19 @@ internal static partial class HttpInterface
         }
 
         var logger = loggers.CreateLogger<HttpServer>();
+        var refusals = new RateLimitedLog(TimeProvider.System, RefusalLogInterval);
         return new HttpsListeners
         {
             Addresses = [.. config.Addresses.Https.Select(EndPointOf)],
-            Tls = client =>
-                certificates.Current.Https.ServerOptions(
-                    protocols: null,
-                    reason => LogClientRefused(logger, client, reason)
-                ),
+            Tls = refused => certificates.Current.Https.ServerOptions(protocols: null, refused),
+            CertificateRequested = MissingCertificateAlert.Enable,
+            Refused = (client, reason) =>
+            {
+                if (refusals.IsDue(out var suppressed))
+                {
+                    LogClientRefused(logger, client, reason, suppressed);
+                }
+            },
             HandshakeTimeout = config.Limits.HttpsHandshakeTimeout.ToTimeSpan(),
         };
     }
@@ -73,7 +83,7 @@ internal static partial class HttpInterface
     [LoggerMessage(
         EventId = 12510,
         Level = LogLevel.Warning,
-        Message = "HTTPS client refused: from={Client} error={Reason}"
+        Message = "HTTPS client refused: from={Client} error={Reason} suppressed={Suppressed}"
     )]
-    private static partial void LogClientRefused(ILogger logger, EndPoint? client, string reason);
+    private static partial void LogClientRefused(ILogger logger, EndPoint? client, string reason, long suppressed);
 }

@@ -1,6 +1,5 @@
-using System.Net.Security;
 using System.Net.Sockets;
-using System.Security.Cryptography.X509Certificates;
+using Praetor.Certificates.Connections;
 using Praetor.Dns.Multicast;
 using Praetor.Foundation.Text;
 using Praetor.Platform.AutoJoin;
@@ -13,32 +12,12 @@ internal static class JoinDiscovery
     /// <exception cref="AutoJoinException">They cannot be found.</exception>
     public static async Task<IReadOnlyList<string>> FindAsync(string entry, CancellationToken cancellationToken)
     {
-        using var network = new HttpMessageInvoker(new SocketsHttpHandler());
+        using var network = Connect(TlsClient.Default);
         var seams = new AutoJoinSeams(network, Connect, Environment.GetEnvironmentVariable, TimeProvider.System);
         return await new JoinProviders(seams, ("mdns", new MulticastProvider())).FindAsync(entry, cancellationToken);
     }
 
-    private static HttpMessageInvoker Connect(KubernetesAccess access)
-    {
-        var tls = new SslClientAuthenticationOptions { ClientCertificates = [] };
-        if (access.Certificate is { } certificate)
-        {
-            tls.ClientCertificates.Add(certificate);
-        }
-
-        if (access.Authority.Count > 0)
-        {
-            tls.CertificateChainPolicy = new X509ChainPolicy
-            {
-                TrustMode = X509ChainTrustMode.CustomRootTrust,
-                // The authority of a cluster publishes no list of what it has revoked.
-                RevocationMode = X509RevocationMode.NoCheck,
-            };
-            tls.CertificateChainPolicy.CustomTrustStore.AddRange(access.Authority);
-        }
-
-        return new HttpMessageInvoker(new SocketsHttpHandler { SslOptions = tls });
-    }
+    private static HttpMessageInvoker Connect(TlsClient tls) => new(tls.Handler());
 
     /// <summary>Services in the local network: <c>provider=mdns service=_consul._tcp domain=local timeout=5s</c>.</summary>
     private sealed class MulticastProvider : IJoinProvider

@@ -88,7 +88,7 @@ internal sealed class NodeTelemetry : IDisposable
             .CreateObservableGauge(
                 "agent.tls.cert.expiry",
                 () =>
-                    certificates.Current.Rpc.ValidUntil is { } end
+                    certificates.Current.Rpc.Certificate?.ValidUntil is { } end
                         ? (end - TimeProvider.System.GetUtcNow()).TotalSeconds
                         : double.NaN,
                 "s",

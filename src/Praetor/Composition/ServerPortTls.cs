@@ -1,4 +1,5 @@
 using Praetor.Agent.Configuration;
+using Praetor.Certificates.Trust;
 using Praetor.Platform.Tls;
 using Praetor.Rpc.Port;
 
@@ -26,7 +27,7 @@ internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig n
             IsServer = connection =>
                 !settings.VerifiesIncoming
                 || !settings.VerifiesServerName
-                || TlsProfile.HasName(connection, ServerName(node.Datacenter)),
+                || CertificateTrust.HasName(connection, ServerName(node.Datacenter)),
             Connect = settings.HasAuthorities
                 ? (connection, datacenter, cancellationToken) =>
                     profile.ConnectAsync(connection, ServerName(datacenter), cancellationToken)

@@ -68,6 +68,19 @@ public sealed class TlsTests : IDisposable
     }
 
     [Fact]
+    public async Task An_agent_without_TLS_is_not_called_a_fault_of_a_certificate()
+    {
+        using var client = new ApiClient(new ClientSettings { Address = $"https://{_listener.LocalEndpoint}" });
+        var asking = client.Status.LeaderAsync(TestContext.Current.CancellationToken);
+        using var connection = await _listener.AcceptSocketAsync();
+        await connection.SendAsync("HTTP/1.1 400 Bad Request\r\n\r\n"u8.ToArray());
+
+        var refused = await Assert.ThrowsAsync<ApiException>(() => asking);
+
+        Assert.EndsWith("http: server gave HTTP response to HTTPS client", refused.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_missing_authority_file_is_named()
     {
         var settings = new ClientSettings

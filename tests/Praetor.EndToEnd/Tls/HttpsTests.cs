@@ -39,6 +39,38 @@ public sealed class HttpsTests
     }
 
     [Fact]
+    public async Task Refused_client_and_the_log_learn_the_reason()
+    {
+        using var files = await Certificates.CreateAsync();
+        await files.RunAsync("cert", "create", "-server");
+        var port = Port();
+        await using var agent = Agent(files, port, verifiesIncoming: true);
+        await agent.StartAsync();
+
+        Assert.Equal(
+            "Client sent an HTTP request to an HTTPS server.\n400",
+            await Program.RunAsync("curl", "--silent", "--write-out", "%{http_code}", $"http://127.0.0.1:{port}/")
+        );
+        foreach (
+            var (version, alert) in new[] { ("-tls1_3", "certificate required"), ("-tls1_2", "handshake failure") }
+        )
+        {
+            await using var client = Program.Start(
+                "openssl",
+                ["s_client", version, "-ign_eof", "-connect", $"127.0.0.1:{port}"]
+            );
+            await client.ExitedAsync(TimeSpan.FromSeconds(60));
+            Assert.Contains($"alert {alert}", client.Errors, StringComparison.Ordinal);
+        }
+
+        await Eventually.HoldsAsync(
+            "the refusal is logged",
+            () => Task.FromResult(agent.Process.Output),
+            static log => log.Contains("HTTPS client refused", StringComparison.Ordinal)
+        );
+    }
+
+    [Fact]
     public async Task The_command_line_shows_its_certificate_and_verifies_the_agents()
     {
         using var files = await Certificates.CreateAsync();

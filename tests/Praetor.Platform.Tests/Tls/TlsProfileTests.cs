@@ -33,7 +33,7 @@ public sealed class TlsProfileTests : IDisposable
 
         var (_, client) = await HandshakeAsync(_server.Settings, _client.Settings);
 
-        Assert.Contains($"not valid for {Name}", client, StringComparison.Ordinal);
+        Assert.Contains($"valid for client.dc1.consul, not {Name}", client, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -45,7 +45,7 @@ public sealed class TlsProfileTests : IDisposable
 
         var (server, _) = await HandshakeAsync(_server.Settings, _client.Settings);
 
-        Assert.Contains("the peer's certificate is not trusted", server, StringComparison.Ordinal);
+        Assert.Contains("certificate signed by unknown authority", server, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -57,7 +57,7 @@ public sealed class TlsProfileTests : IDisposable
         var anonymous = _client.Settings with { CertificateFile = "", KeyFile = "", VerifiesIncoming = false };
         var (server, _) = await HandshakeAsync(_server.Settings, anonymous);
 
-        Assert.Contains("did not provide a certificate", server, StringComparison.Ordinal);
+        Assert.Contains("didn't provide a certificate", server, StringComparison.Ordinal);
     }
 
     /// <summary>Go needs no self-signed root, and estates with an intermediate authority in ca_file rely on that.</summary>
@@ -81,7 +81,7 @@ public sealed class TlsProfileTests : IDisposable
 
         var (server, _) = await HandshakeAsync(_server.Settings, _client.Settings);
 
-        Assert.Contains("the peer's certificate is not trusted", server, StringComparison.Ordinal);
+        Assert.Contains("certificate signed by unknown authority", server, StringComparison.Ordinal);
     }
 
     /// <summary><c>X509Certificate.Equals</c> compares only the issuer's name and the serial number, which are public.</summary>
@@ -95,8 +95,8 @@ public sealed class TlsProfileTests : IDisposable
         var (server, _) = await HandshakeAsync(_server.Settings, _client.Settings);
         var (_, client) = await HandshakeAsync(_client.Settings, _server.Settings);
 
-        Assert.Contains("the peer's certificate is not trusted", server, StringComparison.Ordinal);
-        Assert.Contains("the peer's certificate is not trusted", client, StringComparison.Ordinal);
+        Assert.Contains("certificate signed by unknown authority", server, StringComparison.Ordinal);
+        Assert.Contains("certificate signed by unknown authority", client, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -35,6 +35,7 @@ public sealed class GrpcClient : IRemoteSubscriptions, IDisposable
     public GrpcClient(ServerDialer dialer, TimeSpan keepAlive, TimeSpan keepAliveTimeout, IMeterFactory? meters = null)
     {
         _metrics = new GrpcMetrics("client", meters);
+#pragma warning disable RS0030 // This handler does no handshake: its addresses are http, and the dialer adds TLS.
         _http = new HttpMessageInvoker(
             new SocketsHttpHandler
             {
@@ -50,6 +51,7 @@ public sealed class GrpcClient : IRemoteSubscriptions, IDisposable
                     DialAsync(dialer, _metrics, context, cancellationToken),
             }
         );
+#pragma warning restore RS0030
     }
 
     public void Dispose()

@@ -1,16 +1,21 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
-namespace Praetor.Platform.Tests.Tls;
+namespace Praetor.TestKit.Network;
 
 /// <summary>A certificate authority in memory.</summary>
-internal sealed class TestAuthority : IDisposable
+public sealed class TestAuthority : IDisposable
 {
+    private static readonly DateTimeOffset Start = DateTimeOffset.UtcNow;
+
     private readonly X509Certificate2 _certificate;
 
     private TestAuthority(X509Certificate2 certificate) => _certificate = certificate;
 
     public string Pem => _certificate.ExportCertificatePem();
+
+    /// <summary>When the certificates that it issues from now on are valid.</summary>
+    public (DateTimeOffset From, DateTimeOffset To) Validity { get; set; } = (Before(), After());
 
     /// <summary>One that signs itself.</summary>
     public static TestAuthority Root(string name = "CN=root")
@@ -28,15 +33,17 @@ internal sealed class TestAuthority : IDisposable
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest(name, key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, critical: true));
-        using var signed = request.Create(_certificate, Before(), After(), RandomNumberGenerator.GetBytes(8));
+        using var signed = request.Create(_certificate, Validity.From, Validity.To, RandomNumberGenerator.GetBytes(8));
         return new TestAuthority(signed.CopyWithPrivateKey(key));
     }
 
     /// <summary>A certificate for a DNS name with an ECDSA key, and the key, both in PEM form.</summary>
-    public (string Certificate, string Key) Issue(string name)
+    public (string Certificate, string Key) Issue(string name, params X509Extension[] extensions)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        return (Sign(new CertificateRequest("CN=x", key, HashAlgorithmName.SHA256), name), key.ExportECPrivateKeyPem());
+        var request = new CertificateRequest("CN=x", key, HashAlgorithmName.SHA256);
+        Array.ForEach(extensions, request.CertificateExtensions.Add);
+        return (Sign(request, name), key.ExportECPrivateKeyPem());
     }
 
     /// <summary>The same with the serial number of another authority's own certificate.</summary>
@@ -69,14 +76,14 @@ internal sealed class TestAuthority : IDisposable
         using var signed = request.Create(
             _certificate.SubjectName,
             X509SignatureGenerator.CreateForECDsa(issuer),
-            Before(),
-            After(),
+            Validity.From,
+            Validity.To,
             serial ?? RandomNumberGenerator.GetBytes(8)
         );
         return signed.ExportCertificatePem();
     }
 
-    private static DateTimeOffset Before() => DateTimeOffset.UtcNow.AddHours(-1);
+    private static DateTimeOffset Before() => Start.AddDays(-1000);
 
-    private static DateTimeOffset After() => DateTimeOffset.UtcNow.AddHours(1);
+    private static DateTimeOffset After() => Start.AddDays(1000);
 }

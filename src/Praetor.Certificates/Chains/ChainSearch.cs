@@ -1,0 +1,120 @@
+using System.Globalization;
+using System.Security.Cryptography;
+
+namespace Praetor.Certificates.Chains;
+
+/// <summary>
+/// One search for a valid chain from a peer's certificate to a trusted authority (RFC 5280, section 6). It is depth-first and tries every
+/// issuer, so an expired or cross-signed form of a certificate does not hide the valid one (RFC 4158, section 2.4).
+/// </summary>
+/// <remarks>
+/// 1. The peer's own certificate is valid now, and is for the host.
+/// 2. Each further certificate has signed the one before it, may do so, and is valid now. That includes the authority.
+/// 3. The chain ends at an authority, which need not be self-signed. The peer's own certificate may be one itself.
+/// 4. The whole chain permits the purpose and the names. This comes last, so that only constraints that an authority has signed cost time.
+/// </remarks>
+/// <param name="authorities">The trusted certificates.</param>
+/// <param name="sent">The further certificates that the peer has sent, in any order. None of them is trusted.</param>
+/// <param name="purpose">The extended key usage that is needed.</param>
+/// <param name="now">The time at which all certificates must be valid.</param>
+internal sealed class ChainSearch(
+    IReadOnlyList<ChainCertificate> authorities,
+    IReadOnlyList<ChainCertificate> sent,
+    Oid purpose,
+    DateTimeOffset now
+)
+{
+    // As in Go. A peer can send certificates that all sign each other; after so many signatures its chain is refused.
+    private const int SignaturesMax = 100;
+
+    private readonly List<ChainCertificate> _chain = [];
+    private int _signatures;
+
+    // Why the first chain was given up that had more than an issuer's name in common with a valid one.
+    private string? _fault;
+
+    /// <summary>Go's error text if there is no valid chain; null if there is one.</summary>
+    /// <param name="own">The certificate whose key the peer has.</param>
+    /// <param name="host">The host that it must be for; null for any.</param>
+    public string? FaultOf(ChainCertificate own, string? host)
+    {
+        if ((FaultOfItself(own) ?? (host is null ? null : HostNames.FaultOf(own, host))) is { } fault)
+        {
+            return fault;
+        }
+
+        _chain.Add(own);
+        var isTrusted = authorities.Any(own.IsSameAs) ? Holds(FaultOfChain()) : ReachesAuthority();
+        return isTrusted ? null : _fault ?? "certificate signed by unknown authority";
+    }
+
+    /// <summary>A time as in Go's error texts.</summary>
+    public static string TextOf(DateTimeOffset time) =>
+        time.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
+
+    private bool ReachesAuthority() =>
+        authorities.Any(issuer => ContinuesWith(issuer, isAuthority: true))
+        || sent.Any(issuer => ContinuesWith(issuer, isAuthority: false));
+
+    private bool ContinuesWith(ChainCertificate issuer, bool isAuthority)
+    {
+        var last = _chain[^1];
+        if (!last.NamesAsIssuer(issuer) || _chain.Exists(issuer.HasSubjectOf) || !IsSignedBy(last, issuer))
+        {
+            return false;
+        }
+
+        if (!Holds(FaultOfItself(issuer) ?? FaultOfIssuer(issuer, isAuthority)))
+        {
+            return false;
+        }
+
+        _chain.Add(issuer);
+        var isValid = isAuthority ? Holds(FaultOfChain()) : ReachesAuthority();
+        _chain.RemoveAt(_chain.Count - 1);
+        return isValid;
+    }
+
+    private bool IsSignedBy(ChainCertificate certificate, ChainCertificate issuer) =>
+        Holds(
+            ++_signatures > SignaturesMax ? "signature check attempts limit reached while verifying certificate chain"
+            : !certificate.Signature.IsSupported ? "cannot verify signature: insecure or unknown algorithm"
+            : null
+        ) && certificate.Signature.IsMadeWith(issuer.Key);
+
+    private string? FaultOfItself(ChainCertificate certificate)
+    {
+        const string Lapsed = "certificate has expired or is not yet valid: current time";
+        return certificate.HasUnknownCriticalExtension ? "unhandled critical extension"
+            : now < certificate.NotBefore ? $"{Lapsed} {TextOf(now)} is before {TextOf(certificate.NotBefore)}"
+            : now > certificate.NotAfter ? $"{Lapsed} {TextOf(now)} is after {TextOf(certificate.NotAfter)}"
+            : null;
+    }
+
+    private string? FaultOfIssuer(ChainCertificate issuer, bool isAuthority) =>
+        !issuer.MaySign(isAuthority) ? "certificate is not authorized to sign other certificates"
+        : _chain.Count - 1 > issuer.PathLengthMax ? "too many intermediates for path length constraint"
+        : null;
+
+    /// <summary>As in the Go of Consul 1.16, an issuer's constraints apply to the peer's names and to the issuer's own.</summary>
+    private string? FaultOfChain()
+    {
+        foreach (var issuer in _chain.Skip(1))
+        {
+            if (issuer.NameConstraints?.FaultOf([.. _chain[0].Names, .. issuer.Names]) is { } fault)
+            {
+                return $"a root or intermediate certificate is not authorized to sign for this name: {fault}";
+            }
+        }
+
+        return _chain.TrueForAll(certificate => certificate.Permits(purpose))
+            ? null
+            : "certificate specifies an incompatible key usage";
+    }
+
+    private bool Holds(string? fault)
+    {
+        _fault ??= fault;
+        return fault is null;
+    }
+}

@@ -1,0 +1,61 @@
+using System.Net.Security;
+using System.Security.Cryptography.X509Certificates;
+using Praetor.Certificates.Trust;
+
+namespace Praetor.Certificates.Connections;
+
+/// <summary>
+/// The side that opens TLS connections. A handshake with a server that is not trusted throws <see cref="UntrustedPeerException"/>, which an
+/// HTTP client wraps.
+/// </summary>
+public sealed record TlsClient
+{
+    /// <summary>Trusts the authorities of the machine, and shows no certificate.</summary>
+    public static TlsClient Default { get; } = new() { Trust = CertificateTrust.Machine };
+
+    /// <summary>The authorities of the servers; null accepts every server, where the operator has asked for that.</summary>
+    public required CertificateTrust? Trust { get; init; }
+
+    /// <summary>Whether a server's certificate must be for the host that is asked for.</summary>
+    public bool VerifiesHost { get; init; } = true;
+
+    /// <summary>Shown to servers that ask for one; null for none.</summary>
+    public OwnCertificate? Certificate { get; init; }
+
+    /// <summary>The options of a handshake. The caller may add versions, suites and protocols.</summary>
+    /// <param name="host">The server's name or address.</param>
+    public SslClientAuthenticationOptions Options(string? host) =>
+        new()
+        {
+            TargetHost = host,
+            ClientCertificateContext = Certificate?.Context,
+            // A resumed session has no intermediate certificates, and may have been verified with other authorities.
+            AllowTlsResume = false,
+            AllowRenegotiation = false,
+            CertificateChainPolicy = CertificateTrust.PolicyOf(Trust),
+            RemoteCertificateValidationCallback = (stream, certificate, chain, _) =>
+                Accepts((SslStream)stream, certificate as X509Certificate2, chain),
+        };
+
+    /// <summary>A handler for an HTTP client, which verifies each server for the host of the request.</summary>
+    public SocketsHttpHandler Handler() => new() { SslOptions = Options(host: null) };
+
+    // It throws instead of returning false, because the framework's own exception would not say why.
+    private bool Accepts(SslStream stream, X509Certificate2? certificate, X509Chain? chain)
+    {
+        if (Trust is null)
+        {
+            return true;
+        }
+
+        if (certificate is null || chain is null)
+        {
+            throw new UntrustedPeerException("tls: server didn't provide a certificate");
+        }
+
+        var host = VerifiesHost ? stream.TargetHostName : null;
+        return Trust.FaultOf(certificate, chain, CertificatePurpose.Server, host) is not { } fault
+            ? true
+            : throw new UntrustedPeerException(fault, certificate);
+    }
+}

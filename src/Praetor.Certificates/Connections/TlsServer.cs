@@ -1,0 +1,44 @@
+using System.Net.Security;
+using System.Security.Cryptography.X509Certificates;
+using Praetor.Certificates.Trust;
+
+namespace Praetor.Certificates.Connections;
+
+/// <summary>The side that accepts TLS connections.</summary>
+public sealed record TlsServer
+{
+    /// <summary>Shown to clients.</summary>
+    public required OwnCertificate Certificate { get; init; }
+
+    /// <summary>The authorities of the certificates that clients must show; null asks for none.</summary>
+    public required CertificateTrust? ClientTrust { get; init; }
+
+    /// <summary>The options of a handshake. The caller may add versions, suites and protocols.</summary>
+    /// <param name="refused">Called with the reason before the handshake with a client that is not trusted fails.</param>
+    public SslServerAuthenticationOptions Options(Action<UntrustedPeerException> refused) =>
+        new()
+        {
+            ServerCertificateContext = Certificate.Context,
+            ClientCertificateRequired = ClientTrust is not null,
+            // A resumed session has no intermediate certificates, and may have been verified with other authorities.
+            AllowTlsResume = false,
+            CertificateChainPolicy = CertificateTrust.PolicyOf(ClientTrust),
+            RemoteCertificateValidationCallback = (_, certificate, chain, _) =>
+            {
+                if (RefusalOf(certificate as X509Certificate2, chain) is not { } refusal)
+                {
+                    return true;
+                }
+
+                refused(refusal);
+                return false;
+            },
+        };
+
+    private UntrustedPeerException? RefusalOf(X509Certificate2? certificate, X509Chain? chain) =>
+        ClientTrust is null ? null
+        : certificate is null || chain is null ? new("tls: client didn't provide a certificate")
+        : ClientTrust.FaultOf(certificate, chain, CertificatePurpose.Client, host: null) is { } fault
+            ? new(fault, certificate)
+        : null;
+}

@@ -1,0 +1,29 @@
+using System.Security.Cryptography;
+
+namespace Praetor.Certificates.Pem;
+
+/// <summary>Finds certificates and keys in a PEM text (RFC 7468). Text between blocks, and blocks that are not base64, are skipped.</summary>
+internal static class PemBlocks
+{
+    /// <summary>The content of each certificate's block, in the order of the text.</summary>
+    public static IEnumerable<byte[]> Certificates(string pem) => Find(pem, static label => label == "CERTIFICATE");
+
+    /// <summary>The content of the first block of a private key, whatever form its label names; null if there is none.</summary>
+    public static byte[]? PrivateKey(string pem) =>
+        Find(pem, static label => label.EndsWith("PRIVATE KEY", StringComparison.Ordinal)).FirstOrDefault();
+
+    private static IEnumerable<byte[]> Find(string pem, Func<string, bool> isWanted)
+    {
+        for (
+            var rest = pem.AsMemory();
+            PemEncoding.TryFind(rest.Span, out var block);
+            rest = rest[block.Location.End..]
+        )
+        {
+            if (isWanted(rest[block.Label].ToString()))
+            {
+                yield return Convert.FromBase64String(rest[block.Base64Data].ToString());
+            }
+        }
+    }
+}

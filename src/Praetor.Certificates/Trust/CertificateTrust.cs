@@ -1,0 +1,137 @@
+using System.Net.Security;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Praetor.Certificates.Chains;
+using Praetor.Certificates.Pem;
+
+namespace Praetor.Certificates.Trust;
+
+/// <summary>
+/// A set of authorities, and the one place that decides whether a peer's certificate is trusted. It accepts what Go's <c>crypto/x509</c>
+/// accepts, never fetches an address from a certificate, and asks for no revocations: docs/internals/certificates.md. Immutable; from any
+/// thread.
+/// </summary>
+public sealed class CertificateTrust
+{
+    // A peer chooses the names that an error text repeats. A longer text is cut.
+    private const int FaultLengthMax = 600;
+
+    private readonly Lazy<List<ChainCertificate>> _authorities;
+
+    private CertificateTrust(Func<List<ChainCertificate>> authorities) => _authorities = new(authorities);
+
+    /// <summary>The authorities of this machine. They are read when the first certificate is verified.</summary>
+    public static CertificateTrust Machine { get; } = new(MachineAuthorities);
+
+    /// <summary>The authorities; for <see cref="Machine"/> this reads them.</summary>
+    internal IReadOnlyList<ChainCertificate> Authorities => _authorities.Value;
+
+    // Windows adds authorities when they are first needed, and like macOS it has a list of those that it distrusts. Go asks these systems too.
+    private bool AsksSystem => this == Machine && !OperatingSystem.IsLinux();
+
+    /// <summary>Trusts the certificates in a PEM text, which need not be self-signed.</summary>
+    /// <param name="pem">The text. Blocks of other kinds are ignored.</param>
+    /// <param name="skipped">Called with the reason for each certificate that is damaged. As in Go, the others are used.</param>
+    /// <returns>Null if the text has no certificate that can be used.</returns>
+    public static CertificateTrust? FromPem(string pem, Action<string>? skipped = null)
+    {
+        var authorities = new List<ChainCertificate>();
+        foreach (var (number, encoded) in PemBlocks.Certificates(pem).Index())
+        {
+            try
+            {
+                using var certificate = X509CertificateLoader.LoadCertificate(encoded);
+                authorities.Add(new ChainCertificate(certificate));
+            }
+            catch (CryptographicException damaged)
+            {
+                skipped?.Invoke($"certificate {number + 1}: {damaged.Message}");
+            }
+        }
+
+        return authorities.Count > 0 ? new CertificateTrust(() => authorities) : null;
+    }
+
+    /// <summary>Trusts the authorities of all these sets.</summary>
+    internal static CertificateTrust Union(IReadOnlyList<CertificateTrust> sets) =>
+        new(() => [.. sets.SelectMany(static set => set.Authorities)]);
+
+    /// <summary>Whether the certificate of a connection's peer is for a host. It says nothing about who has signed it.</summary>
+    public static bool HasName(SslStream connection, string host) =>
+        connection.RemoteCertificate is X509Certificate2 certificate
+        && HostNames.FaultOf(new ChainCertificate(certificate), host) is null;
+
+    /// <summary>Why a peer is not trusted, as Go's error text that begins with <c>x509:</c>; null if it is trusted.</summary>
+    /// <param name="own">The certificate whose key the peer has.</param>
+    /// <param name="sent">The further certificates that it has sent.</param>
+    /// <param name="purpose">One of <see cref="CertificatePurpose"/>.</param>
+    /// <param name="host">The DNS name or IP address that the certificate must be for; null for any.</param>
+    /// <param name="now">The time at which the certificates must be valid.</param>
+    public string? FaultOf(
+        X509Certificate2 own,
+        IEnumerable<X509Certificate2> sent,
+        Oid purpose,
+        string? host,
+        DateTimeOffset now
+    )
+    {
+        try
+        {
+            var search = new ChainSearch(
+                Authorities,
+                [.. sent.Select(static it => new ChainCertificate(it))],
+                purpose,
+                now
+            );
+            return ErrorOf(search.FaultOf(new ChainCertificate(own), host));
+        }
+        catch (CryptographicException malformed)
+        {
+            return ErrorOf(malformed.Message);
+        }
+    }
+
+    /// <summary>A text that a peer has chosen, made fit for one line of a log.</summary>
+    internal static string Printable(string text) =>
+        string.Concat(text.Take(FaultLengthMax).Select(static letter => char.IsControl(letter) ? '?' : letter));
+
+    /// <summary>
+    /// What a handshake needs, whether it verifies the peer or not. <see cref="SslStream"/> always builds a chain of its own, which
+    /// collects the certificates that the peer has sent. Without a policy it would fetch issuers from the addresses in them.
+    /// </summary>
+    internal static X509ChainPolicy PolicyOf(CertificateTrust? trust) =>
+        new()
+        {
+            TrustMode = trust is { AsksSystem: true } ? X509ChainTrustMode.System : X509ChainTrustMode.CustomRootTrust,
+            RevocationMode = X509RevocationMode.NoCheck,
+            DisableCertificateDownloads = true,
+        };
+
+    /// <summary>The same as the other overload, for what a handshake with <see cref="PolicyOf"/> hands to its callback.</summary>
+    internal string? FaultOf(X509Certificate2 own, X509Chain chain, Oid purpose, string? host)
+    {
+        var now = TimeProvider.System.GetUtcNow();
+        if (!AsksSystem)
+        {
+            return FaultOf(own, chain.ChainPolicy.ExtraStore, purpose, host, now);
+        }
+
+        return chain is { ChainStatus: [], ChainElements: [.., var root] }
+            ? new CertificateTrust(() => [new ChainCertificate(root.Certificate)]).FaultOf(
+                own,
+                chain.ChainElements.Select(static element => element.Certificate),
+                purpose,
+                host,
+                now
+            )
+            : ErrorOf($"certificate is not trusted: {chain.ChainStatus.FirstOrDefault().StatusInformation}");
+    }
+
+    private static string? ErrorOf(string? fault) => fault is null ? null : $"x509: {Printable(fault)}";
+
+    private static List<ChainCertificate> MachineAuthorities()
+    {
+        using var store = new X509Store(StoreName.Root, StoreLocation.LocalMachine, OpenFlags.ReadOnly);
+        return [.. FromPem(store.Certificates.ExportCertificatePems())?.Authorities ?? []];
+    }
+}

@@ -1,0 +1,133 @@
+using System.IO.Pipelines;
+using System.Net.Security;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.AspNetCore.Server.Kestrel.Https;
+
+namespace Praetor.Http.Serving;
+
+/// <summary>
+/// Surrounds Kestrel's handshake of one connection, so that the client and the operator learn why it fails: Kestrel only closes the
+/// connection. It is the connection's output, because the first write is the only sign that the client's first message has been read.
+/// </summary>
+internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https) : PipeWriter
+{
+    // Go's answer.
+    private static readonly byte[] PlainRefusal =
+        "HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n"u8.ToArray();
+
+    // Until the first write, if the client must show a certificate.
+    private SslStream? _requesting;
+
+    // What to report if the connection ends now; null for nothing.
+    private string? _fault;
+
+    /// <summary>Makes a listener speak TLS.</summary>
+    public static void AddTo(ListenOptions listen, HttpsListeners https)
+    {
+        listen.Use(serve => connection => ServeAsync(connection, serve, https));
+        listen.UseHttps(
+            new TlsHandshakeCallbackOptions
+            {
+                HandshakeTimeout = https.HandshakeTimeout,
+                OnConnection = client => ValueTask.FromResult(Of(client.Connection).Begin(client.SslStream)),
+            }
+        );
+        listen.Use(serve =>
+            connection =>
+            {
+                Of(connection)._fault = null;
+                return serve(connection);
+            }
+        );
+    }
+
+    public override ValueTask<FlushResult> WriteAsync(
+        ReadOnlyMemory<byte> source,
+        CancellationToken cancellationToken = default
+    )
+    {
+        if (_requesting is { } tls)
+        {
+            _requesting = null;
+            https.CertificateRequested(tls);
+        }
+
+        return output.WriteAsync(source, cancellationToken);
+    }
+
+    public override Memory<byte> GetMemory(int sizeHint = 0) => output.GetMemory(sizeHint);
+
+    public override Span<byte> GetSpan(int sizeHint = 0) => output.GetSpan(sizeHint);
+
+    public override void Advance(int bytes) => output.Advance(bytes);
+
+    public override ValueTask<FlushResult> FlushAsync(CancellationToken cancellationToken = default) =>
+        output.FlushAsync(cancellationToken);
+
+    public override void CancelPendingFlush() => output.CancelPendingFlush();
+
+    public override void Complete(Exception? exception = null) => output.Complete(exception);
+
+    private static HttpsHandshake Of(ConnectionContext connection) =>
+        connection.Features.GetRequiredFeature<HttpsHandshake>();
+
+    private static async Task ServeAsync(ConnectionContext connection, ConnectionDelegate serve, HttpsListeners https)
+    {
+        var transport = connection.Transport;
+        if (await FirstByteAsync(transport.Input, https.HandshakeTimeout) is not { } first)
+        {
+            return;
+        }
+
+        // A method of HTTP. No record of TLS begins with a letter.
+        if (char.IsAsciiLetterUpper((char)first))
+        {
+            await transport.Output.WriteAsync(PlainRefusal);
+            https.Refused(connection.RemoteEndPoint, "the client sent an HTTP request to an HTTPS server");
+            return;
+        }
+
+        var handshake = new HttpsHandshake(transport.Output, https);
+        connection.Features.Set(handshake);
+        connection.Transport = new DuplexPipe(transport.Input, handshake);
+        await serve(connection);
+        if (handshake._fault is { } fault)
+        {
+            https.Refused(connection.RemoteEndPoint, fault);
+        }
+    }
+
+    /// <summary>Leaves the byte in the input. Null if the client closes the connection or sends nothing in time.</summary>
+    private static async ValueTask<byte?> FirstByteAsync(PipeReader input, TimeSpan timeout)
+    {
+        using var deadline = new CancellationTokenSource(timeout);
+        try
+        {
+            var read = await input.ReadAsync(deadline.Token);
+            byte? first = read.Buffer.FirstSpan is [var it, ..] ? it : null;
+            input.AdvanceTo(read.Buffer.Start);
+            return first;
+        }
+        catch (Exception ended) when (ended is OperationCanceledException or IOException)
+        {
+            // Such a client has asked for nothing: load balancers test ports like this.
+            return null;
+        }
+    }
+
+    private SslServerAuthenticationOptions Begin(SslStream tls)
+    {
+        var options = https.Tls(reason => _fault = reason);
+        if (options.ClientCertificateRequired)
+        {
+            _requesting = tls;
+            _fault =
+                "the handshake ended early: the client has no certificate, does not trust ours, or has other versions of TLS";
+        }
+
+        return options;
+    }
+}

@@ -1,0 +1,86 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Praetor.Certificates.Pem;
+using Praetor.Certificates.Trust;
+using Praetor.TestKit.Network;
+using Xunit;
+
+namespace Praetor.Certificates.Tests.Pem;
+
+/// <summary>The files that Go reads can be read.</summary>
+public sealed class PemFileTests : IDisposable
+{
+    private readonly TestAuthority _root = TestAuthority.Root();
+    private readonly string _folder = Directory.CreateTempSubdirectory("praetor-pem-").FullName;
+
+    [Theory]
+    [InlineData("PRIVATE KEY")]
+    [InlineData("EC PRIVATE KEY")]
+    [InlineData("RSA PRIVATE KEY")]
+    [InlineData("ECDSA PRIVATE KEY")]
+    public void Key_is_read_in_each_form_whatever_its_label_says(string label)
+    {
+        using var curve = ECDsa.Create();
+        using var rsa = RSA.Create();
+        var (withCurve, withRsa) = (_root.Issue("a"), _root.IssueRsa("a"));
+        curve.ImportFromPem(withCurve.Key);
+        rsa.ImportFromPem(withRsa.Key);
+
+        foreach (
+            var (certificate, key) in new[]
+            {
+                (withCurve.Certificate, curve.ExportECPrivateKey()),
+                (withCurve.Certificate, curve.ExportPkcs8PrivateKey()),
+                (withRsa.Certificate, rsa.ExportRSAPrivateKey()),
+                (withRsa.Certificate, rsa.ExportPkcs8PrivateKey()),
+            }
+        )
+        {
+            using var pair = KeyPair.FromPem(certificate, $"{certificate}\n{PemEncoding.WriteString(label, key)}");
+            Assert.True(pair.HasPrivateKey);
+        }
+    }
+
+    [Fact]
+    public void Key_of_another_certificate_is_refused()
+    {
+        var certificate = _root.Issue("a").Certificate;
+
+        Assert.ThrowsAny<CryptographicException>(() => KeyPair.FromPem(certificate, _root.Issue("a").Key));
+        Assert.ThrowsAny<CryptographicException>(() => KeyPair.FromPem(certificate, _root.IssueRsa("a").Key));
+    }
+
+    [Fact]
+    public void Damaged_certificate_in_a_bundle_is_skipped_and_reported()
+    {
+        var skipped = new List<string>();
+        using var leaf = X509Certificate2.CreateFromPem(_root.Issue("a").Certificate);
+
+        var trust = AuthorityFiles.TrustOf(
+            ["ca.pem"],
+            _ => $"{PemEncoding.WriteString("CERTIFICATE", [1, 2, 3])}\n{_root.Pem}",
+            skipped.Add
+        );
+
+        Assert.Null(trust.FaultOf(leaf, [], CertificatePurpose.Server, "a", DateTimeOffset.UtcNow));
+        Assert.StartsWith("ca.pem: certificate 1: ", Assert.Single(skipped), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Path_of_authorities_is_a_file_or_a_tree_whose_links_to_folders_are_not_followed()
+    {
+        var below = Path.Combine(Directory.CreateDirectory(Path.Combine(_folder, "..2026")).FullName, "ca.pem");
+        File.WriteAllText(below, _root.Pem);
+        Directory.CreateSymbolicLink(Path.Combine(_folder, "..data"), _folder);
+        var link = File.CreateSymbolicLink(Path.Combine(_folder, "ca.pem"), below).FullName;
+
+        Assert.Equal([below, link], AuthorityFiles.Under(_folder));
+        Assert.Equal([below], AuthorityFiles.Under(below));
+    }
+
+    public void Dispose()
+    {
+        _root.Dispose();
+        Directory.Delete(_folder, recursive: true);
+    }
+}

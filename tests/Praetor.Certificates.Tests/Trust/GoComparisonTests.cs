@@ -1,0 +1,133 @@
+using System.Net.Security;
+using System.Security.Authentication;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Praetor.Certificates.Connections;
+using Praetor.Certificates.Trust;
+using Praetor.TestKit.Network;
+using Xunit;
+
+namespace Praetor.Certificates.Tests.Trust;
+
+/// <summary>
+/// Goal: we accept the chains that Go's crypto/x509 accepts, and refuse the others. Method: Go generates chains with look-alikes, expired
+/// and cross-signed issuers, constraints, key usages and odd names, and gives its verdict on each.
+/// </summary>
+public sealed class GoComparisonTests
+{
+    private static readonly int Scale = Environment.GetEnvironmentVariable("PRAETOR_TESTS") == "full" ? 15 : 1;
+
+    [Fact]
+    public async Task Verdicts_are_those_of_Go()
+    {
+        var chains = await GoChain.GenerateAsync(seed: 1, count: 2_000 * Scale);
+
+        AssertSame(chains, [.. chains.AsParallel().AsOrdered().Select(FaultOf)]);
+    }
+
+    [Fact]
+    public async Task First_and_second_handshake_have_the_verdict_of_Go()
+    {
+        var chains = await GoChain.GenerateAsync(seed: 2, count: 200 * Scale);
+        var (usable, faults) = (new List<GoChain>(), new List<string?>());
+        foreach (var chain in chains)
+        {
+            if (await FaultsOfHandshakesAsync(chain) is [var first, var second])
+            {
+                usable.AddRange(chain, chain);
+                faults.AddRange(first, second);
+            }
+        }
+
+        Assert.InRange(usable.Count / 2, chains.Count / 2, chains.Count);
+        AssertSame(usable, faults);
+    }
+
+    private static void AssertSame(List<GoChain> chains, List<string?> faults)
+    {
+        var different = chains.Zip(faults).Where(static it => (it.First.Error == "") != (it.Second is null)).ToList();
+        Assert.True(
+            different.Count == 0,
+            $"{different.Count} differ:\n{string.Join('\n', different.Select(static it => $"Go: {it.First.Error}; we: {it.Second}"))}\n{different.FirstOrDefault()}"
+        );
+        // Both verdicts are common, or the comparison would say little.
+        Assert.InRange(faults.Count(static fault => fault is null), faults.Count / 5, faults.Count * 4 / 5);
+    }
+
+    private static string? FaultOf(GoChain chain)
+    {
+        var sent = new X509Certificate2Collection();
+        sent.ImportFromPem(chain.Certificates);
+        var purpose = chain.IsServer ? CertificatePurpose.Server : CertificatePurpose.Client;
+        return CertificateTrust.FromPem(chain.Authorities) is { } trust
+            ? trust.FaultOf(sent[0], sent.Skip(1), purpose, chain.Host == "" ? null : chain.Host, DateTimeOffset.UtcNow)
+            : "no authority";
+    }
+
+    /// <summary>Null if an agent would not start with these files, or OpenSSL would not send them.</summary>
+    private static async Task<string?[]?> FaultsOfHandshakesAsync(GoChain chain)
+    {
+        if (CertificateTrust.FromPem(chain.Authorities) is not { } trust || OwnOf(chain) is not { } own)
+        {
+            return null;
+        }
+
+        var server = new TlsServer { Certificate = own, ClientTrust = chain.IsServer ? null : trust };
+        var client = new TlsClient
+        {
+            Trust = chain.IsServer ? trust : null,
+            VerifiesHost = chain.Host != "",
+            Certificate = chain.IsServer ? null : own,
+        };
+        return
+        [
+            await FaultOfHandshakeAsync(server, client, chain.Host),
+            await FaultOfHandshakeAsync(server, client, chain.Host),
+        ];
+    }
+
+    private static OwnCertificate? OwnOf(GoChain chain)
+    {
+        try
+        {
+            var own = OwnCertificate.FromPem(chain.Certificates, chain.Key);
+            return own.Chain.TrueForAll(static it => it.Signature.IsSupported) ? own : null;
+        }
+        catch (CryptographicException)
+        {
+            Assert.NotEqual("", chain.Error);
+            return null;
+        }
+    }
+
+    private static async Task<string?> FaultOfHandshakeAsync(TlsServer server, TlsClient client, string host)
+    {
+        var (serverEnd, clientEnd) = DuplexStream.Connect();
+        var (accepting, connecting) = (new SslStream(serverEnd), new SslStream(clientEnd));
+        var faults = await Task.WhenAll(
+            SideAsync(accepting, accepting.AuthenticateAsServerAsync(server.Options(static _ => { }))),
+            SideAsync(
+                connecting,
+                connecting.AuthenticateAsClientAsync(client.Options(host == "" ? "any.consul" : host))
+            )
+        );
+        return faults[0] ?? faults[1];
+    }
+
+    /// <summary>Sends a byte both ways, so that a client would get a ticket to resume its session with.</summary>
+    private static async Task<string?> SideAsync(SslStream tls, Task handshake)
+    {
+        await using var closed = tls;
+        try
+        {
+            await handshake;
+            await tls.WriteAsync(new byte[1]);
+            await tls.ReadExactlyAsync(new byte[1]);
+            return null;
+        }
+        catch (Exception failure) when (failure is AuthenticationException or IOException)
+        {
+            return failure.GetBaseException().Message;
+        }
+    }
+}
