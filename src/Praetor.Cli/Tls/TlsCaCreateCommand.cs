@@ -1,3 +1,4 @@
+using Praetor.Certificates.Issuing;
 using Praetor.Cli.Running;
 using Praetor.Client;
 using Praetor.Foundation.Flags;

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Praetor.Certificates.Issuing;
 using Praetor.Cli.Running;
 using Praetor.Client;
 using Praetor.Foundation.Flags;

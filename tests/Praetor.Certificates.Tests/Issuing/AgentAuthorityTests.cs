@@ -1,8 +1,8 @@
 using System.Security.Cryptography.X509Certificates;
-using Praetor.Cli.Tls;
+using Praetor.Certificates.Issuing;
 using Xunit;
 
-namespace Praetor.Cli.Tests.Tls;
+namespace Praetor.Certificates.Tests.Issuing;
 
 /// <summary>The certificates that <c>tls ca create</c> and <c>tls cert create</c> make.</summary>
 public sealed class AgentAuthorityTests

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Security.Cryptography;
 
-namespace Praetor.Cli.Tls;
+namespace Praetor.Certificates.Issuing;
 
 /// <summary>The properties of a new certificate authority.</summary>
-internal sealed record AuthorityOptions
+public sealed record AuthorityOptions
 {
     /// <summary>How long it is valid.</summary>
     public required int Days { get; init; }
@@ -20,7 +20,7 @@ internal sealed record AuthorityOptions
 }
 
 /// <summary>The properties of a new certificate for an agent or a user.</summary>
-internal sealed record CertificateOptions
+public sealed record CertificateOptions
 {
     /// <summary>How long it is valid.</summary>
     public required int Days { get; init; }

@@ -4,13 +4,13 @@ using System.Numerics;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
-namespace Praetor.Cli.Tls;
+namespace Praetor.Certificates.Issuing;
 
 /// <summary>
 /// The certificate authority of a cluster's agents. It exists only in files that an operator keeps: no agent has its key.
 /// </summary>
 /// <param name="certificate">Its certificate with the private key.</param>
-internal sealed class AgentAuthority(X509Certificate2 certificate) : IDisposable
+public sealed class AgentAuthority(X509Certificate2 certificate) : IDisposable
 {
     private const int SerialBytes = 16;
 
