@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Numerics;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Praetor.Certificates.Chains;
 
 namespace Praetor.Certificates.Issuing;
 
@@ -13,10 +14,6 @@ namespace Praetor.Certificates.Issuing;
 public sealed class AgentAuthority(X509Certificate2 certificate) : IDisposable
 {
     private const int SerialBytes = 16;
-
-    // Kinds of a GeneralName: RFC 5280, section 4.2.1.6.
-    private const int DnsNameTag = 2;
-    private const int UriTag = 6;
 
     /// <summary>The authority's own certificate, with the private key.</summary>
     public X509Certificate2 Certificate => certificate;
@@ -38,7 +35,11 @@ public sealed class AgentAuthority(X509Certificate2 certificate) : IDisposable
             )
         );
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, critical: true));
-        request.CertificateExtensions.Add(KeyIdentifierOf(request.PublicKey));
+        var identifier = KeyIdentifierOf(request.PublicKey);
+        request.CertificateExtensions.Add(identifier);
+        request.CertificateExtensions.Add(
+            X509AuthorityKeyIdentifierExtension.CreateFromSubjectKeyIdentifier(identifier)
+        );
         if (options.PermittedNames.Count > 0)
         {
             request.CertificateExtensions.Add(PermittedNames(options.PermittedNames));
@@ -152,7 +153,7 @@ public sealed class AgentAuthority(X509Certificate2 certificate) : IDisposable
             {
                 using (writer.PushSequence())
                 {
-                    WriteGeneralName(writer, DnsNameTag, name);
+                    WriteGeneralName(writer, NameKind.Dns, name);
                 }
             }
         }
@@ -166,12 +167,16 @@ public sealed class AgentAuthority(X509Certificate2 certificate) : IDisposable
         var writer = new AsnWriter(AsnEncodingRules.DER);
         using (writer.PushSequence())
         {
-            WriteGeneralName(writer, UriTag, uri);
+            WriteGeneralName(writer, NameKind.Uri, uri);
         }
 
         return new X509Extension("2.5.29.17", writer.Encode(), critical: false);
     }
 
-    private static void WriteGeneralName(AsnWriter writer, int tag, string name) =>
-        writer.WriteCharacterString(UniversalTagNumber.IA5String, name, new Asn1Tag(TagClass.ContextSpecific, tag));
+    private static void WriteGeneralName(AsnWriter writer, NameKind kind, string name) =>
+        writer.WriteCharacterString(
+            UniversalTagNumber.IA5String,
+            name,
+            new Asn1Tag(TagClass.ContextSpecific, (int)kind)
+        );
 }

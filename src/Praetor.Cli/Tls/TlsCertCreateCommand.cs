@@ -1,7 +1,8 @@
 using System.Net;
 using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
 using Praetor.Certificates.Issuing;
+using Praetor.Certificates.Pem;
+using Praetor.Certificates.Trust;
 using Praetor.Cli.Running;
 using Praetor.Client;
 using Praetor.Foundation.Flags;
@@ -21,9 +22,6 @@ internal sealed class TlsCertCreateCommand : Command
 
     // Bounds the search for a free number in a folder.
     private const int FilesMax = 10_000;
-
-    private static readonly Oid ServerPurpose = new("1.3.6.1.5.5.7.3.1");
-    private static readonly Oid ClientPurpose = new("1.3.6.1.5.5.7.3.2");
 
     private readonly GoFlag<string> _authority;
     private readonly GoFlag<string> _authorityKey;
@@ -81,6 +79,11 @@ internal sealed class TlsCertCreateCommand : Command
 
     private int Create(CommandContext context)
     {
+        if (_authority.Value.Length == 0 || _authorityKey.Value.Length == 0)
+        {
+            return Fail(context, $"Please provide the {(_authority.Value.Length == 0 ? "ca" : "key")}");
+        }
+
         if (new[] { _forServer, _forClient, _forUser }.Count(static flag => flag.Value) != 1)
         {
             return Fail(context, "Please provide either -server, -client, or -cli");
@@ -130,7 +133,7 @@ internal sealed class TlsCertCreateCommand : Command
         context.Output.WriteLine($"==> Using {authorityPath} and {keyPath}");
         try
         {
-            using var authority = new AgentAuthority(X509Certificate2.CreateFromPem(authorityPem, keyPem));
+            using var authority = new AgentAuthority(KeyPair.FromPem(authorityPem, keyPem));
             using var certificate = authority.Issue(OptionsOf(addresses), context.Clock.GetUtcNow());
             files.Write(certificate);
         }
@@ -165,8 +168,8 @@ internal sealed class TlsCertCreateCommand : Command
             DnsNames = [.. _names.Value, .. ofNode, name, "localhost"],
             Addresses = _forUser.Value ? addresses : [.. addresses, IPAddress.Loopback],
             Purposes =
-                _forServer.Value ? [ServerPurpose, ClientPurpose]
-                : _forClient.Value ? [ClientPurpose, ServerPurpose]
+                _forServer.Value ? [CertificatePurpose.Server, CertificatePurpose.Client]
+                : _forClient.Value ? [CertificatePurpose.Client, CertificatePurpose.Server]
                 : [],
         };
     }

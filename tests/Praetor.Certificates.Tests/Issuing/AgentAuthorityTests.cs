@@ -18,6 +18,7 @@ public sealed class AgentAuthorityTests
             "^C=US, O=HashiCorp Inc., L=San Francisco, S=CA, STREET=101 Second Street, (PostalCode|OID.2.5.4.17)=94105, CN=Consul Agent CA [0-9]+$",
             authority.Certificate.SubjectName.Decode(X500DistinguishedNameFlags.None)
         );
+        Assert.Single(authority.Certificate.Extensions.OfType<X509AuthorityKeyIdentifierExtension>());
     }
 
     [Fact]
