@@ -1,3 +1,4 @@
+using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.State.Tables;
@@ -21,7 +22,7 @@ public sealed partial class StateTransaction
             names.AddRange(service.Text("Name"u8) is var name && name == Wildcard ? TypicalServices() : [name]);
         }
 
-        return [.. names.Distinct(StringComparer.OrdinalIgnoreCase)];
+        return [.. names.Distinct(NameCase.Comparer)];
     }
 
     private SortedSet<string> TypicalServices()

@@ -100,8 +100,7 @@ public sealed partial class StateTransaction
         return WriteOutcome.Done;
     }
 
-    private static bool SameName(string left, string right) =>
-        left == right || string.Equals(left.ToLowerInvariant(), right.ToLowerInvariant(), StringComparison.Ordinal);
+    private static bool SameName(string left, string right) => NameCase.Same(left, right);
 
     private Node? NodeByName(string peer, string name) => Schema.Nodes.Find(_store, Keys.Of(peer, name));
 

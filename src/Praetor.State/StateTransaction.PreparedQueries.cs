@@ -1,3 +1,4 @@
+using Praetor.Foundation.Text;
 using Praetor.Model.PreparedQueries;
 using Praetor.State.PreparedQueries;
 using Praetor.State.Tables;
@@ -70,8 +71,7 @@ public sealed partial class StateTransaction
                 ? $"name '{query.Name}' aliases an existing query ID"
             : null;
 
-        bool IsOther(PreparedQuery? found) =>
-            found is not null && !string.Equals(found.ID, query.ID, StringComparison.OrdinalIgnoreCase);
+        bool IsOther(PreparedQuery? found) => found is not null && !NameCase.Same(found.ID, query.ID);
     }
 
     private void DeletePreparedQueriesOfSession(string session)

@@ -66,6 +66,18 @@ public sealed partial class RepositoryRules
     }
 
     [Fact]
+    public void Names_are_compared_without_case_in_one_way()
+    {
+        var wrong =
+            from line in Repository.Lines("src", ".cs")
+            where DecidesAboutNames().IsMatch(line.Place) && !ReadsKeywords().IsMatch(line.Place)
+            where OtherCasing().IsMatch(line.Line)
+            select $"{line.Place}: use NameCase, so that rights, agent and state mean the same record";
+
+        Assert.Empty(wrong);
+    }
+
+    [Fact]
     public void Links_in_the_docs_lead_somewhere()
     {
         var wrong =
@@ -126,6 +138,16 @@ public sealed partial class RepositoryRules
 
     [GeneratedRegex(@"ProjectReference Include=""\.\./Praetor\.([A-Za-z]+)/")]
     private static partial Regex ProjectReference();
+
+    [GeneratedRegex(@"^src/Praetor\.(Acl|Agent|Model|Server|State|Http/Acl|Http/Endpoints)/")]
+    private static partial Regex DecidesAboutNames();
+
+    // These compare the keywords of files and of other protocols, which have rules of their own.
+    [GeneratedRegex(@"Agent/Configuration/|Model/ConfigEntries/|Server/Acl/Login/|/PolicyParser\.cs")]
+    private static partial Regex ReadsKeywords();
+
+    [GeneratedRegex(@"IgnoreCase|\.To(Lower|Upper)")]
+    private static partial Regex OtherCasing();
 
     [GeneratedRegex(@"EventId = (\d+)")]
     private static partial Regex EventId();

@@ -24,9 +24,7 @@ public static class AuthorizationQuestions
         var answers = new List<AclAuthorization>();
         foreach (var question in questions)
         {
-            var isPrefix =
-                question.Resource == "key"
-                && question.Access.Equals("write-prefix", StringComparison.OrdinalIgnoreCase);
+            var isPrefix = question.Resource == "key" && NameCase.Same(question.Access, "write-prefix");
             if (!Parse(isPrefix ? question with { Access = "write" } : question).TryGet(out var asked, out var error))
             {
                 return error;
@@ -57,7 +55,7 @@ public static class AuthorizationQuestions
         }
 
         return
-            AclNames.AccessOf(question.Access.ToLowerInvariant()) is { } access
+            AclNames.AccessOf(NameCase.Lower(question.Access)) is { } access
             && (access != AclAccess.List || resource == AclResource.Key)
             ? (resource, access)
             : RpcError.Invalid($"Invalid access level for {resource.Name} resource: {question.Access}");

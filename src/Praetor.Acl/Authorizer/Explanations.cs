@@ -45,7 +45,7 @@ public static class Explanations
         new()
         {
             Rule = TextOf(rule),
-            Level = rule.Level.ToString().ToLowerInvariant(),
+            Level = NameCase.Lower(rule.Level.ToString()),
             Source = source.Kind,
             SourceID = source.Id,
             SourceName = source.Name,

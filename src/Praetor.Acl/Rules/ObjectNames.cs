@@ -1,3 +1,5 @@
+using Praetor.Foundation.Text;
+
 namespace Praetor.Acl.Rules;
 
 /// <summary>Which names policies, roles and identities may have.</summary>
@@ -20,7 +22,7 @@ public static class ObjectNames
     /// <summary>Why a policy cannot have the name; null if it can.</summary>
     public static string? PolicyFault(string name) =>
         name.Length is 0 or > PolicyLengthMax ? $"Length must be greater than 0 and less than {PolicyLengthMax}"
-        : name[0] == '/' || name.StartsWith("builtin/", StringComparison.OrdinalIgnoreCase)
+        : name[0] == '/' || NameCase.Lower(name).StartsWith("builtin/", StringComparison.Ordinal)
             ? "Names cannot be prefixed with '/' or 'builtin/'"
         : !name.Split('/', 2).All(part => part.All(IsPlain))
             ? "Only alphanumeric characters, a single '/', '-' and '_' are allowed"

@@ -60,7 +60,14 @@ internal static class CatalogComparison
         {
             if (!(facts.IsServer && unknown.ID == ServerServiceId))
             {
-                result = result.With(new ServiceEntry { Service = unknown, IsDeleted = true });
+                result = result.With(
+                    new ServiceEntry
+                    {
+                        Service = unknown,
+                        IsDeleted = true,
+                        Source = EntrySource.Catalog,
+                    }
+                );
             }
         }
 
@@ -80,7 +87,14 @@ internal static class CatalogComparison
         {
             if (unknown.CheckID != SerfHealth)
             {
-                result = result.With(new CheckEntry { Check = unknown, IsDeleted = true });
+                result = result.With(
+                    new CheckEntry
+                    {
+                        Check = unknown,
+                        IsDeleted = true,
+                        Source = EntrySource.Catalog,
+                    }
+                );
             }
         }
 

@@ -116,20 +116,29 @@ internal sealed partial class CatalogWriter(
             SyncStep.Register register => (
                 await link.CallAsync(ServerMethods.CatalogRegister, register.Request, cancellationToken)
             ).Error,
-            SyncStep.RemoveService remove => await RemoveAsync(remove.Request, cancellationToken),
-            SyncStep.RemoveCheck remove => await RemoveAsync(remove.Request, cancellationToken),
+            SyncStep.RemoveService remove => await RemoveAsync(remove.Request, remove.SecondToken, cancellationToken),
+            SyncStep.RemoveCheck remove => await RemoveAsync(remove.Request, remove.SecondToken, cancellationToken),
             _ => throw new Foundation.InvariantException($"no step is a {step.GetType().Name}"),
         };
 
-    /// <summary>The token of a service is often deleted together with the service; the agent's own token then removes it.</summary>
-    private async ValueTask<RpcError?> RemoveAsync(DeregisterRequest request, CancellationToken cancellationToken)
+    private async ValueTask<RpcError?> RemoveAsync(
+        DeregisterRequest request,
+        string secondToken,
+        CancellationToken cancellationToken
+    )
     {
         var error = (await link.CallAsync(ServerMethods.CatalogDeregister, request, cancellationToken)).Error;
-        var own = tokens().OwnToken;
-        if (error?.Kind == RpcErrorKind.PermissionDenied && request.Token != own)
+        if (error?.Kind == RpcErrorKind.PermissionDenied && request.Token != secondToken)
         {
             error = (
-                await link.CallAsync(ServerMethods.CatalogDeregister, request with { Token = own }, cancellationToken)
+                await link.CallAsync(
+                    ServerMethods.CatalogDeregister,
+                    request with
+                    {
+                        Token = secondToken,
+                    },
+                    cancellationToken
+                )
             ).Error;
         }
 

@@ -1,4 +1,5 @@
 using Praetor.Agent.Local;
+using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 
 namespace Praetor.Agent.AntiEntropy;
@@ -54,35 +55,59 @@ internal static class SyncPlan
         };
 
     private static SyncStep? StepOf(ServiceEntry entry, LocalView view, NodeFacts facts, SyncTokens tokens) =>
-        entry.IsDeleted
-            ? new SyncStep.RemoveService(
-                new DeregisterRequest
-                {
-                    Datacenter = facts.Datacenter,
-                    Node = facts.Name,
-                    ServiceID = entry.Service.ID,
-                    Token = TokenToRemove(entry.Token, tokens),
-                },
-                entry
-            )
+        entry.IsDeleted ? RemoveService(view, facts, tokens, entry)
         : entry.IsInSync || entry.AwaitsCentralConfig ? null
         : RegisterService(view, facts, tokens, entry);
 
     private static SyncStep? StepOf(CheckEntry entry, LocalView view, NodeFacts facts, SyncTokens tokens) =>
-        entry.IsDeleted
-            ? new SyncStep.RemoveCheck(
-                new DeregisterRequest
-                {
-                    Datacenter = facts.Datacenter,
-                    Node = facts.Name,
-                    CheckID = entry.Check.CheckID,
-                    Token = TokenToRemove(entry.Token, tokens),
-                },
-                entry
-            )
+        entry.IsDeleted ? RemoveCheck(view, facts, tokens, entry)
         // The check's request would contain its service.
         : entry.IsInSync || view.Service(entry.Check.ServiceID) is { AwaitsCentralConfig: true } ? null
         : RegisterCheck(view, facts, tokens, entry);
+
+    private static SyncStep.RemoveService RemoveService(
+        LocalView view,
+        NodeFacts facts,
+        SyncTokens tokens,
+        ServiceEntry entry
+    )
+    {
+        var id = entry.Service.ID;
+        var (first, second) = TokensToRemove(
+            id,
+            entry.Token,
+            entry.Source,
+            view.LiveServices.Select(static it => it.Service.ID),
+            tokens
+        );
+        return new(Removal(facts, first) with { ServiceID = id }, entry, second);
+    }
+
+    private static SyncStep.RemoveCheck RemoveCheck(
+        LocalView view,
+        NodeFacts facts,
+        SyncTokens tokens,
+        CheckEntry entry
+    )
+    {
+        var id = entry.Check.CheckID;
+        var (first, second) = TokensToRemove(
+            id,
+            entry.Token,
+            entry.Source,
+            view.LiveChecks.Select(static it => it.Check.CheckID),
+            tokens
+        );
+        return new(Removal(facts, first) with { CheckID = id }, entry, second);
+    }
+
+    private static DeregisterRequest Removal(NodeFacts facts, string token) =>
+        new()
+        {
+            Datacenter = facts.Datacenter,
+            Node = facts.Name,
+            Token = token,
+        };
 
     private static SyncStep.Register RegisterService(
         LocalView view,
@@ -153,5 +178,23 @@ internal static class SyncPlan
             _ => request with { Checks = [.. checks.Select(static entry => entry.Check)] },
         };
 
-    private static string TokenToRemove(string token, SyncTokens tokens) => token.Length > 0 ? token : tokens.OwnToken;
+    /// <summary>
+    /// The token of a service is often deleted together with the service; the agent's own token then removes it. Not so for a client's entry
+    /// whose ID differs only in case from that of a live one: the catalog has one record for both, which may be the other's.
+    /// </summary>
+    private static (string First, string Second) TokensToRemove(
+        string id,
+        string token,
+        EntrySource source,
+        IEnumerable<string> liveIds,
+        SyncTokens tokens
+    )
+    {
+        var isShared = tokens.AreEnforced && source == EntrySource.Api && liveIds.Contains(id, NameCase.Comparer);
+        var first =
+            token.Length > 0 ? token
+            : isShared ? tokens.Default
+            : tokens.OwnToken;
+        return (first, isShared ? first : tokens.OwnToken);
+    }
 }

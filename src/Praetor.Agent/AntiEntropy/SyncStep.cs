@@ -15,9 +15,9 @@ internal abstract record SyncStep
     public sealed record Register(RegisterRequest Request, ServiceEntry? Service, IReadOnlyList<CheckEntry> Checks)
         : SyncStep;
 
-    /// <summary>Removes a service.</summary>
-    public sealed record RemoveService(DeregisterRequest Request, ServiceEntry Service) : SyncStep;
+    /// <summary>Removes a service. A denied request is repeated with <paramref name="SecondToken"/>, if that is another one.</summary>
+    public sealed record RemoveService(DeregisterRequest Request, ServiceEntry Service, string SecondToken) : SyncStep;
 
-    /// <summary>Removes a check.</summary>
-    public sealed record RemoveCheck(DeregisterRequest Request, CheckEntry Check) : SyncStep;
+    /// <summary>Removes a check, likewise.</summary>
+    public sealed record RemoveCheck(DeregisterRequest Request, CheckEntry Check, string SecondToken) : SyncStep;
 }

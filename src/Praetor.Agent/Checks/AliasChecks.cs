@@ -1,5 +1,6 @@
 using Praetor.Agent.Local;
 using Praetor.Agent.Loops;
+using Praetor.Foundation.Text;
 using Praetor.Model.Services;
 
 namespace Praetor.Agent.Checks;
@@ -92,7 +93,7 @@ internal sealed class AliasChecks(
         IsRemote(entry) ? RemoteResultOf(entry) ?? new ProbeResult(entry.Check.Status, entry.Check.Output) : null;
 
     private bool IsRemote(CheckEntry entry) =>
-        TypeOf(entry).AliasNode is { Length: > 0 } name && !name.Equals(nodeName, StringComparison.OrdinalIgnoreCase);
+        TypeOf(entry).AliasNode is { Length: > 0 } name && !NameCase.Same(name, nodeName);
 
     private RemoteNode NodeOf(CheckEntry entry) => new(TypeOf(entry).AliasNode, tokenOf(entry));
 

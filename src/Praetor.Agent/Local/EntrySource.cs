@@ -8,4 +8,7 @@ public enum EntrySource
 
     /// <summary>A client of the API; kept on disk.</summary>
     Api,
+
+    /// <summary>Only the catalog has it; the entry stands for its removal.</summary>
+    Catalog,
 }

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Text;
 using Praetor.Gossip.Serf;
 using Praetor.Model.Membership;
 
@@ -23,7 +24,7 @@ internal sealed class LanAdmission(string datacenter, string nodeName, string no
     /// </summary>
     public string? Refuse(IReadOnlyList<SerfMember> members)
     {
-        var names = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
+        var names = new Dictionary<string, string>(NameCase.Comparer);
         foreach (var member in members)
         {
             if (RefuseId(member, names) is { } conflict)
@@ -51,7 +52,7 @@ internal sealed class LanAdmission(string datacenter, string nodeName, string no
             return null;
         }
 
-        if (string.Equals(id, nodeId, StringComparison.OrdinalIgnoreCase) && member.Name != nodeName)
+        if (NameCase.Same(id, nodeId) && member.Name != nodeName)
         {
             return $"Member '{member.Name}' has conflicting node ID '{id}' with this agent's ID";
         }

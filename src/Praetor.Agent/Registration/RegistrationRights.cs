@@ -1,6 +1,7 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Agent.AntiEntropy;
 using Praetor.Agent.Local;
+using Praetor.Foundation.Text;
 using Praetor.Model.Rpc;
 using Praetor.Model.Services;
 
@@ -58,10 +59,10 @@ public readonly struct RegistrationRights(Authorizer rights, LocalView view, str
     /// </summary>
     private RpcError? DenialOfReplacingService(string id)
     {
-        var denial = IsSame(id, CatalogComparison.ServerServiceId)
+        var denial = NameCase.Same(id, CatalogComparison.ServerServiceId)
             ? rights.RequireServiceWrite(CatalogComparison.ServerServiceId)
             : null;
-        foreach (var replaced in view.LiveServices.Where(it => IsSame(it.Service.ID, id)))
+        foreach (var replaced in view.LiveServices.Where(it => NameCase.Same(it.Service.ID, id)))
         {
             denial ??= rights.RequireServiceWrite(replaced.Service.Service);
         }
@@ -72,18 +73,16 @@ public readonly struct RegistrationRights(Authorizer rights, LocalView view, str
     private RpcError? DenialOfReplacingCheck(string id)
     {
         var denial =
-            IsSame(id, CatalogComparison.SerfHealth) || IsSame(id, Maintenance.NodeCheckId)
+            NameCase.Same(id, CatalogComparison.SerfHealth) || NameCase.Same(id, Maintenance.NodeCheckId)
                 ? rights.RequireNodeWrite(node)
                 : null;
-        foreach (var replaced in view.LiveChecks.Where(it => IsSame(it.Check.CheckID, id)))
+        foreach (var replaced in view.LiveChecks.Where(it => NameCase.Same(it.Check.CheckID, id)))
         {
             denial ??= rights.RequireWrite(replaced.Check);
         }
 
         return denial;
     }
-
-    private static bool IsSame(string left, string right) => left.Equals(right, StringComparison.OrdinalIgnoreCase);
 
     private static RegistrationFault? Denied(RpcError? denial) =>
         denial is null ? null : new(RegistrationFaultKind.Denied, denial.Text);

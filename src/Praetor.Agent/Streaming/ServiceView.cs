@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Loops;
+using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
@@ -12,8 +13,8 @@ internal readonly record struct ViewKey(string Datacenter, string Peer, string S
     public static ViewKey Of(ServiceSpecificRequest request) =>
         new(
             request.Datacenter,
-            request.PeerName.ToLowerInvariant(),
-            request.ServiceName.ToLowerInvariant(),
+            NameCase.Lower(request.PeerName),
+            NameCase.Lower(request.ServiceName),
             request.Connect,
             request.Token
         );

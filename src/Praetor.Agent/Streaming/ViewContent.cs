@@ -1,3 +1,4 @@
+using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.Subscriptions;
@@ -87,6 +88,6 @@ internal sealed class ViewContent
     private readonly record struct InstanceKey(string Node, string Id)
     {
         public static InstanceKey Of(CheckServiceNode instance) =>
-            new((instance.Node?.Name ?? "").ToLowerInvariant(), (instance.Service?.ID ?? "").ToLowerInvariant());
+            new(NameCase.Lower(instance.Node?.Name ?? ""), NameCase.Lower(instance.Service?.ID ?? ""));
     }
 }

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Text;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Catalog;
@@ -59,7 +60,7 @@ public static class InstanceFilter
 
     /// <summary>Whether a tag is among those of an instance, ignoring case.</summary>
     public static bool HasTag(IReadOnlyList<string>? tags, string wanted) =>
-        tags?.Contains(wanted, StringComparer.OrdinalIgnoreCase) ?? false;
+        tags?.Contains(wanted, NameCase.Comparer) ?? false;
 
     /// <summary>Whether metadata has all of the wanted pairs.</summary>
     public static bool HasMeta(

@@ -18,8 +18,7 @@ internal sealed class DefaultChain(DiscoveryChainRequest request, ServiceDefault
     private static readonly GoDuration ConnectTimeoutDefault = GoDuration.FromSeconds(5);
     private static readonly string[] RoutingKinds = ["service-router", "service-splitter", "service-resolver"];
 
-    private string ConfiguredProtocol =>
-        FirstOf(service.Protocol, proxies.Normalize().Protocol, "tcp").ToLowerInvariant();
+    private string ConfiguredProtocol => NameCase.Lower(FirstOf(service.Protocol, proxies.Normalize().Protocol, "tcp"));
 
     private string Protocol => FirstOf(request.OverrideProtocol, ConfiguredProtocol);
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
@@ -207,7 +208,7 @@ internal sealed partial class MemberReconciler(
     }
 
     private static HashSet<string> Names(ImmutableArray<SerfMember> members) =>
-        new(members.Select(static member => member.Name), StringComparer.OrdinalIgnoreCase);
+        new(members.Select(static member => member.Name), NameCase.Comparer);
 
     [LoggerMessage(
         EventId = 5121,

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Praetor.Foundation.Text;
 using Praetor.Gossip.Serf;
 using Praetor.Model.Catalog;
 using Praetor.Model.Membership;
@@ -47,7 +48,7 @@ internal static class MemberRegistration
     public static RegisterRequest? Replaced(StateView snapshot, SerfMember member, string datacenter) =>
         member.Tags.GetValueOrDefault("id", "") is { Length: > 0 } id
         && snapshot.Node(null, member.Name).Value is { ID.Length: > 0 } node
-        && !string.Equals(node.ID, id, StringComparison.OrdinalIgnoreCase)
+        && !NameCase.Same(node.ID, id)
         && SerfHealthOf(snapshot, node.Name) is not (null or HealthStatus.Critical)
             ? Critical(member, datacenter) with
             {

@@ -79,7 +79,5 @@ internal sealed class CatalogWriteMethods(Proposals proposals, StateStore store)
         return null;
     }
 
-    private bool IsKnown(string node, string service) =>
-        store.View().NodeServices(null, node).Value?.Services is { } services
-        && services.Keys.Any(id => string.Equals(id, service, StringComparison.OrdinalIgnoreCase));
+    private bool IsKnown(string node, string service) => store.View().FindService(node, service) is not null;
 }

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Subscriptions;
 using Praetor.State;
@@ -10,8 +11,8 @@ internal readonly record struct FeedSubject
     public FeedSubject(bool isConnect, string peer, string service)
     {
         IsConnect = isConnect;
-        Peer = peer.ToLowerInvariant();
-        Service = service.ToLowerInvariant();
+        Peer = NameCase.Lower(peer);
+        Service = NameCase.Lower(service);
     }
 
     /// <summary>Whether the instances that take the service's mesh traffic are meant, instead of its own.</summary>

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Text;
+using Praetor.Foundation.Text;
 
 namespace Praetor.State.Tables;
 
@@ -36,7 +37,7 @@ internal ref struct KeyWriter(Span<byte> buffer)
             if (letter is <= (char)Escape or > '\x7f')
             {
                 // Rare, and several times as slow.
-                Text(text.ToLowerInvariant());
+                Text(NameCase.Lower(text));
                 return;
             }
 

@@ -1,4 +1,5 @@
 using Praetor.Foundation.Bytes;
+using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Sessions;
 
@@ -30,5 +31,5 @@ internal static class SessionChecks
         (session.Checks ?? [])
             .Concat(session.NodeChecks ?? [])
             .Concat((session.ServiceChecks ?? []).Select(check => check.ID))
-            .Distinct(StringComparer.OrdinalIgnoreCase);
+            .Distinct(NameCase.Comparer);
 }

@@ -1,4 +1,5 @@
 using System.Text;
+using Praetor.Foundation.Text;
 using Praetor.Model.PreparedQueries;
 
 namespace Praetor.State.Tables;
@@ -55,5 +56,5 @@ internal static partial class Schema
     );
 
     /// <summary>A name as the key that those of longer names begin with: nothing marks its end.</summary>
-    public static byte[] NamePrefix(string name) => Encoding.UTF8.GetBytes(name.ToLowerInvariant());
+    public static byte[] NamePrefix(string name) => Encoding.UTF8.GetBytes(NameCase.Lower(name));
 }

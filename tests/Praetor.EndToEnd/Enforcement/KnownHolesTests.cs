@@ -262,6 +262,12 @@ public sealed class KnownHolesTests(GuardedEstate estate)
     )]
     [InlineData("PUT /v1/agent/service/register", "{'Name':'mine','ID':'Consul'}", "service", "consul")]
     [InlineData("PUT /v1/agent/check/register", "{'Name':'open','TTL':'1h'}", "service", "shop")]
+    [InlineData(
+        "PUT /v1/agent/service/register",
+        "{'Name':'mine','Check':{'CheckID':'_node_ma\u0130ntenance','TTL':'1h'}}",
+        "node",
+        "alpha"
+    )]
     public async Task Record_is_not_changed_by_its_ID_or_by_another_case_of_its_name(
         string call,
         string body,

@@ -38,7 +38,7 @@ internal static class AclLinks
         };
 
     public static bool Has(IReadOnlyList<AclLink>? links, string id) =>
-        (links ?? []).Any(link => string.Equals(link.ID, id, StringComparison.OrdinalIgnoreCase));
+        (links ?? []).Any(link => NameCase.Same(link.ID, id));
 
     /// <summary>The roles of a token that exist.</summary>
     public static AclRole[] RolesOf(AclToken token, StateView view) =>

@@ -1,4 +1,5 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Rpc;
 using Praetor.Server.Methods;
@@ -67,7 +68,7 @@ internal static class AclSteps
 
     /// <summary>The objects with the IDs, as far as they exist. Each comes once, so that a reply is no larger than its table.</summary>
     public static T[] Existing<T>(IEnumerable<string>? ids, Func<string, T?> find)
-        where T : class => [.. (ids ?? []).Distinct(StringComparer.OrdinalIgnoreCase).Select(find).OfType<T>()];
+        where T : class => [.. (ids ?? []).Distinct(NameCase.Comparer).Select(find).OfType<T>()];
 
     private static RpcError? Refuse(Caller caller, AclAccess access, string? fault) =>
         caller.Rights.Require(AclResource.Acl, access) ?? (fault is null ? null : RpcError.Invalid(fault));

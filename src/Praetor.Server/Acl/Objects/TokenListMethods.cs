@@ -1,6 +1,7 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Rules;
 using Praetor.Foundation.Ids;
+using Praetor.Foundation.Text;
 using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
@@ -86,13 +87,8 @@ internal sealed class TokenListMethods(BlockingQuery queries, ServerSettings set
         {
             { Policy.Length: > 0 } => AclLinks.Has(token.Policies, request.Policy),
             { Role.Length: > 0 } => AclLinks.Has(token.Roles, request.Role),
-            { AuthMethod.Length: > 0 } => string.Equals(
-                token.AuthMethod,
-                request.AuthMethod,
-                StringComparison.OrdinalIgnoreCase
-            ),
-            { ServiceName.Length: > 0 } => ServicesOf(token)
-                .Contains(request.ServiceName, StringComparer.OrdinalIgnoreCase),
+            { AuthMethod.Length: > 0 } => NameCase.Same(token.AuthMethod, request.AuthMethod),
+            { ServiceName.Length: > 0 } => ServicesOf(token).Contains(request.ServiceName, NameCase.Comparer),
             _ => true,
         };
 

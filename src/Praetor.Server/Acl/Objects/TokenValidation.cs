@@ -95,9 +95,7 @@ internal static class TokenValidation
 
     // Logs and errors name the accessor.
     private static string? RefuseEqualIds(AclToken token) =>
-        token.SecretID.Equals(token.AccessorID, StringComparison.OrdinalIgnoreCase)
-            ? "Invalid Token: SecretID must differ from AccessorID"
-            : null;
+        NameCase.Same(token.SecretID, token.AccessorID) ? "Invalid Token: SecretID must differ from AccessorID" : null;
 
     private static string? RefuseTtl(AclToken token) =>
         token.ExpirationTtl < GoDuration.Zero ? $"Token Expiration TTL '{token.ExpirationTtl}' should be > 0"

@@ -2,6 +2,7 @@ using Praetor.Acl.Authorizer;
 using Praetor.Acl.Rules;
 using Praetor.Acl.Tokens;
 using Praetor.Foundation.Ids;
+using Praetor.Foundation.Text;
 using Praetor.Model.Acl;
 using Praetor.Model.Rpc;
 using Praetor.Server.Acl.Objects;
@@ -208,8 +209,6 @@ internal sealed class TokenReadMethods(
             return new RpcError(RpcErrorKind.PermissionDenied, WellKnownErrors.AclNotFound);
         }
 
-        return (ids ?? []).Except(linked(token, view), StringComparer.OrdinalIgnoreCase).Any()
-            ? RpcError.PermissionDenied
-            : null;
+        return (ids ?? []).Except(linked(token, view), NameCase.Comparer).Any() ? RpcError.PermissionDenied : null;
     }
 }

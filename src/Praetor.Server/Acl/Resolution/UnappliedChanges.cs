@@ -1,5 +1,6 @@
 using Praetor.Consensus.Driver;
 using Praetor.Consensus.Log;
+using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Acl;
 using Praetor.Server.Acl.Objects;
@@ -28,7 +29,7 @@ internal sealed class UnappliedChanges(RaftNode raft, ServerSettings settings)
             return;
         }
 
-        var changed = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
+        var changed = new HashSet<string>(NameCase.Comparer);
         foreach (var entry in raft.UnappliedEntries())
         {
             // An entry with extensions is a part of a command, and cannot be decoded alone.

@@ -1,0 +1,69 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Text;
+
+namespace Praetor.Foundation.Text;
+
+/// <summary>
+/// The one way in which names are compared without regard to case: of nodes, services, checks, tags, peers, queries and the IDs of records.
+/// It is Go's <c>strings.ToLower</c> in Consul 1.16, by which Consul's state store finds records.
+/// </summary>
+/// <remarks>
+/// <c>OrdinalIgnoreCase</c> compares upper case, and so takes the Kelvin sign (U+212A) and <c>k</c> for different. Rights that compared so
+/// would protect another record than the one that the state changes.
+/// </remarks>
+public static class NameCase
+{
+    /// <summary>For sets and dictionaries of names.</summary>
+    public static IEqualityComparer<string?> Comparer { get; } = new ByLowerCase();
+
+    /// <summary>The form that all spellings of a name have in common.</summary>
+    public static string Lower(string name) =>
+        Ascii.IsValid(name) ? name.ToLowerInvariant() : string.Create(name.Length, name, WriteLower);
+
+    /// <summary>Whether two names are spellings of one. Does not allocate.</summary>
+    public static bool Same(string? left, string? right)
+    {
+        if (left is null || right is null || left.Length != right.Length)
+        {
+            return left == right;
+        }
+
+        var others = right.EnumerateRunes();
+        foreach (var rune in left.EnumerateRunes())
+        {
+            if (!others.MoveNext() || (rune != others.Current && Lower(rune) != Lower(others.Current)))
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+
+    // Both cases of a letter have the same length in UTF-16.
+    private static void WriteLower(Span<char> lower, string name)
+    {
+        foreach (var rune in name.EnumerateRunes())
+        {
+            lower = lower[Lower(rune).EncodeToUtf16(lower)..];
+        }
+    }
+
+    private static Rune Lower(Rune rune) =>
+        rune.Value switch
+        {
+            // .NET leaves the capital I with a dot as it is.
+            0x130 => new Rune('i'),
+            // Capitals that are newer than Unicode 13, which Consul 1.16 has. All servers of a group must find the same record.
+            0x1c89 or 0x2c2f or 0xa7c0 or (>= 0xa7cb and <= 0xa7dc) => rune,
+            (>= 0x10570 and <= 0x10595) or (>= 0x10d50 and <= 0x10d65) => rune,
+            _ => Rune.ToLowerInvariant(rune),
+        };
+
+    private sealed class ByLowerCase : IEqualityComparer<string?>
+    {
+        public bool Equals(string? x, string? y) => Same(x, y);
+
+        public int GetHashCode([DisallowNull] string? name) => Lower(name).GetHashCode(StringComparison.Ordinal);
+    }
+}
