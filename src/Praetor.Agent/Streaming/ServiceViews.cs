@@ -42,16 +42,27 @@ public sealed class ServiceViews(
     public Task RunAsync(CancellationToken stopping) => _following.RunAsync(stopping);
 
     /// <summary>Answers a query when the index is above the client's, or when its wait is over.</summary>
-    public async ValueTask<RpcResult<IndexedCheckServiceNodes>> WaitAsync(
+    public ValueTask<RpcResult<IndexedCheckServiceNodes>> WaitAsync(
         ServiceSpecificRequest request,
+        CancellationToken cancellationToken
+    ) =>
+        !RecordFilter.TryRead<CheckServiceNode>(request.Filter, cancellationToken, out var filter, out var error)
+            ? ValueTask.FromResult<RpcResult<IndexedCheckServiceNodes>>(RpcError.Invalid(error.Message))
+        // It would be kept during the wait. A server keeps only its text.
+        : filter.IsCostly ? link.CallAsync(ServerMethods.HealthServiceNodes, request, cancellationToken)
+        : WaitAsync(request, filter, cancellationToken);
+
+    /// <summary>Answers every query with what is there: the agent is about to stop.</summary>
+    public void EndWaits() => _leaving.Cancel();
+
+    public void Dispose() => _leaving.Dispose();
+
+    private async ValueTask<RpcResult<IndexedCheckServiceNodes>> WaitAsync(
+        ServiceSpecificRequest request,
+        RecordFilter<CheckServiceNode> filter,
         CancellationToken cancellationToken
     )
     {
-        if (!RecordFilter.TryRead<CheckServiceNode>(request.Filter, cancellationToken, out var filter, out var error))
-        {
-            return RpcError.Invalid(error.Message);
-        }
-
         if (Enter(ViewKey.Of(request)) is not { } view)
         {
             return await link.CallAsync(ServerMethods.HealthServiceNodes, request, cancellationToken);
@@ -84,11 +95,6 @@ public sealed class ServiceViews(
                 ConsistencyLevel = request.ConsistencyLevel,
             };
     }
-
-    /// <summary>Answers every query with what is there: the agent is about to stop.</summary>
-    public void EndWaits() => _leaving.Cancel();
-
-    public void Dispose() => _leaving.Dispose();
 
     private async Task RunAsync(ServiceView view, CancellationToken stopping)
     {

@@ -24,6 +24,9 @@ public sealed class FilterBinding
 
     internal string? Fault { get; private set; }
 
+    /// <summary>What the regular expressions cost to read. Together they may cost as much as one.</summary>
+    internal int PatternWork { get; private set; }
+
     internal FilterOperator Operator => _comparison.Operator;
 
     internal string Value => _comparison.Value;
@@ -69,6 +72,7 @@ public sealed class FilterBinding
     /// <summary>Reads the value as a regular expression.</summary>
     internal bool TryReadPattern([NotNullWhen(true)] out GoPattern? pattern)
     {
+        Cancellation.ThrowIfCancellationRequested();
         if (!GoPattern.TryRead(Value, out pattern, out var error))
         {
             Refuse($"Failed to compile regular expression {GoQuote.Quote(Value)}: {error}");
@@ -76,12 +80,14 @@ public sealed class FilterBinding
         }
 
         _patternSize += pattern.Size;
-        if (_patternSize > PatternSizeMax)
+        PatternWork += pattern.Work;
+        if (_patternSize > PatternSizeMax || PatternWork > Re2Cursor.WorkMax)
         {
             Refuse("the regular expressions are too large together");
+            return false;
         }
 
-        return _patternSize <= PatternSizeMax;
+        return true;
     }
 
     /// <summary>The selector as far as it was passed.</summary>

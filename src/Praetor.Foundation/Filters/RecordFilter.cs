@@ -53,9 +53,15 @@ public static class RecordFilter
         {
             cancellationToken.ThrowIfCancellationRequested();
             return matches(record);
-        });
+        })
+        {
+            IsCostly = Math.Max(text.Length, binding.PatternWork) > CostlyFilters.CheapMax,
+        };
         return true;
     }
+
+    /// <summary>A filter that matches no record.</summary>
+    public static RecordFilter<T> None<T>() => new(static _ => false);
 
     private static Func<T, bool>? Bind<T>(FilterExpression expression, FilterBinding binding)
         where T : IFilterRecord<T>
@@ -107,6 +113,9 @@ public sealed class RecordFilter<T>
     /// <summary>Whether there is no expression.</summary>
     public bool MatchesAll => _matches is null;
 
+    /// <summary>Whether it must be applied in a turn of <see cref="CostlyFilters"/>, and not be kept while a request waits.</summary>
+    public bool IsCostly { get; internal init; }
+
     /// <summary>
     /// Await this before applying a client's filter. The HTTP port and the server port read on, and so notice that the client has
     /// disconnected, only after the request has given up its thread once. Without an expression it does nothing.
@@ -125,4 +134,16 @@ public sealed class RecordFilter<T>
     /// <summary>The records that match, in their order.</summary>
     public IReadOnlyList<T> Apply(IReadOnlyList<T> records) =>
         _matches is null ? records : [.. records.Where(_matches)];
+
+    /// <summary>The same for a client's filter: it yields to the connection first, or waits for its turn.</summary>
+    public async ValueTask<IReadOnlyList<T>> ApplyAsync(IReadOnlyList<T> records, CancellationToken cancellationToken)
+    {
+        if (IsCostly)
+        {
+            return await CostlyFilters.RunAsync(() => ValueTask.FromResult(Apply(records)), cancellationToken);
+        }
+
+        await YieldToConnectionAsync();
+        return Apply(records);
+    }
 }

@@ -16,6 +16,9 @@ public sealed class GoPattern
     /// <summary>How many steps it has. The time of a search is at most this times the length of the text.</summary>
     internal int Size => _program.Size;
 
+    /// <summary>What it cost to read, see <see cref="Re2Cursor.WorkMax"/>.</summary>
+    internal int Work => _program.Work;
+
     /// <summary>The expression, or why it is none.</summary>
     public static bool TryRead(string text, [NotNullWhen(true)] out GoPattern? pattern, out string error)
     {

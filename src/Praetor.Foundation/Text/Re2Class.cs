@@ -61,7 +61,7 @@ internal static class Re2Class
         }
 
         cursor.At += 2;
-        return Members(set, char.IsAsciiLetterUpper(letter), fold);
+        return Members(cursor, set, char.IsAsciiLetterUpper(letter), fold);
     }
 
     private static RuneSet? ReadNamed(Re2Cursor cursor, bool fold)
@@ -76,6 +76,7 @@ internal static class Re2Class
         var end = cursor.Text.IndexOf(":]", from + 2, StringComparison.Ordinal);
         if (end < 0)
         {
+            cursor.Spend(cursor.Text.Length - from);
             return null;
         }
 
@@ -88,7 +89,7 @@ internal static class Re2Class
             return RuneSet.Of([]);
         }
 
-        return Members(set, negated, fold);
+        return Members(cursor, set, negated, fold);
     }
 
     private static RuneSet ReadUnicode(Re2Cursor cursor, bool fold)
@@ -122,7 +123,7 @@ internal static class Re2Class
             return RuneSet.Of([]);
         }
 
-        return Members(set, negated, fold);
+        return Members(cursor, set, negated, fold);
     }
 
     private static RuneSet ReadRange(Re2Cursor cursor, bool fold, int classFrom)
@@ -141,7 +142,7 @@ internal static class Re2Class
             }
         }
 
-        return Members(RuneSet.Of([(first, last)]), negated: false, fold);
+        return Members(cursor, RuneSet.Of([(first, last)]), negated: false, fold);
     }
 
     private static int ReadMember(Re2Cursor cursor, int classFrom)
@@ -156,8 +157,9 @@ internal static class Re2Class
     }
 
     // All cases of what is meant, before all but that is taken.
-    private static RuneSet Members(RuneSet set, bool negated, bool fold)
+    private static RuneSet Members(Re2Cursor cursor, RuneSet set, bool negated, bool fold)
     {
+        cursor.Spend(set.Ranges.Count + (fold ? RuneClasses.WorkToFold(set) : 0));
         var folded = fold ? RuneClasses.Folded(set) : set;
         return negated ? folded.Complement() : folded;
     }

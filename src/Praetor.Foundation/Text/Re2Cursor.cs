@@ -6,7 +6,16 @@ namespace Praetor.Foundation.Text;
 /// <summary>A place in an expression of RE2's, and the first fault found on the way there, with Go's error text.</summary>
 internal sealed class Re2Cursor(string text)
 {
+    /// <summary>
+    /// What reading an expression may cost, in ranges of characters and steps that are made or copied: some milliseconds, and a megabyte.
+    /// All letters in both cases cost 4,000. Go has such a limit too, a far higher one.
+    /// </summary>
+    public const int WorkMax = 100_000;
+
     public string Text => text;
+
+    /// <summary>What reading has cost so far.</summary>
+    public int Work { get; private set; }
 
     public int At { get; set; }
 
@@ -40,6 +49,16 @@ internal sealed class Re2Cursor(string text)
 
     /// <summary>What is wrong, and with what.</summary>
     public void Refuse(string what, string with) => Fault ??= $"{what}: `{with}`";
+
+    /// <summary>Counts work, and refuses the expression above <see cref="WorkMax"/>.</summary>
+    public void Spend(int work)
+    {
+        Work += work;
+        if (Work > WorkMax)
+        {
+            Refuse("expression too large", text);
+        }
+    }
 
     /// <summary>The character that is escaped here.</summary>
     public int TakeEscaped()

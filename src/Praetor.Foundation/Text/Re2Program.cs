@@ -54,6 +54,9 @@ internal sealed class Re2Program(IReadOnlyList<Re2Instruction> instructions, int
 
     public int Size => _instructions.Length;
 
+    /// <summary>What it cost to read, see <see cref="Re2Cursor.WorkMax"/>. Its memory is in proportion.</summary>
+    public int Work { get; init; }
+
     /// <summary>Whether the expression is found anywhere in the text.</summary>
     public bool IsMatch(string text, CancellationToken cancellationToken)
     {

@@ -45,13 +45,16 @@ internal sealed class Re2Syntax
     {
         var syntax = new Re2Syntax(text);
         syntax.ReadAll();
-        return syntax._cursor.Fault is { } fault ? (null, fault) : (syntax._writer.Finished(syntax._groups), null);
+        return syntax._cursor.Fault is { } fault
+            ? (null, fault)
+            : (syntax._writer.Finished(syntax._groups, syntax._cursor.Work), null);
     }
 
     private void ReadAll()
     {
         while (_cursor is { Fault: null, AtEnd: false })
         {
+            _cursor.Spend(1);
             if (ReadRepetition())
             {
                 continue;
@@ -157,7 +160,7 @@ internal sealed class Re2Syntax
 
     private void ReadQuoted()
     {
-        while (!_cursor.AtEnd && !_cursor.Pass(@"\E"))
+        while (_cursor is { Fault: null, AtEnd: false } && !_cursor.Pass(@"\E"))
         {
             WriteLiteral(_cursor.Take());
         }
@@ -321,6 +324,7 @@ internal sealed class Re2Syntax
         if (_cursor.Fault is null)
         {
             _writer.Repeat(part.From, least, most, isLazy);
+            _cursor.Spend(_writer.Length - part.From);
         }
     }
 

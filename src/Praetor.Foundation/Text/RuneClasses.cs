@@ -59,13 +59,17 @@ internal static class RuneClasses
         // Asked is whichever is fewer: the members of the set, or the letters that have a case.
         var cases = Cases.Value;
         var others =
-            set.Ranges.Sum(static range => range.Last - range.First + 1) > cases.Count
+            WorkToFold(set) == cases.Count
                 ? cases.Where(entry => set.Contains(entry.Key)).SelectMany(static entry => entry.Value)
                 : set
                     .Ranges.SelectMany(static range => Enumerable.Range(range.First, range.Last - range.First + 1))
                     .SelectMany(rune => cases.GetValueOrDefault(rune, []));
         return RuneSet.Of(set.Ranges.Concat(others.Select(static rune => (rune, rune))));
     }
+
+    /// <summary>How many characters <see cref="Folded"/> looks at.</summary>
+    public static int WorkToFold(RuneSet set) =>
+        Math.Min(set.Ranges.Sum(static range => range.Last - range.First + 1), Cases.Value.Count);
 
     private static Dictionary<string, RuneSet> ReadCategories()
     {

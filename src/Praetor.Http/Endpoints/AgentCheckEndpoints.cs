@@ -58,13 +58,8 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent api)
             return;
         }
 
-        if (filter is not null)
-        {
-            await filter.YieldToConnectionAsync();
-        }
-
         var checks = new SortedList<string, HealthCheck>(StringComparer.Ordinal);
-        foreach (var check in filter?.Apply(readable) ?? readable)
+        foreach (var check in filter is null ? readable : await filter.ApplyAsync(readable, exchange.Aborted))
         {
             checks.Add(check.CheckID, check with { ServiceTags = check.ServiceTags ?? [] });
         }

@@ -75,7 +75,6 @@ internal static class AgentRequests
             return null;
         }
 
-        await filter.YieldToConnectionAsync();
         return filter;
     }
 

@@ -49,17 +49,13 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent api)
             return;
         }
 
+        NodeService[] all = [.. api.Agent.Local.View.LiveServices.Select(static entry => entry.Service)];
+        var readable = authorizer.Readable(all, CatalogRights.CanRead);
+        MetaHeaders.SetFiltered(exchange.Headers, authorizer, readable.Count < all.Length);
         var services = new SortedList<string, AgentService>(StringComparer.Ordinal);
-        foreach (var entry in api.Agent.Local.View.LiveServices)
+        foreach (var service in await filter.ApplyAsync(readable, exchange.Aborted))
         {
-            if (!authorizer.CanRead(entry.Service))
-            {
-                MetaHeaders.SetFiltered(exchange.Headers, authorizer, isFiltered: true);
-            }
-            else if (filter.Matches(entry.Service))
-            {
-                services.Add(entry.Service.ID, AgentServices.From(entry.Service, api.Datacenter));
-            }
+            services.Add(service.ID, AgentServices.From(service, api.Datacenter));
         }
 
         await exchange.AnswerJsonAsync(

@@ -63,7 +63,8 @@ internal sealed class ExportedServicesEndpoints(ApiAgent peers)
             all = reply.Services?.Keys.Where(static name => name != "consul") ?? [];
         }
 
-        await filter.YieldToConnectionAsync();
-        await exchange.AnswerJsonListAsync(filter.Apply(ResolvedExportedService.Resolve(entry, all)));
+        await exchange.AnswerJsonListAsync(
+            await filter.ApplyAsync(ResolvedExportedService.Resolve(entry, all), exchange.Aborted)
+        );
     }
 }

@@ -33,15 +33,64 @@ internal static class FilteredQuery
         where TRecord : IFilterRecord<TRecord>
         where TReply : QueryMeta
     {
+        if (options.Filter.Length > CostlyFilters.CheapMax)
+        {
+            return RunCostlyAsync(queries, options, caller, query, cancellationToken);
+        }
+
         if (!RecordFilter.TryRead<TRecord>(options.Filter, cancellationToken, out var filter, out var error))
         {
             return ValueTask.FromResult<RpcResult<TReply>>(RpcError.Invalid(error.Message));
+        }
+
+        if (filter.IsCostly)
+        {
+            return RunCostlyAsync(queries, options, caller, query, cancellationToken);
         }
 
         StateQuery<TReply> filtered = (view, watch, rights) => query(view, watch, rights, filter);
         return filter.MatchesAll
             ? queries.RunAsync(options, caller, filtered, cancellationToken)
             : YieldAndRunAsync(queries, options, caller, filter, filtered, cancellationToken);
+    }
+
+    /// <summary>
+    /// 1. The filter is checked. 2. The query waits, and confirms the leader, with a filter that costs nothing: the index does not depend on
+    /// what matches. 3. The filter is read again and applied. So a turn never waits, and a waiting query holds only the text.
+    /// </summary>
+    private static async ValueTask<RpcResult<TReply>> RunCostlyAsync<TRecord, TReply>(
+        BlockingQuery queries,
+        QueryOptions options,
+        Caller caller,
+        FilteredStateQuery<TRecord, TReply> query,
+        CancellationToken cancellationToken
+    )
+        where TRecord : IFilterRecord<TRecord>
+        where TReply : QueryMeta
+    {
+        // 1.
+        var checkedFilter = await InTurnAsync(static _ => ValueTask.FromResult(RpcResult.Of(true)));
+
+        // 2.
+        var error = checkedFilter.Error ?? (await RunAsync(options, caller, RecordFilter.None<TRecord>())).Error;
+
+        // 3.
+        return error
+            ?? await InTurnAsync(filter =>
+                RunAsync(options with { MinQueryIndex = 0 }, caller with { IsStateConfirmed = true }, filter)
+            );
+
+        ValueTask<RpcResult<TReply>> RunAsync(QueryOptions asked, Caller by, RecordFilter<TRecord> filter) =>
+            queries.RunAsync(asked, by, (view, watch, rights) => query(view, watch, rights, filter), cancellationToken);
+
+        ValueTask<RpcResult<T>> InTurnAsync<T>(Func<RecordFilter<TRecord>, ValueTask<RpcResult<T>>> use) =>
+            CostlyFilters.RunAsync(
+                () =>
+                    RecordFilter.TryRead<TRecord>(options.Filter, cancellationToken, out var filter, out var fault)
+                        ? use(filter)
+                        : ValueTask.FromResult<RpcResult<T>>(RpcError.Invalid(fault.Message)),
+                cancellationToken
+            );
     }
 
     // Apart, so that a waiting query without a filter holds no further state machine.

@@ -16,6 +16,9 @@ public sealed class QueryTemplate
     // template or the name is refused; a long name in many expressions would take gigabytes, also while the log is applied.
     private const int RenderedMax = 1024 * 1024;
 
+    // Any caller may execute a template, and its regular expression runs over the whole name: sixteen times the longest name of DNS.
+    private const int MatchedLengthMax = 4096;
+
     private readonly PreparedQuery _query;
     private readonly GoPattern? _pattern;
 
@@ -68,6 +71,12 @@ public sealed class QueryTemplate
         [NotNullWhen(false)] out string? fault
     )
     {
+        if (_pattern is not null && name.Length > MatchedLengthMax)
+        {
+            (rendered, fault) = (null, "The name is too long for a template with a regular expression");
+            return false;
+        }
+
         var valueLengthMax = Math.Max(_query.Name.Length, Math.Max(name.Length, segment.Length));
         var renderer = new Renderer(ScopeOf(name, segment), valueLengthMax);
         var service = renderer.Service(_query.Service);

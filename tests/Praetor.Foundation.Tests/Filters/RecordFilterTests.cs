@@ -86,6 +86,41 @@ public sealed class RecordFilterTests
     }
 
     [Fact]
+    public void Work_of_reading_regular_expressions_is_bounded_together() =>
+        Assert.Equal(
+            "the regular expressions are too large together",
+            ErrorOf(string.Join(" or ", Enumerable.Repeat(@"Name matches `(?i)\pL`", 100)))
+        );
+
+    [Theory]
+    [InlineData("Name matches `^web-[0-9]{1,3}$`", 3, false)]
+    [InlineData("Name matches `(a?){1000}`", 1, true)]
+    [InlineData("Size == 4", 200, true)]
+    public void Long_filters_and_large_regular_expressions_are_costly(string part, int times, bool isCostly) =>
+        Assert.Equal(isCostly, Read(string.Join(" or ", Enumerable.Repeat(part, times))).IsCostly);
+
+    [Fact]
+    public async Task Costly_filter_waits_while_half_of_the_processors_have_one()
+    {
+        var done = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var others = Enumerable
+            .Range(0, Math.Max(1, Environment.ProcessorCount / 2))
+            .Select(_ => CostlyFilters.RunAsync(() => new ValueTask<bool>(done.Task), CancellationToken.None).AsTask())
+            .ToList();
+        using var client = new CancellationTokenSource();
+        var costly = Read("Name matches `(a?){1000}`");
+
+        var waiting = costly.ApplyAsync([], client.Token).AsTask();
+        Assert.Single(await Read("Size == 5").ApplyAsync([new Box(5, 0)], CancellationToken.None));
+        await client.CancelAsync();
+        done.SetResult(true);
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting);
+        await Task.WhenAll(others);
+        Assert.Single(await costly.ApplyAsync([new Box(5, 0)], CancellationToken.None));
+    }
+
+    [Fact]
     public void Cancellation_ends_a_filter_between_records_and_a_search_within_a_text()
     {
         var cancelled = new CancellationToken(canceled: true);

@@ -77,6 +77,33 @@ public sealed class GoPatternTests
         Assert.True(pattern.IsMatch(text));
     }
 
+    /// <summary>Bug: each was within the limit on steps, and took seconds and hundreds of megabytes to read.</summary>
+    [Theory]
+    [InlineData("(?i)", @"[^\pL]", 7000, "")]
+    [InlineData("(?i)[", @"\PL", 3000, "]")]
+    [InlineData("(?i)", @"[\x{1}-\x{10ffff}]", 3000, "")]
+    [InlineData("", @"\PL", 9000, "")]
+    [InlineData("[", "[:a", 20_000, "]")]
+    [InlineData("", "(", 1_000_000, "")]
+    [InlineData(@"(?i)\Q", "k", 1_000_000, "")]
+    [InlineData("a{1000}", "(?i)*", 900, "")]
+    public void An_expression_that_is_too_much_work_to_read_is_refused_early(
+        string head,
+        string part,
+        int times,
+        string tail
+    )
+    {
+        var text = head + string.Concat(Enumerable.Repeat(part, times)) + tail;
+        Assert.True(GoPattern.TryRead(@"(?i)^\pL[\pL\pN]{0,62}$", out _, out _));
+        var before = GC.GetAllocatedBytesForCurrentThread();
+
+        Assert.False(GoPattern.TryRead(text, out _, out var error));
+
+        Assert.StartsWith("error parsing regexp: expression too large", error, StringComparison.Ordinal);
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 32 << 20);
+    }
+
     [Fact]
     public void There_are_no_groups_without_a_match()
     {

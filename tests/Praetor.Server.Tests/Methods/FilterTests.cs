@@ -1,6 +1,8 @@
 using Praetor.Model.Catalog;
+using Praetor.Model.PreparedQueries;
 using Praetor.Model.Rpc;
 using Praetor.Server.Tests.Running;
+using Praetor.State.PreparedQueries;
 using Xunit;
 
 namespace Praetor.Server.Tests.Methods;
@@ -44,13 +46,15 @@ public sealed class FilterTests
     }
 
     /// <summary>A filter can ask for fields of the node, which the list of services does not depend on otherwise.</summary>
-    [Fact]
-    public async Task Filtered_list_of_services_wakes_its_client_when_a_node_changes()
+    [Theory]
+    [InlineData("")]
+    [InlineData(" or Address matches `(a?){1000}b`")]
+    public async Task Filtered_list_of_services_wakes_its_client_when_a_node_changes(string costly)
     {
         await using var server = await RunningServer.StartAsync();
         var web = new NodeService { Service = "web" };
         await RegisterAsync(server, "n", web);
-        var request = new DCSpecificRequest { Filter = "Address == \"10.0.0.2\"" };
+        var request = new DCSpecificRequest { Filter = "Address == \"10.0.0.2\"" + costly };
         var before = await server.CallAsync(ServerMethods.CatalogListServices, request);
         Assert.Empty(before.Services!);
 
@@ -79,6 +83,16 @@ public sealed class FilterTests
                 index = reply.Index;
             }
         }
+    }
+
+    [Fact]
+    public void Regular_expression_of_a_template_does_not_run_over_a_huge_name()
+    {
+        var options = new QueryTemplateOptions { Type = QueryTemplateOptions.NamePrefixMatch, Regexp = "^(.*)-(.*)$" };
+        Assert.True(QueryTemplate.TryRead(new PreparedQuery { Template = options }, out var template, out _));
+
+        Assert.True(template.TryRender(new string('a', 4096), "", out _, out _));
+        Assert.False(template.TryRender(new string('a', 4097), "", out _, out _));
     }
 
     private static Task RegisterAsync(
