@@ -65,7 +65,14 @@ internal sealed partial class ServerParts
         new CARootMethods(_queries).AddTo(methods);
         new CoordinateMethods(_coordinates, _queries, _seams.Servers).AddTo(methods);
         new PreparedQueryMethods(_proposals, _queries, _store, _seams.Ids).AddTo(methods);
-        var failover = new QueryFailover(_directory, _forwarding, _seams.Servers, _settings, Logger<QueryFailover>());
+        var failover = new QueryFailover(
+            _directory,
+            _forwarding,
+            _seams.Servers,
+            _settings,
+            _seams.Time,
+            Logger<QueryFailover>()
+        );
         new QueryExecutionMethods(_queries, Tokens, new QueryLookup(_settings, NewRandom()), failover).AddTo(methods);
     }
 

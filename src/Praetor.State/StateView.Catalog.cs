@@ -12,21 +12,11 @@ public sealed partial class StateView
 
     /// <summary>All nodes, by name.</summary>
     /// <param name="watch">Notes what the answer depends on.</param>
-    /// <param name="meta">Pairs that a node's metadata must contain; null for no condition.</param>
     /// <param name="peer">The peer they were imported from; empty for our own.</param>
-    public Indexed<IReadOnlyList<Node>> Nodes(
-        WatchSet? watch,
-        IReadOnlyDictionary<string, string>? meta = null,
-        string peer = ""
-    )
+    public Indexed<IReadOnlyList<Node>> Nodes(WatchSet? watch, string peer = "")
     {
         WatchIndex(watch, IndexTable.Scoped(peer, IndexTable.Nodes));
         var nodes = ListOf(Schema.Nodes.Prefix(_view, Keys.Of(peer)));
-        if (meta is not null)
-        {
-            nodes.RemoveAll(node => !HasMeta(node, meta));
-        }
-
         return new(IndexTable.Max(_view, IndexTable.Scoped(peer, IndexTable.Nodes)), nodes);
     }
 
@@ -50,19 +40,17 @@ public sealed partial class StateView
 
     /// <summary>The names of all services, each with the tags that any of its instances has.</summary>
     /// <param name="watch">Notes what the answer depends on.</param>
-    /// <param name="nodeMeta">Pairs that the metadata of an instance's node must contain; null for no condition.</param>
     /// <param name="peer">The peer they were imported from; empty for our own.</param>
     /// <param name="isWanted">Which instances count; null for all.</param>
     public Indexed<IReadOnlyDictionary<string, IReadOnlyList<string>>> Services(
         WatchSet? watch,
-        IReadOnlyDictionary<string, string>? nodeMeta = null,
         string peer = "",
         Func<ServiceNode, bool>? isWanted = null
     )
     {
         WatchIndex(watch, IndexTable.Scoped(peer, IndexTable.Services));
         var index = IndexTable.Max(_view, IndexTable.Scoped(peer, IndexTable.Services));
-        if (nodeMeta is not null || isWanted is not null)
+        if (isWanted is not null)
         {
             WatchIndex(watch, IndexTable.Scoped(peer, IndexTable.Nodes));
             index = Math.Max(index, IndexTable.Max(_view, IndexTable.Scoped(peer, IndexTable.Nodes)));
@@ -71,11 +59,7 @@ public sealed partial class StateView
         var tags = new SortedList<string, SortedSet<string>>(StringComparer.Ordinal);
         foreach (var instance in Schema.Instances.Prefix(_view, Keys.Of(peer)))
         {
-            if (
-                instance is { Node: { } node, Service: { } service }
-                && (nodeMeta is null || HasMeta(node, nodeMeta))
-                && (isWanted is null || isWanted(ServiceNodeOf(instance)))
-            )
+            if (instance.Service is { } service && (isWanted is null || isWanted(ServiceNodeOf(instance))))
             {
                 if (!tags.TryGetValue(service.Service, out var union))
                 {
@@ -203,19 +187,6 @@ public sealed partial class StateView
             CreateIndex = service.CreateIndex,
             ModifyIndex = service.ModifyIndex,
         };
-    }
-
-    private static bool HasMeta(Node node, IReadOnlyDictionary<string, string> wanted)
-    {
-        foreach (var (key, value) in wanted)
-        {
-            if (node.Meta is null || !node.Meta.TryGetValue(key, out var present) || present != value)
-            {
-                return false;
-            }
-        }
-
-        return true;
     }
 
     private Node? NodeOf(ServiceRecord record) =>

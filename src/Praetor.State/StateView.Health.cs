@@ -102,7 +102,8 @@ public sealed partial class StateView
     )
     {
         checks.RemoveAll(check =>
-            Schema.Nodes.Find(_view, Keys.Of(peer, check.Node)) is not { } node || !HasMeta(node, nodeMeta)
+            Schema.Nodes.Find(_view, Keys.Of(peer, check.Node)) is not { } node
+            || !InstanceFilter.HasMeta(node.Meta, nodeMeta)
         );
         return checks;
     }

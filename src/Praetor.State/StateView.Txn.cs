@@ -1,4 +1,6 @@
+using Praetor.Foundation.Bytes;
 using Praetor.Model.Catalog;
+using Praetor.Model.Kv;
 using Praetor.Model.Transactions;
 using Praetor.State.Tables;
 using Praetor.State.Transactions;
@@ -8,7 +10,10 @@ namespace Praetor.State;
 public sealed partial class StateView
 {
     /// <summary>Does a list of operations that only read; others are refused as unknown.</summary>
-    public TxnResponse Txn(IReadOnlyList<TxnOp> operations) => new TxnRun(this, writes: null).Run(operations);
+    /// <param name="operations">The operations.</param>
+    /// <param name="tree">Lists the keys with a prefix for <c>get-tree</c>; null for all that there are.</param>
+    public TxnResponse Txn(IReadOnlyList<TxnOp> operations, Func<ByteString, IReadOnlyList<DirEntry>>? tree = null) =>
+        new TxnRun(this, writes: null) { Tree = tree }.Run(operations);
 
     /// <summary>The node that a request means: by its ID if it gives one, otherwise by its name.</summary>
     public Node? FindNode(Node node) =>

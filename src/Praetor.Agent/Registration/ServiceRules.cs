@@ -43,8 +43,8 @@ internal static class ServiceRules
             return RegistrationFault.Invalid($"Validation failed: {MultiError.Format(faults)}");
         }
 
-        return StoredNesting.IsTooDeep(WireRecords.Encode(new RegisterRequest { Service = service }))
-            ? RegistrationFault.Invalid(StoredNesting.Refusal)
+        return StoredValues.FaultOf(WireRecords.Encode(new RegisterRequest { Service = service })) is { } unstorable
+            ? RegistrationFault.Invalid(unstorable)
             : CheckFault(definition, "Invalid check: ");
     }
 

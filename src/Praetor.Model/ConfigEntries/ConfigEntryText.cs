@@ -41,7 +41,7 @@ public static class ConfigEntryText
         catch (WireFormatException)
         {
             // The fields are converted by way of msgpack, and their depth is all that its reader can refuse.
-            (entry, fault) = (null, StoredNesting.Refusal);
+            (entry, fault) = (null, StoredValues.TooDeep);
             return false;
         }
 

@@ -55,6 +55,8 @@ public static class JsonWrite
     {
         switch (value)
         {
+            // A leader of Consul stores such numbers. One of them must not make every list fail that has its record.
+            case double number when !double.IsFinite(number):
             case null:
                 writer.WriteNullValue();
                 break;

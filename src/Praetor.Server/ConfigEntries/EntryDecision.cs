@@ -17,9 +17,9 @@ internal static class EntryDecision
         }
 
         // In its command the entry is a raw string, so the check of all proposals does not see its levels.
-        if (StoredNesting.IsTooDeep(entry.Content.Encoded))
+        if (StoredValues.FaultOf(entry.Content.Encoded) is { } unstorable)
         {
-            return RpcError.Invalid(StoredNesting.Refusal);
+            return RpcError.Invalid(unstorable);
         }
 
         ConfigEntry normalized;

@@ -64,14 +64,15 @@ internal sealed class CatalogReadMethods(
             caller,
             (view, watch, rights, filter) =>
             {
-                var (index, nodes) = view.Nodes(watch, request.NodeMetaFilters, request.PeerName);
+                var (index, nodes) = view.Nodes(watch, peer: request.PeerName);
                 var readable = rights.Readable(nodes, CatalogRights.CanRead);
+                var wanted = request.NodeMetaFilters is { } meta
+                    ? [.. readable.Where(node => InstanceFilter.HasMeta(node.Meta, meta))]
+                    : readable;
                 return new IndexedNodes
                 {
                     Index = index,
-                    Nodes = filter
-                        .Apply(readable)
-                        .NearestFirst(request.Source, settings, view, static node => node.Name),
+                    Nodes = filter.Apply(wanted).NearestFirst(request.Source, settings, view, static node => node.Name),
                     ResultsFilteredByAcls = readable.Count < nodes.Count,
                 };
             },
@@ -88,13 +89,16 @@ internal sealed class CatalogReadMethods(
             caller,
             (view, watch, rights, filter) =>
             {
-                // Services that the caller may not read stay until their names are removed below, whether the filter matches them or not.
-                Func<ServiceNode, bool>? isWanted = filter.MatchesAll
-                    ? null
-                    : instance =>
-                        !rights.CanRead(AclResource.Service, instance.ServiceName, request.PeerName)
-                        || filter.Matches(WithoutHiddenNode(instance, rights));
-                var (index, services) = view.Services(watch, request.NodeMetaFilters, request.PeerName, isWanted);
+                // Services that the caller may not read stay until their names are removed below, whether they are wanted or not.
+                Func<ServiceNode, bool>? isWanted =
+                    filter.MatchesAll && request.NodeMetaFilters is null
+                        ? null
+                        : instance =>
+                            !rights.CanRead(AclResource.Service, instance.ServiceName, request.PeerName)
+                            || IsWanted(WithoutHiddenNode(instance, rights));
+                bool IsWanted(ServiceNode seen) =>
+                    InstanceFilter.HasMeta(seen.NodeMeta, request.NodeMetaFilters) && filter.Matches(seen);
+                var (index, services) = view.Services(watch, request.PeerName, isWanted);
                 var readable = new SortedList<string, IReadOnlyList<string>?>(services.Count, StringComparer.Ordinal);
                 foreach (var (name, tags) in services)
                 {
@@ -114,7 +118,7 @@ internal sealed class CatalogReadMethods(
             cancellationToken
         );
 
-    /// <summary>The list of services needs no right on nodes, so its filter must not tell what is in a node that the caller may not read.</summary>
+    /// <summary>The list of services needs no right on nodes, so its filter and <c>node-meta</c> must not tell what is in a node that the caller may not read.</summary>
     private static ServiceNode WithoutHiddenNode(ServiceNode instance, Authorizer rights) =>
         rights.CanRead(instance)
             ? instance

@@ -16,6 +16,9 @@ internal static class CatalogRules
 
     private static readonly Weights WeightsDefault = new() { Passing = 1, Warning = 1 };
 
+    /// <summary>Only the stream of a peering writes what is imported from it: no rule of this cluster means those names.</summary>
+    public static RpcError Imported { get; } = RpcError.Invalid("cannot register requests with PeerName in them");
+
     /// <summary>The request as it goes into the log, or why it is refused.</summary>
     public static RpcResult<RegisterRequest> Apply(RegisterRequest request)
     {
@@ -64,7 +67,12 @@ internal static class CatalogRules
                     }
                     : refusal;
             case { Check: { Verb: not TxnVerb.Get } write }:
-                return operation with { Check = write with { Check = WithId(write.Check) } };
+                return write.Check.PeerName.Length > 0
+                    ? Imported
+                    : operation with
+                    {
+                        Check = write with { Check = WithId(write.Check) },
+                    };
             default:
                 return operation;
         }
@@ -72,7 +80,7 @@ internal static class CatalogRules
 
     private static string? NodeFault(string name, string id, string peer) =>
         name.Length == 0 ? "Must provide node"
-        : peer.Length > 0 ? "cannot register requests with PeerName in them"
+        : peer.Length > 0 ? Imported.Text
         : id.Length == 0 ? null
         : id.Length != 36 ? "Bad node ID: uuid string is wrong length"
         : Guid.TryParseExact(id, "D", out _) ? null
@@ -80,6 +88,11 @@ internal static class CatalogRules
 
     private static RpcResult<NodeService> Apply(NodeService service)
     {
+        if (service.PeerName.Length > 0)
+        {
+            return Imported;
+        }
+
         if (service.Service.Length == 0)
         {
             return RpcError.Invalid("Must provide service name (Service.Service) when service ID is provided");
@@ -113,6 +126,11 @@ internal static class CatalogRules
         var checks = new List<HealthCheck>();
         foreach (var check in (request.Checks ?? []).Concat(request.Check is null ? [] : [request.Check]))
         {
+            if (check.PeerName.Length > 0)
+            {
+                return Imported;
+            }
+
             var completed = WithId(check) with
             {
                 Node = check.Node.Length > 0 ? check.Node : request.Node,

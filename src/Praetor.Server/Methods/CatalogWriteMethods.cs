@@ -25,9 +25,16 @@ internal sealed class CatalogWriteMethods(Proposals proposals, StateStore store)
             return fault;
         }
 
-        if (new CatalogWriteRights(caller.Rights, store.View()).Register(completed) is { } denial)
+        var rights = new CatalogWriteRights(caller.Rights, store.View());
+        if (rights.Register(completed) is { } denial)
         {
             return denial;
+        }
+
+        // It was allowed because it changes nothing, so it must not reach the log.
+        if (completed is { Service: null, Checks: null or [] } && rights.WriteNode(completed.Node) is not null)
+        {
+            return EmptyReply.Empty;
         }
 
         if (UnknownServiceOf(completed) is { } unknown)
@@ -51,6 +58,11 @@ internal sealed class CatalogWriteMethods(Proposals proposals, StateStore store)
         if (request.Node.Length == 0)
         {
             return RpcError.Invalid("Must provide node");
+        }
+
+        if (request.PeerName.Length > 0)
+        {
+            return CatalogRules.Imported;
         }
 
         return new CatalogWriteRights(caller.Rights, store.View()).Deregister(request)

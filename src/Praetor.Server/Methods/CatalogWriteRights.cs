@@ -37,7 +37,7 @@ internal readonly struct CatalogWriteRights(Authorizer rights, StateView view)
     public RpcError? Deregister(DeregisterRequest request)
     {
         var refusal = WriteNode(request.Node);
-        if (refusal is null || request.PeerName.Length > 0)
+        if (refusal is null)
         {
             return refusal;
         }

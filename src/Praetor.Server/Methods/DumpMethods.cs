@@ -81,20 +81,20 @@ internal sealed class DumpMethods(BlockingQuery queries)
             (view, watch, rights, filter) =>
             {
                 var (index, instances) = view.AllInstances(watch, request.PeerName);
-                if (request.UseServiceKind)
-                {
-                    instances = [.. instances.Where(instance => instance.Service?.Kind == request.ServiceKind)];
-                }
-
                 var isOwn = request.PeerName.Length == 0;
                 var links = isOwn && !request.NodesOnly ? GatewayLinks.Read(view, watch) : new(0, []);
                 var readable = rights.Readable(instances, CatalogRights.CanRead);
+                var wanted = filter.Apply(
+                    request.UseServiceKind
+                        ? [.. readable.Where(it => it.Service?.Kind == request.ServiceKind)]
+                        : readable
+                );
                 var gateways = rights.Readable(links.Value, CanRead);
                 return new ServiceDump
                 {
                     Index = Math.Max(index, links.Index),
-                    Nodes = isOwn ? filter.Apply(readable) : null,
-                    ImportedNodes = isOwn ? null : filter.Apply(readable),
+                    Nodes = isOwn ? wanted : null,
+                    ImportedNodes = isOwn ? null : wanted,
                     Gateways = gateways,
                     ResultsFilteredByAcls = readable.Count < instances.Count || gateways.Count < links.Value.Count,
                 };

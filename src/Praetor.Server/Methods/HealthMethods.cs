@@ -31,7 +31,8 @@ internal sealed class HealthMethods(BlockingQuery queries, ServerSettings settin
             request,
             caller,
             QuerySource.Empty,
-            (view, watch) => view.NodeChecks(watch, request.Node, request.PeerName),
+            nodeMeta: null,
+            (view, watch, _) => view.NodeChecks(watch, request.Node, request.PeerName),
             cancellationToken
         );
 
@@ -44,7 +45,8 @@ internal sealed class HealthMethods(BlockingQuery queries, ServerSettings settin
             request,
             caller,
             request.Source,
-            (view, watch) => view.ServiceChecks(watch, request.ServiceName, request.NodeMetaFilters, request.PeerName),
+            request.NodeMetaFilters,
+            (view, watch, meta) => view.ServiceChecks(watch, request.ServiceName, meta, request.PeerName),
             cancellationToken
         );
 
@@ -57,7 +59,8 @@ internal sealed class HealthMethods(BlockingQuery queries, ServerSettings settin
             request,
             caller,
             request.Source,
-            (view, watch) => view.ChecksInState(watch, request.State, request.NodeMetaFilters, request.PeerName),
+            request.NodeMetaFilters,
+            (view, watch, meta) => view.ChecksInState(watch, request.State, meta, request.PeerName),
             cancellationToken
         );
 
@@ -111,7 +114,8 @@ internal sealed class HealthMethods(BlockingQuery queries, ServerSettings settin
         QueryOptions request,
         Caller caller,
         QuerySource source,
-        Func<StateView, WatchSet?, Indexed<IReadOnlyList<HealthCheck>>> query,
+        IReadOnlyDictionary<string, string>? nodeMeta,
+        Func<StateView, WatchSet?, IReadOnlyDictionary<string, string>?, Indexed<IReadOnlyList<HealthCheck>>> query,
         CancellationToken cancellationToken
     ) =>
         queries.RunFilteredAsync<HealthCheck, IndexedHealthChecks>(
@@ -119,15 +123,21 @@ internal sealed class HealthMethods(BlockingQuery queries, ServerSettings settin
             caller,
             (view, watch, rights, filter) =>
             {
-                var (index, checks) = query(view, watch);
+                var (index, checks) = query(view, watch, nodeMeta);
                 var readable = rights.Readable(checks, CatalogRights.CanRead);
+
+                // Whether something is hidden must not depend on the metadata, or it would confirm a guess at that of a hidden node.
+                var isFiltered =
+                    nodeMeta is null || rights.AllowsEverything
+                        ? readable.Count < checks.Count
+                        : !query(view, null, null).Value.All(rights.CanRead);
                 return new IndexedHealthChecks
                 {
                     Index = index,
                     HealthChecks = filter
                         .Apply(readable)
                         .NearestFirst(source, settings, view, static check => check.Node),
-                    ResultsFilteredByAcls = readable.Count < checks.Count,
+                    ResultsFilteredByAcls = isFiltered,
                 };
             },
             cancellationToken

@@ -1,5 +1,7 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Ids;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Rpc;
 using Praetor.Server.PreparedQueries;
@@ -12,6 +14,9 @@ namespace Praetor.Server.Methods;
 /// <summary>The definitions of prepared queries: <c>PreparedQuery.Apply</c>, <c>Get</c> and <c>List</c>.</summary>
 internal sealed class PreparedQueryMethods(Proposals proposals, BlockingQuery queries, StateStore store, IIdSource ids)
 {
+    // Hundreds of usual queries. A session's ID is no secret: every reader of a lock sees it.
+    private const int BytesWithoutRightMax = 256 * 1024;
+
     public void AddTo(MethodTable table)
     {
         table.Add(ServerMethods.PreparedQueryApply, AnsweredBy.Leader, ApplyAsync);
@@ -63,7 +68,7 @@ internal sealed class PreparedQueryMethods(Proposals proposals, BlockingQuery qu
 
         if (request.Op == PreparedQueryOp.Delete)
         {
-            return request;
+            return request with { Query = new PreparedQuery { ID = query.ID } };
         }
 
         if (request.Op is not (PreparedQueryOp.Create or PreparedQueryOp.Update))
@@ -73,7 +78,29 @@ internal sealed class PreparedQueryMethods(Proposals proposals, BlockingQuery qu
 
         return rights.RequireWrite(query) is { } denial ? denial
             : QueryRules.Refuse(query) is { } fault ? RpcError.Invalid($"Invalid prepared query: {fault}")
+            : RefuseWithoutRight(query, rights) is { } excess ? excess
             : request with { Query = query };
+    }
+
+    /// <summary>A query without a name needs only a session. It must not reach the log if it will fail there, nor fill the state.</summary>
+    private RpcError? RefuseWithoutRight(PreparedQuery query, Authorizer rights)
+    {
+        if (rights.AllowsAny(AclResource.Query, AclAccess.Write))
+        {
+            return null;
+        }
+
+        var view = store.View();
+        if (view.SessionGet(null, query.Session).Value is not { } session)
+        {
+            return RpcError.Invalid($"{WellKnownErrors.ApplyPrefix}invalid session \"{query.Session}\"");
+        }
+
+        var sizes = view.PreparedQueries(null)
+            .Value.Where(it => NameCase.Same(it.Session, session.ID) && !NameCase.Same(it.ID, query.ID))
+            .Append(query)
+            .Select(static it => (long)WireRecords.Encode(it).Length);
+        return sizes.Sum() > BytesWithoutRightMax ? rights.Denial(AclResource.Query, AclAccess.Write) : null;
     }
 
     /// <summary>Why the query with the ID cannot be changed or deleted; null if it can.</summary>

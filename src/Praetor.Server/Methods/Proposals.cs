@@ -43,9 +43,9 @@ internal sealed class Proposals(RaftNode raft)
     )
     {
         // The write of a key has no free-form field, and is the most frequent command.
-        if (type != CommandType.Kvs && StoredNesting.IsTooDeep(command.Span[1..]))
+        if (type != CommandType.Kvs && StoredValues.FaultOf(command.Span[1..]) is { } fault)
         {
-            return RpcError.Invalid(StoredNesting.Refusal);
+            return RpcError.Invalid(fault);
         }
 
         var outcome =

@@ -49,6 +49,12 @@ internal sealed class TxnMethods(
             return new TxnResponse { Errors = errors };
         }
 
+        // Every server that applies the entry collects all keys, whatever the caller may read.
+        if (new TxnKeys(store.View(), Authorizer.ManageAll).Excess(operations) is { } excess)
+        {
+            return new TxnResponse { Errors = [excess] };
+        }
+
         var result = await proposals.ProposeAsync<TxnRequest, TxnResponse>(
             CommandType.Txn,
             request with
@@ -81,19 +87,28 @@ internal sealed class TxnMethods(
                     MinQueryIndex = 0,
                 },
                 caller,
-                (view, _, rights) =>
-                {
-                    var response = view.Txn(operations);
-                    var readable = TxnRights.Readable(response.Results, rights);
-                    return new TxnReadResponse
-                    {
-                        Results = readable,
-                        Errors = response.Errors,
-                        ResultsFilteredByAcls = readable?.Count < response.Results?.Count,
-                    };
-                },
+                (view, _, rights) => Read(operations, view, rights),
                 cancellationToken
             );
+    }
+
+    private static TxnReadResponse Read(IReadOnlyList<TxnOp> operations, StateView view, Authorizer rights)
+    {
+        var keys = new TxnKeys(view, rights);
+        if (keys.Excess(operations) is { } excess)
+        {
+            return new TxnReadResponse { Errors = [excess] };
+        }
+
+        var response = view.Txn(operations, keys.Tree);
+        var readable = TxnRights.Readable(response.Results, rights);
+        return new TxnReadResponse
+        {
+            Results = readable,
+            Errors = response.Errors,
+            ResultsFilteredByAcls =
+                readable is not null && (keys.IsFiltered || readable.Count < response.Results?.Count),
+        };
     }
 
     /// <summary>

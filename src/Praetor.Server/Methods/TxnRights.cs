@@ -26,12 +26,10 @@ internal sealed class TxnRights(Authorizer rights, StateView view, AclSettings a
             _ when rights.AllowsEverything => null,
             { KV: { } kv } => DenialOf(kv),
             { Node: { } it } => it.Verb == TxnVerb.Get ? null : _catalog.WriteNode(it.Node),
-            { Service: { } it } => it.Verb == TxnVerb.Get
-                ? null
-                : DenialOfImport(it.Service.PeerName) ?? _catalog.WriteService(it.Node, it.Service),
+            { Service: { } it } => it.Verb == TxnVerb.Get ? null : _catalog.WriteService(it.Node, it.Service),
             { Check: { } it } => it.Verb == TxnVerb.Get
                 ? null
-                : DenialOfImport(it.Check.PeerName) ?? _catalog.WriteCheck(it.Check, ServiceOf(it.Check, earlier)),
+                : _catalog.WriteCheck(it.Check, ServiceOf(it.Check, earlier)),
             { Session.Session: { } session } => rights.Require(
                 AclResource.Session,
                 AclAccess.Write,
@@ -58,10 +56,6 @@ internal sealed class TxnRights(Authorizer rights, StateView view, AclSettings a
             _ => rights.Require(AclResource.Key, AclAccess.Write, operation.Entry.Key.Span),
         };
 
-    /// <summary>Rules for services and nodes do not apply to the records of a peer.</summary>
-    private RpcError? DenialOfImport(string peer) =>
-        peer.Length == 0 ? null : rights.Require(AclResource.Peering, AclAccess.Write);
-
     private static NodeService? ServiceOf(HealthCheck check, IReadOnlyList<TxnOp> earlier) =>
         earlier
             .Select(static it => it is { KV: null, Node: null } ? it.Service : null)
@@ -76,8 +70,12 @@ internal sealed class TxnRights(Authorizer rights, StateView view, AclSettings a
             { KV: { } entry } => rights.Allows(AclResource.Key, AclAccess.Read, entry.Key.Span),
             { Node: { } node } => rights.CanRead(node),
             { Service: { } service } => rights.CanRead(service),
-            { Check: { ServiceID.Length: > 0 } check } => rights.CanReadService(check.ServiceName),
-            { Check: { } check } => rights.CanReadNode(check.Node),
+            { Check: { ServiceID.Length: > 0 } check } => rights.CanRead(
+                AclResource.Service,
+                check.ServiceName,
+                check.PeerName
+            ),
+            { Check: { } check } => rights.CanRead(AclResource.Node, check.Node, check.PeerName),
             _ => false,
         };
 }

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Limits;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Rpc;
 using Praetor.Server.Coordinates;
@@ -11,15 +12,20 @@ namespace Praetor.Server.PreparedQueries;
 /// <param name="forwarding">Calls their servers.</param>
 /// <param name="servers">The servers of all datacenters with their coordinates.</param>
 /// <param name="settings">Names this datacenter.</param>
+/// <param name="time">Limits the lines of the log.</param>
 /// <param name="logger">Tells which target failed.</param>
 internal sealed partial class QueryFailover(
     ServerDirectory directory,
     RequestForwarding forwarding,
     Func<IReadOnlyList<ServerCoordinate>> servers,
     ServerSettings settings,
+    TimeProvider time,
     ILogger<QueryFailover> logger
 )
 {
+    // Any client can execute a query, by DNS too, and while a datacenter is down each execution fails there.
+    private readonly TokenBucket _lines = new(perSecond: 1, burst: 20, time);
+
     /// <summary>
     /// The first answer with instances, or else the last answer, with the number of targets that were asked. A target that fails counts, and
     /// the next one is asked.
@@ -59,7 +65,11 @@ internal sealed partial class QueryFailover(
             }
             else
             {
-                LogFailed(logger, query.Name, query.ID, target.Datacenter, error);
+                if (_lines.TryTake())
+                {
+                    LogFailed(logger, query.Name, query.ID, target.Datacenter, error);
+                }
+
                 continue;
             }
 

@@ -66,21 +66,21 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
             connect || service.Connect
                 ? view.CheckConnectServiceNodes(null, service.Service, service.Peer)
                 : view.CheckServiceNodes(null, service.Service, service.Peer);
-        CheckServiceNode[] wanted = [.. instances.Where(instance => IsWanted(service, instance))];
-        CheckServiceNode[] readable = [.. rights.Readable(wanted, CatalogRights.CanRead)];
+        var readable = rights.Readable(instances, CatalogRights.CanRead);
+        CheckServiceNode[] wanted = [.. readable.Where(instance => IsWanted(service, instance))];
         lock (_randomLock)
         {
-            random.Shuffle(readable);
+            random.Shuffle(wanted);
         }
 
         return new PreparedQueryExecuteResponse
         {
             Service = service.Service,
-            Nodes = readable,
+            Nodes = wanted,
             Dns = query.Dns,
             Datacenter = service.Peer.Length == 0 ? settings.Datacenter : "",
             PeerName = service.Peer,
-            ResultsFilteredByAcls = readable.Length < wanted.Length,
+            ResultsFilteredByAcls = readable.Count < instances.Count,
         };
     }
 

@@ -37,7 +37,7 @@ internal static class TxnKv
                 run.Add(new TxnResult { KV = entry });
                 return true;
             case KvOp.GetTree:
-                foreach (var listed in run.View.KvList(null, wanted.Key).Value)
+                foreach (var listed in run.Tree?.Invoke(wanted.Key) ?? run.View.KvList(null, wanted.Key).Value)
                 {
                     run.Add(new TxnResult { KV = listed });
                 }

@@ -1,4 +1,6 @@
+using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Text;
+using Praetor.Model.Kv;
 using Praetor.Model.Transactions;
 
 namespace Praetor.State.Transactions;
@@ -20,6 +22,9 @@ internal sealed class TxnRun(StateView view, StateTransaction? writes)
 
     /// <summary>What is written to; null for a transaction that only reads.</summary>
     public StateTransaction? Writes => writes;
+
+    /// <summary>Lists the keys with a prefix; null for all that the view has.</summary>
+    public Func<ByteString, IReadOnlyList<DirEntry>>? Tree { get; init; }
 
     /// <summary>Does all operations. An answer with errors has no results, and its writes must be forgotten.</summary>
     public TxnResponse Run(IReadOnlyList<TxnOp> operations)

@@ -279,9 +279,10 @@ public sealed class CatalogTests
         Tagged("n", "1", ["b", "a"], new SortedList<string, string> { ["os"] = "linux" });
         Tagged("m", "2", ["c", "a"], null);
         Assert.Equal(["a", "b", "c"], _state.Now.Services(null).Value["web"]);
-        var linux = new SortedList<string, string> { ["os"] = "linux" };
-        Assert.Equal(["a", "b"], _state.Now.Services(null, linux).Value["web"]);
-        Assert.Equal("n", Assert.Single(_state.Now.Nodes(null, linux).Value).Name);
+        Assert.Equal(
+            ["a", "b"],
+            _state.Now.Services(null, isWanted: static it => it.NodeMeta?.ContainsKey("os") == true).Value["web"]
+        );
         Assert.Equal(["m", "n"], _state.Now.ServiceNodes(null, "web").Value.Select(instance => instance.Node));
     }
 

@@ -1,6 +1,9 @@
+using Praetor.Acl.Authorizer;
 using Praetor.Acl.Rules;
 using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
 using Praetor.Model.Acl;
+using Praetor.Model.Acl.AuthMethodConfigs;
 using Praetor.Model.Rpc;
 using Praetor.Server.Acl.Objects;
 using Praetor.Server.Methods;
@@ -40,14 +43,31 @@ internal sealed class AuthMethodMethods(
             request,
             caller,
             fault: null,
-            (view, watch, _) =>
+            (view, watch, rights) =>
                 new AclAuthMethodReply
                 {
                     Index = view.AclAuthMethodsIndex,
-                    AuthMethod = view.AclAuthMethod(request.AuthMethodName, watch),
+                    AuthMethod = AsSeen(view.AclAuthMethod(request.AuthMethodName, watch), rights),
                 },
             cancellationToken
         );
+
+    /// <summary>The credentials with which servers call a provider are hidden like the secrets of tokens.</summary>
+    internal static AclAuthMethod? AsSeen(AclAuthMethod? method, Authorizer rights) =>
+        method?.Config is not { } config || rights.CanSeeTokens()
+            ? method
+            : method with
+            {
+                Config = WireMap.From(
+                    config.Select(static pair => IsSecret(pair.Key) ? new(pair.Key, AclToken.HiddenSecret) : pair)
+                ),
+            };
+
+    // As the keys are matched when the configuration is read.
+    private static bool IsSecret(string key) =>
+        (OidcConfig.Shape.Find(key) ?? KubernetesConfig.Shape.Find(key))?.Name
+            is "OIDCClientSecret"
+                or "ServiceAccountJWT";
 
     private ValueTask<RpcResult<AclAuthMethodListReply>> ListAsync(
         AclListRequest request,

@@ -1,0 +1,54 @@
+namespace Praetor.Foundation.Wire;
+
+/// <summary>
+/// Checks a client's record before it is stored, so that it is accepted or refused alike whether it came as JSON or on the server port, and
+/// can be answered in both forms. JSON may nest deeper than msgpack, and msgpack has numbers that JSON lacks.
+/// </summary>
+public static class StoredValues
+{
+    // Messages put fewer than ten levels around a stored record.
+    private const int DepthMax = MsgPackReader.RequestDepthMax - 16;
+
+    private const string NotFinite = "The request has a number that is infinite or NaN";
+
+    /// <summary>The error text for a record that nests too deeply.</summary>
+    public static readonly string TooDeep = $"The request nests more than {DepthMax} levels deep";
+
+    /// <summary>Why a well-formed msgpack value may not be stored; null if it may.</summary>
+    public static string? FaultOf(ReadOnlySpan<byte> encoded)
+    {
+        var reader = new MsgPackReader(encoded);
+        return FaultOf(ref reader, DepthMax);
+    }
+
+    private static string? FaultOf(ref MsgPackReader reader, int levelsLeft)
+    {
+        var kind = reader.NextKind;
+        if (kind == MsgPackKind.Fraction)
+        {
+            return double.IsFinite(reader.ReadDouble()) ? null : NotFinite;
+        }
+
+        if (kind is not (MsgPackKind.Map or MsgPackKind.Array))
+        {
+            reader.Skip();
+            return null;
+        }
+
+        if (levelsLeft == 0)
+        {
+            return TooDeep;
+        }
+
+        for (var left = kind == MsgPackKind.Map ? 2 * reader.EnterMap() : reader.EnterArray(); left > 0; left--)
+        {
+            if (FaultOf(ref reader, levelsLeft - 1) is { } fault)
+            {
+                return fault;
+            }
+        }
+
+        reader.Leave();
+        return null;
+    }
+}

@@ -1,0 +1,352 @@
+using System.Buffers;
+using System.Text;
+using System.Text.Json;
+using Praetor.Acl.Authorizer;
+using Praetor.Acl.Rules;
+using Praetor.Acl.Tokens;
+using Praetor.Model.Acl;
+using Praetor.Model.Catalog;
+using Praetor.Model.Json;
+using Praetor.Model.Kv;
+using Praetor.Model.PreparedQueries;
+using Praetor.Model.Proxies;
+using Praetor.Model.Rpc;
+using Praetor.Model.Sessions;
+using Praetor.Model.Transactions;
+using Praetor.Server.Acl.Login;
+using Praetor.Server.Methods;
+using Praetor.Server.Tests.Running;
+using Xunit;
+
+namespace Praetor.Server.Tests.Acl;
+
+/// <summary>What callers with few rights or none can make a server do, and what they learn. The default policy is deny.</summary>
+public sealed class RightsBeforeWorkTests : IAsyncLifetime
+{
+    private const string Management = "11111111-2222-4333-8444-555555555555";
+
+    private static readonly RegisterRequest Hidden = new()
+    {
+        Node = "hidden",
+        Address = "10.0.0.9",
+        NodeMeta = Rack("r7"),
+    };
+
+    private RunningServer _server = null!; // Set by InitializeAsync.
+
+    public async ValueTask InitializeAsync()
+    {
+        var acl = new AclSettings
+        {
+            Enabled = true,
+            DefaultPolicy = "deny",
+            InitialManagement = Management,
+        };
+        _server = await RunningServer.StartAsync(
+            RunningServer.Settings with
+            {
+                Acl = acl,
+                RpcHoldTimeout = TimeSpan.FromSeconds(60),
+            }
+        );
+        await _server.CallAsync(
+            ServerMethods.CatalogRegister,
+            Hidden with
+            {
+                Token = Management,
+                Service = new NodeService { Service = "web" },
+                Check = new HealthCheck
+                {
+                    CheckID = "c",
+                    ServiceID = "web",
+                    Status = HealthStatus.Passing,
+                },
+            }
+        );
+    }
+
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
+
+    [Fact]
+    public async Task Requests_that_need_no_right_because_they_change_nothing_or_must_fail_reach_no_log()
+    {
+        const ulong Rounds = 100;
+        var before = await LastIndexAsync();
+
+        for (var round = 0ul; round < Rounds; round++)
+        {
+            await _server.CallAsync(ServerMethods.CatalogRegister, Hidden);
+            await _server.CallAsync(
+                ServerMethods.CatalogRegister,
+                new RegisterRequest
+                {
+                    Node = "hidden",
+                    SkipNodeUpdate = true,
+                    Checks = [],
+                }
+            );
+            Assert.EndsWith(
+                $"invalid session \"{Management}\"",
+                (await CreateQueryAsync(Management, "web"))?.Text,
+                StringComparison.Ordinal
+            );
+        }
+
+        // A new leader writes a few entries of its own meanwhile.
+        Assert.InRange(await LastIndexAsync(), before, before + (Rounds / 2));
+    }
+
+    [Fact]
+    public async Task Queries_without_a_name_need_no_right_until_their_session_has_many_bytes_of_them()
+    {
+        var session = await _server.CallAsync(
+            ServerMethods.SessionApply,
+            new SessionRequest
+            {
+                Token = Management,
+                Op = SessionOp.Create,
+                Session = new Session { Node = "hidden" },
+            }
+        );
+        var service = new string('s', 100_000);
+
+        Assert.Null(await CreateQueryAsync(session, service));
+        Assert.Null(await CreateQueryAsync(session, service));
+        Assert.Equal(RpcErrorKind.PermissionDenied, (await CreateQueryAsync(session, service))?.Kind);
+    }
+
+    /// <summary>The class of CVE-2026-87107.</summary>
+    [Fact]
+    public async Task No_right_changes_what_is_imported_from_a_peer()
+    {
+        var service = new NodeService { Service = "web", PeerName = "east" };
+        var check = new HealthCheck
+        {
+            Node = "hidden",
+            CheckID = "c",
+            PeerName = "east",
+        };
+        var removal = new DeregisterRequest
+        {
+            Token = Management,
+            Node = "hidden",
+            PeerName = "east",
+        };
+
+        var response = await ApplyAsync(
+            Management,
+            new TxnOp
+            {
+                Node = new()
+                {
+                    Verb = TxnVerb.Delete,
+                    Node = new Node { Name = "hidden", PeerName = "east" },
+                },
+            },
+            new TxnOp
+            {
+                Service = new()
+                {
+                    Verb = TxnVerb.Delete,
+                    Node = "hidden",
+                    Service = service,
+                },
+            },
+            new TxnOp
+            {
+                Check = new() { Verb = TxnVerb.Delete, Check = check },
+            }
+        );
+
+        Assert.Equal(Enumerable.Repeat(CatalogRules.Imported.Text, 3), response.Errors?.Select(static it => it.What));
+        Assert.Equal(CatalogRules.Imported, (await _server.TryAsync(ServerMethods.CatalogDeregister, removal)).Error);
+        Assert.Equal(CatalogRules.Imported, CatalogRules.Apply(Hidden with { Service = service }).Error);
+        Assert.Equal(CatalogRules.Imported, CatalogRules.Apply(Hidden with { Check = check }).Error);
+    }
+
+    [Fact]
+    public async Task Right_and_wrong_guesses_at_the_metadata_of_a_hidden_node_get_the_same_answers()
+    {
+        var token = await TokenAsync("""service "web" { policy = "read" }""");
+
+        Assert.Equal(await AskAsync(Rack("r8")), await AskAsync(Rack("r7")));
+
+        async Task<(int?, bool)[]> AskAsync(SortedList<string, string> meta)
+        {
+            var list = new DCSpecificRequest { Token = token, NodeMetaFilters = meta };
+            var nodes = await _server.CallAsync(ServerMethods.CatalogListNodes, list);
+            var services = await _server.CallAsync(ServerMethods.CatalogListServices, list);
+            var inState = await _server.CallAsync(
+                ServerMethods.HealthChecksInState,
+                new ChecksInStateRequest
+                {
+                    Token = token,
+                    State = HealthStatus.Any,
+                    NodeMetaFilters = meta,
+                }
+            );
+            var ofService = await _server.CallAsync(
+                ServerMethods.HealthServiceChecks,
+                new ServiceSpecificRequest
+                {
+                    Token = token,
+                    ServiceName = "web",
+                    NodeMetaFilters = meta,
+                }
+            );
+            var query = new PreparedQuery
+            {
+                Service = new ServiceQuery { Service = "web", NodeMeta = meta },
+            };
+            var found = await _server.CallAsync(
+                ServerMethods.PreparedQueryExecuteRemote,
+                new PreparedQueryExecuteRemoteRequest { Token = token, Query = query }
+            );
+            return
+            [
+                (nodes.Nodes?.Count, nodes.ResultsFilteredByAcls),
+                (services.Services?.ContainsKey("web") == true ? 1 : 0, false),
+                (inState.HealthChecks?.Count, inState.ResultsFilteredByAcls),
+                (ofService.HealthChecks?.Count, ofService.ResultsFilteredByAcls),
+                (found.Nodes?.Count, found.ResultsFilteredByAcls),
+            ];
+        }
+    }
+
+    /// <summary>Bug: every operation collected all 8,000 keys, and the hidden ones were dropped at the end.</summary>
+    [Fact]
+    public async Task Transaction_collects_only_readable_keys_and_not_the_same_ones_without_end()
+    {
+        for (var folder = 0; folder < 8; folder++)
+        {
+            await ApplyAsync(Management, [.. Enumerable.Range(0, 1000).Select(it => Kv(KvOp.Set, $"k/{folder}/{it}"))]);
+        }
+
+        var token = await TokenAsync("""key "k/0/0" { policy = "write" }""");
+        TxnOp[] lists = [.. Enumerable.Repeat(Kv(KvOp.GetTree, "k"), 127)];
+
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        var reading = _server.TryAsync(ServerMethods.TxnRead, new TxnReadRequest { Ops = lists, AllowStale = true });
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 4 << 20);
+        Assert.Empty((await reading).Value.Results!);
+
+        var own = await _server.CallAsync(ServerMethods.TxnRead, new TxnReadRequest { Token = token, Ops = lists });
+        Assert.Equal((127, true), (own.Results?.Count, own.ResultsFilteredByAcls));
+        foreach (
+            var refused in new[]
+            {
+                await ApplyAsync(Management, lists),
+                await ApplyAsync(token, [Kv(KvOp.Set, "k/0/0"), .. lists]),
+            }
+        )
+        {
+            Assert.Equal("Transaction reads the same keys too often", Assert.Single(refused.Errors!).What);
+        }
+    }
+
+    [Theory]
+    [InlineData(double.NaN)]
+    [InlineData(double.NegativeInfinity)]
+    public async Task Number_that_JSON_lacks_is_refused_and_breaks_no_answer_if_Consul_has_stored_it(double number)
+    {
+        var config = new SortedList<string, object?> { ["a"] = new List<object?> { number } };
+        var service = new NodeService
+        {
+            Service = "web",
+            Proxy = new ConnectProxyConfig { Config = config },
+        };
+
+        var result = await _server.TryAsync(
+            ServerMethods.CatalogRegister,
+            Hidden with
+            {
+                Token = Management,
+                Service = service,
+            }
+        );
+
+        Assert.Equal("The request has a number that is infinite or NaN", result.Error?.Text);
+        var json = new ArrayBufferWriter<byte>();
+        await using (var writer = new Utf8JsonWriter(json))
+        {
+            JsonWrite.Dynamic(writer, config);
+        }
+
+        Assert.Equal("""{"a":[null]}""", Encoding.UTF8.GetString(json.WrittenSpan));
+    }
+
+    [Theory]
+    [InlineData("OIDCClientSecret")]
+    [InlineData("oidcclientsecret")]
+    [InlineData("ServiceAccountJWT")]
+    public void Credential_of_an_auth_method_is_shown_only_to_callers_that_may_see_tokens(string key)
+    {
+        var method = new AclAuthMethod
+        {
+            Config = new SortedList<string, object?> { [key] = "secret", ["Host"] = "h" },
+        };
+        Assert.True(PolicyParser.TryParse("acl = \"read\"", out var rules, out _));
+
+        var seen = AuthMethodMethods.AsSeen(method, new Authorizer(new RuleSet(rules, allowsByDefault: false), "a"));
+
+        Assert.Equal([AclToken.HiddenSecret, "h"], [seen?.Config?[key], seen?.Config?["Host"]]);
+        Assert.Same(method, AuthMethodMethods.AsSeen(method, Authorizer.ManageAll));
+    }
+
+    private static SortedList<string, string> Rack(string name) => new() { ["rack"] = name };
+
+    private static TxnOp Kv(string verb, string key) =>
+        new()
+        {
+            KV = new TxnKvOp
+            {
+                Verb = verb,
+                Entry = new DirEntry { Key = key },
+            },
+        };
+
+    private Task<TxnResponse> ApplyAsync(string token, params TxnOp[] operations) =>
+        _server.CallAsync(ServerMethods.TxnApply, new TxnRequest { Token = token, Ops = operations });
+
+    private async Task<ulong> LastIndexAsync() =>
+        (await ApplyAsync(Management, Kv(KvOp.Set, "index"))).Results![0].KV!.ModifyIndex;
+
+    private async Task<RpcError?> CreateQueryAsync(string session, string service)
+    {
+        var query = new PreparedQuery
+        {
+            Session = session,
+            Service = new ServiceQuery { Service = service },
+        };
+        return (
+            await _server.TryAsync(
+                ServerMethods.PreparedQueryApply,
+                new PreparedQueryRequest { Op = PreparedQueryOp.Create, Query = query }
+            )
+        ).Error;
+    }
+
+    private async Task<string> TokenAsync(string rules)
+    {
+        var policy = await _server.CallAsync(
+            ServerMethods.AclPolicySet,
+            new AclPolicySetRequest
+            {
+                Token = Management,
+                Policy = new AclPolicy { Name = "p", Rules = rules },
+            }
+        );
+        var token = new AclToken { Policies = [new AclLink { ID = policy.ID }] };
+        return (
+            await _server.CallAsync(
+                ServerMethods.AclTokenSet,
+                new AclTokenSetRequest
+                {
+                    Token = Management,
+                    Create = true,
+                    AclToken = token,
+                }
+            )
+        ).SecretID;
+    }
+}
