@@ -81,6 +81,16 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
     public RpcError? Require(AclResource resource, AclAccess access, ReadOnlySpan<byte> name) =>
         Allows(resource, access, name) ? null : Denial(resource, access, Encoding.UTF8.GetString(name));
 
+    /// <summary>For a large request that is not decoded yet: null if the token may write anything, or read the tokens that it replicates.</summary>
+    public RpcError? RequireAnyWrite() =>
+        Allows(AclResource.Acl, AclAccess.Read, "")
+        || Enum.GetValues<AclResource>().Any(it => AllowsAny(it, AclAccess.Write))
+            ? null
+            : new(
+                RpcErrorKind.PermissionDenied,
+                $"{WellKnownErrors.PermissionDenied}: a request of this size needs a token that may write"
+            );
+
     /// <summary>The error that names this token and the permission that it lacks, with Consul's text.</summary>
     public RpcError Denial(AclResource resource, AclAccess access, string name = "")
     {

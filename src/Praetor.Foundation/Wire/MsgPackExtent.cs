@@ -13,6 +13,9 @@ public struct MsgPackExtent()
     // Counted, not recursive; each value takes at least a byte, so the values still to come bound the length from below.
     private long _left = 1;
 
+    /// <summary>How many values were seen so far, with the keys of maps.</summary>
+    public long Values { get; private set; }
+
     /// <summary>
     /// The value's length if it is all there; otherwise more than is there: at least what the parts seen so far need. More than
     /// <paramref name="bytesMax"/> if the value is longer than that: the caller refuses it and must not ask again.
@@ -35,6 +38,7 @@ public struct MsgPackExtent()
                 // Short texts, among them all keys, are three of four values.
                 _at += 1 + (code & 0x1f);
                 _left--;
+                Values++;
                 continue;
             }
 
@@ -47,6 +51,7 @@ public struct MsgPackExtent()
             var (length, values) = ContentOf(code, bytes.Slice((int)_at + 1, header - 1));
             _at += header + length;
             _left += values - 1;
+            Values++;
         }
 
         return _at + _left;

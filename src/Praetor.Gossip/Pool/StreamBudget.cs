@@ -1,3 +1,4 @@
+using Praetor.Foundation.Limits;
 using Praetor.Gossip.Wire;
 
 namespace Praetor.Gossip.Pool;
@@ -11,21 +12,20 @@ internal sealed class StreamBudget
     /// </summary>
     private const long BytesMax = 128 * 1024 * 1024;
 
-    private long _held;
+    private readonly ByteBudget _budget = new(BytesMax);
 
     /// <summary>What is held at this moment.</summary>
-    public long Held => Interlocked.Read(ref _held);
+    public long Held => _budget.Held;
 
     /// <summary>Takes some, until it is given back.</summary>
     /// <exception cref="GossipFormatException">There is no more.</exception>
     public void Take(int bytes)
     {
-        if (Interlocked.Add(ref _held, bytes) > BytesMax)
+        if (!_budget.TryTake(bytes))
         {
-            Interlocked.Add(ref _held, -bytes);
             throw new GossipFormatException(GossipFault.TooLarge, "too many bytes on streams at once");
         }
     }
 
-    public void Give(int bytes) => Interlocked.Add(ref _held, -bytes);
+    public void Give(int bytes) => _budget.Give(bytes);
 }

@@ -21,6 +21,9 @@ public abstract class RpcMethod
     /// </summary>
     public int Ordinal { get; }
 
+    /// <summary>Whether its request has <see cref="QueryOptions"/>, and so may wait for a change.</summary>
+    public bool IsRead { get; private protected init; }
+
     /// <summary>Answers a call that has arrived as bytes: decodes it, calls the method and appends the encoded reply.</summary>
     /// <param name="link">Answers the call.</param>
     /// <param name="request">The encoded request; read before the first wait, and not kept.</param>
@@ -48,6 +51,7 @@ public sealed class RpcMethod<TRequest, TReply> : RpcMethod
     {
         RequestCodec = request;
         ReplyCodec = reply;
+        IsRead = typeof(TRequest).IsAssignableTo(typeof(QueryOptions));
     }
 
     /// <summary>The request's bytes.</summary>

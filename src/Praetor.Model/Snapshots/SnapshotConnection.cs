@@ -18,6 +18,9 @@ public static class SnapshotConnection
     // As Stream.CopyToAsync has it.
     private const int CopyBytes = 80 * 1024;
 
+    // Clients send the request with the first byte. A connection without one is closed.
+    private static readonly TimeSpan RequestTimeMax = TimeSpan.FromSeconds(30);
+
     // Clients end their sending right after the request, so this is only waited for one that does not.
     private static readonly TimeSpan EndOfRequestMax = TimeSpan.FromSeconds(1);
 
@@ -31,7 +34,8 @@ public static class SnapshotConnection
         CancellationToken cancellationToken
     )
     {
-        var request = WireRecords.Decode<SnapshotRequest>(await ReadMessageAsync(connection, cancellationToken));
+        using var late = new ResettableTimeout(RequestTimeMax, time, cancellationToken);
+        var request = WireRecords.Decode<SnapshotRequest>(await ReadMessageAsync(connection, late.Token));
         if (request.Op == SnapshotOp.Restore)
         {
             var refusal = await link.RestoreAsync(request, connection, cancellationToken);
@@ -188,15 +192,18 @@ public static class SnapshotConnection
     private static async ValueTask<byte[]> ReadMessageAsync(Stream connection, CancellationToken cancellationToken)
     {
         var message = new ArrayBufferWriter<byte>(512);
-        while (MsgPackLength.Measure(message.WrittenSpan) is null)
+        var extent = new MsgPackExtent();
+        while (extent.Measure(message.WrittenSpan, MessageBytesMax) is var length && length > message.WrittenCount)
         {
-            // Byte by byte: once for each snapshot, and a few hundred bytes.
-            await connection.ReadExactlyAsync(message.GetMemory(1)[..1], cancellationToken);
-            message.Advance(1);
-            if (message.WrittenCount > MessageBytesMax)
+            if (length > MessageBytesMax)
             {
                 throw new WireFormatException(0, $"a message of over {MessageBytesMax} bytes");
             }
+
+            // The message is at least so long.
+            var missing = (int)length - message.WrittenCount;
+            await connection.ReadExactlyAsync(message.GetMemory(missing)[..missing], cancellationToken);
+            message.Advance(missing);
         }
 
         return message.WrittenSpan.ToArray();

@@ -15,6 +15,21 @@ internal static class CallLimits
     /// </summary>
     public const int SkippedRequestBytesMax = 1024 * 1024;
 
+    /// <summary>
+    /// What the requests of all connections may hold together, from their first byte until they are answered. One client gets half of it:
+    /// the largest request, or the largest values of nearly 200 writes at once.
+    /// </summary>
+    public const long HeldBytesMax = 384 * 1024 * 1024;
+
+    /// <summary>A buffer or request of this size is outside of that budget. Nearly all are smaller.</summary>
+    public const int FreeBytes = 16 * 1024;
+
+    /// <summary>A request that is estimated to take more is decoded only for a token that may write. Several times the largest value.</summary>
+    public const int WithoutRightsBytesMax = 4 * 1024 * 1024;
+
+    /// <summary>For a header or a request that has begun to arrive. Callers give up after twice this time by default.</summary>
+    public static readonly TimeSpan ArrivalTimeMax = TimeSpan.FromSeconds(30);
+
     /// <summary>A list of all keys with their values.</summary>
     public const int ReplyBytesMax = 1024 * 1024 * 1024;
 }

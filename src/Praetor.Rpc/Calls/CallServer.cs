@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Diagnostics;
 using Praetor.Foundation.Diagnostics;
+using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Rpc;
 
@@ -9,8 +10,14 @@ namespace Praetor.Rpc.Calls;
 /// <summary>Answers the calls that arrive on a stream, one after another, as Go's net/rpc with msgpack does.</summary>
 /// <param name="link">Answers the calls.</param>
 /// <param name="isOffered">Whether clients may call a method; the others are unknown to them.</param>
+/// <param name="admission">Limits what the requests hold, and how long they take to arrive.</param>
 /// <param name="answered">Told of each answer whether it is an error.</param>
-internal sealed class CallServer(IServerLink link, Func<RpcMethod, bool> isOffered, Action<bool>? answered = null)
+internal sealed class CallServer(
+    IServerLink link,
+    Func<RpcMethod, bool> isOffered,
+    CallAdmission admission,
+    Action<bool>? answered = null
+)
 {
     // What one large reply took is not kept for those that follow.
     private const int ReplyKeptMax = 64 * 1024;
@@ -21,39 +28,39 @@ internal sealed class CallServer(IServerLink link, Func<RpcMethod, bool> isOffer
     private static readonly byte[] EmptyMap = [0x80];
 
     /// <summary>Answers until the stream ends or stopping. A call whose caller disconnects is cancelled.</summary>
-    /// <exception cref="IOException">The stream failed.</exception>
+    /// <exception cref="IOException">The stream failed, or a request took too long or too much memory to arrive.</exception>
     /// <exception cref="WireFormatException">The peer does not speak the protocol.</exception>
     public async Task ServeAsync(Stream stream, CancellationToken stopping)
     {
-        var messages = new MessageReader(stream);
+        using var buffered = admission.NewClaim();
+        using var decoded = admission.NewClaim();
+        using var late = new ResettableTimeout(Timeout.InfiniteTimeSpan, admission.Time, stopping);
+        var messages = new MessageReader(stream, buffered);
         var reply = new ArrayBufferWriter<byte>();
-        while (true)
+        while (await messages.BeginsAsync(late.Token))
         {
-            var bytes = await messages.ReadAsync(CallLimits.HeaderBytesMax, stopping);
-            if (bytes.IsEmpty)
-            {
-                return;
-            }
-
-            var header = CallHeader.Read(bytes.Span);
+            var header = CallHeader.Read((await ReadAsync(messages, CallLimits.HeaderBytesMax, late)).Span);
             var method = ServerMethods.Find(header.Method) is { } known && isOffered(known) ? known : null;
-            var request = await messages.ReadAsync(
+            var request = await ReadAsync(
+                messages,
                 method is null ? CallLimits.SkippedRequestBytesMax : CallLimits.RequestBytesMax,
-                stopping
+                late
             );
             reply.ResetWrittenCount();
             var error = method is null
                 ? UnknownText(header.Method)
                 : (
-                    await (
+                    await admission.RefuseAsync(method, request, messages.Values, decoded, stopping)
+                    ?? await (
                         header.TraceParent is { } parent
-                            ? TraceAsync(parent, method, request, messages, reply, stopping)
-                            : AnswerAsync(method, request, messages, reply, stopping)
+                            ? TraceAsync(parent, method, request, messages, reply, late.Token)
+                            : AnswerAsync(method, request, messages, reply, late.Token)
                     )
                 )?.Text
                     ?? "";
             answered?.Invoke(error.Length > 0);
             await WriteAsync(stream, new ReplyHeader(error, header.Sequence, header.Method), reply, stopping);
+            decoded.TryResize(0);
             if (method is null)
             {
                 // Go's server closes the stream too.
@@ -64,6 +71,32 @@ internal sealed class CallServer(IServerLink link, Func<RpcMethod, bool> isOffer
             {
                 reply = new ArrayBufferWriter<byte>();
             }
+        }
+    }
+
+    /// <summary>Reads a message of a call that has begun. Most are there already, and cost no timer.</summary>
+    private static async ValueTask<ReadOnlyMemory<byte>> ReadAsync(
+        MessageReader messages,
+        int bytesMax,
+        ResettableTimeout late
+    )
+    {
+        var reading = messages.ReadAsync(bytesMax, late.Token);
+        if (reading.IsCompleted)
+        {
+            return await reading;
+        }
+
+        late.Restart(CallLimits.ArrivalTimeMax);
+        try
+        {
+            var message = await reading;
+            late.Restart(Timeout.InfiniteTimeSpan);
+            return message;
+        }
+        catch (OperationCanceledException) when (late.IsOver)
+        {
+            throw new IOException("a request did not arrive in time");
         }
     }
 

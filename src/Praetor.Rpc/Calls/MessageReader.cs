@@ -1,26 +1,45 @@
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Rpc.Calls;
 
 /// <summary>Reads msgpack values one after another from a stream that has no frames. One caller at a time.</summary>
-internal sealed class MessageReader(Stream stream)
+/// <param name="stream">The stream.</param>
+/// <param name="claim">Holds the size of the buffer; null for the replies to our own calls.</param>
+internal sealed class MessageReader(Stream stream, BudgetClaim? claim = null)
 {
     private const int LengthFirst = 4096;
 
     // What one long message took is not kept for those that follow.
-    private const int LengthKept = 64 * 1024;
+    private readonly int _lengthKept = claim is null ? 64 * 1024 : CallLimits.FreeBytes;
 
     private byte[] _buffer = new byte[LengthFirst];
     private int _start;
     private int _end;
     private Task<bool>? _more;
 
+    /// <summary>How many values the last message consists of.</summary>
+    public long Values { get; private set; }
+
+    /// <summary>Waits for the first byte of the next message; false if the stream ends before it.</summary>
+    public async ValueTask<bool> BeginsAsync(CancellationToken cancellationToken)
+    {
+        if (_start < _end)
+        {
+            return true;
+        }
+
+        var hasMore = await MoreAsync(cancellationToken);
+        _more = null;
+        return hasMore;
+    }
+
     /// <summary>Reads the next value.</summary>
     /// <param name="bytesMax">A longer value is refused.</param>
     /// <param name="cancellationToken">Ends the wait. The reader can then not be used any more.</param>
     /// <returns>The value's bytes, valid until the next call; empty if the stream ended before a value began.</returns>
     /// <exception cref="WireFormatException">The bytes are no msgpack value, or it is too long.</exception>
-    /// <exception cref="IOException">The stream ended within a value, or it failed.</exception>
+    /// <exception cref="IOException">The stream ended within a value, it failed, or the budget has no room for the value.</exception>
     public async ValueTask<ReadOnlyMemory<byte>> ReadAsync(int bytesMax, CancellationToken cancellationToken)
     {
         var extent = new MsgPackExtent();
@@ -36,6 +55,7 @@ internal sealed class MessageReader(Stream stream)
             {
                 var value = _buffer.AsMemory(_start, (int)length);
                 _start += (int)length;
+                Values = extent.Values;
                 return value;
             }
 
@@ -62,16 +82,16 @@ internal sealed class MessageReader(Stream stream)
         if (_start == _end)
         {
             (_start, _end) = (0, 0);
-            if (_buffer.Length > LengthKept)
+            if (_buffer.Length > _lengthKept)
             {
-                _buffer = new byte[LengthFirst];
+                _buffer = NewBuffer(LengthFirst);
             }
         }
 
         if (_end == _buffer.Length)
         {
             // Doubled only when it is full of one message, so a peer must send what it makes us hold.
-            var larger = _start > _buffer.Length / 2 ? _buffer : new byte[_buffer.Length * 2];
+            var larger = _start > _buffer.Length / 2 ? _buffer : NewBuffer(_buffer.Length * 2);
             _buffer.AsSpan(_start, _end - _start).CopyTo(larger);
             (_buffer, _start, _end) = (larger, 0, _end - _start);
         }
@@ -80,4 +100,9 @@ internal sealed class MessageReader(Stream stream)
         _end += read;
         return read > 0;
     }
+
+    private byte[] NewBuffer(int length) =>
+        claim?.TryResize(length) != false
+            ? new byte[length]
+            : throw new IOException("too many bytes of requests at once");
 }

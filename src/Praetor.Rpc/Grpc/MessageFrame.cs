@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.IO.Pipelines;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Rpc.Grpc;
@@ -29,7 +30,16 @@ internal static class MessageFrame
     /// <summary>Reads the next message; null at the end of the stream.</summary>
     /// <exception cref="WireFormatException">It is compressed, too large or cut off.</exception>
     /// <exception cref="IOException">The connection broke.</exception>
-    public static async ValueTask<byte[]?> ReadAsync(Stream input, int lengthMax, CancellationToken cancellationToken)
+    public static ValueTask<byte[]?> ReadAsync(Stream input, int lengthMax, CancellationToken cancellationToken) =>
+        ReadAsync(input, lengthMax, claim: null, cancellationToken);
+
+    /// <summary>The same for a message that counts for a budget, and is too large if that has no room.</summary>
+    public static async ValueTask<byte[]?> ReadAsync(
+        Stream input,
+        int lengthMax,
+        BudgetClaim? claim,
+        CancellationToken cancellationToken
+    )
     {
         var prefix = new byte[PrefixLength];
         var read = await input.ReadAtLeastAsync(prefix, PrefixLength, throwOnEndOfStream: false, cancellationToken);
@@ -42,6 +52,11 @@ internal static class MessageFrame
         if (read < PrefixLength || prefix[0] != 0 || length > lengthMax)
         {
             throw new WireFormatException(0, $"a gRPC message is compressed, cut off or longer than {lengthMax} bytes");
+        }
+
+        if (claim?.TryResize(length) == false)
+        {
+            throw new WireFormatException(0, "too many bytes of gRPC messages at once");
         }
 
         // Grows with what arrives: a peer that only claims a long message takes no memory.

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
@@ -15,6 +16,9 @@ namespace Praetor.Rpc.Port;
 public sealed partial class ServerPort(ServerPortOptions options, TimeProvider time, ILogger<ServerPort> logger)
     : IDisposable
 {
+    // On all connections of an address together. A client agent makes at most 65,536 calls at once.
+    private const int StreamsPerClientMax = 80_000;
+
     // After a failure to accept, which is mostly a lack of file descriptors.
     private static readonly TimeSpan AcceptPause = TimeSpan.FromMilliseconds(50);
 
@@ -26,9 +30,12 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     // Used by the accepting loop only.
     private readonly RateLimitedLog _tooMany = new(time, TooManyLogInterval);
 
-    // Guards _connections.
-    private readonly Lock _gate = new();
-    private readonly Dictionary<IPAddress, int> _connections = [];
+    private readonly ClientCounts _connections = new();
+    private readonly ClientCounts _streams = new();
+    private readonly ByteBudget _requests = new(CallLimits.HeldBytesMax);
+
+    // Any host that reaches the port can make a connection fail. The burst shows each agent of a small cluster with a wrong certificate.
+    private readonly TokenBucket _failureLines = new(perSecond: 1, burst: 60, time);
 
     /// <summary>How many connections a client address may have at once; 0 is no limit. May change at any time.</summary>
     public int ConnectionsPerClientMax { get; set; } = options.ConnectionsPerClientMax;
@@ -101,7 +108,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     private async Task ServeAsync(Socket socket, CancellationToken stopping)
     {
         var client = (socket.RemoteEndPoint as IPEndPoint)?.Address;
-        if (client is null || !TryEnter(client))
+        if (client is null || !_connections.TryEnter(client, ConnectionsPerClientMax))
         {
             if (client is not null && _tooMany.IsDue(out var suppressed))
             {
@@ -126,7 +133,10 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         }
         catch (Exception broken) when (broken is IOException or WireFormatException or SocketException)
         {
-            LogConnectionFailed(logger, client, broken.Message);
+            if (_failureLines.TryTake())
+            {
+                LogConnectionFailed(logger, client, broken.Message);
+            }
         }
         catch (Exception fault)
         {
@@ -135,7 +145,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         }
         finally
         {
-            Leave(client);
+            _connections.Leave(client);
         }
     }
 
@@ -164,7 +174,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
             await using var secured = await WithinAsync(token => acceptInsecure(stream, token), stopping);
             // Consul offers two methods here, with which an agent gets its certificate: AutoEncrypt.Sign and
             // AutoConfig.InitialConfiguration. This server has neither, so it offers none, and the client has no reason to stay.
-            var calls = new CallServer(options.LinkFor(client), static _ => false);
+            var calls = new CallServer(options.LinkFor(client), static _ => false, AdmissionOf(client));
             using var deadline = HandshakeDeadline(stopping);
             await calls.ServeAsync(secured, deadline.Token);
         }
@@ -187,12 +197,15 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
             ConnectionKind.Raft => ServeRaftAsync(stream, stopping),
             ConnectionKind.MultiplexedCalls => ServeSessionAsync(stream, client, stopping),
             ConnectionKind.Snapshot when options.Snapshot is { } snapshot => snapshot(stream, client, stopping),
-            ConnectionKind.Grpc when options.Grpc is { } grpc => grpc(stream, stopping),
+            ConnectionKind.Grpc when options.Grpc is { } grpc => grpc(stream, client, stopping),
             _ => throw new IOException($"unrecognized RPC byte: {(byte)kind}"),
         };
 
     private Task ServeCallsAsync(Stream stream, IPAddress client, CancellationToken stopping) =>
-        new CallServer(options.LinkFor(client), static _ => true, _metrics.Answered).ServeAsync(stream, stopping);
+        new CallServer(options.LinkFor(client), static _ => true, AdmissionOf(client), _metrics.Answered).ServeAsync(
+            stream,
+            stopping
+        );
 
     private Task ServeRaftAsync(Stream stream, CancellationToken stopping)
     {
@@ -202,7 +215,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
 
     private async Task ServeSessionAsync(Stream connection, IPAddress client, CancellationToken stopping)
     {
-        var session = new YamuxSession(connection, isClient: false, time);
+        var session = new YamuxSession(connection, isClient: false, time) { NewClaim = AdmissionOf(client).NewClaim };
         var running = session.RunAsync(stopping);
         var open = new List<Task>();
         try
@@ -210,7 +223,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
             while (await session.AcceptAsync(stopping) is { } stream)
             {
                 open.RemoveAll(static ended => ended.IsCompleted);
-                open.Add(ServeStreamAsync(stream, client, stopping));
+                open.Add(ServeStreamAsync((YamuxStream)stream, client, stopping));
             }
         }
         finally
@@ -224,10 +237,16 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         }
     }
 
-    private async Task ServeStreamAsync(Stream stream, IPAddress client, CancellationToken stopping)
+    private async Task ServeStreamAsync(YamuxStream stream, IPAddress client, CancellationToken stopping)
     {
         await using (stream)
         {
+            if (!_streams.TryEnter(client, StreamsPerClientMax))
+            {
+                stream.Reset();
+                return;
+            }
+
             try
             {
                 await ServeCallsAsync(stream, client, stopping);
@@ -238,12 +257,18 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
             }
             catch (Exception broken) when (broken is IOException or WireFormatException)
             {
+                // The caller may still be sending, and would wait for room.
+                stream.Reset();
                 LogStreamFailed(logger, broken.Message);
             }
             catch (Exception fault)
             {
                 // The boundary of a request: the caller gets no answer, and others are served.
                 LogStreamFaulted(logger, fault);
+            }
+            finally
+            {
+                _streams.Leave(client);
             }
         }
     }
@@ -275,31 +300,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     private ResettableTimeout HandshakeDeadline(CancellationToken stopping) =>
         new(options.HandshakeTimeout, time, stopping);
 
-    private bool TryEnter(IPAddress client)
-    {
-        lock (_gate)
-        {
-            var count = _connections.GetValueOrDefault(client);
-            if (ConnectionsPerClientMax > 0 && count >= ConnectionsPerClientMax)
-            {
-                return false;
-            }
-
-            _connections[client] = count + 1;
-            return true;
-        }
-    }
-
-    private void Leave(IPAddress client)
-    {
-        lock (_gate)
-        {
-            if (--_connections[client] == 0)
-            {
-                _connections.Remove(client);
-            }
-        }
-    }
+    private CallAdmission AdmissionOf(IPAddress client) => new(_requests, client, options.RefuseLarge, time);
 
     [LoggerMessage(EventId = 13001, Level = LogLevel.Error, Message = "failed to accept RPC conn: error={Error}")]
     private static partial void LogNotAccepted(ILogger logger, string error);

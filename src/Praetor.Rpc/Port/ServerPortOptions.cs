@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using System.Net;
 using Praetor.Foundation.Network;
 using Praetor.Model.Rpc;
+using Praetor.Rpc.Calls;
 
 namespace Praetor.Rpc.Port;
 
@@ -20,7 +21,10 @@ public sealed record ServerPortOptions
     public Func<Stream, IPAddress, CancellationToken, Task>? Snapshot { get; init; }
 
     /// <summary>Takes a connection for gRPC; null refuses them.</summary>
-    public Func<Stream, CancellationToken, Task>? Grpc { get; init; }
+    public Func<Stream, IPAddress, CancellationToken, Task>? Grpc { get; init; }
+
+    /// <summary>Asked before a large request is decoded; null if every token may send one.</summary>
+    public LargeRequestCheck? RefuseLarge { get; init; }
 
     /// <summary>How TLS is used at the moment.</summary>
     public Func<PortTls> Tls { get; init; } = static () => PortTls.Off;

@@ -3,6 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.IO.Pipelines;
 using System.Threading.Channels;
 using Praetor.Foundation;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 
 namespace Praetor.Rpc.Yamux;
@@ -26,6 +27,9 @@ public sealed class YamuxSession
     // As yamux: the streams that wait to be accepted.
     private const int BacklogMax = 256;
 
+    // Above this the accepting side reads no further frames. Each may ask for an answer, so a peer that reads slowly would fill the memory.
+    private const int UnsentMax = 1024 * 1024;
+
     // What is written with one timeout.
     private const int PieceBytes = 64 * 1024;
 
@@ -34,13 +38,16 @@ public sealed class YamuxSession
 
     private readonly Stream _transport;
     private readonly TimeProvider _time;
+    private readonly bool _isClient;
     private readonly Channel<YamuxStream> _accepted = Channel.CreateBounded<YamuxStream>(BacklogMax);
 
-    // Bounded by the windows of the streams, so a writer never waits here.
+    // Bounded by the windows of the streams and by UnsentMax, so a writer never waits here.
     private readonly Pipe _outgoing = new(new PipeOptions(pauseWriterThreshold: 0, useSynchronizationContext: false));
 
-    // Guards the writer of _outgoing.
+    // Guards the writer of _outgoing, and the two fields below.
     private readonly Lock _sending = new();
+    private long _unsent;
+    private TaskCompletionSource? _sent;
 
     // Guards the fields below.
     private readonly Lock _gate = new();
@@ -58,10 +65,13 @@ public sealed class YamuxSession
     /// <param name="time">For keep-alive and timeouts.</param>
     public YamuxSession(Stream transport, bool isClient, TimeProvider time)
     {
-        (_transport, _time) = (transport, time);
+        (_transport, _time, _isClient) = (transport, time, isClient);
         _nextId = isClient ? 1u : 2u;
         _heardAt = time.GetTimestamp();
     }
+
+    /// <summary>Makes the claim of a stream for the bytes that its reader has not taken; a stream without room is reset. Null for no limit.</summary>
+    internal Func<BudgetClaim>? NewClaim { get; init; }
 
     /// <summary>Whether a stream can still be opened.</summary>
     public bool IsOpen
@@ -186,6 +196,7 @@ public sealed class YamuxSession
             header.Write(output);
             content.CopyTo(output[YamuxHeader.Size..]);
             _outgoing.Writer.Advance(YamuxHeader.Size + content.Length);
+            _unsent += YamuxHeader.Size + content.Length;
             // The pipe has no limit, so the flush completes at once.
             Invariant.Check(
                 _outgoing.Writer.FlushAsync().AsTask().IsCompleted,
@@ -228,6 +239,13 @@ public sealed class YamuxSession
         var input = PipeReader.Create(_transport, new StreamPipeReaderOptions(leaveOpen: true));
         while (true)
         {
+            // Only one side stops reading, or each could wait for the other.
+            while (!_isClient && Volatile.Read(ref _unsent) > UnsentMax)
+            {
+                await SentAsync().WaitAsync(stopping);
+                Volatile.Write(ref _heardAt, _time.GetTimestamp());
+            }
+
             var read = await input.ReadAtLeastAsync(YamuxHeader.Size, stopping);
             if (read.Buffer.Length < YamuxHeader.Size)
             {
@@ -252,6 +270,17 @@ public sealed class YamuxSession
                     await ReceiveAsync(header, input, stopping);
                     break;
             }
+        }
+    }
+
+    /// <summary>Completes when the peer has taken more of what is unsent, which shows that it is alive.</summary>
+    private Task SentAsync()
+    {
+        lock (_sending)
+        {
+            return _unsent > UnsentMax
+                ? (_sent ??= new(TaskCreationOptions.RunContinuationsAsynchronously)).Task
+                : Task.CompletedTask;
         }
     }
 
@@ -325,6 +354,7 @@ public sealed class YamuxSession
                 foreach (var part in read.Buffer)
                 {
                     await WriteAsync(part, timeout);
+                    Sent(part.Length);
                 }
 
                 await _transport.FlushAsync(timeout.Token);
@@ -336,6 +366,16 @@ public sealed class YamuxSession
 
             timeout.Restart(Timeout.InfiniteTimeSpan);
             _outgoing.Reader.AdvanceTo(read.Buffer.End);
+        }
+    }
+
+    private void Sent(int length)
+    {
+        lock (_sending)
+        {
+            _unsent -= length;
+            _sent?.SetResult();
+            _sent = null;
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.IO.Pipelines;
 using Praetor.Foundation;
+using Praetor.Foundation.Limits;
 
 namespace Praetor.Rpc.Yamux;
 
@@ -12,6 +13,7 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
 
     // Guards the fields below.
     private readonly Lock _gate = new();
+    private readonly BudgetClaim? _unread = session.NewClaim?.Invoke();
     private long _sendWindow = YamuxSession.WindowBytes;
     private long _receiveWindow = YamuxSession.WindowBytes;
     private long _consumed;
@@ -110,13 +112,22 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
     /// <summary>Takes what has arrived. Called by the session's receiving loop only.</summary>
     public void Received(in ReadOnlySequence<byte> bytes)
     {
+        bool hasRoom;
         lock (_gate)
         {
             _receiveWindow -= bytes.Length;
-            if (_broken is not null || _hasPeerFinished)
+            if (_broken is not null || _hasPeerFinished || _hasFinished)
             {
                 return;
             }
+
+            hasRoom = TryClaimUnreadLocked();
+        }
+
+        if (!hasRoom)
+        {
+            Reset();
+            return;
         }
 
         foreach (var part in bytes)
@@ -178,6 +189,7 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
         base.Dispose(disposing);
         lock (_gate)
         {
+            _unread?.Dispose();
             if (_hasFinished || _broken is not null)
             {
                 return;
@@ -233,6 +245,7 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
         lock (_gate)
         {
             _consumed += length;
+            TryClaimUnreadLocked();
             if (_consumed < YamuxSession.WindowBytes / 2)
             {
                 return;
@@ -245,6 +258,9 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
 
         session.Send(new YamuxHeader(FrameType.WindowUpdate, FrameFlags.None, id, delta), default);
     }
+
+    private bool TryClaimUnreadLocked() =>
+        _unread?.TryResize(YamuxSession.WindowBytes - _receiveWindow - _consumed) != false;
 
     private void Break(string reason)
     {

@@ -138,6 +138,10 @@ internal sealed class ServerRole : IAgentRole
                         stopping
                     ),
                 Grpc = _grpcServer.ServeAsync,
+                RefuseLarge = async (token, cancellationToken) =>
+                    (await Tokens.ResolveAsync(token, cancellationToken)).TryGet(out var rights, out var unknown)
+                        ? rights.RequireAnyWrite()
+                        : unknown,
                 HandshakeTimeout = config.Limits.RpcHandshakeTimeout.ToTimeout(),
                 ConnectionsPerClientMax = config.Limits.RpcMaxConnectionsPerClient,
                 Descriptors = ConnectionDescriptors.LimitOf(loggers),

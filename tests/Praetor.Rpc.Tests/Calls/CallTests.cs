@@ -1,12 +1,18 @@
+using System.Buffers;
+using System.IO.Pipelines;
+using System.Net;
 using Praetor.Foundation.Diagnostics;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Encoded;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
+using Praetor.Model.Snapshots;
 using Praetor.Rpc.Calls;
 using Praetor.Rpc.Tests.Yamux;
+using Praetor.TestKit.Clocks;
 using Praetor.TestKit.Metrics;
 using Xunit;
 
@@ -14,7 +20,11 @@ namespace Praetor.Rpc.Tests.Calls;
 
 public sealed class CallTests : IServerLink, IAsyncDisposable
 {
+    private const int BudgetBytes = 128 << 20;
+
     private readonly CancellationTokenSource _stop = new();
+    private readonly ByteBudget _budget = new(BudgetBytes);
+    private readonly TimerClock _clock = new();
     private readonly Stream _connection;
     private readonly CallClient _client;
     private readonly Task _serving;
@@ -25,8 +35,16 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     {
         (_connection, var server) = DuplexStream.Create();
         _client = new CallClient(_connection);
-        _serving = new CallServer(this, static _ => true).ServeAsync(server, _stop.Token);
+        _serving = new CallServer(this, static _ => true, Admission).ServeAsync(server, _stop.Token);
     }
+
+    private CallAdmission Admission =>
+        new(
+            _budget,
+            IPAddress.Loopback,
+            (token, _) => ValueTask.FromResult(token == "none" ? RpcError.PermissionDenied : null),
+            _clock
+        );
 
     public async ValueTask DisposeAsync()
     {
@@ -87,7 +105,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     public async Task Method_that_is_not_offered_is_unknown_to_the_caller()
     {
         var (connection, server) = DuplexStream.Create();
-        var serving = new CallServer(this, static _ => false).ServeAsync(server, _stop.Token);
+        var serving = new CallServer(this, static _ => false, Admission).ServeAsync(server, _stop.Token);
 
         var refused = await new CallClient(connection).CallAsync(
             ServerMethods.KvsGet,
@@ -116,6 +134,90 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
             var applied = await _client.CallAsync(ServerMethods.ConfigEntryApply, request, _stop.Token);
             Assert.Equal(Refusal, applied.Error?.Text);
         }
+    }
+
+    /// <summary>The class of CVE-2026-87106.</summary>
+    [Fact]
+    public async Task Unfinished_request_counts_for_the_budget_until_its_deadline()
+    {
+        await SendUnfinishedAsync(4 << 20);
+        Assert.InRange(_budget.Held, 2 << 20, 8 << 20);
+
+        // The test cannot see when the server sets its timer, so it moves the clock until the server ends.
+        while (!_serving.IsCompleted)
+        {
+            _clock.Advance(CallLimits.ArrivalTimeMax);
+            await Task.Yield();
+        }
+
+        Assert.Equal(
+            "a request did not arrive in time",
+            (await Assert.ThrowsAsync<IOException>(() => _serving)).Message
+        );
+        Assert.Equal(0, _budget.Held);
+    }
+
+    [Fact]
+    public async Task Snapshot_connection_without_a_request_is_given_up()
+    {
+        // No request arrives, so no link is called.
+        var serving = SnapshotConnection.ServeAsync(new Pipe().Reader.AsStream(), null!, _clock, _stop.Token);
+
+        _clock.Advance(CallLimits.ArrivalTimeMax);
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => serving.WaitAsync(TimeSpan.FromSeconds(60)));
+    }
+
+    [Fact]
+    public async Task Client_that_has_used_its_share_can_send_only_small_requests()
+    {
+        Assert.True(_budget.TryTake(BudgetBytes / 2, IPAddress.Loopback));
+
+        var refused = await _client.CallAsync(
+            ServerMethods.KvsGet,
+            new KeyRequest { Key = new string('k', 10_000) },
+            _stop.Token
+        );
+        var small = await _client.CallAsync(ServerMethods.KvsGet, new KeyRequest { Key = "a" }, _stop.Token);
+        await SendUnfinishedAsync(20_000);
+
+        Assert.Equal((RpcErrorKind.RateLimited, null), (refused.Error?.Kind, small.Error));
+        Assert.Equal(
+            "too many bytes of requests at once",
+            (await Assert.ThrowsAsync<IOException>(() => _serving)).Message
+        );
+    }
+
+    [Fact]
+    public async Task Large_request_of_a_token_without_rights_is_not_decoded()
+    {
+        var service = new NodeService { Tags = [.. Enumerable.Repeat("", 200_000)] };
+        var entry = new ConfigEntry(
+            ConfigEntryKinds.Mesh,
+            EncodedRecord.Empty.With("Name"u8, new string('n', 5 << 20))
+        );
+
+        var registered = await _client.CallAsync(
+            ServerMethods.CatalogRegister,
+            new RegisterRequest { Service = service, Token = "none" },
+            _stop.Token
+        );
+        var applied = await _client.CallAsync(
+            ServerMethods.ConfigEntryApply,
+            new ConfigEntryRequest(entry, Token: "none"),
+            _stop.Token
+        );
+
+        Assert.Equal((RpcError.PermissionDenied, RpcError.PermissionDenied), (registered.Error, applied.Error));
+    }
+
+    private async Task SendUnfinishedAsync(int length)
+    {
+        var message = new ArrayBufferWriter<byte>();
+        var writer = new MsgPackWriter(message);
+        new CallHeader(9, ServerMethods.KvsGet.Name).Write(ref writer);
+        writer.WriteRaw(new byte[length]);
+        await _connection.WriteAsync(message.WrittenMemory[..^1]);
     }
 
     async ValueTask<RpcResult<TReply>> IServerLink.CallAsync<TRequest, TReply>(

@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Model.Rpc;
 using Praetor.Rpc.Grpc;
 using Praetor.Rpc.Grpc.Serving;
@@ -18,17 +19,35 @@ public sealed class GrpcApplicationTests
         using var log = new LogRecorder();
         using var metrics = new GrpcMetrics("server", meters: null);
         var application = new GrpcApplication(new NoLink(), null, metrics, log.CreateLogger<GrpcApplication>());
-        var features = new FeatureCollection();
-        features.Set<IHttpRequestFeature>(
-            new HttpRequestFeature { Path = GrpcMethods.TransferLeader, Body = new BrokenBody() }
-        );
-        features.Set<IHttpResponseFeature>(new HttpResponseFeature());
-        features.Set<IHttpResponseBodyFeature>(new StreamResponseBodyFeature(Stream.Null));
-        features.Set<IHttpRequestLifetimeFeature>(new HttpRequestLifetimeFeature());
+        var features = FeaturesOf(GrpcMethods.TransferLeader, new BrokenBody());
 
         await application.ProcessRequestAsync(application.CreateContext(features));
 
         Assert.Empty(log.Lines);
+    }
+
+    [Theory]
+    [InlineData(GrpcMethods.TransferLeader)]
+    [InlineData(GrpcMethods.Logout)]
+    public async Task Long_request_that_is_no_login_is_not_read(string path)
+    {
+        using var metrics = new GrpcMetrics("server", meters: null);
+        using var body = new MemoryStream(MessageFrame.Of(new byte[GrpcExchange.SmallLengthMax + 1]));
+        var application = new GrpcApplication(new NoLink(), null, metrics, NullLogger<GrpcApplication>.Instance);
+
+        await application.ProcessRequestAsync(application.CreateContext(FeaturesOf(path, body)));
+
+        Assert.Equal(5, body.Position);
+    }
+
+    private static FeatureCollection FeaturesOf(string path, Stream body)
+    {
+        var features = new FeatureCollection();
+        features.Set<IHttpRequestFeature>(new HttpRequestFeature { Path = path, Body = body });
+        features.Set<IHttpResponseFeature>(new HttpResponseFeature());
+        features.Set<IHttpResponseBodyFeature>(new StreamResponseBodyFeature(Stream.Null));
+        features.Set<IHttpRequestLifetimeFeature>(new HttpRequestLifetimeFeature());
+        return features;
     }
 
     private sealed class NoLink : IServerLink

@@ -1,3 +1,4 @@
+using System.Net;
 using Praetor.Rpc.Grpc.Serving;
 using Xunit;
 
@@ -14,7 +15,7 @@ public sealed class ServerPortListenerTests
         await using var connections = new ServerPortListener();
         for (var i = 0; i < 200; i++)
         {
-            var served = connections.ServeAsync(Stream.Null, CancellationToken.None);
+            var served = connections.ServeAsync(Stream.Null, IPAddress.Loopback, CancellationToken.None);
             var connection = await connections.AcceptAsync(TestContext.Current.CancellationToken);
             Assert.NotNull(connection);
             var closed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

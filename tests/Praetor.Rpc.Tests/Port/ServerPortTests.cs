@@ -3,10 +3,12 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Model.Rpc;
 using Praetor.Rpc.Port;
 using Praetor.TestKit.Clocks;
+using Praetor.TestKit.Logging;
 using Xunit;
 
 namespace Praetor.Rpc.Tests.Port;
@@ -56,6 +58,34 @@ public sealed class ServerPortTests : IServerLink
             accepted.SetResult();
             return tls;
         }
+    }
+
+    [Fact]
+    public async Task Connections_that_fail_do_not_fill_the_log()
+    {
+        using var log = new LogRecorder();
+        var options = new ServerPortOptions
+        {
+            Address = FreeAddress(),
+            LinkFor = _ => this,
+            Raft = static (_, _) => Task.CompletedTask,
+        };
+        using var port = new ServerPort(options, new TimerClock(), log.CreateLogger<ServerPort>());
+        using var stop = new CancellationTokenSource();
+        port.Bind();
+        var running = port.RunAsync(stop.Token);
+
+        for (var round = 0; round < 90; round++)
+        {
+            using var client = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+            await client.ConnectAsync(options.Address);
+            await client.SendAsync(new byte[] { 99 });
+            Assert.Equal(0, await client.ReceiveAsync(new byte[1]));
+        }
+
+        await stop.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+        Assert.Equal(60, log.Lines.Count);
     }
 
     ValueTask<RpcResult<TReply>> IServerLink.CallAsync<TRequest, TReply>(

@@ -1,3 +1,5 @@
+using System.IO.Pipelines;
+using Praetor.Foundation.Limits;
 using Praetor.Rpc.Yamux;
 using Xunit;
 
@@ -6,6 +8,7 @@ namespace Praetor.Rpc.Tests.Yamux;
 public sealed class YamuxSessionTests : IAsyncDisposable
 {
     private readonly CancellationTokenSource _stop = new();
+    private readonly ByteBudget _budget = new(4 << 20);
     private readonly YamuxSession _client;
     private readonly YamuxSession _server;
     private readonly Task _running;
@@ -14,7 +17,10 @@ public sealed class YamuxSessionTests : IAsyncDisposable
     {
         var (client, server) = DuplexStream.Create();
         _client = new YamuxSession(client, isClient: true, TimeProvider.System);
-        _server = new YamuxSession(server, isClient: false, TimeProvider.System);
+        _server = new YamuxSession(server, isClient: false, TimeProvider.System)
+        {
+            NewClaim = () => new BudgetClaim(_budget, null, 1000),
+        };
         _running = Task.WhenAll(_client.RunAsync(_stop.Token), _server.RunAsync(_stop.Token));
     }
 
@@ -73,6 +79,45 @@ public sealed class YamuxSessionTests : IAsyncDisposable
         {
             await stream.WriteAsync(new byte[1]);
         }
+    }
+
+    [Fact]
+    public async Task Stream_is_reset_when_the_unread_bytes_of_all_exceed_the_budget()
+    {
+        var accepted = new List<Stream>();
+        YamuxStream last;
+        do
+        {
+            last = await _client.OpenAsync(CancellationToken.None);
+            accepted.Add(Assert.IsAssignableFrom<Stream>(await _server.AcceptAsync(CancellationToken.None)));
+            await last.WriteAsync(new byte[accepted.Count <= 16 ? YamuxSession.WindowBytes : 2000]);
+        } while (accepted.Count <= 16);
+
+        await Assert.ThrowsAsync<YamuxException>(() => last.ReadAsync(new byte[1]).AsTask());
+        accepted.ForEach(static stream => stream.Dispose());
+        Assert.Equal(0, _budget.Held);
+    }
+
+    /// <summary>Bug: the answers to pings were queued without a limit.</summary>
+    [Fact]
+    public async Task Peer_that_reads_no_answers_is_not_read_from()
+    {
+        var pings = new byte[YamuxHeader.Size * 500_000];
+        for (var at = 0; at < pings.Length; at += YamuxHeader.Size)
+        {
+            new YamuxHeader(FrameType.Ping, FrameFlags.Syn, 0, 0).Write(pings.AsSpan(at));
+        }
+
+        using var input = new MemoryStream(pings);
+        await using var connection = new DuplexStream(PipeReader.Create(input), new Pipe().Writer);
+        using var stop = new CancellationTokenSource();
+
+        // Reading from memory never waits, so this returns when the session has stopped reading.
+        var running = new YamuxSession(connection, isClient: false, TimeProvider.System).RunAsync(stop.Token);
+
+        Assert.InRange(input.Position, 1, 2 << 20);
+        await stop.CancelAsync();
+        await running;
     }
 
     [Fact]

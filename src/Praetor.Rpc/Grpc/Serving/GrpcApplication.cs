@@ -2,11 +2,13 @@ using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
 using Praetor.Rpc.Grpc.Messages;
+using Praetor.Rpc.Port;
 
 namespace Praetor.Rpc.Grpc.Serving;
 
@@ -18,10 +20,21 @@ internal sealed partial class GrpcApplication(
     ILogger<GrpcApplication> logger
 ) : IHttpApplication<GrpcExchange>
 {
+    // On all connections of an address together: the subscriptions of four client agents that have as many as they can.
+    private const int CallsPerClientMax = 32_000;
+
+    // Logins with more than a usual bearer token, together: some hundred of the longest that are accepted.
+    private const long LoginBytesMax = 64 * 1024 * 1024;
+
+    private static readonly CallStatus TooMany = new(CallCode.Unavailable, "too many calls from this address");
+
     private static readonly CallStatus Malformed = new(
         CallCode.Internal,
         "grpc: failed to unmarshal the received message: proto: cannot parse invalid wire-format data"
     );
+
+    private readonly ClientCounts _calls = new();
+    private readonly ByteBudget _logins = new(LoginBytesMax);
 
     public GrpcExchange CreateContext(IFeatureCollection contextFeatures) => new(contextFeatures);
 
@@ -31,13 +44,20 @@ internal sealed partial class GrpcApplication(
     {
         context.Begin();
         metrics.Called();
+        var client = context.Client;
+        if (!_calls.TryEnter(client, CallsPerClientMax))
+        {
+            context.End(TooMany);
+            return;
+        }
+
         try
         {
             context.End(await AnswerAsync(context));
         }
         catch (Exception gone) when (gone is OperationCanceledException or IOException)
         {
-            // The caller has cancelled the call or disconnected: there is no one to answer.
+            // The caller has cancelled the call, disconnected or stopped sending: there is no one to answer.
         }
         catch (WireFormatException)
         {
@@ -49,6 +69,10 @@ internal sealed partial class GrpcApplication(
             LogCallFailed(logger, context.Path, unexpected);
             context.End(new CallStatus(CallCode.Internal, "Internal error; see the server's log"));
         }
+        finally
+        {
+            _calls.Leave(client);
+        }
     }
 
     private ValueTask<CallStatus> AnswerAsync(GrpcExchange exchange) =>
@@ -56,7 +80,7 @@ internal sealed partial class GrpcApplication(
         {
             GrpcMethods.Subscribe when subscriptions is not null => SubscribeAsync(exchange, subscriptions),
             GrpcMethods.TransferLeader => TransferLeaderAsync(exchange),
-            GrpcMethods.Login => LoginCalls.LoginAsync(exchange, link),
+            GrpcMethods.Login => LoginCalls.LoginAsync(exchange, link, _logins),
             GrpcMethods.Logout => LoginCalls.LogoutAsync(exchange, link),
             _ => ValueTask.FromResult(new CallStatus(CallCode.Unimplemented, UnknownMethod(exchange.Path))),
         };

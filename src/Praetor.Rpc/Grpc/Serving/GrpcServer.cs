@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using System.Net;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -31,13 +32,13 @@ public sealed class GrpcServer(
     private Task? _started;
 
     /// <summary>Serves a connection; completes when it has ended.</summary>
-    public async Task ServeAsync(Stream connection, CancellationToken stopping)
+    public async Task ServeAsync(Stream connection, IPAddress client, CancellationToken stopping)
     {
         await StartedAsync();
         _metrics.Opened();
         try
         {
-            await _connections.ServeAsync(connection, stopping);
+            await _connections.ServeAsync(connection, client, stopping);
         }
         finally
         {
@@ -76,6 +77,10 @@ public sealed class GrpcServer(
         options.Limits.Http2.KeepAlivePingDelay = TimeSpan.FromSeconds(30);
         options.Limits.Http2.KeepAlivePingTimeout = TimeSpan.FromSeconds(20);
         options.Limits.MaxRequestBodySize = GrpcExchange.RequestLengthMax;
+
+        // A path and a token.
+        options.Limits.MaxRequestHeadersTotalSize = GrpcExchange.SmallLengthMax;
+
         // The port limits connections itself.
         options.Limits.MaxConcurrentConnections = null;
         options.Listen(ServerPortListener.ListenAddress, static listen => listen.Protocols = HttpProtocols.Http2);

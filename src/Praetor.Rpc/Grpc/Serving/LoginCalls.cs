@@ -1,3 +1,4 @@
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Acl;
 using Praetor.Model.Rpc;
@@ -10,9 +11,10 @@ internal static class LoginCalls
 {
     private const string UnknownMethodPrefix = WellKnownErrors.AclNotFound + ": ";
 
-    public static async ValueTask<CallStatus> LoginAsync(GrpcExchange exchange, IServerLink link)
+    public static async ValueTask<CallStatus> LoginAsync(GrpcExchange exchange, IServerLink link, ByteBudget budget)
     {
-        var message = new ProtobufMessage(await exchange.ReadAsync());
+        using var claim = new BudgetClaim(budget, exchange.Client, GrpcExchange.SmallLengthMax);
+        var message = new ProtobufMessage(await exchange.ReadAsync(claim));
         var request = new AclLoginRequest
         {
             Auth = new AclLoginParameters

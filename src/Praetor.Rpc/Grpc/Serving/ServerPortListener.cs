@@ -19,10 +19,10 @@ internal sealed class ServerPortListener : IConnectionListenerFactory, IConnecti
     public EndPoint EndPoint => ListenAddress;
 
     /// <summary>Hands a connection to Kestrel; completes when Kestrel has ended it.</summary>
-    public async Task ServeAsync(Stream stream, CancellationToken stopping)
+    public async Task ServeAsync(Stream stream, IPAddress client, CancellationToken stopping)
     {
         var id = Interlocked.Increment(ref _count).ToString(CultureInfo.InvariantCulture);
-        var connection = new HandedConnection(id, stream);
+        var connection = new HandedConnection(id, stream) { RemoteEndPoint = new IPEndPoint(client, 0) };
         await _handed.Writer.WriteAsync(connection, stopping);
         await using var stop = stopping.Register(connection.Abort);
         await connection.Ended;

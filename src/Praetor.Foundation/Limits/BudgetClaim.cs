@@ -1,0 +1,37 @@
+using System.Net;
+
+namespace Praetor.Foundation.Limits;
+
+/// <summary>The part of a <see cref="ByteBudget"/> that one buffer or request holds, until it is disposed. Not thread-safe.</summary>
+/// <param name="budget">The budget.</param>
+/// <param name="client">Whose share it counts for; null for none.</param>
+/// <param name="bytesFree">Up to this size it takes nothing: ordinary requests take no lock, and pass when the budget is used up.</param>
+public sealed class BudgetClaim(ByteBudget budget, IPAddress? client, long bytesFree) : IDisposable
+{
+    private long _held;
+    private bool _isDisposed;
+
+    /// <summary>Holds this many bytes from now on; false, and as many as before, if the budget lacks them. Fewer are never refused.</summary>
+    public bool TryResize(long bytes)
+    {
+        var wanted = _isDisposed || bytes <= bytesFree ? 0 : bytes;
+        if (wanted > _held && !budget.TryTake(wanted - _held, client))
+        {
+            return false;
+        }
+
+        if (wanted < _held)
+        {
+            budget.Give(_held - wanted, client);
+        }
+
+        _held = wanted;
+        return true;
+    }
+
+    public void Dispose()
+    {
+        _isDisposed = true;
+        TryResize(0);
+    }
+}

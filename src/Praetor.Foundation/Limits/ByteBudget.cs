@@ -1,0 +1,57 @@
+using System.Net;
+
+namespace Praetor.Foundation.Limits;
+
+/// <summary>Limits the memory that many requests hold together. From any thread.</summary>
+/// <remarks>
+/// A client may hold half of what the other clients leave. So a few clients that take all they can do not keep the others out, and no
+/// share needs to be configured (the dynamic threshold of Choudhury and Hahne, IEEE/ACM Transactions on Networking 6(2), 1998).
+/// </remarks>
+/// <param name="bytesMax">For all together.</param>
+public sealed class ByteBudget(long bytesMax)
+{
+    // Guards the fields below.
+    private readonly Lock _gate = new();
+    private readonly Dictionary<IPAddress, long> _byClient = [];
+    private long _held;
+
+    /// <summary>What is held at this moment.</summary>
+    public long Held => Volatile.Read(ref _held);
+
+    /// <summary>Takes bytes until they are given back; false if there are not so many left.</summary>
+    /// <param name="bytes">How many.</param>
+    /// <param name="client">For whom; null for a user that may take all of the budget.</param>
+    public bool TryTake(long bytes, IPAddress? client = null)
+    {
+        lock (_gate)
+        {
+            var own = client is null ? 0 : _byClient.GetValueOrDefault(client);
+            var left = bytesMax - (_held - own);
+            if (own + bytes > (client is null ? left : left / 2))
+            {
+                return false;
+            }
+
+            AddLocked(bytes, client);
+            return true;
+        }
+    }
+
+    /// <summary>Gives back bytes that were taken for the same client.</summary>
+    public void Give(long bytes, IPAddress? client = null)
+    {
+        lock (_gate)
+        {
+            AddLocked(-bytes, client);
+        }
+    }
+
+    private void AddLocked(long bytes, IPAddress? client)
+    {
+        _held += bytes;
+        if (client is not null && (_byClient[client] = _byClient.GetValueOrDefault(client) + bytes) == 0)
+        {
+            _byClient.Remove(client);
+        }
+    }
+}

@@ -1,0 +1,88 @@
+using System.Net;
+using System.Text;
+using Praetor.Foundation.Limits;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Rpc.Calls;
+
+/// <summary>Why a token may not send a large request; null if it may.</summary>
+public delegate ValueTask<RpcError?> LargeRequestCheck(string token, CancellationToken cancellationToken);
+
+/// <summary>Decides whether the server port takes the requests of one client, before they are decoded. From any thread.</summary>
+/// <param name="Budget">Shared by all clients.</param>
+/// <param name="Client">The client's address.</param>
+/// <param name="RefuseLarge">Null if every token may send large requests.</param>
+/// <param name="Time">For the deadline of a request's arrival.</param>
+internal sealed record CallAdmission(
+    ByteBudget Budget,
+    IPAddress Client,
+    LargeRequestCheck? RefuseLarge,
+    TimeProvider Time
+)
+{
+    // An element of a list or map after decoding: a reference and a small object.
+    private const int ValueBytes = 32;
+
+    // The texts of a read are kept while it waits: as UTF-16, in lower case, and in the keys that it watches.
+    private const int CopiesOfRead = 5;
+
+    private static readonly RpcError Busy = new(RpcErrorKind.RateLimited, WellKnownErrors.RateLimited);
+
+    public BudgetClaim NewClaim() => new(Budget, Client, CallLimits.FreeBytes);
+
+    /// <summary>Why a request that has arrived is refused; null if the claim now holds what it will take.</summary>
+    public async ValueTask<RpcError?> RefuseAsync(
+        RpcMethod method,
+        ReadOnlyMemory<byte> request,
+        long values,
+        BudgetClaim claim,
+        CancellationToken cancellationToken
+    )
+    {
+        var bytes = ((long)request.Length * (method.IsRead ? CopiesOfRead : 1)) + (values * ValueBytes);
+        if (
+            bytes > CallLimits.WithoutRightsBytesMax
+            && RefuseLarge is not null
+            && await RefuseLarge(TokenOf(request.Span), cancellationToken) is { } denial
+        )
+        {
+            return denial;
+        }
+
+        return claim.TryResize(bytes) ? null : Busy;
+    }
+
+    /// <summary>Finds the token without decoding the other fields. Empty if there is none, or if it is longer than any secret.</summary>
+    private static string TokenOf(ReadOnlySpan<byte> request)
+    {
+        try
+        {
+            var reader = new MsgPackReader(request);
+            if (reader.NextKind == MsgPackKind.Raw)
+            {
+                // The change of a configuration entry is a string with its kind and the request.
+                reader = new MsgPackReader(reader.ReadRaw());
+                reader.Skip();
+            }
+
+            for (var left = reader.EnterMap(); left > 0; left--)
+            {
+                if (reader.ReadRaw().SequenceEqual("Token"u8))
+                {
+                    return reader.ReadRaw() is { Length: <= CallLimits.FreeBytes } token
+                        ? Encoding.UTF8.GetString(token)
+                        : "";
+                }
+
+                reader.Skip();
+            }
+        }
+        catch (WireFormatException)
+        {
+            // It is decided as an anonymous request. If that passes, decoding says what is wrong with it.
+        }
+
+        return "";
+    }
+}

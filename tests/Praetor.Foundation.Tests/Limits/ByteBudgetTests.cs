@@ -1,0 +1,36 @@
+using System.Net;
+using Praetor.Foundation.Limits;
+using Xunit;
+
+namespace Praetor.Foundation.Tests.Limits;
+
+public sealed class ByteBudgetTests
+{
+    [Fact]
+    public void Client_gets_half_of_what_the_others_leave()
+    {
+        var budget = new ByteBudget(1000);
+
+        Assert.True(budget.TryTake(500, IPAddress.Loopback));
+        Assert.False(budget.TryTake(1, IPAddress.Loopback));
+        Assert.False(budget.TryTake(251, IPAddress.IPv6Loopback));
+        Assert.True(budget.TryTake(250, IPAddress.IPv6Loopback));
+        budget.Give(500, IPAddress.Loopback);
+        Assert.True(budget.TryTake(250, IPAddress.IPv6Loopback));
+    }
+
+    [Fact]
+    public void Claim_holds_only_above_its_free_size_and_until_it_is_disposed()
+    {
+        var budget = new ByteBudget(1000);
+        using var small = new BudgetClaim(budget, client: null, bytesFree: 10);
+        var large = new BudgetClaim(budget, client: null, bytesFree: 10);
+
+        Assert.True(large.TryResize(1000));
+        Assert.True(small.TryResize(10));
+        Assert.False(small.TryResize(11));
+        large.Dispose();
+        large.TryResize(500);
+        Assert.Equal(0, budget.Held);
+    }
+}
