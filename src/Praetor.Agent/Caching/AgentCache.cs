@@ -6,6 +6,7 @@ using Praetor.Agent.Streaming;
 using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.Caching;
@@ -32,6 +33,9 @@ public sealed class AgentCache(
     /// <summary>As many as <see cref="ServiceViews"/> has. At the limit the reply that was not used for longest is dropped.</summary>
     private const int EntriesMax = 8000;
 
+    /// <summary>Of all requests and replies, encoded: some 100,000 usual instances. At the limit replies are dropped likewise.</summary>
+    private const long BytesMax = 128 * 1024 * 1024;
+
     /// <summary>Each entry keeps its request. One of more bytes, twice the longest filter that people were seen to use, goes to a server.</summary>
     private const int RequestLengthMax = 8 * 1024;
 
@@ -40,9 +44,10 @@ public sealed class AgentCache(
     private readonly ChildTasks _following = new(logger);
     private readonly CacheMetrics _metrics = new(meters);
 
-    // Guards the entries, and their LastUse.
+    // Guards the entries with their LastUse and Bytes, and the sum of those.
     private readonly Lock _gate = new();
     private readonly Dictionary<CacheKey, CacheEntry> _entries = [];
+    private long _bytes;
 
     /// <summary>Keeps replies up to date until stopping.</summary>
     public Task RunAsync(CancellationToken stopping)
@@ -139,11 +144,13 @@ public sealed class AgentCache(
             && resolved.TryGet(out var rights, out _)
         )
         {
-            var watch = tokens.Watch(request.Token, rights);
+            var entry = new KeptReply<TReply>(reply, time.GetTimestamp(), tokens.Watch(request.Token, rights));
             lock (_gate)
             {
-                AddLocked(key, new KeptReply<TReply>(reply, time.GetTimestamp(), watch));
+                AddLocked(key, entry);
             }
+
+            Measure(key, entry, method.ReplyCodec, reply);
         }
 
         return new CachedReply<TReply>(result, Age: null);
@@ -165,13 +172,25 @@ public sealed class AgentCache(
                 return known;
             }
 
-            var entry = new FollowedReply<TReply>(
-                (index, stopping) =>
-                    FetchAsync(
-                        method,
-                        (TRequest)(request with { MinQueryIndex = index, MaxQueryTime = GoDuration.From(WaitMax) }),
-                        stopping
-                    ),
+            FollowedReply<TReply> entry = null!; // Set before the first fetch.
+            entry = new FollowedReply<TReply>(
+                async (index, stopping) =>
+                {
+                    var asked = (TRequest)(
+                        request with
+                        {
+                            MinQueryIndex = index,
+                            MaxQueryTime = GoDuration.From(WaitMax),
+                        }
+                    );
+                    var result = await FetchAsync(method, asked, stopping);
+                    if (result.TryGet(out var reply, out _))
+                    {
+                        Measure(key, entry, method.ReplyCodec, reply);
+                    }
+
+                    return result;
+                },
                 settings,
                 time
             );
@@ -199,8 +218,7 @@ public sealed class AgentCache(
             {
                 if (_entries.GetValueOrDefault(key) == entry)
                 {
-                    _entries.Remove(key);
-                    _metrics.Dropped();
+                    DropLocked(key);
                 }
             }
 
@@ -245,15 +263,53 @@ public sealed class AgentCache(
     {
         if (_entries.Count >= EntriesMax && !_entries.ContainsKey(key))
         {
-            var oldest = _entries.MinBy(static it => it.Value.LastUse);
-            oldest.Value.End();
-            _entries.Remove(oldest.Key);
-            _metrics.Dropped();
+            DropLocked(_entries.MinBy(static it => it.Value.LastUse).Key);
         }
 
-        _entries.GetValueOrDefault(key)?.End();
+        RemoveLocked(key);
         entry.LastUse = time.GetTimestamp();
         _entries[key] = entry;
+    }
+
+    /// <summary>Notes the size of an entry's new reply, and drops replies until all fit.</summary>
+    private void Measure<TReply>(CacheKey key, CacheEntry entry, WireCodec<TReply> codec, TReply reply)
+    {
+        var encoded = new ArrayBufferWriter<byte>();
+        var writer = new MsgPackWriter(encoded);
+        codec.Write(ref writer, reply);
+        var bytes = key.Request.Length + encoded.WrittenCount;
+        lock (_gate)
+        {
+            if (_entries.GetValueOrDefault(key) != entry)
+            {
+                return;
+            }
+
+            (_bytes, entry.Bytes) = (_bytes + bytes - entry.Bytes, bytes);
+            while (_bytes > BytesMax)
+            {
+                DropLocked(
+                    bytes > BytesMax
+                        ? key
+                        : _entries.Where(static it => it.Value.Bytes > 0).MinBy(static it => it.Value.LastUse).Key
+                );
+            }
+        }
+    }
+
+    private void DropLocked(CacheKey key)
+    {
+        RemoveLocked(key);
+        _metrics.Dropped();
+    }
+
+    private void RemoveLocked(CacheKey key)
+    {
+        if (_entries.Remove(key, out var entry))
+        {
+            _bytes -= entry.Bytes;
+            entry.End();
+        }
     }
 
     /// <summary>The request without what it says about freshness.</summary>

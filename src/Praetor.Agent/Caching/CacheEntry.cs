@@ -2,6 +2,7 @@ using Praetor.Acl.Tokens;
 using Praetor.Agent.Loops;
 using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Loops;
+using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.Caching;
@@ -17,6 +18,9 @@ internal abstract class CacheEntry
 
     /// <summary>When a client last asked for it, as a timestamp. The cache guards it.</summary>
     public long LastUse { get; set; }
+
+    /// <summary>The encoded size of the request and the reply; 0 until there is a reply. The cache guards it.</summary>
+    public long Bytes { get; set; }
 
     /// <summary>The reply is not wanted any more.</summary>
     public abstract void End();
@@ -49,6 +53,9 @@ internal sealed class FollowedReply<TReply>(
 ) : CacheEntry, IDisposable
     where TReply : QueryMeta
 {
+    // Callers without rights get empty replies, and each costs a server a blocking query for as long as it is followed.
+    private static readonly TimeSpan UnusedEmptyMax = TimeSpan.FromSeconds(15);
+
     private readonly ResettableTimeout _unused = new(UnusedMax, time, CancellationToken.None);
     private readonly TaskCompletionSource _first = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -56,6 +63,7 @@ internal sealed class FollowedReply<TReply>(
     private readonly Lock _gate = new();
     private RpcResult<TReply> _result = RpcError.NoLeader;
     private long? _lostContact;
+    private TimeSpan _unusedMax = UnusedMax;
 
     /// <summary>Fetches the reply again and again, until stopping, until it is not used any more or the token's rights change, or if the first fetch fails.</summary>
     public async Task RunAsync(TokenResolver tokens, string token, CancellationToken stopping)
@@ -123,11 +131,21 @@ internal sealed class FollowedReply<TReply>(
             return false;
         }
 
-        _unused.Restart(UnusedMax);
+        lock (_gate)
+        {
+            _unused.Restart(_unusedMax);
+        }
+
         return true;
     }
 
-    public override void End() => _unused.Restart(TimeSpan.Zero);
+    public override void End()
+    {
+        lock (_gate)
+        {
+            LimitUnusedLocked(TimeSpan.Zero);
+        }
+    }
 
     public void Dispose() => _unused.Dispose();
 
@@ -150,8 +168,27 @@ internal sealed class FollowedReply<TReply>(
             var isOutage = result.Error is { Kind: not RpcErrorKind.PermissionDenied } && _result.Error is null;
             _result = isOutage ? _result : result;
             _lostContact = isOutage ? _lostContact ?? time.GetTimestamp() : null;
+            if (result.TryGet(out var reply, out _))
+            {
+                LimitUnusedLocked(IsEmpty(reply) ? UnusedEmptyMax : UnusedMax);
+            }
         }
 
         _first.TrySetResult();
     }
+
+    // Zero stays: the entry has ended.
+    private void LimitUnusedLocked(TimeSpan limit)
+    {
+        if (limit != _unusedMax && _unusedMax != TimeSpan.Zero)
+        {
+            _unused.Restart(_unusedMax = limit);
+        }
+    }
+
+    private static bool IsEmpty(QueryMeta reply) =>
+        reply
+            is IndexedServices { Services: not { Count: > 0 } }
+                or IndexedServiceNodes { ServiceNodes: not { Count: > 0 } }
+                or IndexedCheckServiceNodes { Nodes: not { Count: > 0 } };
 }

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
@@ -10,6 +11,8 @@ namespace Praetor.Agent.Streaming;
 /// <summary>Which subscription answers a query. The token is part of it: the server leaves out what the token may not read.</summary>
 internal readonly record struct ViewKey(string Datacenter, string Peer, string Service, bool IsConnect, string Token)
 {
+    public int Length => Datacenter.Length + Peer.Length + Service.Length + Token.Length;
+
     public static ViewKey Of(ServiceSpecificRequest request) =>
         new(
             request.Datacenter,
@@ -27,18 +30,23 @@ internal readonly record struct ViewKey(string Datacenter, string Peer, string S
 /// <param name="key">What it is a view of.</param>
 /// <param name="serverOf">The server to ask after so many failures; null if none is known.</param>
 /// <param name="remote">Subscribes.</param>
+/// <param name="unusedViews">What the views that no client uses may hold together.</param>
 /// <param name="time">For pauses and for the end of unused views.</param>
 /// <param name="logger">Receives a line when the view ends because no server serves it.</param>
 internal sealed partial class ServiceView(
     ViewKey key,
     Func<int, ServerAddress?> serverOf,
     IRemoteSubscriptions remote,
+    ByteBudget unusedViews,
     TimeProvider time,
     ILogger logger
 ) : IDisposable
 {
     // As in Consul.
     private static readonly TimeSpan UnusedMax = TimeSpan.FromMinutes(20);
+
+    // For a view that is not worth keeping: long enough for a client that asks again as soon as it has its answer.
+    private static readonly TimeSpan UnusedBriefly = TimeSpan.FromSeconds(2);
 
     private static readonly TimeSpan PauseMin = TimeSpan.FromMilliseconds(100);
 
@@ -50,13 +58,14 @@ internal sealed partial class ServiceView(
     // Guards the fields below.
     private readonly Lock _gate = new();
     private readonly ViewContent _content = new();
+    private readonly BudgetClaim _kept = new(unusedViews, client: null, bytesFree: 0);
     private TaskCompletionSource _changed = NewSignal();
     private int _callers;
     private bool _isOver;
 
     public ViewKey Key => key;
 
-    /// <summary>Follows the service until stopping, until no client has asked for 20 minutes, or until a server does not serve it.</summary>
+    /// <summary>Follows the service until stopping, until no client has asked for a while, or until a server does not serve it.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopping, _unused.Token);
@@ -100,6 +109,7 @@ internal sealed partial class ServiceView(
             }
 
             _callers++;
+            _kept.TryResize(0);
             _unused.Restart(Timeout.InfiniteTimeSpan);
             return true;
         }
@@ -111,7 +121,9 @@ internal sealed partial class ServiceView(
         {
             if (--_callers == 0 && !_isOver)
             {
-                _unused.Restart(UnusedMax);
+                // The view of a caller that may not read the service is empty, like that of a name which was made up.
+                var isKept = _content.Bytes > 0 && _kept.TryResize(_content.Bytes);
+                _unused.Restart(isKept ? UnusedMax : UnusedBriefly);
             }
         }
     }
@@ -235,6 +247,7 @@ internal sealed partial class ServiceView(
         lock (_gate)
         {
             _isOver = true;
+            _kept.Dispose();
             _changed.SetResult();
         }
     }

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Filters;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
@@ -31,8 +32,15 @@ public sealed class ServiceViews(
     /// <summary>As many streams as a server allows on a connection; queries for further services wait at a server.</summary>
     private const int ViewsMax = 8000;
 
+    /// <summary>The names and the token of a view, which the agent and a server keep. Queries with longer ones wait at a server.</summary>
+    private const int KeyLengthMax = 1024;
+
+    /// <summary>Some 50,000 usual instances. A view that does not fit is dropped soon after its last client has its answer.</summary>
+    private const long UnusedBytesMax = 64 * 1024 * 1024;
+
     private readonly ChildTasks _following = new(logger);
     private readonly CancellationTokenSource _leaving = new();
+    private readonly ByteBudget _unusedViews = new(UnusedBytesMax);
 
     // Guards _views and random.
     private readonly Lock _gate = new();
@@ -116,7 +124,7 @@ public sealed class ServiceViews(
         }
     }
 
-    /// <summary>The view that answers, entered; null if there are too many.</summary>
+    /// <summary>The view that answers, entered; null if there are too many, or if the key is too long.</summary>
     private ServiceView? Enter(ViewKey key)
     {
         lock (_gate)
@@ -126,12 +134,12 @@ public sealed class ServiceViews(
                 return view;
             }
 
-            if (_views.Count >= ViewsMax)
+            if (_views.Count >= ViewsMax || key.Length > KeyLengthMax)
             {
                 return null;
             }
 
-            view = new ServiceView(key, ServerOf, remote, time, logger);
+            view = new ServiceView(key, ServerOf, remote, _unusedViews, time, logger);
             view.TryEnter();
             _views[key] = view;
             _following.Begin(stopping => RunAsync(view, stopping));

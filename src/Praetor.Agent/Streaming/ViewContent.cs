@@ -15,13 +15,13 @@ internal sealed class ViewContent
                 : Utf8Order.Compare(left.Id, right.Id)
     );
 
-    private SortedDictionary<InstanceKey, CheckServiceNode> _instances = new(ServerOrder);
+    private SortedDictionary<InstanceKey, Measured> _instances = new(ServerOrder);
 
     // Null after a change, until it is asked for.
     private InstanceList? _list;
 
     // What a snapshot under way has brought so far; null when there is none.
-    private SortedDictionary<InstanceKey, CheckServiceNode>? _next;
+    private SortedDictionary<InstanceKey, Measured>? _next;
 
     /// <summary>The index of the last event; 0 before the first snapshot is complete.</summary>
     public ulong Index { get; private set; }
@@ -30,7 +30,11 @@ internal sealed class ViewContent
     public int Restores { get; private set; }
 
     /// <summary>The instances by node and ID, in the order in which a server answers.</summary>
-    public InstanceList Instances => _list ??= new InstanceList([.. _instances.Values]);
+    public InstanceList Instances =>
+        _list ??= new InstanceList([.. _instances.Values.Select(static it => it.Instance)]);
+
+    /// <summary>The encoded size of the instances; 0 if there are none.</summary>
+    public long Bytes { get; private set; }
 
     /// <summary>Begins with another subscription, and returns the index that it is to continue at.</summary>
     /// <param name="isReset">Whether the server has demanded a new subscription. What is there stays until the new snapshot is complete.</param>
@@ -52,12 +56,13 @@ internal sealed class ViewContent
                 Restores +=
                     end.Index < Index || (end.Index == Index && !_next.Keys.SequenceEqual(_instances.Keys)) ? 1 : 0;
                 (_instances, _next, _list, Index) = (_next, null, null, end.Index);
+                Bytes = _instances.Values.Sum(static it => it.Bytes);
                 return true;
             case InstancesChanged changed when _next is not null:
                 Apply(changed.Changes, _next);
                 return false;
             case InstancesChanged changed:
-                Apply(changed.Changes, _instances);
+                Bytes += Apply(changed.Changes, _instances);
                 _list = null;
                 Index = changed.Index;
                 return true;
@@ -66,24 +71,24 @@ internal sealed class ViewContent
         }
     }
 
-    private static void Apply(
-        IReadOnlyList<InstanceChange> changes,
-        SortedDictionary<InstanceKey, CheckServiceNode> instances
-    )
+    /// <returns>How many bytes the instances have grown by.</returns>
+    private static long Apply(IReadOnlyList<InstanceChange> changes, SortedDictionary<InstanceKey, Measured> instances)
     {
+        var growth = 0L;
         foreach (var (instance, isGone) in changes)
         {
             var key = InstanceKey.Of(instance);
-            if (isGone)
+            growth -= instances.Remove(key, out var old) ? old.Bytes : 0;
+            if (!isGone)
             {
-                instances.Remove(key);
-            }
-            else
-            {
-                instances[key] = instance;
+                growth += (instances[key] = new Measured(instance, WireRecords.Encode(instance).Length)).Bytes;
             }
         }
+
+        return growth;
     }
+
+    private sealed record Measured(CheckServiceNode Instance, long Bytes);
 
     private readonly record struct InstanceKey(string Node, string Id)
     {

@@ -182,6 +182,35 @@ public sealed class AgentCacheTests : IAsyncDisposable
         }
     }
 
+    /// <summary>Bug: each anonymous request left a blocking query at a server for three days.</summary>
+    [Fact]
+    public async Task Empty_reply_is_followed_only_briefly_after_its_last_use()
+    {
+        await FillAsync("hidden", Services(5));
+        await FillAsync("web", Services(5) with { ServiceNodes = [new ServiceNode()] });
+
+        _clock.Advance(TimeSpan.FromSeconds(15));
+
+        Assert.Equal((5UL, TimeSpan.Zero), IndexAndAge(await AskAsync("web")));
+        Assert.Null((await FillAsync("hidden", Services(6))).Age);
+    }
+
+    [Fact]
+    public async Task Oldest_reply_is_dropped_when_all_together_are_too_large()
+    {
+        var instance = new ServiceNode { Address = new string('a', 1 << 20) };
+        var large = Services(5) with { ServiceNodes = [.. Enumerable.Repeat(instance, 50)] };
+
+        foreach (var service in (string[])["a", "b", "c"])
+        {
+            await FillAsync(service, large);
+            _clock.Advance(TimeSpan.FromSeconds(1));
+        }
+
+        Assert.NotNull((await AskAsync("b")).Age);
+        Assert.Null((await FillAsync("a", Services(6))).Age);
+    }
+
     /// <summary>Bug: the disposed entry stayed, and every later request for it was an internal error.</summary>
     [Fact]
     public async Task Reply_is_fetched_anew_after_an_unexpected_exception()
@@ -206,6 +235,15 @@ public sealed class AgentCacheTests : IAsyncDisposable
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => _running.WaitAsync(Limit));
         _log.Dispose();
         _stop.Dispose();
+    }
+
+    /// <summary>Asks for a reply that the cache lacks, and waits until the cache follows it.</summary>
+    private async Task<CachedReply<IndexedServiceNodes>> FillAsync(string service, IndexedServiceNodes reply)
+    {
+        var asked = AskAsync(service);
+        (await _servers.NextAsync()).Answer(reply);
+        await _servers.NextAsync();
+        return await asked;
     }
 
     private Task<CachedReply<IndexedServiceNodes>> AskAsync(string service, ulong minIndex = 0) =>

@@ -1,9 +1,11 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Agent.Streaming;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
+using Praetor.TestKit.Clocks;
 using Xunit;
 
 namespace Praetor.Agent.Tests.Streaming;
@@ -106,6 +108,57 @@ public sealed class ServiceViewsTests : IAsyncDisposable
         Assert.Equal(0UL, after.Request.Index);
         after.Send(Change(3, "n0"), new SnapshotEnd(3));
         Assert.Equal(["n0"], Names(await waiting.WaitAsync(Limit)));
+    }
+
+    /// <summary>Bug: each such request held megabytes in the agent and in a server for 20 minutes.</summary>
+    [Fact]
+    public async Task Query_for_a_huge_name_gets_no_view()
+    {
+        var request = new ServiceSpecificRequest { ServiceName = new string('s', 2000), MinQueryIndex = 1 };
+
+        Assert.Equal(99UL, (await _views.WaitAsync(request, _stop.Token).AsTask().WaitAsync(Limit)).Value.Index);
+    }
+
+    [Theory]
+    [InlineData(1, 100_000, true)]
+    [InlineData(0, 100_000, false)]
+    [InlineData(100, 1000, false)]
+    public async Task Unused_view_is_kept_only_if_it_has_instances_that_fit_the_budget(
+        int instances,
+        int budgetBytes,
+        bool isKept
+    )
+    {
+        var (clock, budget) = (new TimerClock(), new ByteBudget(budgetBytes));
+        var server = new ServerAddress("a", "dc1", "a:8300", UsesTls: false);
+        using var view = new ServiceView(
+            new ViewKey("", "", "web", false, ""),
+            _ => server,
+            _servers,
+            budget,
+            clock,
+            NullLogger.Instance
+        );
+        Assert.True(view.TryEnter());
+        var running = view.RunAsync(_stop.Token);
+        (await _servers.SubscribedAsync()).Send([
+            .. Enumerable.Range(0, instances).Select(it => Change(5, $"n{it}")),
+            new SnapshotEnd(5),
+        ]);
+        await view.ReadAsync(1, _stop.Token);
+
+        view.Leave();
+        clock.Advance(TimeSpan.FromSeconds(2));
+        Assert.Equal(isKept, budget.Held > 0);
+        if (isKept)
+        {
+            Assert.True(view.TryEnter());
+            view.Leave();
+            clock.Advance(TimeSpan.FromMinutes(20));
+        }
+
+        await running.WaitAsync(Limit);
+        Assert.Equal(0, budget.Held);
     }
 
     [Fact]
