@@ -79,6 +79,8 @@ public sealed class LocalAgent
             _runner,
             config.Node.Name,
             entry => Tokens.Of(entry) is { Length: > 0 } token ? token : Tokens.OwnToken,
+            seams.Tokens,
+            seams.Time,
             new RemoteNodes(seams.Server, config.Node.Datacenter, seams.Loggers.CreateLogger<RemoteNodes>()).Watch(
                 aliasWake.Raise,
                 seams.Time

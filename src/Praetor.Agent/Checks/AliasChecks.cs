@@ -1,5 +1,8 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Acl.Tokens;
 using Praetor.Agent.Local;
 using Praetor.Agent.Loops;
+using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
 using Praetor.Model.Services;
 
@@ -13,6 +16,8 @@ namespace Praetor.Agent.Checks;
 /// <param name="runner">Publishes the results.</param>
 /// <param name="nodeName">The agent's own node.</param>
 /// <param name="tokenOf">The token with which the servers are asked for a check.</param>
+/// <param name="tokens">Says what the token of a check may read.</param>
+/// <param name="time">Limits the wait for that.</param>
 /// <param name="nodes">The other nodes.</param>
 /// <param name="wake">Raised when one of those has changed.</param>
 internal sealed class AliasChecks(
@@ -20,12 +25,19 @@ internal sealed class AliasChecks(
     CheckRunner runner,
     string nodeName,
     Func<CheckEntry, string> tokenOf,
+    TokenResolver tokens,
+    TimeProvider time,
     QueryWatches<RemoteNode, NodeHealth> nodes,
     WakeSignal wake
 )
 {
     // Four times the usual output of a check; more is cut. Two nodes whose checks alias each other add to the output in every round.
     private const int RemoteOutputMax = 16 * 1024;
+
+    private const string HiddenOutput = "An aliased check is failing. The token of this check may not read it.";
+
+    // For all tokens of a round. While no server answers, the statuses must not wait longer.
+    private static readonly TimeSpan TokensWaitMax = TimeSpan.FromSeconds(1);
 
     /// <summary>Updates the alias checks until stopping.</summary>
     public async Task RunAsync(CancellationToken stopping)
@@ -46,7 +58,7 @@ internal sealed class AliasChecks(
 
                 seen = current;
                 nodes.Follow(view.AliasChecks.Where(IsRemote).Select(NodeOf).ToHashSet(), stopping);
-                Update(view);
+                await UpdateAsync(view, stopping);
             }
         }
         finally
@@ -56,24 +68,61 @@ internal sealed class AliasChecks(
         }
     }
 
-    private void Update(LocalView view)
+    private async ValueTask UpdateAsync(LocalView view, CancellationToken stopping)
     {
         if (!view.AliasChecks.Any())
         {
             return;
         }
 
+        using var late = new ResettableTimeout(TokensWaitMax, time, stopping);
         var ofNode = AliasHealth.FailureOfNode(view, InnerResultOf);
         foreach (var entry in view.AliasChecks)
         {
             var found = IsRemote(entry)
                 ? RemoteResultOf(entry)
-                : AliasHealth.ResultOf(view, entry.Check.CheckID, TypeOf(entry), ofNode, InnerResultOf);
+                : await AsSeenAsync(
+                    AliasHealth.ResultOf(view, entry.Check.CheckID, TypeOf(entry), ofNode, InnerResultOf),
+                    entry,
+                    late
+                );
             if (found is { } result)
             {
                 runner.Publish(entry.Check.CheckID, entry.Registration, result.Status, result.Output, runner.Now);
             }
         }
+    }
+
+    /// <summary>A client's alias shows the names and outputs of other checks only if its token may read them. The status is always shown.</summary>
+    private async ValueTask<ProbeResult> AsSeenAsync(AliasResult found, CheckEntry entry, ResettableTimeout late)
+    {
+        if (entry.Source == EntrySource.File || !found.Quoted.Any())
+        {
+            return found.Result;
+        }
+
+        try
+        {
+            var token = entry.Token.Length > 0 ? entry.Token : tokens.AgentTokens[AgentTokenKind.Default];
+            if (
+                (await tokens.ResolveAsync(token, late.Token)).TryGet(out var rights, out _)
+                && found.Quoted.All(it =>
+                    it.ServiceID.Length > 0 ? rights.CanReadService(it.ServiceName) : rights.CanReadNode(nodeName)
+                )
+            )
+            {
+                return found.Result;
+            }
+        }
+        catch (OperationCanceledException) when (late.IsOver)
+        {
+            // The rights are not known, so the output is hidden.
+        }
+
+        return found.Result with
+        {
+            Output = HiddenOutput,
+        };
     }
 
     /// <summary>The result; null while nothing is known about the other node.</summary>

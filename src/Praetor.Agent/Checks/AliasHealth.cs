@@ -1,8 +1,14 @@
+using System.Collections.Immutable;
 using Praetor.Agent.Local;
 using Praetor.Model.Catalog;
 using Praetor.Model.Services;
 
 namespace Praetor.Agent.Checks;
+
+/// <summary>The result of an alias check of this node.</summary>
+/// <param name="Result">Its status and output.</param>
+/// <param name="Quoted">The checks whose name or output is in that output.</param>
+internal sealed record AliasResult(ProbeResult Result, IEnumerable<HealthCheck> Quoted);
 
 /// <summary>Computes the results of alias checks. Pure.</summary>
 internal static class AliasHealth
@@ -13,7 +19,7 @@ internal static class AliasHealth
     /// </summary>
     /// <param name="view">The agent's services and checks.</param>
     /// <param name="remote">Gives the result of an alias of another node, and null for one of this node.</param>
-    public static ProbeResult? FailureOfNode(LocalView view, Func<CheckEntry, ProbeResult?> remote) =>
+    public static AliasResult? FailureOfNode(LocalView view, Func<CheckEntry, ProbeResult?> remote) =>
         FailureOf(view, new CheckType(), owners: [], remote);
 
     /// <summary>The result of an alias check of this node: the worst status of the service's checks and the node's.</summary>
@@ -22,19 +28,20 @@ internal static class AliasHealth
     /// <param name="type">What it aliases.</param>
     /// <param name="ofNode">The <see cref="FailureOfNode"/> of this view.</param>
     /// <param name="remote">Gives the result of an alias of another node, and null for one of this node.</param>
-    public static ProbeResult ResultOf(
+    public static AliasResult ResultOf(
         LocalView view,
         string aliasId,
         CheckType type,
-        ProbeResult? ofNode,
+        AliasResult? ofNode,
         Func<CheckEntry, ProbeResult?> remote
     )
     {
         // The service's failure wins over an equal one of the node, which may have been found through this very alias.
         var ofService = FailureOf(view, type, owners: [""], remote);
-        var isNodeWorse = ofNode?.Status == HealthStatus.Critical && ofService?.Status != HealthStatus.Critical;
+        var isNodeWorse =
+            ofNode?.Result.Status == HealthStatus.Critical && ofService?.Result.Status != HealthStatus.Critical;
         var failure = isNodeWorse ? ofNode : ofService ?? ofNode;
-        return failure ?? Passing(view.ChecksFor(type.AliasService).Any(it => it.Check.CheckID != aliasId));
+        return failure ?? new(Passing(view.ChecksFor(type.AliasService).Any(it => it.Check.CheckID != aliasId)), []);
     }
 
     /// <summary>The result of an alias check of another node, whose alias checks count with their latest results.</summary>
@@ -64,21 +71,21 @@ internal static class AliasHealth
     /// would add to each other's output in every round. Each check counts once, so that the search ends.
     /// </summary>
     /// <remarks><paramref name="owners"/> has the services whose checks are counted already, and the empty ID for the node.</remarks>
-    private static ProbeResult? FailureOf(
+    private static AliasResult? FailureOf(
         LocalView view,
         CheckType type,
         HashSet<string> owners,
         Func<CheckEntry, ProbeResult?> remote
     )
     {
-        ProbeResult? warning = null;
-        var aliases = new Queue<(CheckType Type, string Prefix)>([(type, "")]);
+        AliasResult? warning = null;
+        var aliases = new Queue<(CheckType Type, string Prefix, ImmutableStack<HealthCheck> Path)>([(type, "", [])]);
         while (aliases.TryDequeue(out var alias))
         {
             var serviceId = alias.Type.AliasService;
             if (serviceId.Length > 0 && view.Service(serviceId) is null)
             {
-                return Missing(alias.Type, alias.Prefix);
+                return new(Missing(alias.Type, alias.Prefix), alias.Path);
             }
 
             foreach (var entry in owners.Add(serviceId) ? view.ChecksOf(serviceId) : [])
@@ -88,7 +95,7 @@ internal static class AliasHealth
                 {
                     if (remote(entry) is not { } result)
                     {
-                        aliases.Enqueue((inner, PrefixOf(alias.Prefix, check)));
+                        aliases.Enqueue((inner, PrefixOf(alias.Prefix, check), alias.Path.Push(check)));
                         continue;
                     }
 
@@ -97,11 +104,11 @@ internal static class AliasHealth
 
                 if (check.Status == HealthStatus.Critical)
                 {
-                    return Failing(alias.Prefix, check);
+                    return new(Failing(alias.Prefix, check), alias.Path.Push(check));
                 }
                 else if (check.Status == HealthStatus.Warning)
                 {
-                    warning ??= Failing(alias.Prefix, check);
+                    warning ??= new(Failing(alias.Prefix, check), alias.Path.Push(check));
                 }
             }
         }

@@ -149,7 +149,9 @@ public sealed class AliasChecksTests
     }
 
     private static ProbeResult ResultOf(LocalView view, string id, CheckType type) =>
-        AliasHealth.ResultOf(view, id, type, AliasHealth.FailureOfNode(view, static _ => null), static _ => null);
+        AliasHealth
+            .ResultOf(view, id, type, AliasHealth.FailureOfNode(view, static _ => null), static _ => null)
+            .Result;
 
     private static LocalView With(LocalView view, string id, string serviceId, string status) =>
         view.With(new CheckEntry { Check = AntiEntropySimulation.Check(id, serviceId, status) });

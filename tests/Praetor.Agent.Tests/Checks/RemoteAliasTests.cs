@@ -7,6 +7,7 @@ using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 using Praetor.Model.Services;
 using Praetor.TestKit.Simulation;
+using Praetor.TestKit.Tokens;
 using Xunit;
 
 namespace Praetor.Agent.Tests.Checks;
@@ -45,6 +46,8 @@ public sealed class RemoteAliasTests : IServerLink
             runner,
             "own",
             static entry => entry.Token,
+            OpenTokens.Resolver(this, _world),
+            _world,
             new RemoteNodes(this, "dc1", NullLogger<RemoteNodes>.Instance).Watch(wake.Raise, _world),
             wake
         );

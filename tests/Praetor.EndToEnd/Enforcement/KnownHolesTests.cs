@@ -196,6 +196,37 @@ public sealed class KnownHolesTests(GuardedEstate estate)
         Assert.False(probed.Has("classified"));
     }
 
+    [Theory]
+    [InlineData("service:read:other", "may not read it")]
+    [InlineData("service:read:ledger", "confidential")]
+    public async Task Alias_check_shows_the_output_of_a_local_service_only_to_a_token_that_may_read_it(
+        string right,
+        string shown
+    )
+    {
+        var (client, token) = (estate.Client, await Server.IssueAsync("service:write:mine", right));
+        await client.ManageAsync(
+            "PUT /v1/agent/service/register",
+            "{'Name':'ledger','Check':{'CheckID':'ledger','TTL':'1h'}}"
+        );
+        await client.ManageAsync("PUT /v1/agent/check/fail/ledger?note=confidential");
+
+        await client.SendAsync(
+            token.Secret,
+            "PUT /v1/agent/service/register",
+            "{'Name':'mine','ID':'alias','Check':{'AliasService':'ledger'}}"
+        );
+        var seen = await client.UntilAsync(
+            token.Secret,
+            "GET /v1/agent/health/service/id/alias",
+            static it => it.Has("failing")
+        );
+
+        await client.ManageAsync("PUT /v1/agent/service/deregister/alias");
+        await client.ManageAsync("PUT /v1/agent/service/deregister/ledger");
+        Assert.Equal((503, true), (seen.Status, seen.Has(shown)));
+    }
+
     [Fact]
     public async Task Script_check_is_refused_even_to_a_management_token() =>
         Assert.True(
