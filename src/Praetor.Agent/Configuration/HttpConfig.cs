@@ -33,6 +33,9 @@ public sealed record HttpConfig
             ),
         ];
 
+    /// <summary>The names that the <c>Host</c> of a request may have; any when empty.</summary>
+    public required IReadOnlyList<string> AllowedHosts { get; init; }
+
     /// <summary>Most bytes in request headers.</summary>
     public required int MaxHeaderBytes { get; init; }
 
@@ -57,6 +60,7 @@ public sealed record HttpConfig
             BlockEndpoints = read.Get(HttpKeys.BlockEndpoints),
             ResponseHeaders = read.Get(HttpKeys.ResponseHeaders),
             AllowWriteFrom = read.Get(HttpKeys.AllowWriteFrom),
+            AllowedHosts = read.Get(HttpKeys.AllowedHosts),
             MaxHeaderBytes = read.Get(HttpKeys.MaxHeaderBytes) is > 0 and var bytes ? bytes : MaxHeaderBytesDefault,
             DefaultQueryTime = read.Get(HttpKeys.DefaultQueryTime),
             MaxQueryTime = read.Get(HttpKeys.MaxQueryTime),

@@ -7,7 +7,7 @@ namespace Praetor.Http.Serving;
 /// <summary>What the operator closed: endpoints for everybody, and writing for clients from elsewhere.</summary>
 internal static class AccessRules
 {
-    /// <summary>Consul's words for why the request is refused; null if it is not.</summary>
+    /// <summary>Why the request is refused, in Consul's words where it has the rule; null if it is not.</summary>
     public static string? FaultOf(ApiExchange exchange, ApiSettings settings)
     {
         foreach (var prefix in settings.BlockedPrefixes)
@@ -18,8 +18,10 @@ internal static class AccessRules
             }
         }
 
-        return settings.WritersFrom.Count == 0 || Reads(exchange.Method) || IsWriter(exchange, settings)
-            ? null
+        return Reads(exchange.Method) ? null
+            : BrowserRules.IsFromOtherSite(exchange, settings)
+                ? "A page of another site may not write; see http_config.allowed_hosts if a proxy replaces the Host header"
+            : settings.WritersFrom.Count == 0 || IsWriter(exchange, settings) ? null
             : "Access is restricted";
     }
 

@@ -122,6 +122,14 @@ internal sealed partial class ApiApplication(
         }
 
         exchange.Target = target;
+        if (!BrowserRules.HasAllowedHost(exchange, settings))
+        {
+            return exchange.AnswerTextAsync(
+                StatusCodes.Status403Forbidden,
+                "The Host header is not in http_config.allowed_hosts"
+            );
+        }
+
         if (settings.RefuseUnprintablePaths && !target.IsPrintable())
         {
             return exchange.AnswerAsync(StatusCodes.Status400BadRequest);

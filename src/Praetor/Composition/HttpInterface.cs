@@ -76,6 +76,7 @@ internal static partial class HttpInterface
             HeaderBytesMax = config.Http.MaxHeaderBytes,
             BlockedPrefixes = config.Http.BlockEndpoints,
             WritersFrom = config.Http.WriterNetworks,
+            AllowedHosts = config.Http.AllowedHosts,
             ConnectionsPerClientMax = config.Limits.HttpMaxConnectionsPerClient,
             Descriptors = ConnectionDescriptors.LimitOf(loggers),
         };

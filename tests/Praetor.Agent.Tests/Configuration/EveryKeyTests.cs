@@ -79,7 +79,11 @@ public sealed class EveryKeyTests
                         || path.StartsWith(key.Path + "[]", StringComparison.Ordinal)
                     )
                         || key.Path.StartsWith("audit.", StringComparison.Ordinal)
-                        || key.Path is "cloud.node_id" or "cloud.node_name" or "acl_enforce_version_8",
+                        || key.Path
+                            is "cloud.node_id"
+                                or "cloud.node_name"
+                                or "acl_enforce_version_8"
+                                or "http_config.allowed_hosts",
                     key.Path
                 )
         );

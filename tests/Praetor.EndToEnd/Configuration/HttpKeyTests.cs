@@ -17,6 +17,7 @@ public sealed class HttpKeyTests
             {
                 ["block_endpoints"] = new JsonArray("/v1/agent/host"),
                 ["allow_write_http_from"] = new JsonArray("10.0.0.0/8"),
+                ["allowed_hosts"] = new JsonArray("agent.example"),
                 ["max_header_bytes"] = 2000,
                 ["response_headers"] = new JsonObject { ["X-Own"] = "yes" },
             },
@@ -25,6 +26,12 @@ public sealed class HttpKeyTests
 
         Assert.Equal(HttpStatusCode.Forbidden, await StatusAsync(agent, HttpMethod.Get, "/v1/agent/host"));
         Assert.Equal(HttpStatusCode.Forbidden, await StatusAsync(agent, HttpMethod.Put, "/v1/kv/a"));
+        using var rebound = new HttpRequestMessage(HttpMethod.Get, "/v1/agent/version")
+        {
+            Headers = { Host = "other.example" },
+        };
+        using var forbidden = await agent.Http.SendAsync(rebound);
+        Assert.Equal(HttpStatusCode.Forbidden, forbidden.StatusCode);
         using var usual = await agent.Http.GetAsync("/v1/agent/version");
         Assert.Equal(HttpStatusCode.OK, usual.StatusCode);
         Assert.Equal(["yes"], usual.Headers.GetValues("X-Own"));

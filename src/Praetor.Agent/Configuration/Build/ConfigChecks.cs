@@ -17,12 +17,21 @@ internal static partial class ConfigChecks
             .. ProtocolChecks.All(config),
             .. Security(config),
             .. Writers(config),
+            .. Hosts(config),
         ];
 
     private static IEnumerable<ConfigProblem> Writers(AgentConfig config) =>
         from text in config.Http.AllowWriteFrom
         where !AddressText.TryParseNetwork(text, out _)
         select new ConfigProblem($"invalid CIDR address: {text}", "http_config.allow_write_http_from");
+
+    private static IEnumerable<ConfigProblem> Hosts(AgentConfig config) =>
+        from text in config.Http.AllowedHosts
+        where Uri.CheckHostName(text) == UriHostNameType.Unknown
+        select new ConfigProblem(
+            $"http_config.allowed_hosts takes host names without a scheme, port or wildcard: {text}",
+            "http_config.allowed_hosts"
+        );
 
     private static IEnumerable<ConfigProblem> Identity(AgentConfig config)
     {

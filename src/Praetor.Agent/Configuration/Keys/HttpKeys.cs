@@ -27,6 +27,12 @@ internal static class HttpKeys
         .Flag("allow-write-http-from")
         .HasEffect();
 
+    public static readonly ConfigKey<IReadOnlyList<string>> AllowedHosts = Keys.List(
+            "http_config.allowed_hosts",
+            "Names, without a port, by which clients may reach the API besides addresses and localhost; any when empty. Stops DNS rebinding. Not in Consul."
+        )
+        .HasEffect();
+
     public static readonly ConfigKey<bool> UseCache = Keys.Bool(
             "http_config.use_cache",
             true,

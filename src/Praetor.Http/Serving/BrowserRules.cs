@@ -1,0 +1,61 @@
+using System.Net;
+using System.Text;
+using Microsoft.AspNetCore.Http;
+using Praetor.Http.Exchanges;
+
+namespace Praetor.Http.Serving;
+
+/// <summary>
+/// Keeps the pages of other sites from using an agent through a visitor's browser. Without access control, or with a default token, the
+/// browser's place in the network is all that a request needs.
+/// </summary>
+internal static class BrowserRules
+{
+    /// <summary>
+    /// Whether the operator allows the <c>Host</c>. A site that points its own name at the agent (DNS rebinding) is the same origin to the
+    /// browser, and only that name gives it away. It cannot do so with an address or <c>localhost</c>, nor reach a unix socket.
+    /// </summary>
+    public static bool HasAllowedHost(ApiExchange exchange, ApiSettings settings)
+    {
+        if (settings.AllowedHosts.Count == 0 || exchange.ClientAddress is null)
+        {
+            return true;
+        }
+
+        var host = new HostString(exchange.RequestHeaders.Host.ToString()).Host;
+        return IPAddress.TryParse(host, out _) || Ascii.EqualsIgnoreCase(host, "localhost") || IsListed(host, settings);
+    }
+
+    /// <summary>Whether a browser marks the request as sent by a page of another origin, which the operator has not allowed by CORS.</summary>
+    /// <remarks>
+    /// Browsers send <c>Sec-Fetch-Site</c> only to HTTPS and to loopback, and <c>Origin</c> with every write. A page can set neither, nor
+    /// <c>X-Forwarded-Host</c> unless CORS allows it. Other clients send none of them.
+    /// </remarks>
+    public static bool IsFromOtherSite(ApiExchange exchange, ApiSettings settings)
+    {
+        var headers = exchange.RequestHeaders;
+        var origin = headers.Origin.ToString();
+        var isOther = headers["Sec-Fetch-Site"].ToString() switch
+        {
+            "same-origin" or "none" => false,
+            "" => origin.Length > 0 && !IsOwn(origin, headers, settings),
+            _ => true,
+        };
+        return isOther
+            && !settings.ResponseHeaders.Any(it =>
+                Ascii.EqualsIgnoreCase(it.Key, "Access-Control-Allow-Origin") && (it.Value == "*" || it.Value == origin)
+            );
+    }
+
+    // A proxy in front of the console may replace the Host.
+    private static bool IsOwn(string origin, IHeaderDictionary headers, ApiSettings settings) =>
+        origin.Split("://") is [_, var authority]
+        && (
+            Ascii.EqualsIgnoreCase(authority, headers.Host.ToString())
+            || Ascii.EqualsIgnoreCase(authority, headers["X-Forwarded-Host"].ToString())
+            || IsListed(authority, settings)
+        );
+
+    private static bool IsListed(string host, ApiSettings settings) =>
+        settings.AllowedHosts.Any(allowed => Ascii.EqualsIgnoreCase(allowed, host));
+}

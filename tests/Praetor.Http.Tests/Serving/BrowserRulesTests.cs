@@ -1,0 +1,57 @@
+using Praetor.Http.Routing;
+using Praetor.Http.Serving;
+using Xunit;
+
+namespace Praetor.Http.Tests.Serving;
+
+public sealed class BrowserRulesTests
+{
+    [Theory]
+    [InlineData("POST", "Host: any.example", 200)]
+    [InlineData("POST", "Origin: https://evil.example|Sec-Fetch-Site: cross-site", 403)]
+    [InlineData("POST", "Origin: http://localhost:3000|Sec-Fetch-Site: same-site", 403)]
+    [InlineData("POST", "Host: agent:8500|Origin: http://agent:3000", 403)]
+    [InlineData("POST", "Origin: null", 403)]
+    [InlineData("GET", "Origin: https://evil.example|Sec-Fetch-Site: cross-site", 200)]
+    [InlineData("POST", "Host: agent:8500|Origin: http://agent:8500", 200)]
+    [InlineData("POST", "Origin: https://proxy.example|Sec-Fetch-Site: same-origin", 200)]
+    [InlineData("POST", "Origin: http://proxy.example|X-Forwarded-Host: proxy.example", 200)]
+    [InlineData("POST", "Origin: https://cors.example|Sec-Fetch-Site: cross-site", 200)]
+    public async Task Write_that_a_browser_marks_as_from_another_site_is_refused(
+        string method,
+        string headers,
+        int status
+    )
+    {
+        var cors = new SortedList<string, string> { ["access-control-allow-origin"] = "https://cors.example" };
+
+        Assert.Equal(status, await StatusAsync(new ApiSettings { ResponseHeaders = cors }, method, headers));
+    }
+
+    [Theory]
+    [InlineData("GET", "Host: rebound.example:8500", 403)]
+    [InlineData("POST", "Host: rebound.example|Origin: http://rebound.example|Sec-Fetch-Site: same-origin", 403)]
+    [InlineData("GET", "Host: 127.0.0.1.rebound.example", 403)]
+    [InlineData("GET", "Host: Agent.Example:8500", 200)]
+    [InlineData("GET", "Host: localhost:8500", 200)]
+    [InlineData("GET", "Host: [::1]:8500", 200)]
+    [InlineData("POST", "Host: 10.0.0.1|Origin: http://agent.example", 200)]
+    public async Task With_a_list_of_hosts_other_names_are_refused(string method, string headers, int status) =>
+        Assert.Equal(status, await StatusAsync(new ApiSettings { AllowedHosts = ["agent.example"] }, method, headers));
+
+    private static async Task<int> StatusAsync(ApiSettings settings, string method, string headers)
+    {
+        await using var server = await RunningServer.StartAsync(
+            [new Route("/v1/a", ["GET", "POST"], static it => it.AnswerAsync(200))],
+            settings
+        );
+        using var request = new HttpRequestMessage(new HttpMethod(method), "/v1/a");
+        foreach (var header in headers.Split('|').Select(static it => it.Split(": ")))
+        {
+            request.Headers.Add(header[0], header[1]);
+        }
+
+        using var answer = await server.Client.SendAsync(request);
+        return (int)answer.StatusCode;
+    }
+}
