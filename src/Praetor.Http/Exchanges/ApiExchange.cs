@@ -7,6 +7,7 @@ using Microsoft.AspNetCore.Http.Features;
 using Praetor.Acl.Tokens;
 using Praetor.Agent.Audit;
 using Praetor.Foundation.Bytes;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 using Praetor.Http.Routing;
 using Praetor.Model.Json;
@@ -24,6 +25,9 @@ internal sealed partial class ApiExchange : IDisposable
     public const string PlainText = "text/plain; charset=utf-8";
     private const string Json = "application/json";
 
+    // A request that is estimated to hold less is outside of the budget: a body of 64 KiB, or a target of 16 KiB.
+    private const int FreeBytes = 128 * 1024;
+
     // Only an indented answer has the line feed.
     private static readonly ReadOnlyMemory<byte> True = "true\n"u8.ToArray();
     private static readonly ReadOnlyMemory<byte> False = "false\n"u8.ToArray();
@@ -37,6 +41,7 @@ internal sealed partial class ApiExchange : IDisposable
     private IHttpRequestLifetimeFeature _lifetime = null!; // Set by Begin too.
     private IRequestBodyPipeFeature? _requestBody;
     private CancellationToken? _aborted;
+    private BudgetClaim? _held;
 
     public ApiExchange() => _compact = new Utf8JsonWriter(_buffer, GoJson.Compact);
 
@@ -103,6 +108,9 @@ internal sealed partial class ApiExchange : IDisposable
     /// <summary>Has the agent's default token.</summary>
     public AgentTokens? AgentTokens { get; init; }
 
+    /// <summary>What all large requests may hold together; null for no limit.</summary>
+    public ByteBudget? Budget { get; init; }
+
     /// <summary>The declared length of the body; null if it comes in parts and may have any length.</summary>
     public long? BodyLength =>
         _features.Get<IHttpRequestBodyDetectionFeature>() is { CanHaveBody: false } ? 0 : RequestHeaders.ContentLength;
@@ -136,7 +144,40 @@ internal sealed partial class ApiExchange : IDisposable
     {
         AnswerText = null;
         AbortReason = null;
+        _held?.Dispose();
+        _held = null;
         ReleaseAnswer();
+    }
+
+    /// <summary>Counts the target and so much of the body for the budget, until the request ends.</summary>
+    /// <exception cref="BadHttpRequestException">The budget has no room; status 429.</exception>
+    public void Hold(long bodyLength)
+    {
+        // The target is kept as sent, decoded, and as the names and keys of a query that waits; the body as bytes and decoded.
+        var bytes = (8L * RawTarget.Length) + (2 * bodyLength);
+        var bytesFree = FreeBytes;
+        if (HttpProtocol.IsHttp2(_request.Protocol))
+        {
+            // The limit on connections bounds the headers of HTTP/1.1. Here each connection has 250 requests.
+            bytes +=
+                2L
+                * RequestHeaders.Sum(static header =>
+                    header.Key.Length + header.Value.Sum(static it => it?.Length ?? 0)
+                );
+            bytesFree /= 8;
+        }
+
+        if (
+            bytes > bytesFree
+            && Budget is not null
+            && !(_held ??= new BudgetClaim(Budget, ClientAddress, bytesFree)).TryResize(bytes)
+        )
+        {
+            throw new BadHttpRequestException(
+                "Too many large requests at once, try again later",
+                StatusCodes.Status429TooManyRequests
+            );
+        }
     }
 
     /// <summary>The token of a request whose body can have one too, which counts after the presented one and before the default.</summary>
@@ -150,7 +191,7 @@ internal sealed partial class ApiExchange : IDisposable
 
     /// <summary>Reads the body whole, up to a limit.</summary>
     public ValueTask<RequestBody> ReadBodyAsync(long lengthMax) =>
-        RequestBody.ReadAsync(BodyReader(), _request.Headers.ContentLength, lengthMax, Aborted);
+        RequestBody.ReadAsync(this, BodyReader(), _request.Headers.ContentLength, lengthMax, Aborted);
 
     /// <summary>Waits until the body has ended or is longer than this, and leaves it unread.</summary>
     public async ValueTask<bool> BodyEndsWithinAsync(int lengthMax)
@@ -253,6 +294,7 @@ internal sealed partial class ApiExchange : IDisposable
     {
         _compact.Dispose();
         _pretty?.Dispose();
+        _held?.Dispose();
         ReleaseAnswer();
     }
 

@@ -13,6 +13,7 @@ internal readonly record struct RequestBody(byte[]? Bytes, long? DeclaredLength)
     /// declares or however long it goes on.
     /// </summary>
     public static async ValueTask<RequestBody> ReadAsync(
+        ApiExchange exchange,
         PipeReader reader,
         long? declaredLength,
         long lengthMax,
@@ -33,14 +34,14 @@ internal readonly record struct RequestBody(byte[]? Bytes, long? DeclaredLength)
                 return new RequestBody(null, declaredLength);
             }
 
-            if (read.IsCompleted)
+            var bytes = read.IsCompleted ? read.Buffer.ToArray() : null;
+            var length = read.Buffer.Length;
+            reader.AdvanceTo(bytes is null ? read.Buffer.Start : read.Buffer.End, read.Buffer.End);
+            exchange.Hold(length);
+            if (bytes is not null)
             {
-                var bytes = read.Buffer.ToArray();
-                reader.AdvanceTo(read.Buffer.End);
                 return new RequestBody(bytes, declaredLength);
             }
-
-            reader.AdvanceTo(read.Buffer.Start, read.Buffer.End);
         }
     }
 }

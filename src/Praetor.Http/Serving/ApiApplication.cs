@@ -6,6 +6,7 @@ using Microsoft.AspNetCore.Hosting.Server.Abstractions;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Limits;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Routing;
 
@@ -25,6 +26,9 @@ internal sealed partial class ApiApplication(
     private const string UiDisabled =
         "Consul Agent: UI disabled. To enable, set ui_config.enabled=true in the agent configuration and restart.";
 
+    // What long targets and large bodies may hold together. A client gets half: its 200 connections with the largest values.
+    private const long HeldBytesMax = 512 * 1024 * 1024;
+
     private static readonly string SlowBody = string.Create(
         CultureInfo.InvariantCulture,
         $"Request body arrived too slowly: after {HttpServer.BodyRateMin.GracePeriod.TotalSeconds} seconds "
@@ -32,6 +36,9 @@ internal sealed partial class ApiApplication(
     );
 
     private readonly RequestLog _requests = new(TimeProvider.System, logger);
+    private readonly ByteBudget _budget = new(
+        Math.Max(HeldBytesMax, 8 * Math.Min(int.MaxValue, Math.Max(settings.KvValueSizeMax, settings.TxnBodySizeMax)))
+    );
 
     public ApiExchange CreateContext(IFeatureCollection contextFeatures)
     {
@@ -100,7 +107,12 @@ internal sealed partial class ApiApplication(
     public void DisposeContext(ApiExchange context, Exception? exception) => context.End();
 
     private ApiExchange NewExchange() =>
-        new() { IndentAlways = settings.IndentJson, AgentTokens = settings.AgentTokens };
+        new()
+        {
+            IndentAlways = settings.IndentJson,
+            AgentTokens = settings.AgentTokens,
+            Budget = _budget,
+        };
 
     private static ValueTask RefuseAsync(ApiExchange exchange, int status, string text)
     {
@@ -116,6 +128,7 @@ internal sealed partial class ApiApplication(
 
     private ValueTask DispatchAsync(ApiExchange exchange)
     {
+        exchange.Hold(bodyLength: 0);
         if (!RequestTarget.TryParse(exchange.RawTarget, out var target))
         {
             return exchange.AnswerTextAsync(StatusCodes.Status400BadRequest, "400 Bad Request");
