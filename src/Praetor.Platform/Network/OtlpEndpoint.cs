@@ -1,4 +1,5 @@
 using System.Net.Http.Headers;
+using Praetor.Certificates.Connections;
 
 namespace Praetor.Platform.Network;
 
@@ -8,7 +9,7 @@ public sealed class OtlpEndpoint(Uri address) : IDisposable
 {
     private static readonly MediaTypeHeaderValue ContentType = new("application/x-protobuf");
 
-    private readonly HttpClient _http = new();
+    private readonly HttpClient _http = new(TlsClient.Default.Handler());
 
     /// <summary>Sends a request.</summary>
     /// <exception cref="IOException">The collector cannot be reached, or refuses the request.</exception>

@@ -48,7 +48,7 @@ public sealed class HttpsTests
         await agent.StartAsync();
 
         Assert.Equal(
-            "Client sent an HTTP request to an HTTPS server.\n400",
+            "Client sent an HTTP request to an HTTPS server.\n400\n",
             await Program.RunAsync("curl", "--silent", "--write-out", "%{http_code}", $"http://127.0.0.1:{port}/")
         );
         foreach (
