@@ -28,7 +28,14 @@ public sealed partial class StateTransaction
             return WriteOutcome.Refused($"invalid session \"{query.Session}\"");
         }
 
-        if (query.Template.Type.Length > 0 && !QueryTemplate.TryRead(query, out _, out var fault))
+        // Consul's servers store an expression that is too large only for us. Our leader proposes none; here it fails when it is executed.
+        var compiled = GoPattern.IsTooLarge(query.Template.Regexp)
+            ? query with
+            {
+                Template = query.Template with { Regexp = "" },
+            }
+            : query;
+        if (query.Template.Type.Length > 0 && !QueryTemplate.TryRead(compiled, out _, out var fault))
         {
             return WriteOutcome.Refused($"failed compiling template: {fault}");
         }

@@ -28,6 +28,10 @@ public sealed class GoPattern
         return pattern is not null;
     }
 
+    /// <summary>Whether an expression is refused for our limits on its size, which are lower than Go's.</summary>
+    public static bool IsTooLarge(string text) =>
+        Re2Syntax.Read(text) is (null, { } fault) && fault.StartsWith(Re2Cursor.TooLarge, StringComparison.Ordinal);
+
     /// <summary>Whether the expression is found anywhere in a text.</summary>
     public bool IsMatch(string text) => _program.IsMatch(text, CancellationToken.None);
 

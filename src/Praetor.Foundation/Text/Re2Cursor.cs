@@ -12,6 +12,9 @@ internal sealed class Re2Cursor(string text)
     /// </summary>
     public const int WorkMax = 100_000;
 
+    /// <summary>The error of an expression beyond our limits.</summary>
+    public const string TooLarge = "expression too large";
+
     public string Text => text;
 
     /// <summary>What reading has cost so far.</summary>
@@ -56,7 +59,7 @@ internal sealed class Re2Cursor(string text)
         Work += work;
         if (Work > WorkMax)
         {
-            Refuse("expression too large", text);
+            Refuse(TooLarge, text);
         }
     }
 

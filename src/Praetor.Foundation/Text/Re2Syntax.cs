@@ -239,7 +239,7 @@ internal sealed class Re2Syntax
     {
         if (size > SizeMax)
         {
-            RefuseAll("expression too large");
+            RefuseAll(Re2Cursor.TooLarge);
         }
     }
 

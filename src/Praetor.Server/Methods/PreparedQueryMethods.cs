@@ -79,6 +79,8 @@ internal sealed class PreparedQueryMethods(Proposals proposals, BlockingQuery qu
         return rights.RequireWrite(query) is { } denial ? denial
             : QueryRules.Refuse(query) is { } fault ? RpcError.Invalid($"Invalid prepared query: {fault}")
             : RefuseWithoutRight(query, rights) is { } excess ? excess
+            : GoPattern.IsTooLarge(query.Template.Regexp)
+                ? RpcError.Invalid("Invalid prepared query: the regular expression of the template is too large")
             : request with { Query = query };
     }
 

@@ -1,4 +1,5 @@
 using Praetor.Model.PreparedQueries;
+using Praetor.State.PreparedQueries;
 using Xunit;
 
 namespace Praetor.State.Tests.PreparedQueries;
@@ -38,6 +39,25 @@ public sealed class PreparedQueryTests
         Assert.True(Set("2", "", isTemplate: true).IsDone);
         Assert.True(Set("1", "b").IsDone);
         Assert.True(Set("3", "a").IsDone);
+    }
+
+    [Fact]
+    public void A_template_whose_expression_is_too_large_only_for_us_is_stored_as_by_Consul()
+    {
+        var template = new QueryTemplateOptions
+        {
+            Type = QueryTemplateOptions.NamePrefixMatch,
+            Regexp = "(?i)" + string.Concat(Enumerable.Repeat(@"\pL", 100)),
+        };
+        var query = new PreparedQuery
+        {
+            ID = "1",
+            Name = "geo",
+            Template = template,
+        };
+
+        Assert.False(QueryTemplate.TryRead(query, out _, out _));
+        Assert.True(_state.Apply(transaction => transaction.SetPreparedQuery(query)).IsDone);
     }
 
     [Fact]
