@@ -21,22 +21,45 @@ internal static class Command
     {
         var buffer = Scratch ?? new ArrayBufferWriter<byte>(512);
         buffer.ResetWrittenCount();
-        buffer.GetSpan(1)[0] = (byte)type;
+        buffer.GetSpan(1)[0] = FirstByteOf(type);
         buffer.Advance(1);
         WireRecords.Encode(record, buffer);
         Scratch = buffer.Capacity <= ScratchBytesMax ? buffer : null;
         return buffer.WrittenSpan.ToArray();
     }
 
-    /// <summary>A command that is a list of records. A server may skip it: newer records follow soon.</summary>
+    /// <summary>A command that is a list of records.</summary>
     public static ReadOnlyMemory<byte> EncodeList<T>(CommandType type, IReadOnlyList<T> records)
         where T : IWireRecord<T>
     {
         var buffer = new ArrayBufferWriter<byte>(512);
-        buffer.GetSpan(1)[0] = (byte)((byte)type | IgnoreUnknownFlag);
+        buffer.GetSpan(1)[0] = FirstByteOf(type);
         buffer.Advance(1);
         var writer = new MsgPackWriter(buffer);
         MsgPackCollections.WriteList(ref writer, records, static (ref to, record) => record.WriteMsgPack(ref to));
         return buffer.WrittenMemory;
     }
+
+    /// <summary>
+    /// A server of Consul stops, at every start, at an entry whose type it does not know, unless the entry has the flag. So only the types that
+    /// Consul 1.16 writes without the flag are listed here, and every other type has it, also one that is added later.
+    /// </summary>
+    private static byte FirstByteOf(CommandType type) =>
+        type
+            is CommandType.Register
+                or CommandType.Deregister
+                or CommandType.Kvs
+                or CommandType.Session
+                or CommandType.Tombstone
+                or (>= CommandType.PreparedQuery and <= CommandType.Autopilot)
+                or (>= CommandType.AclBootstrap and <= CommandType.ConnectCA)
+                or (>= CommandType.AclTokenSet and <= CommandType.AclPolicyDelete)
+                or (>= CommandType.ConfigEntry and <= CommandType.AclAuthMethodDelete)
+                or CommandType.FederationState
+                or CommandType.SystemMetadata
+                or (>= CommandType.PeeringWrite and <= CommandType.PeeringSecretsWrite)
+                or CommandType.ResourceOperation
+                or CommandType.UpdateVirtualIP
+            ? (byte)type
+            : (byte)((byte)type | IgnoreUnknownFlag);
 }

@@ -43,9 +43,18 @@ internal sealed partial class ServerStateMachine(
 
     private LogIndex _applied;
 
+    /// <summary>How the extensions of a checkpoint of Consul's log verifier begin; a range and its checksum follow. No chunk begins so.</summary>
+    private static ReadOnlySpan<byte> VerifierMark => [0x03, 0xa5, 0x92, 0x03, 0xd6, 0xf9, 0xd1, 0xaf];
+
     /// <returns>What the method's caller gets: its reply, or an <see cref="RpcError"/>.</returns>
     public object? Apply(LogEntry entry)
     {
+        if (entry.Extensions.Span.StartsWith(VerifierMark))
+        {
+            // It changes no state, and no operator asks for a hash at its index.
+            return Nothing;
+        }
+
         var answer = ApplyOrRollBack(entry);
         if (IsRefused(answer) && !entry.Extensions.IsEmpty)
         {

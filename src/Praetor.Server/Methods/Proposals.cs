@@ -25,7 +25,7 @@ internal sealed class Proposals(RaftNode raft)
         where TCommand : IWireRecord<TCommand> =>
         ProposeAsync<TReply>(type, Command.Encode(type, command), cancellationToken);
 
-    /// <summary>Proposes a command that is a list, and that servers which do not know its type may skip.</summary>
+    /// <summary>Proposes a command that is a list.</summary>
     /// <typeparam name="TRecord">What the command is a list of.</typeparam>
     /// <typeparam name="TReply">What applying it answers.</typeparam>
     public ValueTask<RpcResult<TReply>> ProposeListAsync<TRecord, TReply>(

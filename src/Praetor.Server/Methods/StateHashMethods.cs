@@ -45,7 +45,7 @@ internal sealed class StateHashMethods(
         var servers = raft.View.Configuration.Servers;
         foreach (var server in servers)
         {
-            // Consul's servers have no such hash, and must not get entries that only we write.
+            // Consul's servers have no such hash.
             if (directory.Find(server.Id.Value) is { Server.IsPraetor: false } other)
             {
                 return RpcError.Invalid($"{other.Server.Name} is a server of Consul, which cannot hash its state");

@@ -11,14 +11,15 @@ namespace Praetor.Server.Tests.Commands;
 internal static class ConsulLog
 {
     /// <summary>The entries, in order.</summary>
-    public static IReadOnlyList<LogEntry> Entries { get; } =
-    [.. File.ReadLines(Path.Combine(AppContext.BaseDirectory, "Captures", "raft-log.jsonl")).Select(Read)];
+    public static IReadOnlyList<LogEntry> Entries { get; } = [.. Rows("raft-log.jsonl").Select(EntryOf)];
 
-    private static LogEntry Read(string line)
-    {
-        using var row = JsonDocument.Parse(line);
-        var entry = row.RootElement;
-        return new LogEntry
+    /// <summary>The lines of a captured log, one for each entry.</summary>
+    public static IEnumerable<JsonElement> Rows(string file) =>
+        File.ReadLines(Path.Combine(AppContext.BaseDirectory, "Captures", file))
+            .Select(line => JsonElement.Parse(line));
+
+    public static LogEntry EntryOf(JsonElement entry) =>
+        new()
         {
             Index = new LogIndex(entry.GetProperty("index").GetUInt64()),
             Term = new Term(entry.GetProperty("term").GetUInt64()),
@@ -26,7 +27,6 @@ internal static class ConsulLog
             Data = Data(entry),
             Extensions = Bytes(entry, "extensions"),
         };
-    }
 
     /// <summary>Long values are one byte over and over; the file has them as that byte and a count.</summary>
     private static byte[] Data(JsonElement entry)
@@ -42,6 +42,6 @@ internal static class ConsulLog
         return [.. data, .. filling, .. Bytes(entry, "tail")];
     }
 
-    private static byte[] Bytes(JsonElement entry, string name) =>
+    public static byte[] Bytes(JsonElement entry, string name) =>
         entry.TryGetProperty(name, out var hex) && hex.GetString() is { } text ? Convert.FromHexString(text) : [];
 }

@@ -140,6 +140,44 @@ public sealed class ConsulLogTests
         Assert.Equal(before, _store.View().Hash());
     }
 
+    /// <summary>The checkpoint of a state hash, numbers that Consul reserves, and those that a later version of ours may use.</summary>
+    [Theory]
+    [InlineData(41)]
+    [InlineData(10)]
+    [InlineData(34)]
+    [InlineData(44)]
+    [InlineData(127)]
+    public void A_type_that_would_stop_Consul_is_written_as_safe_to_skip(byte type) =>
+        Assert.Equal(type | 0x80, Command.Encode((MessageType)type, new EmptyRequest()).Span[0]);
+
+    [Fact]
+    public void Types_of_Consul_are_flagged_as_Consul_flags_them() =>
+        Assert.All(
+            ConsulLog
+                .Entries.Concat(ConsulLog.Rows("raft-log-whole.jsonl").Select(ConsulLog.EntryOf))
+                .Where(entry => entry.Type == LogEntryType.Command && entry.Extensions.IsEmpty)
+                .Select(entry => entry.Data.Span[0])
+                .Distinct(),
+            first => Assert.Equal(first, Command.Encode((MessageType)(first & 0x7f), new EmptyRequest()).Span[0])
+        );
+
+    /// <summary>Earlier versions wrote the checkpoint without the flag.</summary>
+    [Theory]
+    [InlineData(0x29)]
+    [InlineData(0xa9)]
+    public void The_checkpoint_of_a_state_hash_is_read_with_and_without_the_flag(byte first) =>
+        Assert.Equal(7UL, _machine.ApplyAlone(Entry(7, [first, 0x80])));
+
+    /// <summary>Its extensions were taken for those of a chunk, which ended the server at every start.</summary>
+    [Fact]
+    public void A_checkpoint_of_the_log_verifier_of_Consul_changes_nothing()
+    {
+        var before = _store.View().Hash();
+        var extensions = Convert.FromHexString("03a59203d6f9d1af01000000000000001c9650305fb15bf0");
+        Assert.IsType<EmptyReply>(_machine.ApplyAlone(Entry(113, (new byte[] { 0xa9, 0xc0 }, extensions))));
+        Assert.Equal(before, _store.View().Hash());
+    }
+
     [Fact]
     public void A_large_command_is_applied_when_its_last_part_is_there()
     {
