@@ -13,7 +13,7 @@ public sealed partial class StateTransaction
         var node = RegisteredNode.Of(request);
         var present = NodeByName(request.PeerName, request.Node);
         var outcome =
-            present is null || (!request.SkipNodeUpdate && !present.SameContent(node))
+            present is null || (!request.SkipNodeUpdate && !IsUnchanged(present, node))
                 ? EnsureNode(node).Within("failed inserting node")
                 : WriteOutcome.Done;
         if (!outcome.IsRefused && request.Service is { } service)

@@ -49,7 +49,11 @@ public sealed partial class StateTransaction
             EndSessionsOfCheck(written.Node, written.CheckID);
         }
 
-        if (present is not null && present.SameContent(written))
+        // The node's name in another case is no change.
+        if (
+            present is not null
+            && present.SameContent(present.Node == written.Node ? written : written with { Node = present.Node })
+        )
         {
             return WriteOutcome.Done;
         }
@@ -86,21 +90,27 @@ public sealed partial class StateTransaction
 
         IndexTable.SetScoped(_store, peer, IndexTable.Checks, Index);
         MoveServicesOfCheck(check);
+        if (check.ServiceID.Length == 0)
+        {
+            // As recorded: also when the node has no services.
+            IndexTable.SetScoped(_store, peer, IndexTable.Services, Index);
+        }
+
         if (peer.Length == 0)
         {
             EndSessionsOfCheck(node, id);
         }
     }
 
-    /// <summary>Deletes a check if its last change was at the given index.</summary>
-    public WriteOutcome DeleteCheckIfUnchanged(string node, string id, ulong modifyIndex)
+    /// <summary>Deletes a check if its last change was at the index that the given one brings.</summary>
+    public WriteOutcome DeleteCheckIfUnchanged(HealthCheck check)
     {
-        if (Schema.Checks.Find(_store, Keys.Of("", node, id))?.ModifyIndex != modifyIndex)
+        if (View.FindCheck(check.Node, check.CheckID, check.PeerName)?.ModifyIndex != check.ModifyIndex)
         {
             return WriteOutcome.NotDone;
         }
 
-        DeleteCheck(node, id);
+        DeleteCheck(check.Node, check.CheckID, check.PeerName);
         return WriteOutcome.Done;
     }
 

@@ -1,4 +1,5 @@
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.Encoded;
 using Praetor.State.Tables;
 
 namespace Praetor.State;
@@ -9,32 +10,45 @@ public sealed partial class StateTransaction
     /// Writes a configuration entry. The status of gateways and routes belongs to the controllers that compute it: it stays unless the
     /// write is one of theirs.
     /// </summary>
-    public void SetConfigEntry(ConfigEntry entry, bool withStatus = false)
+    public WriteOutcome SetConfigEntry(ConfigEntry entry, bool withStatus = false)
     {
-        var present = Schema.ConfigEntries.Find(_store, Schema.ConfigEntries.KeyOf(entry));
-        var content = entry.Content;
-        if (!withStatus && present is not null && present.Content.Has("Status"u8))
+        if (entry.Name.Length == 0)
         {
-            content = content.WithEncoded("Status"u8, present.Content.Field("Status"u8));
+            return WriteOutcome.Refused(
+                entry.Kind == ConfigEntryKinds.IngressGateway
+                    ? "failed inserting config entry: object missing primary index"
+                    : "serviceName is required"
+            );
+        }
+
+        var content = entry.Content;
+        if (entry.Kind == ConfigEntryKinds.ProxyDefaults)
+        {
+            if (!ProxyProtocol.TryRead(content, out var protocol, out var fault))
+            {
+                return WriteOutcome.Refused(fault);
+            }
+
+            content = content.With("Protocol"u8, protocol);
+        }
+
+        var present = Schema.ConfigEntries.Find(_store, Schema.ConfigEntries.KeyOf(entry));
+        if (!withStatus && (present?.Content ?? content).Has("Status"u8))
+        {
+            var status = present?.Content.Record("Status"u8) ?? EncodedRecord.Empty.WithNil("Conditions"u8);
+            content = content.WithEncoded("Status"u8, status.Encoded);
         }
 
         var written = entry with { Content = content.WithIndexes(present?.Content.CreateIndex ?? Index, Index) };
         Schema.ConfigEntries.Put(_store, written);
         IndexTable.Set(_store, IndexTable.ConfigEntries, Index);
         ConfigEntryChanged(present, written);
+        return WriteOutcome.Done;
     }
 
     /// <summary>Writes a configuration entry if its last change was at the index that it brings; 0 if it does not exist.</summary>
-    public WriteOutcome SetConfigEntryIfUnchanged(ConfigEntry entry, bool withStatus = false)
-    {
-        if (!IsAtIndexOf(entry))
-        {
-            return WriteOutcome.NotDone;
-        }
-
-        SetConfigEntry(entry, withStatus);
-        return WriteOutcome.Done;
-    }
+    public WriteOutcome SetConfigEntryIfUnchanged(ConfigEntry entry, bool withStatus = false) =>
+        IsAtIndexOf(entry) ? SetConfigEntry(entry, withStatus) : WriteOutcome.NotDone;
 
     /// <summary>Deletes a configuration entry, if it exists.</summary>
     public void DeleteConfigEntry(string kind, string name)
@@ -66,26 +80,31 @@ public sealed partial class StateTransaction
     private void ConfigEntryChanged(ConfigEntry? before, ConfigEntry? after)
     {
         // Not null: one of them is there.
-        var (kind, name) = ((after ?? before)!.Kind, (after ?? before)!.Name);
-        switch (kind)
+        var entry = (after ?? before)!;
+        VirtualIPOfEntryChanged(entry, isDeleted: after is null);
+        switch (entry.Kind)
         {
             case ConfigEntryKinds.ServiceDefaults:
                 DestinationChanged(before, after);
-                VirtualIPNeedChanged(name, after is not null);
                 break;
-            case ConfigEntryKinds.ServiceIntentions:
-                VirtualIPNeedChanged(name, after is not null);
-                break;
-            case ConfigEntryKinds.TerminatingGateway:
+            case ConfigEntryKinds.TerminatingGateway when Differ(before, after, "Services"u8):
                 IndexTable.Set(_store, IndexTable.GatewayServices, Index);
-                TerminatingGatewayChanged(before, name);
+                // Deleting the entry releases no address, and its instances keep those that they carry.
+                if (after is not null)
+                {
+                    TerminatingGatewayWritten(before, after);
+                }
+
                 break;
-            case ConfigEntryKinds.IngressGateway:
+            case ConfigEntryKinds.IngressGateway when Differ(before, after, "Listeners"u8):
                 IndexTable.Set(_store, IndexTable.GatewayServices, Index);
                 IndexTable.Set(_store, IndexTable.MeshTopology, Index);
                 break;
         }
     }
+
+    private static bool Differ(ConfigEntry? before, ConfigEntry? after, ReadOnlySpan<byte> field) =>
+        before is null || after is null || !before.Content.Field(field).SequenceEqual(after.Content.Field(field));
 
     /// <summary>Defaults with a destination stand for a service outside of the mesh, whose names are listed as a kind of their own.</summary>
     private void DestinationChanged(ConfigEntry? before, ConfigEntry? after)

@@ -1,4 +1,4 @@
-using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.State.Tables;
@@ -10,73 +10,75 @@ public sealed partial class StateTransaction
     private const string Wildcard = "*";
     private const string ConsulService = "consul";
 
-    /// <summary>The services that a terminating gateway leads to, by the configuration entry of its name; a wildcard means all typical ones.</summary>
-    private List<string> ServicesBehind(string gateway) =>
-        ServicesBehind(Schema.ConfigEntries.Find(_store, Keys.Of(ConfigEntryKinds.TerminatingGateway, gateway)));
+    /// <summary>The names that the entry of a terminating gateway lists. A wildcard is a name like any other here.</summary>
+    private static List<string> NamesListedBy(ConfigEntry? gateway) =>
+        [.. (gateway?.Content.Records("Services"u8) ?? []).Select(static service => service.Text("Name"u8))];
 
-    private List<string> ServicesBehind(ConfigEntry? gateway)
+    private List<ConfigEntry> EntriesOf(string kind) =>
+        StateView.ListOf(Schema.ConfigEntries.Prefix(_store, Keys.Of(kind)));
+
+    /// <summary>The entries of the terminating gateways that list the name.</summary>
+    private IEnumerable<ConfigEntry> GatewaysListing(string service) =>
+        EntriesOf(ConfigEntryKinds.TerminatingGateway)
+            .Where(gateway => NamesListedBy(gateway).Exists(name => SameName(name, service)));
+
+    private List<(string Node, NodeService Service)> InstancesOf(ConfigEntry gateway) =>
+        [
+            .. from instance in StateView.ListOf(Schema.Instances.Prefix(_store, Keys.Of("", gateway.Name)))
+            where instance.Service?.Kind == ServiceKinds.TerminatingGateway
+            select (instance.Node!.Name, instance.Service!), // Not null: joined from the tables.
+        ];
+
+    /// <summary>
+    /// The entry of a terminating gateway was written with other services. Those that it lists get virtual addresses, which its instances
+    /// carry. One that it no longer lists keeps its address while a proxy, a native instance or an instance of this gateway serves it.
+    /// </summary>
+    private void TerminatingGatewayWritten(ConfigEntry? before, ConfigEntry gateway)
     {
-        var names = new List<string>();
-        foreach (var service in gateway?.Content.Records("Services"u8) ?? [])
+        if (!IsFact(ServerFacts.GatewayVirtualIPs))
         {
-            names.AddRange(service.Text("Name"u8) is var name && name == Wildcard ? TypicalServices() : [name]);
+            return;
         }
 
-        return [.. names.Distinct(NameCase.Comparer)];
-    }
-
-    private SortedSet<string> TypicalServices()
-    {
-        var names = new SortedSet<string>(StringComparer.Ordinal);
-        foreach (var instance in Schema.Instances.Prefix(_store, Keys.Of("")))
+        var listed = NamesListedBy(gateway);
+        listed.ForEach(name => EnsureVirtualIP("", name));
+        var instances = InstancesOf(gateway);
+        foreach (var (node, service) in instances)
         {
-            if (instance.Service is { Kind: ServiceKinds.Typical, Service: not ConsulService and var name })
+            // As recorded: tags and metadata that were nil become empty.
+            EnsureService(
+                node,
+                WithoutGatewayAddresses(service) with
+                {
+                    Tags = service.Tags ?? [],
+                    Meta = service.Meta ?? WireMap<string>.Empty,
+                }
+            );
+        }
+
+        foreach (var name in NamesListedBy(before).Except(listed, StringComparer.Ordinal))
+        {
+            if (instances.Count == 0 && !IsInMesh("", name))
             {
-                names.Add(name);
+                ReleaseVirtualIP("", name);
             }
         }
-
-        return names;
     }
 
-    /// <summary>The services behind a gateway have virtual addresses, which its instances carry.</summary>
-    private void TerminatingGatewayChanged(ConfigEntry? before, string gateway)
-    {
-        foreach (var service in ServicesBehind(gateway))
-        {
-            EnsureVirtualIP("", service);
-        }
-
-        foreach (var instance in StateView.ListOf(Schema.Instances.Prefix(_store, Keys.Of("", gateway))))
-        {
-            if (instance is { Node: { } node, Service: { Kind: ServiceKinds.TerminatingGateway } service })
-            {
-                EnsureService(node.Name, service);
-            }
-        }
-
-        foreach (var service in ServicesBehind(before))
-        {
-            ReleaseVirtualIP("", service);
-        }
-    }
+    /// <summary>Whether the wildcard of a terminating gateway links the instance's service. The link still counts when its last instance is deleted.</summary>
+    private bool IsUnderWildcardGateway(NodeService service) =>
+        service is { Kind: ServiceKinds.Typical, PeerName: "", Connect.Native: false, Service: not ConsulService }
+        && GatewaysListing(Wildcard).Any();
 
     /// <summary>A name of typical services came or went: gateways with a wildcard lead to another set of services.</summary>
     private void WildcardGatewaysChanged()
     {
-        foreach (var kind in (string[])[ConfigEntryKinds.IngressGateway, ConfigEntryKinds.TerminatingGateway])
+        if (
+            EntriesOf(ConfigEntryKinds.IngressGateway).Exists(HasWildcard)
+            || EntriesOf(ConfigEntryKinds.TerminatingGateway).Exists(HasWildcard)
+        )
         {
-            foreach (var entry in StateView.ListOf(Schema.ConfigEntries.Prefix(_store, Keys.Of(kind))))
-            {
-                if (HasWildcard(entry))
-                {
-                    IndexTable.Set(_store, IndexTable.GatewayServices, Index);
-                    if (kind == ConfigEntryKinds.TerminatingGateway)
-                    {
-                        TerminatingGatewayChanged(null, entry.Name);
-                    }
-                }
-            }
+            IndexTable.Set(_store, IndexTable.GatewayServices, Index);
         }
     }
 

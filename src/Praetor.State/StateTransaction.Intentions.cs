@@ -1,3 +1,4 @@
+using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Encoded;
 using Praetor.Model.Operations;
@@ -27,37 +28,42 @@ public sealed partial class StateTransaction
         SetSystemMetadata(new SystemMetadataEntry { Key = ServerFacts.IntentionFormat, Value = "config-entry" });
     }
 
-    /// <summary>Adds a source to a destination that does not have it yet.</summary>
+    /// <summary>Adds a source of the old interface to a destination that does not have it yet, and has only such sources.</summary>
     public WriteOutcome CreateIntention(string destination, EncodedRecord source)
     {
-        if (IntentionsOf(destination) is { } entry && IndexOfSource(entry, source) >= 0)
+        var entry = IntentionsOf(destination) ?? NewIntentions(destination);
+        var sources = SourcesOf(entry);
+        if (sources.Exists(static it => it.Text("LegacyID"u8).Length == 0))
         {
-            return WriteOutcome.Refused("duplicate intention found");
+            return WriteOutcome.Refused(
+                $"cannot use legacy intention API to edit intentions with a destination of {GoQuote.Quote(destination)}"
+                    + " after editing them via a service-intentions config entry"
+            );
         }
 
-        UpsertIntention(destination, source);
-        return WriteOutcome.Done;
+        return IndexOfSource(sources, source) >= 0
+            ? WriteOutcome.Refused("duplicate intention found")
+            : SetSources(entry, [.. sources, WithLegacyMeta(source)]);
     }
 
-    /// <summary>Adds a source to a destination, or replaces it.</summary>
-    public void UpsertIntention(string destination, EncodedRecord source)
+    /// <summary>Adds a source to a destination, or replaces the one of that name.</summary>
+    public WriteOutcome UpsertIntention(string destination, EncodedRecord source)
     {
         var entry = IntentionsOf(destination) ?? NewIntentions(destination);
-        var sources = entry.Content.Records("Sources"u8).ToList();
-        var normal = Normalize(source, destination);
-        if (IndexOfSource(entry, source) is var place and >= 0)
+        var sources = SourcesOf(entry);
+        if (IndexOfSource(sources, source) is var place and >= 0)
         {
-            sources[place] = normal;
+            sources[place] = source;
         }
         else
         {
-            sources.Add(normal);
+            sources.Add(source);
         }
 
-        SetSources(entry, sources);
+        return SetSourcesWithoutIds(entry, sources);
     }
 
-    /// <summary>Replaces the source with the ID that the old interface gave it.</summary>
+    /// <summary>Replaces the source with the ID that the old interface gave it. Its time of creation stays.</summary>
     public WriteOutcome UpdateIntention(string id, EncodedRecord source)
     {
         if (FindIntention(id) is not var (entry, place))
@@ -65,53 +71,66 @@ public sealed partial class StateTransaction
             return WriteOutcome.Refused("Intention not found");
         }
 
-        var sources = entry.Content.Records("Sources"u8).ToList();
-        sources[place] = Normalize(source, entry.Name);
-        SetSources(entry, sources);
-        return WriteOutcome.Done;
+        var sources = SourcesOf(entry);
+        var created = sources[place].Field("LegacyCreateTime"u8);
+        sources[place] = WithLegacyMeta(created.IsEmpty ? source : source.WithEncoded("LegacyCreateTime"u8, created));
+        return SetSources(entry, sources);
     }
 
     /// <summary>Deletes the source with the ID that the old interface gave it, if it exists.</summary>
-    public void DeleteIntention(string id)
-    {
-        if (FindIntention(id) is var (entry, place))
-        {
-            RemoveSource(entry, place);
-        }
-    }
+    public WriteOutcome DeleteIntention(string id) =>
+        FindIntention(id) is var (entry, place) ? SetSources(entry, SourcesWithout(entry, place)) : WriteOutcome.Done;
 
     /// <summary>Deletes a source of a destination, if it exists.</summary>
     /// <param name="destination">The service that is called.</param>
-    /// <param name="source">A record with the name of the calling service, and of its peer.</param>
-    public void DeleteIntention(string destination, EncodedRecord source)
+    /// <param name="source">A record with the name of the calling service.</param>
+    public WriteOutcome DeleteIntention(string destination, EncodedRecord source) =>
+        IntentionsOf(destination) is { } entry && IndexOfSource(SourcesOf(entry), source) is var place and >= 0
+            ? SetSourcesWithoutIds(entry, SourcesWithout(entry, place))
+            : WriteOutcome.Done;
+
+    private static List<EncodedRecord> SourcesOf(ConfigEntry entry) => [.. entry.Content.Records("Sources"u8)];
+
+    private static List<EncodedRecord> SourcesWithout(ConfigEntry entry, int place) =>
+        [.. SourcesOf(entry).Where((_, at) => at != place)];
+
+    /// <summary>A source of the old interface has a map of metadata also when it came without one.</summary>
+    private static EncodedRecord WithLegacyMeta(EncodedRecord source) =>
+        source.Has("LegacyMeta"u8) ? source : source.WithEncoded("LegacyMeta"u8, EncodedRecord.Empty.Encoded);
+
+    /// <summary>A change by the newer interface removes what the old one stored from all sources. It refuses to remove their metadata.</summary>
+    private WriteOutcome SetSourcesWithoutIds(ConfigEntry entry, List<EncodedRecord> sources)
     {
-        if (IntentionsOf(destination) is { } entry && IndexOfSource(entry, source) is var place and >= 0)
-        {
-            RemoveSource(entry, place);
-        }
+        var place = Ordered(entry, sources)
+            .FindIndex(static it => it.Record("LegacyMeta"u8) is { Encoded.Length: > 1 });
+        return place >= 0
+            ? WriteOutcome.Refused($"Sources[{place}].LegacyMeta must be omitted")
+            : SetSources(entry, sources.ConvertAll(WithoutLegacyFields));
     }
 
+    private static EncodedRecord WithoutLegacyFields(EncodedRecord source) =>
+        source
+            .With("LegacyID"u8, "")
+            .WithNil("LegacyCreateTime"u8)
+            .WithNil("LegacyUpdateTime"u8)
+            .WithNil("LegacyMeta"u8);
+
     /// <summary>An entry ends with its last source.</summary>
-    private void RemoveSource(ConfigEntry entry, int place)
+    private WriteOutcome SetSources(ConfigEntry entry, List<EncodedRecord> sources)
     {
-        var sources = entry.Content.Records("Sources"u8).ToList();
-        sources.RemoveAt(place);
-        if (sources.Count == 0)
+        if (sources.Count > 0)
         {
-            DeleteConfigEntry(entry.Kind, entry.Name);
+            var content = entry.Content.With("Sources"u8, Ordered(entry, sources));
+            return SetConfigEntry((entry with { Content = content }).WithHash());
         }
-        else
-        {
-            SetSources(entry, sources);
-        }
+
+        DeleteConfigEntry(entry.Kind, entry.Name);
+        return WriteOutcome.Done;
     }
 
     /// <summary>Sources stand in the order in which they are matched: the most specific first.</summary>
-    private void SetSources(ConfigEntry entry, List<EncodedRecord> sources)
-    {
-        var ordered = sources.OrderByDescending(source => source.Number("Precedence"u8)).ToList();
-        SetConfigEntry((entry with { Content = entry.Content.With("Sources"u8, ordered) }).WithHash());
-    }
+    private static List<EncodedRecord> Ordered(ConfigEntry entry, List<EncodedRecord> sources) =>
+        [.. sources.Select(it => Normalize(it, entry.Name)).OrderByDescending(static it => it.Number("Precedence"u8))];
 
     private ConfigEntry? IntentionsOf(string destination) =>
         Schema.ConfigEntries.Find(_store, Keys.Of(ConfigEntryKinds.ServiceIntentions, destination));
@@ -143,36 +162,15 @@ public sealed partial class StateTransaction
         return null;
     }
 
-    private static int IndexOfSource(ConfigEntry entry, EncodedRecord source)
-    {
-        var sources = entry.Content.Records("Sources"u8);
-        for (var place = 0; place < sources.Count; place++)
-        {
-            if (
-                sources[place].Text("Name"u8) == source.Text("Name"u8)
-                && sources[place].Text("Peer"u8) == source.Text("Peer"u8)
-                && sources[place].Text("SamenessGroup"u8) == source.Text("SamenessGroup"u8)
-            )
-            {
-                return place;
-            }
-        }
+    /// <summary>By name alone, as Consul 1.16 does: a change of a single intention can replace the source of a peer.</summary>
+    private static int IndexOfSource(List<EncodedRecord> sources, EncodedRecord source) =>
+        sources.FindIndex(it => it.Text("Name"u8) == source.Text("Name"u8));
 
-        return -1;
-    }
-
-    /// <summary>Consul's defaults; what only the old interface knows is nil in a source that did not come from it.</summary>
+    /// <summary>The source with Consul's defaults.</summary>
     private static EncodedRecord Normalize(EncodedRecord source, string destination)
     {
         var normal = source.With("Precedence"u8, Precedence(source.Text("Name"u8), destination));
-        if (source.Text("Type"u8).Length == 0)
-        {
-            normal = normal.With("Type"u8, "consul");
-        }
-
-        return source.Text("LegacyID"u8).Length > 0
-            ? normal
-            : normal.WithNil("LegacyCreateTime"u8).WithNil("LegacyUpdateTime"u8).WithNil("LegacyMeta"u8);
+        return source.Text("Type"u8).Length == 0 ? normal.With("Type"u8, "consul") : normal;
     }
 
     private static ulong Precedence(string source, string destination) =>

@@ -35,7 +35,7 @@ public sealed partial class StateTransaction
 
         // After a rename the indexes go on from the node that was; otherwise from what the name holds.
         var previous = present ?? NodeByName(node.PeerName, node.Name);
-        if (previous is not null && previous.SameContent(node))
+        if (previous is not null && IsUnchanged(previous, node))
         {
             return WriteOutcome.Done;
         }
@@ -47,9 +47,9 @@ public sealed partial class StateTransaction
         return WriteOutcome.Done;
     }
 
-    /// <summary>Writes a node if its last change was at the given index; 0 if it does not exist.</summary>
+    /// <summary>Writes a node if the node of that name, whatever its ID, last changed at the given index; 0 if there is none.</summary>
     public WriteOutcome EnsureNodeIfUnchanged(Node node, ulong modifyIndex) =>
-        IsAt(FindNode(node)?.ModifyIndex, modifyIndex) ? EnsureNode(node) : WriteOutcome.NotDone;
+        IsAt(NodeByName(node.PeerName, node.Name)?.ModifyIndex, modifyIndex) ? EnsureNode(node) : WriteOutcome.NotDone;
 
     /// <summary>Deletes a node, if it exists, with its services, checks, coordinates and sessions.</summary>
     /// <param name="name">Its name.</param>
@@ -88,15 +88,15 @@ public sealed partial class StateTransaction
         IndexTable.Set(_store, IndexTable.NodeExtinction(peer), Index);
     }
 
-    /// <summary>Deletes a node if its last change was at the given index.</summary>
-    public WriteOutcome DeleteNodeIfUnchanged(string name, ulong modifyIndex)
+    /// <summary>Deletes the node of that name and peer if its last change was at the index that the given one brings.</summary>
+    public WriteOutcome DeleteNodeIfUnchanged(Node node)
     {
-        if (NodeByName("", name)?.ModifyIndex != modifyIndex)
+        if (NodeByName(node.PeerName, node.Name)?.ModifyIndex != node.ModifyIndex)
         {
             return WriteOutcome.NotDone;
         }
 
-        DeleteNode(name);
+        DeleteNode(node.Name, node.PeerName);
         return WriteOutcome.Done;
     }
 
@@ -106,9 +106,11 @@ public sealed partial class StateTransaction
 
     private Node? NodeById(string peer, string id) => Schema.NodesById.Find(_store, Keys.Of(peer, id));
 
-    /// <summary>The node that a request means: by its ID if it gives one, otherwise by its name.</summary>
-    private Node? FindNode(Node node) =>
-        node.ID.Length > 0 ? NodeById(node.PeerName, node.ID) : NodeByName(node.PeerName, node.Name);
+    /// <summary>A name in another case is no change: the stored spelling stays until something else changes too.</summary>
+    private static bool IsUnchanged(Node present, Node node) =>
+        present.Name == node.Name
+            ? present.SameContent(node)
+            : SameName(present.Name, node.Name) && present.SameContent(node with { Name = present.Name });
 
     /// <summary>
     /// The living node that has the name already, if it is another. A node counts as living while its serf check says

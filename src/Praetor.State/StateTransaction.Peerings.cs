@@ -1,3 +1,4 @@
+using Praetor.Foundation.Text;
 using Praetor.Model.Encoded;
 using Praetor.State.Tables;
 
@@ -5,44 +6,69 @@ namespace Praetor.State;
 
 public sealed partial class StateTransaction
 {
-    /// <summary>Writes a peering. One that is being deleted or was ended by the other side has no secrets any more.</summary>
-    public void SetPeering(ProtobufRecord peering)
+    /// <summary>
+    /// Writes a peering. Without a state or a remote side it keeps the stored ones. One that is written as deleted or terminated loses
+    /// its secrets.
+    /// </summary>
+    /// <returns>Not done if it repeats a deletion or termination.</returns>
+    public WriteOutcome SetPeering(ProtobufRecord peering)
     {
-        var present = Schema.Peerings.Find(_store, Schema.Peerings.KeyOf(peering));
-        Schema.Peerings.Put(
-            _store,
-            peering
-                .WithSortedMap(PeeringFields.Meta)
-                .With(PeeringFields.CreateIndex, present?.Number(PeeringFields.CreateIndex) ?? Index)
-                .With(PeeringFields.ModifyIndex, Index)
-        );
-        IndexTable.Set(_store, IndexTable.Peerings, Index);
+        var present = PeeringByName(peering.Text(PeeringFields.Name));
+        if (CheckPeeringWrite(present, peering) is { IsDone: false } refused)
+        {
+            return refused;
+        }
+
+        if (peering.Number(PeeringFields.State) == 0)
+        {
+            peering = peering.With(
+                PeeringFields.State,
+                present?.Number(PeeringFields.State) ?? PeeringFields.StatePending
+            );
+        }
+
         if (
-            peering.Has(PeeringFields.DeletedAt)
-            || peering.Number(PeeringFields.State) == PeeringFields.StateTerminated
+            peering.Record(PeeringFields.Remote) is not { Encoded.IsEmpty: false }
+            && present?.Record(PeeringFields.Remote) is { } remote
         )
         {
-            Schema.PeeringSecrets.Remove(_store, Keys.Of(peering.Text(PeeringFields.Id)));
+            peering = peering.With(PeeringFields.Remote, remote);
         }
-    }
 
-    /// <summary>Deletes the peering with the name, if it exists.</summary>
-    public void DeletePeering(string name)
-    {
-        if (PeeringByName(name) is { } peering)
+        PutPeering(peering);
+        if (!IsActive(peering))
         {
-            Schema.Peerings.Remove(_store, Schema.Peerings.KeyOf(peering));
             Schema.PeeringSecrets.Remove(_store, Keys.Of(peering.Text(PeeringFields.Id)));
-            IndexTable.Set(_store, IndexTable.Peerings, Index);
         }
+
+        return WriteOutcome.Done;
     }
 
-    /// <summary>The other side has ended the peering with the ID: what was imported goes, the peering stays to be seen.</summary>
+    /// <summary>Deletes the peering with the name, if it exists. An active one is refused.</summary>
+    public WriteOutcome DeletePeering(string name)
+    {
+        if (PeeringByName(name) is not { } peering)
+        {
+            return WriteOutcome.Done;
+        }
+
+        if (IsActive(peering))
+        {
+            return WriteOutcome.Refused("cannot delete a peering without first marking for deletion");
+        }
+
+        Schema.Peerings.Remove(_store, Schema.Peerings.KeyOf(peering));
+        Schema.PeeringSecrets.Remove(_store, Keys.Of(peering.Text(PeeringFields.Id)));
+        IndexTable.Set(_store, IndexTable.Peerings, Index);
+        return WriteOutcome.Done;
+    }
+
+    /// <summary>The other side has ended the peering with the ID. The peering and its secrets stay until it is deleted here.</summary>
     public void TerminatePeering(string id)
     {
         if (Schema.Peerings.Find(_store, Keys.Of(id)) is { } peering)
         {
-            SetPeering(peering.With(PeeringFields.State, PeeringFields.StateTerminated));
+            PutPeering(peering.With(PeeringFields.State, PeeringFields.StateTerminated));
         }
     }
 
@@ -59,7 +85,7 @@ public sealed partial class StateTransaction
         IndexTable.Set(_store, IndexTable.PeeringTrustBundles, Index);
         if (PeeringByName(bundle.Text(TrustBundleFields.PeerName)) is { } peering)
         {
-            SetPeering(
+            PutPeering(
                 peering.WithAll(PeeringFields.CertificateAuthorities, bundle, TrustBundleFields.RootCertificates)
             );
         }
@@ -119,6 +145,59 @@ public sealed partial class StateTransaction
             peering,
             secrets => secrets.With(PeeringSecretsFields.Stream, SecretOf(PeeringSecretsFields.ActiveInStream, secret))
         );
+
+    /// <summary>Done if the peering may be written over the one that has its name, or as the first of that name.</summary>
+    private static WriteOutcome CheckPeeringWrite(ProtobufRecord? present, ProtobufRecord peering)
+    {
+        if (present is null)
+        {
+            return IsActive(peering)
+                ? WriteOutcome.Done
+                : WriteOutcome.Refused("cannot create a new peering marked for deletion");
+        }
+
+        var (dialed, dials) = (present.Has(PeeringFields.ServerAddresses), peering.Has(PeeringFields.ServerAddresses));
+        if (dialed != dials)
+        {
+            return WriteOutcome.Refused(
+                $"Cannot switch peering dialing mode from {(dials ? "false to true" : "true to false")}"
+            );
+        }
+
+        if (present.Text(PeeringFields.Id) is var id && id != peering.Text(PeeringFields.Id))
+        {
+            var name = GoQuote.Quote(peering.Text(PeeringFields.Name));
+            return WriteOutcome.Refused(
+                $"A peering already exists with the name {name} and a different ID {GoQuote.Quote(id)}"
+            );
+        }
+
+        return (present.Number(PeeringFields.State), peering.Number(PeeringFields.State)) switch
+        {
+            (PeeringFields.StateDeleting, PeeringFields.StateDeleting or PeeringFields.StateTerminated) =>
+                WriteOutcome.NotDone,
+            (PeeringFields.StateDeleting, _) => WriteOutcome.Refused(
+                "cannot write to peering that is marked for deletion"
+            ),
+            _ => WriteOutcome.Done,
+        };
+    }
+
+    private static bool IsActive(ProtobufRecord peering) =>
+        !peering.Has(PeeringFields.DeletedAt) && peering.Number(PeeringFields.State) != PeeringFields.StateTerminated;
+
+    private void PutPeering(ProtobufRecord peering)
+    {
+        var present = Schema.Peerings.Find(_store, Schema.Peerings.KeyOf(peering));
+        Schema.Peerings.Put(
+            _store,
+            peering
+                .WithSortedMap(PeeringFields.Meta)
+                .With(PeeringFields.CreateIndex, present?.Number(PeeringFields.CreateIndex) ?? Index)
+                .With(PeeringFields.ModifyIndex, Index)
+        );
+        IndexTable.Set(_store, IndexTable.Peerings, Index);
+    }
 
     private void ChangePeeringSecrets(string peering, Func<ProtobufRecord, ProtobufRecord> change) =>
         Schema.PeeringSecrets.Put(

@@ -5,11 +5,19 @@ namespace Praetor.State;
 
 public sealed partial class StateTransaction
 {
+    private const int WeightMax = 65_535;
+
     private static readonly Weights WeightsDefault = new() { Passing = 1, Warning = 1 };
 
-    /// <summary>Writes a service of a node, which must exist.</summary>
+    /// <summary>Writes a service of a node, which must exist. Invalid metadata is refused, and invalid weights become 1.</summary>
     public WriteOutcome EnsureService(string node, NodeService service)
     {
+        // Consul's leader writes such a service to the log, and each server refuses it.
+        if (MetadataRules.RefuseOfService(service.Kind, service.Meta) is { } fault)
+        {
+            return WriteOutcome.Refused($"Invalid Service Meta for node {node} and serviceID {service.ID}: {fault}");
+        }
+
         var owner = NodeByName(service.PeerName, node);
         if (owner is null)
         {
@@ -20,7 +28,9 @@ public sealed partial class StateTransaction
         var present = Schema.Services.Find(_store, key);
         var written = WithVirtualAddresses(node, service) with
         {
-            Weights = service.Weights is null or { Passing: 0, Warning: 0 } ? WeightsDefault : service.Weights,
+            Weights = service.Weights is { Passing: >= 1 and <= WeightMax, Warning: >= 0 and <= WeightMax }
+                ? service.Weights
+                : WeightsDefault,
             // Concerns the agent that registers it; Consul's catalog does not keep it.
             LocallyRegisteredAsSidecar = false,
             CreateIndex = present?.Service.CreateIndex ?? Index,
@@ -56,7 +66,7 @@ public sealed partial class StateTransaction
 
         if (isNewInMesh)
         {
-            IndexTable.Set(_store, IndexTable.OfKindNames(IndexTable.KindConnectEnabled), Index);
+            MoveKindNames(written.PeerName, IndexTable.KindConnectEnabled);
         }
 
         if (present is not null && isRenamed)
@@ -98,17 +108,21 @@ public sealed partial class StateTransaction
         Schema.Instances.Remove(_store, InstanceKey(record));
         ServicesChanged(peer, node);
         LeaveName(record);
+        if (!IsUnderWildcardGateway(record.Service))
+        {
+            ReleaseVirtualIP(peer, record.Service.Service);
+        }
     }
 
-    /// <summary>Deletes a service if its last change was at the given index.</summary>
-    public WriteOutcome DeleteServiceIfUnchanged(string node, string id, ulong modifyIndex)
+    /// <summary>Deletes a service if its last change was at the index that the given one brings.</summary>
+    public WriteOutcome DeleteServiceIfUnchanged(string node, NodeService service)
     {
-        if (Schema.Services.Find(_store, Keys.Of("", node, id))?.Service.ModifyIndex != modifyIndex)
+        if (View.FindService(node, service.ID, service.PeerName)?.ModifyIndex != service.ModifyIndex)
         {
             return WriteOutcome.NotDone;
         }
 
-        DeleteService(node, id);
+        DeleteService(node, service.ID, service.PeerName);
         return WriteOutcome.Done;
     }
 
@@ -152,8 +166,7 @@ public sealed partial class StateTransaction
 
         if (record.ProxiedName is { } proxied && !IsInMesh(peer, proxied))
         {
-            IndexTable.Set(_store, IndexTable.OfKindNames(IndexTable.KindConnectEnabled), Index);
-            ReleaseVirtualIP(peer, proxied);
+            MoveKindNames(peer, IndexTable.KindConnectEnabled);
         }
 
         if (HasUpstreams(record.Service))
@@ -169,16 +182,24 @@ public sealed partial class StateTransaction
 
         IndexTable.Remove(_store, IndexTable.OfService(peer, name));
         IndexTable.Set(_store, IndexTable.ServiceExtinction(peer), Index);
-        ReleaseVirtualIP(peer, name);
     }
 
     /// <summary>The first service of a kind got its name, or the last one lost it.</summary>
     private void KindNamesChanged(NodeService service)
     {
-        IndexTable.Set(_store, IndexTable.OfKindNames(service.Kind), Index);
+        MoveKindNames(service.PeerName, service.Kind);
         if (service.Kind == ServiceKinds.Typical && service.PeerName.Length == 0)
         {
             WildcardGatewaysChanged();
+        }
+    }
+
+    /// <summary>Names by kind are those of local services only.</summary>
+    private void MoveKindNames(string peer, string kind)
+    {
+        if (peer.Length == 0)
+        {
+            IndexTable.Set(_store, IndexTable.OfKindNames(kind), Index);
         }
     }
 

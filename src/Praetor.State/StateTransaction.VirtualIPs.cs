@@ -11,7 +11,8 @@ namespace Praetor.State;
 
 /// <summary>
 /// Services of the mesh have virtual addresses, by which transparent proxies know where a connection goes. Addresses are counted from
-/// 240.0.0.0; one that was given back is given out again first.
+/// 240.0.0.0; the one that was released last is given out again first. A single difference from Consul's rules shifts all later addresses, so
+/// these are exactly its rules: docs/internals/state-store.md lists them.
 /// </summary>
 public sealed partial class StateTransaction
 {
@@ -21,13 +22,23 @@ public sealed partial class StateTransaction
     // 255.255.255.253: the last two of the range are not given out.
     private const uint VirtualOffsetMax = 0x0ffffffd;
 
+    /// <summary>The kinds of configuration entries whose name has a virtual address.</summary>
+    private static readonly string[] KindsWithVirtualIP =
+    [
+        ConfigEntryKinds.ServiceDefaults,
+        ConfigEntryKinds.ServiceResolver,
+        ConfigEntryKinds.ServiceRouter,
+        ConfigEntryKinds.ServiceSplitter,
+        ConfigEntryKinds.ServiceIntentions,
+    ];
+
     /// <summary>
     /// Gives a service addresses that an operator chose, beside its own. They are taken from the services that have them.
     /// </summary>
     /// <returns>The services that lost an address; null if the service has no virtual address, and nothing was done.</returns>
     public IReadOnlyList<PeeredServiceName>? AssignManualVirtualIPs(
         PeeredServiceName service,
-        IReadOnlyList<string> addresses
+        IReadOnlyList<string>? addresses
     )
     {
         if (Schema.VirtualIPs.Find(_store, Keys.Of(service.Peer, service.ServiceName.Name)) is not { } own)
@@ -38,10 +49,10 @@ public sealed partial class StateTransaction
         var losers = new List<PeeredServiceName>();
         foreach (var other in StateView.ListOf(Schema.VirtualIPs.Prefix(_store, [])))
         {
-            var kept = (other.ManualIPs ?? []).Except(addresses, StringComparer.Ordinal).ToList();
+            var kept = (other.ManualIPs ?? []).Except(addresses ?? [], StringComparer.Ordinal).ToList();
             if (other != own && kept.Count < (other.ManualIPs?.Count ?? 0))
             {
-                PutVirtualIP(other with { ManualIPs = kept });
+                PutVirtualIP(other with { ManualIPs = kept.Count > 0 ? kept : null });
                 losers.Add(other.Service);
             }
         }
@@ -69,7 +80,11 @@ public sealed partial class StateTransaction
         }
         else if (service.Kind == ServiceKinds.TerminatingGateway && IsFact(ServerFacts.GatewayVirtualIPs))
         {
-            foreach (var behind in ServicesBehind(service.Service))
+            var gateway = Schema.ConfigEntries.Find(
+                _store,
+                Keys.Of(ConfigEntryKinds.TerminatingGateway, service.Service)
+            );
+            foreach (var behind in NamesListedBy(gateway))
             {
                 addresses[$"{VirtualAddressTag}:{behind}"] = new ServiceAddress
                 {
@@ -84,22 +99,40 @@ public sealed partial class StateTransaction
             {
                 TaggedAddresses = WireMap.From(
                     (service.TaggedAddresses ?? WireMap<ServiceAddress>.Empty)
-                        .Where(pair => !pair.Key.StartsWith(VirtualAddressTag, StringComparison.Ordinal))
+                        .Where(pair => !addresses.ContainsKey(pair.Key))
                         .Concat(addresses)
                 ),
             };
     }
 
-    /// <summary>A configuration entry that gives a service its virtual address came or went.</summary>
-    private void VirtualIPNeedChanged(string service, bool isNeeded)
+    /// <summary>An instance of a terminating gateway without the addresses of the services that its entry listed.</summary>
+    private static NodeService WithoutGatewayAddresses(NodeService gateway) =>
+        gateway.TaggedAddresses is { Count: > 0 } addresses
+            ? gateway with
+            {
+                TaggedAddresses = WireMap.From(
+                    addresses.Where(static pair =>
+                        !pair.Key.StartsWith(VirtualAddressTag + ":", StringComparison.Ordinal)
+                    )
+                ),
+            }
+            : gateway;
+
+    /// <summary>A configuration entry was written or deleted: for some kinds its name gets a virtual address, or may lose it.</summary>
+    private void VirtualIPOfEntryChanged(ConfigEntry entry, bool isDeleted)
     {
-        if (!isNeeded)
+        if (!KindsWithVirtualIP.Contains(entry.Kind) || entry.Name == Wildcard)
         {
-            ReleaseVirtualIP("", service);
+            return;
         }
-        else if (service != Wildcard && IsFact(ServerFacts.VirtualIPs))
+
+        if (isDeleted)
         {
-            EnsureVirtualIP("", service);
+            ReleaseVirtualIP("", entry.Name);
+        }
+        else if (IsFact(ServerFacts.VirtualIPs))
+        {
+            EnsureVirtualIP("", entry.Name);
         }
     }
 
@@ -126,39 +159,26 @@ public sealed partial class StateTransaction
         return VirtualAddress.TextOf(address);
     }
 
-    /// <summary>Takes the address back from a service that nothing needs it for any more.</summary>
+    /// <summary>Takes the address back, unless the name has an instance, an entry, or a terminating gateway. A proxy does not keep it.</summary>
     private void ReleaseVirtualIP(string peer, string service)
     {
-        var isNeeded =
-            Schema.Instances.Any(_store, Keys.Of(peer, service))
-            || Schema.ServicesByProxied.Any(_store, Keys.Of(peer, service))
-            || (peer.Length == 0 && IsNeededByConfigEntry(service));
-        if (!isNeeded && Schema.VirtualIPs.Remove(_store, Keys.Of(peer, service)) is { } released)
-        {
-            Schema.FreeVirtualIPs.Put(_store, new FreeVirtualIP { IP = released.IP });
-            IndexTable.Set(_store, IndexTable.VirtualIPs, Index);
-        }
-    }
-
-    private bool IsNeededByConfigEntry(string service)
-    {
+        var key = Keys.Of(peer, service);
         if (
-            Schema.ConfigEntries.Find(_store, Keys.Of(ConfigEntryKinds.ServiceDefaults, service)) is not null
-            || Schema.ConfigEntries.Find(_store, Keys.Of(ConfigEntryKinds.ServiceIntentions, service)) is not null
+            Schema.VirtualIPs.Find(_store, key) is not { } released
+            || Schema.Instances.Any(_store, key)
+            || Array.Exists(
+                KindsWithVirtualIP,
+                kind => Schema.ConfigEntries.Find(_store, Keys.Of(kind, service)) is not null
+            )
+            || GatewaysListing(service).Any()
         )
         {
-            return true;
+            return;
         }
 
-        foreach (var gateway in Schema.ConfigEntries.Prefix(_store, Keys.Of(ConfigEntryKinds.TerminatingGateway)))
-        {
-            if (ServicesBehind(gateway).Exists(behind => SameName(behind, service)))
-            {
-                return true;
-            }
-        }
-
-        return false;
+        Schema.VirtualIPs.Remove(_store, key);
+        Schema.FreeVirtualIPs.Put(_store, new FreeVirtualIP { IP = released.IP });
+        MoveVirtualIPs(peer);
     }
 
     private byte[] TakeFreeVirtualIP()
@@ -195,7 +215,16 @@ public sealed partial class StateTransaction
                 ModifyIndex = Index,
             }
         );
+        MoveVirtualIPs(address.Service.Peer);
+    }
+
+    private void MoveVirtualIPs(string peer)
+    {
         IndexTable.Set(_store, IndexTable.VirtualIPs, Index);
+        if (peer.Length > 0)
+        {
+            IndexTable.Set(_store, IndexTable.ImportedVirtualIPs, Index);
+        }
     }
 
     private bool IsFact(string key) => Schema.Metadata.Find(_store, Keys.Of(key))?.Value == "true";

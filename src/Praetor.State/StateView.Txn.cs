@@ -21,8 +21,9 @@ public sealed partial class StateView
             ? Schema.NodesById.Find(_view, Keys.Of(node.PeerName, node.ID))
             : Schema.Nodes.Find(_view, Keys.Of(node.PeerName, node.Name));
 
-    public NodeService? FindService(string node, string id) =>
-        Schema.Services.Find(_view, Keys.Of("", node, id))?.Service;
+    public NodeService? FindService(string node, string id, string peer = "") =>
+        Schema.Services.Find(_view, Keys.Of(peer, node, id))?.Service;
 
-    public HealthCheck? FindCheck(string node, string id) => Schema.Checks.Find(_view, Keys.Of("", node, id));
+    public HealthCheck? FindCheck(string node, string id, string peer = "") =>
+        Schema.Checks.Find(_view, Keys.Of(peer, node, id));
 }

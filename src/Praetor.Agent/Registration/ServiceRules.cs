@@ -29,7 +29,7 @@ internal static class ServiceRules
             return RegistrationFault.Invalid($"Invalid Weights: {weights}");
         }
 
-        if (MetadataRules.Refuse(definition.Meta ?? WireMap<string>.Empty) is { } meta)
+        if (MetadataRules.RefuseOfService(definition.Kind, definition.Meta) is { } meta)
         {
             return RegistrationFault.Invalid($"Invalid Service Meta: {meta}");
         }

@@ -1,4 +1,6 @@
+using System.Buffers;
 using System.Globalization;
+using System.Text;
 
 namespace Praetor.Model.Catalog;
 
@@ -9,10 +11,25 @@ public static class MetadataRules
     internal const int KeyLengthMax = 128;
     internal const int ValueLengthMax = 512;
 
-    /// <summary>Consul's error text for invalid pairs, or null.</summary>
+    private const string WanFederation = "consul-wan-federation";
+
+    private static readonly SearchValues<char> KeyCharacters = SearchValues.Create(
+        "-0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ_abcdefghijklmnopqrstuvwxyz"
+    );
+
+    /// <summary>Consul's error text for invalid pairs, or null. Lengths are those of UTF-8.</summary>
     /// <param name="meta">The pairs.</param>
     /// <param name="allowsReserved">Whether keys may be those that agents set themselves: in a condition, not in a definition.</param>
-    public static string? Refuse(IReadOnlyDictionary<string, string> meta, bool allowsReserved = false)
+    public static string? Refuse(IReadOnlyDictionary<string, string> meta, bool allowsReserved = false) =>
+        Refuse(meta, allowsReserved ? static _ => true : static _ => false);
+
+    /// <summary>The same for the pairs of a service. A mesh gateway may have one reserved key.</summary>
+    public static string? RefuseOfService(string kind, IReadOnlyDictionary<string, string>? meta) =>
+        meta is not { Count: > 0 } ? null
+        : kind == ServiceKinds.MeshGateway ? Refuse(meta, static key => key == WanFederation)
+        : Refuse(meta);
+
+    private static string? Refuse(IReadOnlyDictionary<string, string> meta, Func<string, bool> allowsReserved)
     {
         if (meta.Count > PairsMax)
         {
@@ -24,7 +41,7 @@ public static class MetadataRules
 
         foreach (var (key, value) in meta)
         {
-            if (RefusePair(key, value, allowsReserved) is { } error)
+            if (RefusePair(key, value, allowsReserved(key)) is { } error)
             {
                 return $"Couldn't load metadata pair ('{key}', '{value}'): {error}";
             }
@@ -35,11 +52,10 @@ public static class MetadataRules
 
     private static string? RefusePair(string key, string value, bool allowsReserved) =>
         key.Length == 0 ? "Key cannot be blank"
-        : key.Any(character => !char.IsAsciiLetterOrDigit(character) && character is not ('-' or '_'))
-            ? "Key contains invalid characters"
+        : key.AsSpan().ContainsAnyExcept(KeyCharacters) ? "Key contains invalid characters"
         : key.Length > KeyLengthMax ? "Key is too long (limit: 128 characters)"
         : !allowsReserved && key.StartsWith("consul-", StringComparison.Ordinal)
             ? "Key prefix 'consul-' is reserved for internal use"
-        : value.Length > ValueLengthMax ? "Value is too long (limit: 512 characters)"
+        : Encoding.UTF8.GetByteCount(value) > ValueLengthMax ? "Value is too long (limit: 512 characters)"
         : null;
 }

@@ -7,6 +7,9 @@ public static class ConfigEntryKinds
 {
     public const string ServiceDefaults = "service-defaults";
     public const string ServiceIntentions = "service-intentions";
+    public const string ServiceRouter = "service-router";
+    public const string ServiceSplitter = "service-splitter";
+    public const string ServiceResolver = "service-resolver";
     public const string ProxyDefaults = "proxy-defaults";
     public const string IngressGateway = "ingress-gateway";
     public const string TerminatingGateway = "terminating-gateway";
@@ -22,9 +25,9 @@ public static class ConfigEntryKinds
     [
         ServiceDefaults,
         ProxyDefaults,
-        "service-router",
-        "service-splitter",
-        "service-resolver",
+        ServiceRouter,
+        ServiceSplitter,
+        ServiceResolver,
         IngressGateway,
         TerminatingGateway,
         ServiceIntentions,

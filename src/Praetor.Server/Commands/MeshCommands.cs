@@ -14,8 +14,7 @@ internal static class MeshCommands
         switch (request.Op)
         {
             case ConfigEntryOp.Upsert:
-                transaction.SetConfigEntry(entry);
-                return WriteOutcome.Done;
+                return transaction.SetConfigEntry(entry);
             case ConfigEntryOp.UpsertCas:
                 return transaction.SetConfigEntryIfUnchanged(entry);
             case ConfigEntryOp.UpsertWithStatusCas:
@@ -46,16 +45,17 @@ internal static class MeshCommands
         }
 
         var intention = request.Record("Intention"u8) ?? EncodedRecord.Empty;
-        if (op == "delete")
+        switch (op)
         {
-            transaction.DeleteLegacyIntention(intention.Text("ID"u8));
+            case "create" or "update":
+                transaction.SetLegacyIntention(intention);
+                return WriteOutcome.Done;
+            case "delete":
+                transaction.DeleteLegacyIntention(intention.Text("ID"u8));
+                return WriteOutcome.Done;
+            default:
+                return WriteOutcome.Refused($"Invalid Intention operation '{op}'");
         }
-        else
-        {
-            transaction.SetLegacyIntention(intention);
-        }
-
-        return WriteOutcome.Done;
     }
 
     /// <summary>Answers whether the condition held, or a serial number.</summary>
@@ -103,14 +103,11 @@ internal static class MeshCommands
             case "update":
                 return transaction.UpdateIntention(id, source);
             case ConfigEntryOp.Upsert:
-                transaction.UpsertIntention(destination, source);
-                return WriteOutcome.Done;
+                return transaction.UpsertIntention(destination, source);
             case "delete" when id.Length > 0:
-                transaction.DeleteIntention(id);
-                return WriteOutcome.Done;
+                return transaction.DeleteIntention(id);
             case "delete":
-                transaction.DeleteIntention(destination, mutation.Record("Source"u8) ?? EncodedRecord.Empty);
-                return WriteOutcome.Done;
+                return transaction.DeleteIntention(destination, mutation.Record("Source"u8) ?? EncodedRecord.Empty);
             default:
                 return WriteOutcome.Refused($"Invalid Intention operation '{op}'");
         }

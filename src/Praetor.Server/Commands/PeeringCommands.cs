@@ -12,12 +12,12 @@ internal static class PeeringCommands
         switch (type)
         {
             case CommandType.PeeringWrite:
-                var outcome = request.Record(2) is { } secrets ? WriteSecrets(transaction, secrets) : WriteOutcome.Done;
-                transaction.SetPeering(request.Record(1) ?? ProtobufRecord.Empty);
-                return outcome;
+                var outcome = transaction.SetPeering(request.Record(1) ?? ProtobufRecord.Empty);
+                return outcome.IsDone && request.Record(2) is { } secrets
+                    ? WriteSecrets(transaction, secrets)
+                    : outcome;
             case CommandType.PeeringDelete:
-                transaction.DeletePeering(request.Text(1));
-                return WriteOutcome.Done;
+                return transaction.DeletePeering(request.Text(1));
             case CommandType.PeeringTerminateByID:
                 transaction.TerminatePeering(request.Text(1));
                 return WriteOutcome.Done;

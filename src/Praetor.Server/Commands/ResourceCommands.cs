@@ -5,7 +5,7 @@ namespace Praetor.Server.Commands;
 
 /// <summary>
 /// What the commands of Consul's experimental resource API do. An entry is a protobuf message: field 1 says whether it is a write or a deletion,
-/// and field 2 or 3 has that request. No capture has such an entry (docs/compatibility.md), so one of any other form is not applied.
+/// and field 2 or 3 has that request. One of any other form is not applied.
 /// </summary>
 internal static class ResourceCommands
 {

@@ -276,7 +276,7 @@ internal sealed partial class ServerStateMachine(
 
     /// <summary>Answers which services lost an address; nothing if the service has no virtual address.</summary>
     private static object ManualVirtualIPs(StateTransaction transaction, ServiceVirtualIP request) =>
-        transaction.AssignManualVirtualIPs(request.Service, request.ManualIPs ?? []) is { } losers ? losers : Nothing;
+        transaction.AssignManualVirtualIPs(request.Service, request.ManualIPs) is { } losers ? losers : Nothing;
 
     private object Session(StateTransaction transaction, SessionRequest request)
     {

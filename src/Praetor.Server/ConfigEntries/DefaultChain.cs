@@ -16,7 +16,12 @@ internal sealed class DefaultChain(DiscoveryChainRequest request, ServiceDefault
     private const string Default = "default";
 
     private static readonly GoDuration ConnectTimeoutDefault = GoDuration.FromSeconds(5);
-    private static readonly string[] RoutingKinds = ["service-router", "service-splitter", "service-resolver"];
+    private static readonly string[] RoutingKinds =
+    [
+        ConfigEntryKinds.ServiceRouter,
+        ConfigEntryKinds.ServiceSplitter,
+        ConfigEntryKinds.ServiceResolver,
+    ];
 
     private string ConfiguredProtocol => NameCase.Lower(FirstOf(service.Protocol, proxies.Normalize().Protocol, "tcp"));
 

@@ -12,10 +12,6 @@ namespace Praetor.Server.Methods;
 /// </summary>
 internal static class CatalogRules
 {
-    private const int WeightMax = 65_535;
-
-    private static readonly Weights WeightsDefault = new() { Passing = 1, Warning = 1 };
-
     /// <summary>Only the stream of a peering writes what is imported from it: no rule of this cluster means those names.</summary>
     public static RpcError Imported { get; } = RpcError.Invalid("cannot register requests with PeerName in them");
 
@@ -49,6 +45,9 @@ internal static class CatalogRules
     {
         switch (operation)
         {
+            case { Intention: not null }:
+                // Servers of Consul would apply it without any check of rights, or stop at one that they cannot decode.
+                return RpcError.Invalid("operations on intentions are not supported in a transaction");
             case { Node: { Verb: not TxnVerb.Get, Node: var node } write }:
                 return NodeFault(node.Name, node.ID, node.PeerName) is { } fault
                     ? RpcError.Invalid(fault)
@@ -108,13 +107,8 @@ internal static class CatalogRules
             : service with
             {
                 ID = service.ID.Length > 0 ? service.ID : service.Service,
-                Weights = service.Weights is { } weights && IsValid(weights) ? weights : WeightsDefault,
             };
     }
-
-    /// <summary>Go's client sends 0 and 0 for a service whose weights the caller left out.</summary>
-    private static bool IsValid(Weights weights) =>
-        weights is { Passing: >= 1 and <= WeightMax, Warning: >= 0 and <= WeightMax };
 
     private static RpcResult<RegisterRequest> ApplyToChecks(RegisterRequest request)
     {

@@ -30,6 +30,7 @@ internal static class IndexTable
     public const string GatewayServices = "gateway-services";
     public const string MeshTopology = "mesh-topology";
     public const string VirtualIPs = "service-virtual-ips";
+    public const string ImportedVirtualIPs = "service-virtual-ips.imported";
     public const string CARoots = "connect-ca-roots";
     public const string CAProviderStates = "connect-ca-builtin";
     public const string FederationStates = "federation-states";

@@ -9,8 +9,18 @@ internal static class PeeringFields
     public const int Meta = 5;
     public const int State = 6;
     public const int CertificateAuthorities = 8;
+
+    /// <summary>Only the side that dials has them.</summary>
+    public const int ServerAddresses = 10;
     public const int CreateIndex = 11;
     public const int ModifyIndex = 12;
+    public const int Remote = 17;
+
+    /// <summary>The value of <see cref="State"/> of a new peering.</summary>
+    public const ulong StatePending = 1;
+
+    /// <summary>The value of <see cref="State"/> of a peering whose imported records the leader is removing.</summary>
+    public const ulong StateDeleting = 5;
 
     /// <summary>The value of <see cref="State"/> of a peering that the other side ended.</summary>
     public const ulong StateTerminated = 6;

@@ -7,10 +7,7 @@ using Praetor.Model.Encoded;
 namespace Praetor.State.Tables;
 
 /// <summary>A record of Consul's experimental resource API, kept in its protobuf form.</summary>
-/// <remarks>
-/// No capture has such a record, so the field numbers here have not been compared with bytes of Consul (docs/compatibility.md). Therefore
-/// a record counts as known only if its ID has a UID of the right length, a name, a group and a kind.
-/// </remarks>
+/// <remarks>A record counts as known only if its ID has a UID of the right length, a name, a group and a kind.</remarks>
 /// <param name="Key">Its type, tenancy and name; the hash of its bytes if it does not have the expected form.</param>
 /// <param name="Uid">Differs between resources that had the same name one after another; null without the expected form.</param>
 /// <param name="Version">The index of the entry that wrote it last. In a request: the version to replace, empty for none.</param>

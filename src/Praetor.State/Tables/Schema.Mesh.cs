@@ -41,11 +41,11 @@ internal static partial class Schema
     );
 
     /// <summary>
-    /// Virtual addresses that were given back, by address; and behind them the one that was given out last for the first time.
+    /// The virtual address that was released last, which replaces an earlier one; and behind it the highest that was ever given out.
     /// </summary>
     public static readonly Table<FreeVirtualIP> FreeVirtualIPs = new(
         StoreTree.FreeVirtualIPs,
-        static address => address.IsCounter ? [1] : [0, .. address.IP ?? []]
+        static address => address.IsCounter ? [1] : [0]
     );
 
     /// <summary>Federation states by datacenter.</summary>

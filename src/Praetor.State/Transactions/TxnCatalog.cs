@@ -20,8 +20,9 @@ internal static class TxnCatalog
                 Get = () => run.View.FindNode(node) is { } found ? new TxnResult { Node = found } : null,
                 Set = writes => writes.EnsureNode(node),
                 SetIfUnchanged = writes => writes.EnsureNodeIfUnchanged(node, node.ModifyIndex),
-                Delete = writes => writes.DeleteNode(node.Name),
-                DeleteIfUnchanged = writes => writes.DeleteNodeIfUnchanged(node.Name, node.ModifyIndex),
+                Delete = writes => writes.DeleteNode(node.Name, node.PeerName),
+                DeleteIfUnchanged = writes => writes.DeleteNodeIfUnchanged(node),
+                SkipsRefusedCas = true,
             }
         );
     }
@@ -37,11 +38,13 @@ internal static class TxnCatalog
                 Verb = operation.Verb,
                 What = $"service {GoQuote.Quote(service.ID)} on node {GoQuote.Quote(node)}",
                 Get = () =>
-                    run.View.FindService(node, service.ID) is { } found ? new TxnResult { Service = found } : null,
+                    run.View.FindService(node, service.ID, service.PeerName) is { } found
+                        ? new TxnResult { Service = found }
+                        : null,
                 Set = writes => writes.EnsureService(node, service),
                 SetIfUnchanged = writes => writes.EnsureServiceIfUnchanged(node, service, service.ModifyIndex),
-                Delete = writes => writes.DeleteService(node, service.ID),
-                DeleteIfUnchanged = writes => writes.DeleteServiceIfUnchanged(node, service.ID, service.ModifyIndex),
+                Delete = writes => writes.DeleteService(node, service.ID, service.PeerName),
+                DeleteIfUnchanged = writes => writes.DeleteServiceIfUnchanged(node, service),
             }
         );
     }
@@ -57,12 +60,14 @@ internal static class TxnCatalog
                 Verb = operation.Verb,
                 What = $"check {GoQuote.Quote(check.CheckID)} on node {GoQuote.Quote(check.Node)}",
                 Get = () =>
-                    run.View.FindCheck(check.Node, check.CheckID) is { } found ? new TxnResult { Check = found } : null,
+                    run.View.FindCheck(check.Node, check.CheckID, check.PeerName) is { } found
+                        ? new TxnResult { Check = found }
+                        : null,
                 Set = writes => writes.EnsureCheck(check),
                 SetIfUnchanged = writes => writes.EnsureCheckIfUnchanged(check, check.ModifyIndex),
-                Delete = writes => writes.DeleteCheck(check.Node, check.CheckID),
-                DeleteIfUnchanged = writes =>
-                    writes.DeleteCheckIfUnchanged(check.Node, check.CheckID, check.ModifyIndex),
+                Delete = writes => writes.DeleteCheck(check.Node, check.CheckID, check.PeerName),
+                DeleteIfUnchanged = writes => writes.DeleteCheckIfUnchanged(check),
+                SkipsRefusedCas = true,
             }
         );
     }
@@ -82,11 +87,7 @@ internal static class TxnCatalog
 
                 break;
             case TxnVerb.Cas when run.Writes is { } writes:
-                if (run.Check(operation.SetIfUnchanged(writes), $"failed to set {operation.What}, index is stale"))
-                {
-                    AddPresent(run, operation, missing: $"{operation.What} doesn't exist");
-                }
-
+                SetIfUnchanged(run, operation, writes);
                 break;
             case TxnVerb.Delete when run.Writes is { } writes:
                 operation.Delete(writes);
@@ -97,6 +98,19 @@ internal static class TxnCatalog
             default:
                 run.FailUnknown(operation.Kind, operation.Verb);
                 break;
+        }
+    }
+
+    private static void SetIfUnchanged(TxnRun run, Operation operation, StateTransaction writes)
+    {
+        var outcome = operation.SetIfUnchanged(writes);
+        var isSkipped = outcome.IsRefused && operation.SkipsRefusedCas;
+        if (
+            (isSkipped || run.Check(outcome, $"failed to set {operation.What}, index is stale"))
+            && operation.Get() is { } result
+        )
+        {
+            run.Add(result);
         }
     }
 
@@ -123,5 +137,11 @@ internal static class TxnCatalog
         public required Func<StateTransaction, WriteOutcome> SetIfUnchanged { get; init; }
         public required Action<StateTransaction> Delete { get; init; }
         public required Func<StateTransaction, WriteOutcome> DeleteIfUnchanged { get; init; }
+
+        /// <summary>
+        /// Whether a <c>cas</c> with the right index that cannot be written is left out, and the other operations are committed. Consul's
+        /// servers do so for nodes and checks, and all servers of a group must commit the same. Such a refusal has written nothing.
+        /// </summary>
+        public bool SkipsRefusedCas { get; init; }
     }
 }

@@ -23,6 +23,9 @@ public sealed class ConsulLogTests
 {
     private const ulong SnapshotIndex = 432;
 
+    // A redirect to a subset that does not exist, which Consul refuses by the checks of the service mesh. It would take a virtual address.
+    private const ulong RefusedByTheMesh = 155;
+
     // What the entries changed that the capture leaves out: between 325 and 432 it has not all of the most frequent kinds.
     private static readonly string[] ChangedByMissingEntries =
     [
@@ -42,7 +45,7 @@ public sealed class ConsulLogTests
         "CoordinateBatchUpdate s1",
         "CoordinateBatchUpdate s2",
         "CoordinateBatchUpdate s3",
-        "FreeVirtualIP",
+        "FreeVirtualIP counter",
         "Index coordinates",
         "Index gateway-services",
         "Index service-virtual-ips",
@@ -279,6 +282,7 @@ public sealed class ConsulLogTests
         {
             if (
                 entry.Index.Value <= upTo
+                && entry.Index.Value != RefusedByTheMesh
                 && entry.Type == LogEntryType.Command
                 && _machine.ApplyAlone(entry) is RpcError error
             )

@@ -69,7 +69,7 @@ internal static class ConsulState
                 var content =
                     entry.Entry.Kind == ConfigEntryKinds.ServiceIntentions
                         ? entry.Entry.Content.With("Hash"u8, 0)
-                        : entry.Entry.Content;
+                        : WithSortedConditions(entry.Entry.Content);
                 return (
                     $"{entry.Entry.Kind} {entry.Entry.Name}",
                     WireRecords.Encode(entry with { Entry = entry.Entry with { Content = content } })
@@ -80,10 +80,33 @@ internal static class ConsulState
                 return (Model.Coordinates.Coordinate.ReadMsgPack(ref reader).Node, value.ToArray());
             case MessageType.PeeringWrite or MessageType.PeeringTrustBundleWrite or MessageType.PeeringSecretsWrite:
                 return ("", value.ToArray());
+            case MessageType.ResourceOperation:
+                var resource = ProtobufRecord.Decode(new MsgPackReader(value).ReadRaw());
+                // Go writes the maps of metadata and status in any order.
+                return (
+                    resource.Record(1)?.Text(2) ?? "",
+                    resource.WithSortedMap(5).WithSortedMap(6).Encoded.ToArray()
+                );
+            case MessageType.FreeVirtualIP:
+                return (WireRecords.Decode<FreeVirtualIP>(value).IsCounter ? "counter" : "", value.ToArray());
             default:
                 var record = EncodedRecord.Decode(value);
                 return (NameOf(record), record.Encoded.ToArray());
         }
+    }
+
+    /// <summary>Consul's leader sorts the conditions of a status after it has stored them; its followers keep the order of the entry.</summary>
+    private static EncodedRecord WithSortedConditions(EncodedRecord entry)
+    {
+        if (entry.Record("Status"u8) is not { } status || !status.Has("Conditions"u8))
+        {
+            return entry;
+        }
+
+        var sorted = status
+            .Records("Conditions"u8)
+            .OrderBy(it => Convert.ToHexString(it.Encoded), StringComparer.Ordinal);
+        return entry.WithEncoded("Status"u8, status.With("Conditions"u8, [.. sorted]).Encoded);
     }
 
     private static string NameOf(EncodedRecord record)

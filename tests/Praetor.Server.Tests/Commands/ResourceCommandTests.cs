@@ -11,8 +11,8 @@ using Xunit;
 namespace Praetor.Server.Tests.Commands;
 
 /// <summary>
-/// Goal: resources that a leader of Consul writes are in this server's snapshots. Method: entries that are built here, since no capture has
-/// one. So these tests show the rules, and not that the field numbers are Consul's.
+/// Goal: resources that a leader of Consul writes are in this server's snapshots. Method: entries that are built here, for the cases
+/// that the recorded log of <see cref="RecordedStepsTests"/> lacks.
 /// </summary>
 public sealed class ResourceCommandTests
 {

@@ -35,6 +35,18 @@ public sealed class TxnMethodsTests
         Assert.Equal("Transaction contains too many operations (1025 > 1024)", Assert.Single(response.Errors!).What);
     }
 
+    /// <summary>This server ignores the member, and a server of Consul stops at a log entry in which it is no record.</summary>
+    [Fact]
+    public async Task Operation_on_an_intention_does_not_reach_the_log()
+    {
+        await using var server = await RunningServer.StartAsync();
+        var response = await ApplyAsync(server, Kv(KvOp.Set, "a") with { Intention = 5L });
+        Assert.Equal(
+            "operations on intentions are not supported in a transaction",
+            Assert.Single(response.Errors!).What
+        );
+    }
+
     private static ulong IndexOf(TxnResponse response) => Assert.Single(response.Results!).KV!.ModifyIndex;
 
     private static Task<TxnResponse> ApplyAsync(RunningServer server, params TxnOp[] operations) =>

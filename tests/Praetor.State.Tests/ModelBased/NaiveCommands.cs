@@ -43,9 +43,7 @@ internal sealed class NaiveCommands(NaiveState state, ulong index)
     private (bool, string?) Apply(Register register)
     {
         state.Nodes.TryGetValue(NaiveState.Id(register.Node), out var present);
-        var isNew =
-            present is null
-            || (present.Name, present.Id, present.Address) != (register.Node, register.Id, register.Address);
+        var isNew = present is null || (present.Id, present.Address) != (register.Id, register.Address);
         if ((present is null || !register.SkipNodeUpdate) && isNew && EnsureNode(register) is { } refusal)
         {
             return (false, "failed inserting node: " + refusal);
@@ -85,7 +83,7 @@ internal sealed class NaiveCommands(NaiveState state, ulong index)
         }
 
         var previous = byId ?? owner;
-        if (previous is null || (previous.Name, previous.Id, previous.Address) != (name, id, address))
+        if (previous is null || isRename || (previous.Id, previous.Address) != (id, address))
         {
             state.Nodes[NaiveState.Id(name)] = new(name, id, address, previous?.Created ?? index, index);
         }
@@ -128,8 +126,8 @@ internal sealed class NaiveCommands(NaiveState state, ulong index)
         var serviceName = check.ServiceId.Length == 0 ? "" : service!.Name;
         if (
             present is null
-            || (present.Node, present.Id, present.Status, present.ServiceId, present.ServiceName)
-                != (node, check.Id, status, check.ServiceId, serviceName)
+            || (present.Id, present.Status, present.ServiceId, present.ServiceName)
+                != (check.Id, status, check.ServiceId, serviceName)
         )
         {
             var created = present?.Created ?? index;
@@ -190,8 +188,13 @@ internal sealed class NaiveCommands(NaiveState state, ulong index)
 
     private void DeleteCheck(string node, string id)
     {
-        if (state.Checks.Remove(NaiveState.Id(node, id)))
+        if (state.Checks.Remove(NaiveState.Id(node, id), out var check))
         {
+            if (check.ServiceId.Length == 0)
+            {
+                state.Indexes["services"] = index;
+            }
+
             EndSessions(session => NaiveState.Same(session.Node, node) && NaiveState.Same(session.Check, id));
         }
     }

@@ -30,7 +30,13 @@ internal static class DefinitionBuild
                 yield return error;
             }
 
-            if (MetadataRules.Refuse(service.Get(ServiceDefinitionKeys.Meta)) is { } wrongMeta)
+            if (
+                MetadataRules.RefuseOfService(
+                    service.Get(ServiceDefinitionKeys.Kind),
+                    service.Get(ServiceDefinitionKeys.Meta)
+                ) is
+                { } wrongMeta
+            )
             {
                 yield return $"invalid meta for service {name}: {wrongMeta}";
             }

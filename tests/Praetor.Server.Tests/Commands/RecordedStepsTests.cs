@@ -1,0 +1,106 @@
+using System.Text.Json;
+using Praetor.Consensus.Log;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
+using Praetor.State;
+using Xunit;
+
+namespace Praetor.Server.Tests.Commands;
+
+/// <summary>
+/// Goal: each log entry is decided as Consul 1.16.4 decides it. Method: the whole log of a server of Consul is applied to an empty state. The
+/// last entry of each action has a <c>step</c>: Consul's error, if there was one, and the records and indexes in which its snapshot then differed
+/// from the one before. All records are compared after each step.
+/// </summary>
+public sealed class RecordedStepsTests
+{
+    // Consul refuses these entries by the checks of the service mesh, which this state machine does not have. They are left out.
+    private static readonly ulong[] RefusedByTheMesh = [49, 50, 52, 55, 56, 58, 59, 61, 62, 64, 65, 66, 68, 71, 73];
+
+    private readonly StateStore _store = new();
+    private readonly SortedDictionary<string, string> _expected = new(StringComparer.Ordinal);
+
+    [Fact]
+    public void State_and_refusal_are_those_of_Consul_after_each_step()
+    {
+        var machine = ConsulLogTests.Machine(_store);
+        var steps = 0;
+        foreach (var row in ConsulLog.Rows("raft-log-whole.jsonl"))
+        {
+            var entry = ConsulLog.EntryOf(row);
+            if (entry.Type != LogEntryType.Command || RefusedByTheMesh.Contains(entry.Index.Value))
+            {
+                continue;
+            }
+
+            var refusal = (machine.ApplyAlone(entry) as RpcError)?.Text;
+            if (row.TryGetProperty("step", out var step))
+            {
+                Expect(step);
+                var where = $"entry {entry.Index.Value}, {step.GetProperty("what")}";
+                var recorded = step.TryGetProperty("refusal", out var text) ? text.GetString() : null;
+                Assert.Equal((where, recorded), (where, refusal));
+                Assert.True(Differences() is "", $"After {where}:\n{Differences()}");
+                steps++;
+            }
+        }
+
+        Assert.Equal(73, steps);
+    }
+
+    [Fact]
+    public void Entries_that_are_left_out_are_only_such_that_Consul_refused() =>
+        Assert.Subset(
+            ConsulLog
+                .Rows("raft-log-whole.jsonl")
+                .Where(row => row.TryGetProperty("step", out var step) && step.TryGetProperty("refusal", out _))
+                .Select(row => row.GetProperty("index").GetUInt64())
+                .ToHashSet(),
+            RefusedByTheMesh.ToHashSet()
+        );
+
+    [Fact]
+    public void What_a_secondary_datacenter_replicates_is_applied_and_its_conditions_hold()
+    {
+        var machine = ConsulLogTests.Machine(_store);
+        Assert.All(
+            ConsulLog.Rows("raft-log-secondary.jsonl").Select(ConsulLog.EntryOf),
+            entry => Assert.True(machine.ApplyAlone(entry) is true or EmptyReply)
+        );
+        Assert.Equal(61UL, _store.View().CARoots(null).Index);
+    }
+
+    private void Expect(JsonElement step)
+    {
+        RecordsOf(ConsulLog.Bytes(step, "removed")).ForEach(record => Assert.True(_expected.Remove(record.Key)));
+        RecordsOf(ConsulLog.Bytes(step, "written")).ForEach(record => _expected[record.Key] = record.Value);
+        foreach (var index in step.GetProperty("indexes").EnumerateObject())
+        {
+            if (index.Value.ValueKind == JsonValueKind.Null)
+            {
+                _expected.Remove($"Index {index.Name}");
+                continue;
+            }
+
+            var moved = new IndexEntry { Key = index.Name, Value = index.Value.GetUInt64() };
+            _expected[$"Index {index.Name}"] = Convert.ToHexStringLower(WireRecords.Encode(moved));
+        }
+    }
+
+    /// <summary>A step has records as a snapshot has them, but no header.</summary>
+    private static List<KeyValuePair<string, string>> RecordsOf(byte[] records) =>
+        ConsulState.Records([0x80, .. records]);
+
+    private string Differences()
+    {
+        var actual = ConsulState.Records(ConsulState.Save(_store, 0));
+        return string.Join(
+            '\n',
+            _expected
+                .Except(actual)
+                .Select(it => $"Consul {it}")
+                .Concat(actual.Except(_expected).Select(it => $"ours {it}"))
+        );
+    }
+}

@@ -1,0 +1,65 @@
+using Praetor.Model.Encoded;
+using Praetor.State.Tables;
+using Xunit;
+
+namespace Praetor.State.Tests.Mesh;
+
+/// <summary>The writes of peerings that Consul's servers refuse or ignore when they apply them.</summary>
+public sealed class PeeringTests
+{
+    private static readonly ProtobufRecord Accepting = ProtobufRecord
+        .Empty.With(PeeringFields.Id, "1")
+        .With(PeeringFields.Name, "far");
+
+    private static readonly ProtobufRecord Deleting = Accepting
+        .With(PeeringFields.DeletedAt, ProtobufRecord.Empty.With(1, 1_800_000_000))
+        .With(PeeringFields.State, PeeringFields.StateDeleting);
+
+    private readonly StateStoreTesting _state = new();
+
+    [Fact]
+    public void Active_peering_keeps_its_ID_and_its_side_and_is_not_removed()
+    {
+        Assert.True(Set(Accepting).IsDone);
+        Assert.Equal(
+            "A peering already exists with the name \"far\" and a different ID \"1\"",
+            Set(Accepting.With(PeeringFields.Id, "2")).Refusal
+        );
+        Assert.Equal(
+            "Cannot switch peering dialing mode from false to true",
+            Set(Accepting.With(PeeringFields.ServerAddresses, "10.0.0.1:8503")).Refusal
+        );
+        Assert.Equal(
+            "cannot delete a peering without first marking for deletion",
+            _state.Apply(it => it.DeletePeering("far")).Refusal
+        );
+    }
+
+    [Fact]
+    public void Peering_that_is_being_deleted_takes_no_write()
+    {
+        Assert.Equal("cannot create a new peering marked for deletion", Set(Deleting).Refusal);
+        Set(Accepting);
+        Assert.True(Set(Deleting).IsDone);
+        Assert.Equal(WriteOutcome.NotDone, Set(Deleting));
+        Assert.Equal("cannot write to peering that is marked for deletion", Set(Accepting).Refusal);
+    }
+
+    [Fact]
+    public void Write_without_state_and_remote_side_keeps_the_stored_ones()
+    {
+        var whole = Accepting
+            .With(PeeringFields.State, 2)
+            .With(PeeringFields.Remote, ProtobufRecord.Empty.With(2, "dc2"));
+        var other = new StateStoreTesting();
+        other.Apply(it => it.SetPeering(whole));
+        other.Apply(it => it.SetPeering(whole));
+
+        Set(whole);
+        Set(Accepting);
+
+        Assert.Equal(other.Now.Hash(), _state.Now.Hash());
+    }
+
+    private WriteOutcome Set(ProtobufRecord peering) => _state.Apply(it => it.SetPeering(peering));
+}

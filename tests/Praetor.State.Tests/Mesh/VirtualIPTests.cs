@@ -1,0 +1,122 @@
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Encoded;
+using Praetor.Model.Operations;
+using Praetor.Model.Proxies;
+using Xunit;
+
+namespace Praetor.State.Tests.Mesh;
+
+/// <summary>The rules of virtual addresses that the recorded log of Consul does not reach; the server's tests replay that log.</summary>
+public sealed class VirtualIPTests
+{
+    private readonly StateStoreTesting _state = new();
+
+    public VirtualIPTests()
+    {
+        foreach (var fact in (string[])[ServerFacts.VirtualIPs, ServerFacts.GatewayVirtualIPs])
+        {
+            _state.Apply(it => it.SetSystemMetadata(new SystemMetadataEntry { Key = fact, Value = "true" }));
+        }
+
+        _state.Register("n");
+    }
+
+    [Fact]
+    public void Name_that_a_gateway_without_instances_drops_is_released()
+    {
+        SetGateway("out", "a", "b");
+        SetGateway("out", "b");
+        Assert.Equal((false, true), (HasAddress("a"), HasAddress("b")));
+    }
+
+    [Fact]
+    public void Name_that_a_gateway_drops_is_kept_while_a_proxy_serves_it()
+    {
+        SetGateway("out", "a");
+        Register(
+            new()
+            {
+                ID = "p",
+                Service = "p",
+                Kind = ServiceKinds.ConnectProxy,
+                Proxy = new ConnectProxyConfig { DestinationServiceName = "a" },
+            }
+        );
+        SetGateway("out");
+        Assert.True(HasAddress("a"));
+    }
+
+    [Fact]
+    public void Name_is_kept_until_the_last_gateway_drops_it()
+    {
+        SetGateway("one", "a");
+        SetGateway("two", "a");
+        SetGateway("one");
+        Assert.True(HasAddress("a"));
+        SetGateway("two");
+        Assert.False(HasAddress("a"));
+    }
+
+    [Fact]
+    public void Instances_of_a_gateway_that_lists_nothing_carry_no_address()
+    {
+        SetGateway("out", "a");
+        Register(
+            new()
+            {
+                ID = "out",
+                Service = "out",
+                Kind = ServiceKinds.TerminatingGateway,
+            }
+        );
+        Assert.Equal(["consul-virtual:a"], _state.Now.FindService("n", "out")?.TaggedAddresses?.Keys);
+        SetGateway("out");
+        Assert.Empty(_state.Now.FindService("n", "out")?.TaggedAddresses?.Keys ?? []);
+    }
+
+    [Theory]
+    [InlineData(ConfigEntryKinds.ServiceDefaults)]
+    [InlineData(ConfigEntryKinds.ServiceResolver)]
+    [InlineData(ConfigEntryKinds.ServiceRouter)]
+    [InlineData(ConfigEntryKinds.ServiceSplitter)]
+    [InlineData(ConfigEntryKinds.ServiceIntentions)]
+    public void Entry_keeps_the_address_after_the_last_instance_until_it_is_deleted(string kind)
+    {
+        Register(Native("a"));
+        _state.Apply(it => it.SetConfigEntry(new ConfigEntry(kind, EncodedRecord.Empty.With("Name"u8, "a"))));
+        _state.Apply(it => it.DeleteService("n", "id"));
+        Assert.True(HasAddress("a"));
+        _state.Apply(it => it.DeleteConfigEntry(kind, "a"));
+        Assert.False(HasAddress("a"));
+    }
+
+    [Fact]
+    public void Instance_that_is_registered_under_another_name_releases_nothing()
+    {
+        Register(Native("a"));
+        Register(Native("b"));
+        Assert.Equal((true, true), (HasAddress("a"), HasAddress("b")));
+    }
+
+    private static NodeService Native(string name) =>
+        new()
+        {
+            ID = "id",
+            Service = name,
+            Connect = new ServiceConnect { Native = true },
+        };
+
+    private void Register(NodeService service) =>
+        Assert.True(_state.Apply(it => it.EnsureService("n", service)).IsDone);
+
+    private void SetGateway(string name, params string[] services)
+    {
+        var content = EncodedRecord
+            .Empty.With("Name"u8, name)
+            .With("Services"u8, [.. services.Select(it => EncodedRecord.Empty.With("Name"u8, it))]);
+        _state.Apply(it => it.SetConfigEntry(new ConfigEntry(ConfigEntryKinds.TerminatingGateway, content)));
+    }
+
+    private bool HasAddress(string service) => _state.Now.VirtualIPs(null, service) is not null;
+}
