@@ -116,7 +116,7 @@ internal static class MsgPackCodec
             TypeKindModel.Text => $"{reader}.ReadString()",
             TypeKindModel.Boolean => $"{reader}.ReadBoolean()",
             TypeKindModel.Nullable => $"{reader}.TryReadNil() ? null : {Read(type.Element!, reader)}",
-            TypeKindModel.Signed32 => $"{reader}.ReadInt32()",
+            TypeKindModel.Signed32 => $"{reader}.ReadClampedInt32()",
             TypeKindModel.Signed64 => $"{reader}.ReadInt64()",
             TypeKindModel.Unsigned32 => $"{reader}.ReadUInt32()",
             TypeKindModel.Unsigned64 => $"{reader}.ReadUInt64()",

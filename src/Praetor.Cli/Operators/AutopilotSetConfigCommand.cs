@@ -88,7 +88,7 @@ internal sealed class AutopilotSetConfigCommand : AgentAskingCommand
             CleanupDeadServers = Or(_cleanupDeadServers, config.CleanupDeadServers),
             LastContactThreshold = Or(_lastContactThreshold, config.LastContactThreshold),
             MaxTrailingLogs = Or(_maxTrailingLogs, config.MaxTrailingLogs),
-            MinQuorum = (uint)Or(_minQuorum, config.MinQuorum),
+            MinQuorum = Or(_minQuorum, config.MinQuorum),
             ServerStabilizationTime = Or(_serverStabilizationTime, config.ServerStabilizationTime),
             RedundancyZoneTag = Or(_redundancyZoneTag, config.RedundancyZoneTag),
             DisableUpgradeMigration = Or(_disableUpgradeMigration, config.DisableUpgradeMigration),

@@ -153,6 +153,12 @@ public ref struct MsgPackReader(ReadOnlySpan<byte> source, int depthMax = MsgPac
             : throw new WireFormatException(start, "an integer over 32 bits");
     }
 
+    /// <summary>
+    /// Reads a field that is an <c>int</c> of 64 bits in Go, such as a port. A value beyond 32 bits becomes the nearest one within them: Consul
+    /// stores any number that a client sends, and a log entry that cannot be read would stop this server.
+    /// </summary>
+    public int ReadClampedInt32() => int.CreateSaturating(ReadInt64());
+
     /// <summary>Reads an integer of 32 bits that is not negative.</summary>
     public uint ReadUInt32()
     {

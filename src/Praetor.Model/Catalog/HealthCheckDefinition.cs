@@ -82,7 +82,7 @@ public sealed partial record HealthCheckDefinition
 
     /// <summary>How many bytes of output to keep.</summary>
     [JsonField(OmitEmpty = true)]
-    public uint OutputMaxSize { get; init; }
+    public ulong OutputMaxSize { get; init; }
 
     /// <summary>The command to run.</summary>
     [JsonField(OmitEmpty = true)]

@@ -19,7 +19,7 @@ public sealed partial record AutopilotConfig : IRaftIndexed
     public ulong MaxTrailingLogs { get; init; }
 
     /// <summary>How many voting servers the leader leaves when it removes dead ones.</summary>
-    public uint MinQuorum { get; init; }
+    public ulong MinQuorum { get; init; }
 
     /// <summary>How long a server must be healthy before it votes.</summary>
     [JsonField(Duration = DurationForm.Text)]

@@ -82,7 +82,9 @@ internal static class AutopilotRules
         var dead = health.Servers.Where(it => it.Server.Id != input.Leader && IsDead(input, it)).ToList();
         var voters = health.Servers.Count(static it => it.IsVoter);
         var canCommit = health.Servers.Count(static it => it.IsVoter && it.IsHealthy) >= (voters - 1) / 2 + 1;
-        var removableMax = canCommit ? Math.Min((voters - 1) / 2, voters - Math.Max(1L, input.Config.MinQuorum)) : 0;
+        var removableMax = canCommit
+            ? Math.Min((voters - 1) / 2, voters - Math.Max(1, int.CreateSaturating(input.Config.MinQuorum)))
+            : 0;
         return
         [
             .. dead.Where(static it => !it.IsVoter),

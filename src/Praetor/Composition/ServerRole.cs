@@ -232,7 +232,7 @@ internal sealed class ServerRole : IAgentRole
                 CleanupDeadServers = config.Autopilot.CleanupDeadServers,
                 LastContactThreshold = config.Autopilot.LastContactThreshold,
                 MaxTrailingLogs = (ulong)config.Autopilot.MaxTrailingLogs,
-                MinQuorum = (uint)config.Autopilot.MinQuorum,
+                MinQuorum = config.Autopilot.MinQuorum,
                 ServerStabilizationTime = config.Autopilot.ServerStabilizationTime,
             },
             QueryWaits = config.Http.QueryWaits,

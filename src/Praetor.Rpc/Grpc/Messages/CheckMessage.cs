@@ -95,7 +95,7 @@ internal static class CheckMessage
             Interval = message.ReadDuration(6),
             Timeout = message.ReadDuration(7),
             DeregisterCriticalServiceAfter = message.ReadDuration(8),
-            OutputMaxSize = (uint)message.Number(9),
+            OutputMaxSize = message.Number(9),
             ScriptArgs = message.Texts(10),
             DockerContainerID = message.Text(11),
             Shell = message.Text(12),
