@@ -99,7 +99,21 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent peers)
             return;
         }
 
-        if (!TryRead(body, out var entry, out var fault))
+        if (!ConfigEntryText.TryReadKind(body, out var kind, out var fault))
+        {
+            await TreeBody.RefuseAsync(exchange, fault);
+            return;
+        }
+
+        if (ConfigEntryKinds.FindWritable(kind) is not { } writable)
+        {
+            // This agent cannot encode the fields of the kind, and a leader of Consul would store an entry without them.
+            await exchange.AnswerErrorAsync(RpcError.Of(ConfigEntryKinds.RefuseWrite(kind)));
+            return;
+        }
+
+        // Only an object has a kind.
+        if (!ConfigEntryText.TryRead(writable, (ObjectNode)body, out var entry, out fault))
         {
             await TreeBody.RefuseAsync(exchange, fault);
             return;
@@ -168,34 +182,6 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent peers)
             : index is null ? exchange.AnswerJsonAsync(reply, static (json, _) => WriteNothing(json))
             : exchange.AnswerJsonAsync(reply.Deleted)
         );
-    }
-
-    private static bool TryRead(ValueNode text, out ConfigEntry entry, out string fault)
-    {
-        entry = new ConfigEntry("", EncodedRecord.Empty);
-        if (!ConfigEntryText.TryReadKind(text, out var kind, out var refusal))
-        {
-            fault = refusal;
-            return false;
-        }
-
-        fault = "";
-        if (ConfigEntryKinds.FindWritable(kind) is not { } writable)
-        {
-            // The server says why.
-            entry = new ConfigEntry(kind, EncodedRecord.Empty);
-            return true;
-        }
-
-        // Not null: only an object has a kind.
-        if (!ConfigEntryText.TryRead(writable, (ObjectNode)text, out var read, out refusal))
-        {
-            fault = refusal;
-            return false;
-        }
-
-        entry = read;
-        return true;
     }
 
     /// <summary>A name may have slashes in it. Null if there is none.</summary>

@@ -13,6 +13,7 @@ public static class CentralConfig
     public const string Transparent = "transparent";
 
     private const string MeshGateway = "mesh_gateway";
+    private const string Protocol = "protocol";
 
     /// <summary>Whether entries say anything about services of a kind: only about proxies and gateways.</summary>
     public static bool AppliesTo(string serviceKind) => serviceKind != ServiceKinds.Typical;
@@ -40,8 +41,9 @@ public static class CentralConfig
                         ? proxy.TransparentProxy.OutboundListenerPort
                         : central.TransparentProxy.OutboundListenerPort,
             },
-            AccessLogs = proxy.AccessLogs.SameContent(AccessLogsConfig.Empty) ? central.AccessLogs : proxy.AccessLogs,
-            EnvoyExtensions = proxy.EnvoyExtensions is { Count: > 0 } ? proxy.EnvoyExtensions : central.EnvoyExtensions,
+            AccessLogs = Merge(proxy.AccessLogs, central.AccessLogs),
+            // As in Consul, those of the registration are dropped.
+            EnvoyExtensions = central.EnvoyExtensions?.Select(WithoutConstraints).ToArray(),
             Upstreams = MergeUpstreams(proxy.Upstreams ?? [], central.UpstreamConfigs ?? [], mode == Transparent)
                 is { Count: > 0 } upstreams
                 ? upstreams
@@ -57,6 +59,24 @@ public static class CentralConfig
         {
             ServiceName = new ServiceName { Name = upstream.DestinationName },
             Peer = upstream.DestinationPeer,
+        };
+
+    private static AccessLogsConfig Merge(AccessLogsConfig logs, AccessLogsConfig central) =>
+        new()
+        {
+            Enabled = logs.Enabled || central.Enabled,
+            DisableListenerLogs = logs.DisableListenerLogs || central.DisableListenerLogs,
+            Type = logs.Type.Length > 0 ? logs.Type : central.Type,
+            Path = logs.Path.Length > 0 ? logs.Path : central.Path,
+            JsonFormat = logs.JsonFormat.Length > 0 ? logs.JsonFormat : central.JsonFormat,
+            TextFormat = logs.TextFormat.Length > 0 ? logs.TextFormat : central.TextFormat,
+        };
+
+    private static EnvoyExtension WithoutConstraints(EnvoyExtension extension) =>
+        extension with
+        {
+            ConsulVersion = "",
+            EnvoyVersion = "",
         };
 
     private static List<Upstream> MergeUpstreams(
@@ -92,6 +112,12 @@ public static class CentralConfig
             {
                 config.Add(name, value);
             }
+        }
+
+        // The peer says which protocol its service speaks; only the registration can overrule it.
+        if (upstream.DestinationPeer.Length > 0 && IsEmpty(upstream.Config?.GetValueOrDefault(Protocol)))
+        {
+            config.Remove(Protocol);
         }
 
         return upstream with

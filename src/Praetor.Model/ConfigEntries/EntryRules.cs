@@ -118,7 +118,8 @@ internal static class EntryRules
             yield return "missing Script value";
         }
 
-        if (Argument("ProxyType") is var proxy and not ("connect-proxy" or "api-gateway"))
+        // Empty is connect-proxy.
+        if (Argument("ProxyType") is var proxy and not ("" or "connect-proxy" or "api-gateway"))
         {
             yield return $"unexpected ProxyType {GoQuote.Quote(proxy)}";
         }
@@ -128,6 +129,9 @@ internal static class EntryRules
             yield return $"unexpected Listener {GoQuote.Quote(listener)}";
         }
 
-        string Argument(string name) => extension.Arguments?.GetValueOrDefault(name) as string ?? "";
+        string Argument(string name) =>
+            extension.Arguments?.FirstOrDefault(it => it.Key.Equals(name, StringComparison.OrdinalIgnoreCase)).Value
+                as string
+            ?? "";
     }
 }

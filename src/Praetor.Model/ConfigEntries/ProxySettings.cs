@@ -32,12 +32,16 @@ public static class ProxySettings
         }
     }
 
+    /// <summary>The pairs that have a value.</summary>
     internal static SortedList<string, object?> Map(params ReadOnlySpan<(string Name, object? Value)> pairs)
     {
         var map = new SortedList<string, object?>(StringComparer.Ordinal);
         foreach (var (name, value) in pairs)
         {
-            map.Add(name, value);
+            if (value is not null)
+            {
+                map.Add(name, value);
+            }
         }
 
         return map;

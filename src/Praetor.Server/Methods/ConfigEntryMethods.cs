@@ -1,5 +1,6 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.Encoded;
 using Praetor.Model.Rpc;
 using Praetor.Server.ConfigEntries;
 using Praetor.Server.Queries;
@@ -49,7 +50,13 @@ internal sealed class ConfigEntryMethods(
         }
 
         // As Consul does: an entry that says the same is neither written nor compared with the caller's index.
-        return entry is null ? true : await ProposeAsync(request with { Entry = entry }, cancellationToken);
+        if (entry is null)
+        {
+            return true;
+        }
+
+        var op = request.Op == ConfigEntryOp.UpsertCas ? ConfigEntryOp.UpsertCas : ConfigEntryOp.Upsert;
+        return await ProposeAsync(request with { Entry = entry, Op = op }, cancellationToken);
     }
 
     private async ValueTask<RpcResult<ConfigEntryDeleteResponse>> DeleteAsync(
@@ -68,12 +75,25 @@ internal sealed class ConfigEntryMethods(
             return denial;
         }
 
-        if (request.Op is not (ConfigEntryOp.Delete or ConfigEntryOp.DeleteCas))
+        // Also with a condition. So no kind reaches the log that Consul's servers do not know: they would stop at it.
+        if (Stored(request.Entry.Kind, request.Entry.Name) is null)
         {
-            request = request with { Op = ConfigEntryOp.Delete };
+            return new ConfigEntryDeleteResponse { Deleted = true };
         }
 
-        var result = await ProposeAsync(request, cancellationToken);
+        // Nor do other fields of the caller, which they might not be able to decode.
+        var named = EncodedRecord
+            .Empty.With("Name"u8, request.Entry.Name)
+            .WithIndexes(0, request.Entry.Content.ModifyIndex);
+        var op = request.Op == ConfigEntryOp.DeleteCas ? ConfigEntryOp.DeleteCas : ConfigEntryOp.Delete;
+        var result = await ProposeAsync(
+            request with
+            {
+                Entry = request.Entry with { Content = named },
+                Op = op,
+            },
+            cancellationToken
+        );
         return result.TryGet(out var held, out var error) ? new ConfigEntryDeleteResponse { Deleted = held } : error;
     }
 

@@ -58,6 +58,50 @@ public sealed class CentralConfigTests
         Assert.Equal(("grpc", 5d), (merged.Config?["protocol"], merged.Config?["timeout"]));
     }
 
+    [Theory]
+    [InlineData("", null, "http")]
+    [InlineData("east", null, null)]
+    [InlineData("east", "grpc", "grpc")]
+    public void An_upstream_at_a_peer_takes_no_central_protocol(string peer, string? registered, string? merged)
+    {
+        var upstream = new Upstream
+        {
+            DestinationName = "api",
+            DestinationPeer = peer,
+            Config = new SortedList<string, object?> { ["protocol"] = registered },
+        };
+        var central = new UpstreamSettings
+        {
+            Upstream = new PeeredServiceName
+            {
+                ServiceName = new ServiceName { Name = "api" },
+                Peer = peer,
+            },
+            Config = new SortedList<string, object?> { ["protocol"] = "http" },
+        };
+        var proxy = CentralConfig.Merge(new() { Upstreams = [upstream] }, new() { UpstreamConfigs = [central] });
+        Assert.Equal(merged, Assert.Single(proxy.Upstreams ?? []).Config?.GetValueOrDefault("protocol"));
+    }
+
+    [Fact]
+    public void Access_logs_are_merged_by_field_and_extensions_are_the_central_ones_without_constraints()
+    {
+        var merged = CentralConfig.Merge(
+            new()
+            {
+                AccessLogs = new() { Type = "stderr" },
+                EnvoyExtensions = [new() { Name = "own" }],
+            },
+            new()
+            {
+                AccessLogs = new() { Enabled = true, Type = "stdout" },
+                EnvoyExtensions = [new() { Name = "central", EnvoyVersion = ">= 1.20" }],
+            }
+        );
+        Assert.Equal(new AccessLogsConfig { Enabled = true, Type = "stderr" }, merged.AccessLogs);
+        Assert.Equal([new EnvoyExtension { Name = "central" }], merged.EnvoyExtensions);
+    }
+
     private static T Decode<T>(JsonElement json)
         where T : IJsonRecord<T> => GoJson.Decode<T>(Encoding.UTF8.GetBytes(json.GetRawText()));
 

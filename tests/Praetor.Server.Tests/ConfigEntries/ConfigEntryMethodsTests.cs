@@ -93,6 +93,71 @@ public sealed class ConfigEntryMethodsTests
         Assert.False((await server.CallAsync(ServerMethods.ConfigEntryDelete, deletion)).Deleted);
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData(ConfigEntryOp.Delete)]
+    [InlineData(ConfigEntryOp.UpsertWithStatusCas)]
+    public async Task A_write_with_another_operation_is_an_upsert(string op)
+    {
+        await using var server = await RunningServer.StartAsync();
+        var write = At(Write("""{"Kind":"service-defaults","Name":"web"}""", op), 7);
+        Assert.True(await server.CallAsync(ServerMethods.ConfigEntryApply, write));
+        Assert.NotNull((await GetAsync(server, "web")).Entry);
+    }
+
+    /// <summary>In the log, the condition would fail; and a server of Consul would stop at a kind that it does not know.</summary>
+    [Theory]
+    [InlineData(ConfigEntryKinds.ServiceDefaults)]
+    [InlineData("nope")]
+    public async Task Deleting_an_absent_entry_succeeds_whatever_the_condition_is(string kind)
+    {
+        await using var server = await RunningServer.StartAsync();
+        var entry = new ConfigEntry(kind, EncodedRecord.Empty.With("Name"u8, "web"));
+        var deletion = At(new ConfigEntryRequest(entry, ConfigEntryOp.DeleteCas), 7);
+        Assert.True((await server.CallAsync(ServerMethods.ConfigEntryDelete, deletion)).Deleted);
+    }
+
+    [Fact]
+    public async Task A_map_is_no_protocol()
+    {
+        await using var server = await RunningServer.StartAsync();
+        var write = Write("""{"Kind":"proxy-defaults","Config":{"protocol":{"a":"b"}}}""");
+        Assert.EndsWith(
+            "unconvertible type 'map[string]interface {}', value: 'map[a:b]'",
+            (await server.TryAsync(ServerMethods.ConfigEntryApply, write)).Error?.Text,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task Lua_needs_no_proxy_type_and_takes_arguments_in_any_case()
+    {
+        await using var server = await RunningServer.StartAsync();
+        var write = Write(
+            """{"Kind":"proxy-defaults","EnvoyExtensions":[{"Name":"builtin/lua","Arguments":{"listener":"inbound","script":"x=1"}}]}"""
+        );
+        Assert.True(await server.CallAsync(ServerMethods.ConfigEntryApply, write));
+    }
+
+    [Fact]
+    public async Task Limits_that_are_not_set_are_left_out_of_an_upstream()
+    {
+        await using var server = await RunningServer.StartAsync();
+        var write = Write(
+            """{"Kind":"service-defaults","Name":"web","UpstreamConfig":{"Defaults":{"Limits":{"MaxConnections":0}}}}"""
+        );
+        await server.CallAsync(ServerMethods.ConfigEntryApply, write);
+        var resolved = await server.CallAsync(
+            ServerMethods.ConfigEntryResolveServiceConfig,
+            new ServiceConfigRequest { Name = "web", UpstreamServiceNames = [Named("db")] }
+        );
+        Assert.Contains(
+            "\"limits\":{\"MaxConnections\":0}",
+            Encoding.UTF8.GetString(GoJson.Encode(resolved, GoJson.Compact)),
+            StringComparison.Ordinal
+        );
+    }
+
     [Fact]
     public async Task A_client_that_waits_for_one_entry_is_not_woken_by_others()
     {
