@@ -117,6 +117,6 @@ internal static class ArchiveReport
             unit++;
         }
 
-        return unit < 0 ? $"{Number(bytes)}B" : size.ToString("0.0", CultureInfo.InvariantCulture) + units[unit];
+        return unit < 0 ? $"{Number(bytes)}B" : size.ToString("0.#", CultureInfo.InvariantCulture) + units[unit];
     }
 }

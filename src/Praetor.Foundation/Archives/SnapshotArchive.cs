@@ -74,7 +74,7 @@ public static class SnapshotArchive
         {
             var header = await ReadGzipHeaderAsync(input, cancellationToken);
             await using var archive = new PrefixedStream(header, input);
-            await using var gzip = new GZipStream(archive, CompressionMode.Decompress, leaveOpen: true);
+            await using var gzip = new WholeGzipStream(archive);
             await using var tar = new TarReader(gzip, leaveOpen: true);
             var meta = await ReadMembersAsync(tar, state, stateBytesMax, cancellationToken);
             await CheckEndAsync(gzip, cancellationToken);

@@ -70,12 +70,20 @@ public enum MessageType : byte
 /// <summary>The names of message types, as <c>consul snapshot inspect</c> prints them.</summary>
 public static class MessageTypes
 {
-    /// <summary>The name of a type; its number if it is not known.</summary>
-    public static string NameOf(MessageType type)
-    {
-        var name = type.ToString();
-        return name.StartsWith("Acl", StringComparison.Ordinal) ? "ACL" + name[3..]
-            : type == MessageType.Kvs ? "KVS"
-            : name;
-    }
+    /// <summary>The name of a type of snapshot records; its number if it is not known.</summary>
+    public static string NameOf(MessageType type) =>
+        type switch
+        {
+            MessageType.Kvs => "KVS",
+            MessageType.AclTokenSet => "ACLToken",
+            MessageType.AclPolicySet => "ACLPolicy",
+            MessageType.AclRoleSet => "ACLRole",
+            MessageType.AclBindingRuleSet => "ACLBindingRule",
+            MessageType.AclAuthMethodSet => "ACLAuthMethod",
+            MessageType.PeeringWrite => "Peering",
+            MessageType.PeeringTrustBundleWrite => "PeeringTrustBundle",
+            MessageType.PeeringSecretsWrite => "PeeringSecret",
+            MessageType.ResourceOperation => "Resource",
+            _ => type.ToString(),
+        };
 }

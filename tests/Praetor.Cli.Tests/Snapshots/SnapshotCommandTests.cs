@@ -13,6 +13,26 @@ public sealed class SnapshotCommandTests : IDisposable
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("praetor-cli-");
 
     [Fact]
+    public async Task Inspect_names_records_as_Consul_does()
+    {
+        var run = await CliRun.OfAsync(["snapshot", "inspect", Archive]);
+        Assert.Subset(
+            run.Output.Split([' ', '\n']).ToHashSet(),
+            new HashSet<string>
+            {
+                "ACLToken",
+                "ACLPolicy",
+                "ACLRole",
+                "ACLBindingRule",
+                "ACLAuthMethod",
+                "Peering",
+                "PeeringTrustBundle",
+                "PeeringSecret",
+            }
+        );
+    }
+
+    [Fact]
     public async Task Inspect_shows_what_an_archive_holds()
     {
         var run = await CliRun.OfAsync(["snapshot", "inspect", Archive]);
@@ -24,10 +44,10 @@ public sealed class SnapshotCommandTests : IDisposable
              Term         2
              Version      1
 
-             Type                         Count      Size
-             ----                         ----       ----
-             KVS                          14         70.0KB
-             Register                     64         54.5KB
+             Type                        Count      Size
+             ----                        ----       ----
+             KVS                         14         70KB
+             Register                    64         54.5KB
 
             """,
             run.Output,
@@ -35,9 +55,9 @@ public sealed class SnapshotCommandTests : IDisposable
         );
         Assert.EndsWith(
             """
-             ChunkingState                1          12B
-             ----                         ----       ----
-             Total                                   164.9KB
+             ChunkingState               1          12B
+             ----                        ----       ----
+             Total                                  164.9KB
 
             """,
             run.Output,

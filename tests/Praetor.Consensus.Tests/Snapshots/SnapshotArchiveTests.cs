@@ -123,6 +123,21 @@ public sealed class SnapshotArchiveTests
         await Assert.ThrowsAsync<SnapshotArchiveException>(() => ReadAsync(archive));
     }
 
+    /// <summary>The last eight bytes are the checksum and the length, without which all members can still be unpacked.</summary>
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    [InlineData(4)]
+    [InlineData(8)]
+    [InlineData(9)]
+    [InlineData(10_000)]
+    public async Task An_archive_without_its_last_bytes_is_refused(int missing) =>
+        await RefusedAsync(Real[..^missing], "unexpected EOF");
+
+    [Fact]
+    public async Task A_wrong_checksum_of_gzip_is_refused() =>
+        await RefusedAsync([.. Real[..^8], (byte)(Real[^8] ^ 1), .. Real[^7..]], "failed to decompress snapshot");
+
     [Fact]
     public async Task What_is_no_archive_is_refused()
     {
