@@ -31,7 +31,6 @@ internal sealed class ServerMetrics : IDisposable
         Lookups = new LookupMetrics(_meter);
         Commands = new CommandMetrics(_meter, datacenter, time);
         Leadership = new LeaderMetrics(_meter, time);
-        Verifier = new VerifierMetrics(_meter);
         Replication = new ReplicationMetrics(_meter, ("config-entries", "configuration entries"));
         PolicyReplication = new ReplicationMetrics(_meter, ("acl-policies", "ACL policies"));
         RoleReplication = new ReplicationMetrics(_meter, ("acl-roles", "ACL roles"));
@@ -56,8 +55,6 @@ internal sealed class ServerMetrics : IDisposable
     /// <summary>The leader's duties.</summary>
     public LeaderMetrics Leadership { get; }
 
-    public VerifierMetrics Verifier { get; }
-
     /// <summary>The configuration entries that the leader copies from the primary datacenter.</summary>
     public ReplicationMetrics Replication { get; }
 
@@ -66,6 +63,9 @@ internal sealed class ServerMetrics : IDisposable
     public ReplicationMetrics RoleReplication { get; }
 
     public ReplicationMetrics TokenReplication { get; }
+
+    /// <summary>Makes the instruments of the log verifier: a server without it does not list them.</summary>
+    public VerifierMetrics CreateVerifier() => new(_meter);
 
     /// <summary>Reports levels of the server's parts.</summary>
     public void Observe(StateStore store, RaftNode raft, GossipPool lan, AutopilotDuty autopilot)

@@ -33,7 +33,8 @@ internal sealed partial class ServerParts
             Logger<EntryReplication>()
         );
 
-    public LogVerifier CreateLogVerifier() => new(Raft, _store, _directory, _settings, _seams, Metrics.Verifier);
+    public LogVerifier CreateLogVerifier() =>
+        new(Raft, _store, _directory, _settings, _seams, new(Metrics.CreateVerifier));
 
     public CoordinateLoop CreateCoordinateLoop() =>
         new(

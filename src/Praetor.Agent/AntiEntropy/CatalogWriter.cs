@@ -179,10 +179,32 @@ internal sealed partial class CatalogWriter(
         // Scripts wait for this line, also where the node was registered together with its first service or check.
         if (!wasNodeInSync && local.View.IsNodeInSync && Describe(step) != NodeInfo)
         {
-            LogSynced(logger, "Synced", NodeInfo);
+            LogNodeSynced(logger);
         }
 
-        LogSynced(logger, step is SyncStep.Register ? "Synced" : "Deregistered", Describe(step));
+        LogDone(step);
+    }
+
+    private void LogDone(SyncStep step)
+    {
+        switch (step)
+        {
+            case SyncStep.Register { Service: { } service }:
+                LogServiceSynced(logger, service.Service.ID);
+                break;
+            case SyncStep.Register { Checks: [var check, ..] }:
+                LogCheckSynced(logger, check.Check.CheckID);
+                break;
+            case SyncStep.RemoveService remove:
+                LogServiceDeregistered(logger, remove.Service.Service.ID);
+                break;
+            case SyncStep.RemoveCheck remove:
+                LogCheckDeregistered(logger, remove.Check.Check.CheckID);
+                break;
+            default:
+                LogNodeSynced(logger);
+                break;
+        }
     }
 
     private static LocalView WithSynced(LocalView view, SyncStep.Register register, bool isRefused)
@@ -204,8 +226,20 @@ internal sealed partial class CatalogWriter(
             _ => NodeInfo,
         };
 
-    [LoggerMessage(EventId = 11201, Level = LogLevel.Information, Message = "{Verb} {What}")]
-    private static partial void LogSynced(ILogger logger, string verb, string what);
+    [LoggerMessage(EventId = 11201, Level = LogLevel.Information, Message = "Synced node info")]
+    private static partial void LogNodeSynced(ILogger logger);
+
+    [LoggerMessage(EventId = 11261, Level = LogLevel.Information, Message = "Synced service: service={Service}")]
+    private static partial void LogServiceSynced(ILogger logger, string service);
+
+    [LoggerMessage(EventId = 11262, Level = LogLevel.Information, Message = "Synced check: check={Check}")]
+    private static partial void LogCheckSynced(ILogger logger, string check);
+
+    [LoggerMessage(EventId = 11263, Level = LogLevel.Information, Message = "Deregistered service: service={Service}")]
+    private static partial void LogServiceDeregistered(ILogger logger, string service);
+
+    [LoggerMessage(EventId = 11264, Level = LogLevel.Information, Message = "Deregistered check: check={Check}")]
+    private static partial void LogCheckDeregistered(ILogger logger, string check);
 
     [LoggerMessage(
         EventId = 11203,

@@ -13,8 +13,6 @@ internal static class UnmeasuredMetrics
     private static readonly string[] Gauges =
     [
         "agent.tls.cert.expiry",
-        "autopilot.failure_tolerance",
-        "autopilot.healthy",
         "grpc.client.connections",
         "grpc.server.connections",
         "grpc.server.streams",

@@ -1,8 +1,11 @@
 using Microsoft.AspNetCore.Http;
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Wire;
 using Praetor.Http.Endpoints;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Routing;
 using Praetor.Model.Catalog;
+using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Consoles;
@@ -10,6 +13,8 @@ namespace Praetor.Http.Consoles;
 /// <summary>The catalog as consoles show it: <c>/v1/internal/ui/</c>.</summary>
 internal sealed class ConsoleEndpoints(ApiAgent api)
 {
+    private const string VersionKey = "consul-version";
+
     public IEnumerable<Route> Routes =>
         [
             new Route("/v1/internal/ui/nodes", ["GET"], NodesAsync),
@@ -24,9 +29,9 @@ internal sealed class ConsoleEndpoints(ApiAgent api)
             exchange,
             ServerMethods.InternalNodeDump,
             static datacenter => new DCSpecificRequest { Datacenter = datacenter },
-            static (it, reply) =>
-                it.AnswerJsonListAsync<NodeDump>(
-                    [.. reply.Dump ?? [], .. reply.ImportedDump ?? []],
+            async (it, reply) =>
+                await it.AnswerJsonListAsync<NodeDump>(
+                    [.. await WithVersionsAsync(it, reply.Dump ?? []), .. reply.ImportedDump ?? []],
                     static (json, node) => WithLists(node).WriteJson(json)
                 )
         );
@@ -49,16 +54,51 @@ internal sealed class ConsoleEndpoints(ApiAgent api)
                 fallsBackToStale: true
             );
 
-    private static ValueTask AnswerNodeAsync(ApiExchange exchange, IndexedNodeDump reply)
+    private async ValueTask AnswerNodeAsync(ApiExchange exchange, IndexedNodeDump reply)
     {
-        if (reply.Dump is not [var node, ..])
+        if (await WithVersionsAsync(exchange, reply.Dump ?? []) is not [var node, ..])
         {
             MetaHeaders.SetAfterStatus(exchange, reply);
-            return exchange.AnswerAsync(StatusCodes.Status404NotFound);
+            await exchange.AnswerAsync(StatusCodes.Status404NotFound);
+            return;
         }
 
         MetaHeaders.Set(exchange.Headers, reply);
-        return exchange.AnswerJsonAsync(WithLists(node));
+        await exchange.AnswerJsonAsync(WithLists(node));
+    }
+
+    /// <summary>Agents before Consul 1.16 do not register their version: a node gets that of the member at its address, if the client may read that member.</summary>
+    private async ValueTask<IReadOnlyList<NodeDump>> WithVersionsAsync(
+        ApiExchange exchange,
+        IReadOnlyList<NodeDump> nodes
+    )
+    {
+        if (
+            !nodes.Any(LacksVersion)
+            || !(await api.Tokens.ResolveAsync(exchange.Token, exchange.Aborted)).TryGet(out var rights, out _)
+        )
+        {
+            return nodes;
+        }
+
+        var members = api.Agent.Members.Where(it => rights.CanReadNode(it.Name)).ToLookup(static it => it.Address);
+        return
+        [
+            .. nodes.Select(node =>
+                LacksVersion(node)
+                && members[node.Address].Select(static it => MemberVersion.Of(it.Tags)).LastOrDefault() is { } version
+                    ? node with
+                    {
+                        Meta = WireMap.From(
+                            (node.Meta ?? WireMap<string>.Empty).Append(new(VersionKey, version.ToString()))
+                        ),
+                    }
+                    : node
+            ),
+        ];
+
+        static bool LacksVersion(NodeDump node) =>
+            node.PeerName.Length == 0 && node.Meta?.ContainsKey(VersionKey) != true;
     }
 
     private static NodeDump WithLists(NodeDump node) =>

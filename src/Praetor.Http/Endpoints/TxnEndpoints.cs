@@ -191,6 +191,8 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent peers)
             Weights = service.Weights,
             EnableTagOverride = service.EnableTagOverride,
             Locality = service.Locality,
+            Proxy = service.Proxy?.ToConfig() ?? NodeService.Empty.Proxy,
+            Connect = new ServiceConnect { Native = service.Connect?.Native ?? false },
             CreateIndex = service.CreateIndex,
             ModifyIndex = service.ModifyIndex,
         };

@@ -36,4 +36,14 @@ public sealed partial record AgentExposePath
             Protocol = path.Protocol,
             ParsedFromCheck = path.ParsedFromCheck,
         };
+
+    internal ExposePath ToPath() =>
+        new()
+        {
+            ListenerPort = ListenerPort,
+            Path = Path,
+            LocalPathPort = LocalPathPort,
+            Protocol = Protocol,
+            ParsedFromCheck = ParsedFromCheck,
+        };
 }

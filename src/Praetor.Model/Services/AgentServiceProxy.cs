@@ -79,6 +79,29 @@ public sealed partial record AgentServiceProxy
             AccessLogs = OrNull(proxy.AccessLogs, AccessLogsConfig.Empty),
         };
 
+    /// <summary>The configuration as the catalog stores it, for a service that a transaction writes.</summary>
+    public ConnectProxyConfig ToConfig() =>
+        new()
+        {
+            EnvoyExtensions = EnvoyExtensions,
+            DestinationServiceName = DestinationServiceName,
+            DestinationServiceID = DestinationServiceID,
+            LocalServiceAddress = LocalServiceAddress,
+            LocalServicePort = LocalServicePort,
+            LocalServiceSocketPath = LocalServiceSocketPath,
+            Mode = Mode,
+            TransparentProxy = TransparentProxy ?? TransparentProxyConfig.Empty,
+            Config = Config,
+            Upstreams = Upstreams?.Select(static upstream => upstream.ToUpstream()).ToArray(),
+            MeshGateway = MeshGateway,
+            Expose = new ExposeConfig
+            {
+                Checks = Expose.Checks,
+                Paths = Expose.Paths?.Select(static path => path.ToPath()).ToArray(),
+            },
+            AccessLogs = AccessLogs ?? AccessLogsConfig.Empty,
+        };
+
     /// <summary>Null for an empty value, which is omitted.</summary>
     private static T? OrNull<T>(T value, T empty)
         where T : class, IContentRecord<T> => value.SameContent(empty) ? null : value;

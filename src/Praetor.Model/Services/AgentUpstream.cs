@@ -75,4 +75,22 @@ public sealed partial record AgentUpstream
             MeshGateway = upstream.MeshGateway,
             CentrallyConfigured = upstream.CentrallyConfigured,
         };
+
+    internal Upstream ToUpstream() =>
+        new()
+        {
+            DestinationType = DestinationType,
+            DestinationPartition = DestinationPartition,
+            DestinationNamespace = DestinationNamespace,
+            DestinationPeer = DestinationPeer,
+            DestinationName = DestinationName,
+            Datacenter = Datacenter,
+            LocalBindAddress = LocalBindAddress,
+            LocalBindPort = LocalBindPort,
+            LocalBindSocketPath = LocalBindSocketPath,
+            LocalBindSocketMode = LocalBindSocketMode,
+            Config = Config,
+            MeshGateway = MeshGateway,
+            CentrallyConfigured = CentrallyConfigured,
+        };
 }

@@ -18,7 +18,7 @@ internal sealed partial class LogVerifier(
     ServerDirectory directory,
     ServerSettings settings,
     ServerSeams seams,
-    VerifierMetrics metrics
+    Lazy<VerifierMetrics> metrics
 )
 {
     // A follower that takes longer is skipped until the next round.
@@ -95,7 +95,7 @@ internal sealed partial class LogVerifier(
     {
         if (reply.ReadError.Length > 0)
         {
-            metrics.FoundUnreadable();
+            metrics.Value.FoundUnreadable();
             LogFailed(_logger, server, range.FirstIndex, range.LastIndex, reply.ReadError);
         }
         else if (reply.Checksum.Length == 0 || expected.Length == 0)
@@ -104,12 +104,12 @@ internal sealed partial class LogVerifier(
         }
         else if (reply.Checksum != expected)
         {
-            metrics.FoundDifferent();
+            metrics.Value.FoundDifferent();
             LogFailed(_logger, server, range.FirstIndex, range.LastIndex, "the entries differ from the leader's");
         }
         else
         {
-            metrics.Verified();
+            metrics.Value.Verified();
             LogVerified(_logger, server, range.FirstIndex, range.LastIndex);
         }
     }

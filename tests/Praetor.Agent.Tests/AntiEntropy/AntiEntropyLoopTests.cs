@@ -32,7 +32,7 @@ public sealed class AntiEntropyLoopTests
         _simulation.Run(() => _simulation.WaitAsync(TimeSpan.FromSeconds(1)), TimeSpan.FromMinutes(1));
 
         Assert.Equal(
-            ["Synced node info", "Synced service=web"],
+            ["Synced node info", "Synced service: service=web"],
             _simulation.Log.Lines.Select(static line => line.Text)
         );
     }
