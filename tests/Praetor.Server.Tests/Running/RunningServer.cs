@@ -6,6 +6,7 @@ using Praetor.Consensus.Driver;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Storage;
 using Praetor.Gossip.Pool;
+using Praetor.Gossip.Serf;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
@@ -150,6 +151,8 @@ internal sealed class RunningServer : IAsyncDisposable
 
     /// <summary>Replaces the limits of requests.</summary>
     public void LimitRequests(RequestLimits limits) => _server.LimitRequests(limits);
+
+    public void MemberChanged(SerfEvent.Member change) => _server.MemberChanged(change);
 
     /// <summary>What a server of a datacenter says of itself.</summary>
     public static SortedList<string, string> Tags(string datacenter) =>

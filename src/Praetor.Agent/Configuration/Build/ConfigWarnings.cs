@@ -1,4 +1,5 @@
 using System.Globalization;
+using Praetor.Agent.Configuration.Keys;
 using Praetor.Agent.Telemetry;
 using Praetor.Foundation.Text;
 
@@ -42,6 +43,11 @@ internal static class ConfigWarnings
             yield return rule.Length == 0
                 ? "Cannot have empty filter rule in prefix_filter"
                 : $"Filter rule must begin with either '+' or '-': {GoQuote.Quote(rule)}";
+        }
+
+        if (config.Node.Server && config.Connect.Enabled && config.Raw.Has(ConnectKeys.Enabled))
+        {
+            yield return "the service mesh does not work yet: a cluster that uses proxies, intentions, peering or certificates from its servers cannot move to Praetor";
         }
 
         if (config.AutoEncrypt.AllowTls && !config.Tls.Rpc.VerifiesIncoming)
