@@ -16,13 +16,13 @@ public sealed record ConfigDifference(
     /// <summary>Whether anything of the part changed.</summary>
     public bool Touches(ReloadPart part) => Parts.Contains(part);
 
-    /// <summary>Compares key by key. Setting a key to its default is no change.</summary>
+    /// <summary>Compares key by key. Setting a key to its default is no change, nor is setting one without effect.</summary>
     public static ConfigDifference Between(AgentConfig before, AgentConfig after)
     {
         List<ConfigKey> changed =
         [
             .. AgentKeys.Schema.Keys.Where(key =>
-                key.Standing is KeyStanding.Ordinary
+                key is { Standing: KeyStanding.Ordinary, Effect: KeyEffect.Yes }
                 && !key.Same(before.Raw.Find(key)?.Value, after.Raw.Find(key)?.Value, after.DevMode)
             ),
         ];

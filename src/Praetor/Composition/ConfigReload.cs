@@ -95,6 +95,11 @@ internal sealed partial class ConfigReload(
             return unusable.Message;
         }
 
+        foreach (var warning in config.Warnings.Except(agent.Config.Warnings, StringComparer.Ordinal))
+        {
+            LogNewWarning(logger, warning);
+        }
+
         foreach (var key in ConfigDifference.Between(agent.Config, config).RestartKeys)
         {
             LogNeedsRestart(logger, key);
@@ -135,4 +140,7 @@ internal sealed partial class ConfigReload(
         Message = "A changed setting takes effect only after a restart: key={Key}"
     )]
     private static partial void LogNeedsRestart(ILogger logger, string key);
+
+    [LoggerMessage(EventId = 12504, Level = LogLevel.Warning, Message = "{Warning}")]
+    private static partial void LogNewWarning(ILogger logger, string warning);
 }

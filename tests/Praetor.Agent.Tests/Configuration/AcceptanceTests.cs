@@ -21,6 +21,10 @@ public sealed class AcceptanceTests
         "-dev -https-port=8501",
         "ports.https: no client can connect, because tls.https.cert_file and tls.https.key_file are not set"
     )]
+    [InlineData("-dev -grpc-port=8502", "ports.grpc has no effect in this version of Praetor")]
+    [InlineData("-dev -grpc-port=-1 -grpc-tls-port=-1")]
+    [InlineData("-dev -data-dir=/d", "data_dir has no effect on where the state is kept: with -dev it is in memory")]
+    [InlineData("-data-dir=/d -retry-join-wan=a", "retry_join_wan has no effect when not running in server mode")]
     public void Flags_are_accepted_with_these_warnings(string line, params string[] warnings)
     {
         var outcome = new ScriptedMachine().Load(line.Split(' '));
@@ -45,6 +49,35 @@ public sealed class AcceptanceTests
         """telemetry { prefix_filter = ["+consul.raft", "consul.rpc", ""] }""",
         "Filter rule must begin with either '+' or '-': \"consul.rpc\"",
         "Cannot have empty filter rule in prefix_filter"
+    )]
+    [InlineData(
+        "a.hcl",
+        "connect { enabled = true }",
+        "connect.enabled = true has no effect in this version of Praetor"
+    )]
+    [InlineData(
+        "a.hcl",
+        "auto_encrypt { tls = false, dns_san = [] }, cloud { client_id = \"\" }, read_replica = false"
+    )]
+    [InlineData(
+        "a.hcl",
+        "rpc { enable_streaming = true }",
+        "rpc.enable_streaming = true has no effect when not running in server mode"
+    )]
+    [InlineData(
+        "a.hcl",
+        "server = true, rpc { enable_streaming = false }",
+        "use_streaming_backend = true requires rpc.enable_streaming on servers to work properly"
+    )]
+    [InlineData(
+        "a.hcl",
+        "acl { default_policy = \"deny\" }",
+        "acl.default_policy = \"deny\" has no effect without acl.enabled: every request is allowed"
+    )]
+    [InlineData(
+        "a.hcl",
+        "verify_incoming = true",
+        "The 'verify_incoming' field is deprecated. Use the 'tls.defaults.verify_incoming' field instead."
     )]
     public void Files_are_accepted_with_these_warnings(string path, string text, params string[] warnings)
     {

@@ -21,7 +21,7 @@ internal static class ConfigReference
             maps, then files in the order of the command line, then other flags, then `-hcl`; lists and maps add up.
             *Reload* is what a reload tells of a change, empty where a change needs a restart. *Effect* says whether
             setting the key changes what the agent does: `none` where it changes nothing in Consul either, and empty where
-            it does not yet.
+            it does not yet. The agent warns at its start of each such key that is set, and of keys for the other kind of agent.
 
             """.ReplaceLineEndings("\n")
         );

@@ -14,8 +14,11 @@ namespace Praetor.Agent.Tests.Configuration;
 /// </summary>
 internal static class ConfigText
 {
+    /// <summary>What the parts of the agent are given.</summary>
+    public static string OfSettings(AgentConfig config) => Show(config with { Warnings = [] });
+
     public static string Of(AgentConfig config) =>
-        Show(config with { Warnings = [] })
+        OfSettings(config)
         + string.Concat(
             AgentKeys
                 .Schema.Keys.Where(key => key.Standing != KeyStanding.Internal && config.Raw.Has(key))

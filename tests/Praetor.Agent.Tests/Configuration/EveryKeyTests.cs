@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Praetor.Agent.Configuration;
 using Praetor.Agent.Configuration.Keys;
+using Praetor.Agent.Configuration.Schema;
 using Xunit;
 
 namespace Praetor.Agent.Tests.Configuration;
@@ -64,6 +65,57 @@ public sealed class EveryKeyTests
         }
     }
 
+    /// <summary>
+    /// Bug: some eighty keys were accepted and ignored. Each key is set on a client and on a server. Unless the agent refuses it, it either warns
+    /// that the key has no effect, or the key is declared to have one on such an agent and changes the settings of one of the agent's parts.
+    /// </summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void No_key_is_ignored_in_silence(bool isServer)
+    {
+        var samples = Samples().Where(sample => sample.Path != "server").ToList();
+        // The keys that Consul's table lacks. Those of the audit log work only together: see AuditConfigTests.
+        samples.AddRange([
+            .. from key in AgentKeys.Schema.Keys
+            where key != NodeKeys.Server && !key.Path.StartsWith("audit.", StringComparison.Ordinal)
+            where !samples.Exists(sample => Covers(key, sample.Path))
+            select new KeySample(
+                key.Path,
+                key is ConfigKey<bool> ? "bool"
+                    : key.Collects ? "[]string"
+                    : "string",
+                ""
+            ),
+        ]);
+        string[] role = [$"-server={isServer}"];
+        Assert.All(
+            samples,
+            sample =>
+            {
+                if (Load("a.json", sample.Document(), role).Config is not { } config)
+                {
+                    return;
+                }
+
+                var key = AgentKeys.Schema.Keys.First(key => Covers(key, sample.Path));
+                var isObeyed =
+                    key is { Effect: KeyEffect.Yes, Standing: not KeyStanding.Internal }
+                    && key.Side != (isServer ? ConfigSide.Client : ConfigSide.Server);
+                var isWarnedOf = config.Warnings.Any(warning =>
+                    warning.Contains(key.Path, StringComparison.Ordinal)
+                    && (
+                        key.Standing == KeyStanding.Deprecated
+                        || warning.Contains("no effect", StringComparison.Ordinal)
+                    )
+                );
+                var without = Load("a.json", sample.Base(), role).Config!;
+                var isUsed = ConfigText.OfSettings(config) != ConfigText.OfSettings(without);
+                Assert.True(isWarnedOf || (isObeyed && (isUsed || IsDefaultOfRole(key.Path, isServer))), sample.Path);
+            }
+        );
+    }
+
     [Fact]
     public void No_key_is_declared_that_Consul_does_not_have()
     {
@@ -73,11 +125,7 @@ public sealed class EveryKeyTests
             AgentKeys.Schema.Keys,
             key =>
                 Assert.True(
-                    known.Exists(path =>
-                        path == key.Path
-                        || path.StartsWith(key.Path + ".", StringComparison.Ordinal)
-                        || path.StartsWith(key.Path + "[]", StringComparison.Ordinal)
-                    )
+                    known.Exists(path => Covers(key, path))
                         || key.Path.StartsWith("audit.", StringComparison.Ordinal)
                         || key.Path
                             is "cloud.node_id"
@@ -89,6 +137,19 @@ public sealed class EveryKeyTests
         );
     }
 
+    private static bool Covers(ConfigKey key, string path) =>
+        key
+            .Aliases.Prepend(key.Path)
+            .Any(name =>
+                path == name
+                || path.StartsWith(name + ".", StringComparison.Ordinal)
+                || path.StartsWith(name + "[]", StringComparison.Ordinal)
+            );
+
+    /// <summary>The samples of these keys are what one kind of agent does anyway.</summary>
+    private static bool IsDefaultOfRole(string path, bool isServer) =>
+        path == (isServer ? "skip_leave_on_interrupt" : "leave_on_terminate");
+
     /// <summary>What is said of keys that are known, and refused wherever they are set.</summary>
     private static string? RefusalOf(string path) =>
         path switch
@@ -96,6 +157,10 @@ public sealed class EveryKeyTests
             "segment" => "Network segments are not supported in this version of Consul",
             _ when path.StartsWith("segments[]", StringComparison.Ordinal) =>
                 "Network segments are not supported in this version of Consul",
+            "auto_encrypt.tls" =>
+                "auto_encrypt.tls does not work yet, and the agent would run without a certificate: set tls.defaults.cert_file and key_file instead",
+            "auto_config.enabled" =>
+                "auto_config.enabled does not work yet, and the agent would run without access control and encryption: set acl, encrypt and tls instead",
             "tls.grpc.verify_outgoing" => "verify_outgoing is not valid in the tls.grpc stanza",
             "tls.defaults.verify_server_hostname"
             or "tls.https.verify_server_hostname"
@@ -111,13 +176,13 @@ public sealed class EveryKeyTests
         path is "services[].proxy.expose.port" or "snapshot_agent" or "raft_protocol"
         || path.StartsWith("cloud.", StringComparison.Ordinal);
 
-    private static ConfigOutcome Load(string file, JsonObject document)
+    private static ConfigOutcome Load(string file, JsonObject document, params string[] flags)
     {
         document["data_dir"] ??= "/d";
         var text = file.EndsWith(".json", StringComparison.Ordinal)
             ? JsonSerializer.Serialize(document)
             : HclText.Of(document);
-        return new ScriptedMachine().With(file, text).Load("-config-file", file);
+        return new ScriptedMachine().With(file, text).Load(["-config-file", file, .. flags]);
     }
 
     private static List<KeySample> Samples()

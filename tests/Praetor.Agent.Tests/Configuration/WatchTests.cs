@@ -94,10 +94,6 @@ public sealed class WatchTests
         "Cannot specify service and state"
     )]
     [InlineData("""{"args": ["x"], "handler": "y", "type": "nodes"}""", "Only one of args and handler are allowed")]
-    [InlineData(
-        """{"args": ["x"], "type": "connect_roots"}""",
-        "the type connect_roots needs the service mesh, which does not work yet"
-    )]
     [InlineData("""{"args": ["x"], "type": "agent_service"}""", "Must specify a single service_id to watch")]
     [InlineData("""{"type": "nodes", "handler_type": "x"}""", "Handler type 'x' not recognized")]
     [InlineData(
@@ -112,7 +108,7 @@ public sealed class WatchTests
         """{"type": "nodes", "handler_type": "http", "http_handler_config": {"path": "http://h", "timeout": "x"}}""",
         "Failed to parse 'http_handler_config': time: invalid duration \"x\""
     )]
-    public void A_watch_that_cannot_run_is_refused(string watch, string error)
+    public void An_invalid_watch_is_refused(string watch, string error)
     {
         var outcome = new ScriptedMachine()
             .With("a.json", $$"""{"data_dir": "/d", "watches": [{{watch}}]}""")
@@ -132,5 +128,36 @@ public sealed class WatchTests
             .Load("-config-file", "a.json");
 
         Assert.Equal("watches need an HTTP or HTTPS listener of the agent", outcome.ErrorText);
+    }
+
+    /// <summary>Bug: the agent did not start with these, and Consul does.</summary>
+    [Theory]
+    [InlineData("""type = "connect_roots", args = ["x"]""", "the type connect_roots needs the service mesh")]
+    [InlineData(
+        """type = "nodes", handler_type = "http", http_handler_config { path = "localhost:8008/x" }""",
+        "http_handler_config.path"
+    )]
+    [InlineData(
+        """type = "nodes", handler_type = "http", http_handler_config { path = "10.0.0.1:8008/x" }""",
+        "http_handler_config.path"
+    )]
+    [InlineData(
+        """type = "nodes", handler_type = "http", http_handler_config { path = "/x" }""",
+        "http_handler_config.path"
+    )]
+    [InlineData(
+        """type = "nodes", handler_type = "http", http_handler_config { path = "http://h", method = "P T" }""",
+        "http_handler_config.method"
+    )]
+    public void A_watch_that_cannot_call_its_handler_is_left_out_with_a_warning(string watch, string reason)
+    {
+        var config = ScriptedMachine.Accept("a.hcl", $"watches = [{{ {watch} }}]");
+
+        Assert.Empty(config.Watches);
+        Assert.StartsWith(
+            $"watches[0] has no effect: {reason}",
+            Assert.Single(config.Warnings),
+            StringComparison.Ordinal
+        );
     }
 }

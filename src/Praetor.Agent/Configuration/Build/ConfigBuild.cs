@@ -23,10 +23,10 @@ internal static class ConfigBuild
     )
     {
         CheckEachKey(raw, problems);
-        warnings.AddRange(EnterpriseWarnings(raw));
 
         var read = new ConfigReader(raw, devMode, new AddressTemplates(network));
         var node = Node(read, network);
+        warnings.AddRange(IgnoredKeys.Warnings(raw, node.Server));
         var ports = PortsConfig.Read(read);
         ports = ports with { GrpcTls = read.IsSet(PortsKeys.GrpcTls) || !node.Server ? ports.GrpcTls : 8503 };
         var watchProblems = new List<ConfigProblem>();
@@ -59,7 +59,7 @@ internal static class ConfigBuild
             Internal = InternalConfig.Read(read),
             Services = [.. raw.Get(DefinitionKeys.Services).Select(ServiceConversion.ToDefinition)],
             CheckDefinitions = [.. raw.Get(DefinitionKeys.Checks).Select(CheckConversion.ToDefinition)],
-            Watches = WatchConversion.ToDefinitions(raw.Get(DefinitionKeys.Watches), watchProblems),
+            Watches = WatchConversion.ToDefinitions(raw.Get(DefinitionKeys.Watches), watchProblems, warnings),
             BootstrapEntries = BootstrapEntries.Read(raw.Get(ConnectKeys.BootstrapEntries), entryProblems, warnings),
             Warnings = warnings,
             Raw = raw,
@@ -115,11 +115,6 @@ internal static class ConfigBuild
 
     private static Func<ConfigProblem, bool> IsNew(List<ConfigProblem> problems) =>
         problem => !problems.Exists(known => known.Text.Contains(problem.Text, StringComparison.Ordinal));
-
-    private static IEnumerable<string> EnterpriseWarnings(RawConfig raw) =>
-        AgentKeys
-            .Schema.Keys.Where(key => key.Standing == KeyStanding.Enterprise && raw.Has(key))
-            .Select(key => $"\"{key.Path}\" is a Consul Enterprise configuration and will have no effect");
 
     private static NodeConfig Node(ConfigReader read, INetworkFacts network)
     {

@@ -33,6 +33,21 @@ internal static class ConfigWarnings
             yield return "using enable-script-checks without ACLs and without allow_write_http_from is DANGEROUS, use enable-local-script-checks instead, see https://www.hashicorp.com/blog/protecting-consul-from-rce-risk-in-specific-configurations/";
         }
 
+        if (config.Acl is { Enabled: false, Settings.DefaultPolicy: "deny" })
+        {
+            yield return "acl.default_policy = \"deny\" has no effect without acl.enabled: every request is allowed";
+        }
+
+        if (config.DevMode && config.Node.DataDirectory.Length > 0)
+        {
+            yield return "data_dir has no effect on where the state is kept: with -dev it is in memory";
+        }
+
+        if (config.Node.Server && config.Performance is { UsesStreams: true, ServesStreams: false })
+        {
+            yield return "use_streaming_backend = true requires rpc.enable_streaming on servers to work properly";
+        }
+
         if (config.Ports.Https > 0 && !config.Tls.Https.HasCertificate)
         {
             yield return "ports.https: no client can connect, because tls.https.cert_file and tls.https.key_file are not set";

@@ -9,29 +9,48 @@ namespace Praetor.Agent.Configuration.Definitions;
 /// <summary>Reads the <c>watches</c> of files.</summary>
 internal static class WatchConversion
 {
-    /// <summary>The definitions of all watches. Invalid ones are left out and added to the problems.</summary>
+    /// <summary>The definitions of all watches. Invalid ones are left out and added to the problems, those that cannot run to the warnings.</summary>
     public static IReadOnlyList<WatchDefinition> ToDefinitions(
         IReadOnlyList<ObjectNode> watches,
-        List<ConfigProblem> problems
+        List<ConfigProblem> problems,
+        List<string> warnings
     )
     {
         var definitions = new List<WatchDefinition>();
         for (var at = 0; at < watches.Count; at++)
         {
             var parameters = new WatchParameters(UntypedValue.Map(watches[at]));
-            if (ToDefinition(parameters) is { } definition)
+            var name = string.Create(CultureInfo.InvariantCulture, $"watches[{at}]");
+            if (ToDefinition(parameters) is not { } definition)
             {
-                definitions.Add(definition);
+                problems.Add(new($"{name}: {parameters.Fault}", "watches"));
+            }
+            else if (ObstacleOf(definition) is { } obstacle)
+            {
+                warnings.Add($"{name} has no effect: {obstacle}");
             }
             else
             {
-                var text = string.Create(CultureInfo.InvariantCulture, $"watches[{at}]: {parameters.Fault}");
-                problems.Add(new(text, "watches"));
+                definitions.Add(definition);
             }
         }
 
         return definitions;
     }
+
+    /// <summary>Why a watch that Consul starts with can never call its handler; null if it can.</summary>
+    private static string? ObstacleOf(WatchDefinition watch) =>
+        watch switch
+        {
+            { Query.Type: "connect_roots" or "connect_leaf" } =>
+                $"the type {watch.Query.Type} needs the service mesh, which does not work yet",
+            { Webhook: null } => null,
+            { Webhook.Url: not { IsAbsoluteUri: true, Scheme: "http" or "https" } } =>
+                "http_handler_config.path is no URL that begins with http:// or https://",
+            { Webhook.Method: var method } when !method.All(char.IsAsciiLetter) =>
+                $"http_handler_config.method is no HTTP method: {method}",
+            _ => null,
+        };
 
     private static WatchDefinition? ToDefinition(WatchParameters parameters)
     {
@@ -48,14 +67,9 @@ internal static class WatchConversion
         }
 
         var query = WatchQuery.Read(parameters);
-        switch (query)
+        if (query is { Type: "agent_service", ServiceId: "" })
         {
-            case { Type: "connect_roots" or "connect_leaf" }:
-                parameters.Refuse($"the type {query.Type} needs the service mesh, which does not work yet");
-                break;
-            case { Type: "agent_service", ServiceId: "" }:
-                parameters.Refuse("Must specify a single service_id to watch");
-                break;
+            parameters.Refuse("Must specify a single service_id to watch");
         }
 
         return query is null || parameters.Fault is not null
@@ -105,15 +119,10 @@ internal static class WatchConversion
     private static WatchWebhook? Webhook(WatchParameters settings)
     {
         var (path, method, timeout) = (settings.Text("path"), settings.Text("method"), settings.Text("timeout"));
-        if (!Uri.TryCreate(path, UriKind.Absolute, out var url) || url.Scheme is not ("http" or "https"))
+        if (path.Length == 0 || !Uri.TryCreate(path, UriKind.RelativeOrAbsolute, out var url))
         {
-            settings.Refuse(path.Length == 0 ? "Requires 'path' to be set" : $"'path' is no HTTP URL: {path}");
+            settings.Refuse(path.Length == 0 ? "Requires 'path' to be set" : $"'path' is no URL: {path}");
             return null;
-        }
-
-        if (!method.All(char.IsAsciiLetter))
-        {
-            settings.Refuse($"'method' is no HTTP method: {method}");
         }
 
         var webhook = new WatchWebhook { Url = url };

@@ -70,6 +70,7 @@ internal static class AclKeys
             false,
             "Replicate tokens from the primary datacenter."
         )
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<string> InitialManagement = Keys.Text(
@@ -115,6 +116,7 @@ internal static class AclKeys
         )
         .Secret()
         .Reloads(ReloadPart.Tokens)
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<string> ConfigFileRegistration = Keys.Text(

@@ -131,6 +131,7 @@ internal static class AddressKeys
         )
         .Flag("serf-wan-bind")
         .Template()
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> SerfLanAllowed = Keys.List(
@@ -145,6 +146,7 @@ internal static class AddressKeys
             "Networks that members of other datacenters may come from; all when empty."
         )
         .Flag("serf-wan-allowed-cidrs")
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyDictionary<string, string>> Tagged = Keys.Map(

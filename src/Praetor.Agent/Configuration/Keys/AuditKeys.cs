@@ -20,6 +20,7 @@ internal static class AuditKeys
             false,
             "Also for each call that a server receives on its port."
         )
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<ObjectNode>> Sinks = Keys.OpaqueList(

@@ -13,6 +13,7 @@ internal static class AutopilotKeys
             true,
             "Whether the leader removes servers that failed."
         )
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> LastContactThreshold = Keys.Duration(
@@ -20,6 +21,7 @@ internal static class AutopilotKeys
             "200ms",
             "A server whose last contact with the leader is longer ago is unhealthy."
         )
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<int> MaxTrailingLogs = Keys.Integer(
@@ -27,6 +29,7 @@ internal static class AutopilotKeys
             250,
             "A server that is further behind the leader than this many log entries is unhealthy."
         )
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<ulong> MinQuorum = Keys.Unsigned(
@@ -34,6 +37,7 @@ internal static class AutopilotKeys
             0,
             "How many voting servers the leader leaves when it removes dead ones."
         )
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> ServerStabilizationTime = Keys.Duration(
@@ -41,6 +45,7 @@ internal static class AutopilotKeys
             "10s",
             "How long a new server must be healthy before it votes."
         )
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<bool> DisableUpgradeMigration = Keys.Bool(

@@ -52,6 +52,7 @@ internal static class ConnectKeys
             "Configuration entries to make where they are missing."
         )
         .Reloads(ReloadPart.ConfigEntries)
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<bool> EnableCentralServiceConfig = Keys.Bool(

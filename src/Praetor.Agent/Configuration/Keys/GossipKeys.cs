@@ -59,6 +59,7 @@ internal static class GossipKeys
             3,
             "How many members get the broadcasts of an interval."
         )
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> WanInterval = Keys.Duration(
@@ -67,6 +68,7 @@ internal static class GossipKeys
             "Pause between rounds."
         )
         .InDev("100ms")
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> WanProbeInterval = Keys.Duration(
@@ -75,6 +77,7 @@ internal static class GossipKeys
             "Pause between probes."
         )
         .InDev("100ms")
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> WanProbeTimeout = Keys.Duration(
@@ -83,6 +86,7 @@ internal static class GossipKeys
             "How long a probe may take."
         )
         .InDev("100ms")
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<int> WanSuspicionMultiplier = Keys.Integer(
@@ -91,6 +95,7 @@ internal static class GossipKeys
             "Factor on the time a member stays suspected."
         )
         .InDev(3)
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<int> WanRetransmitMultiplier = Keys.Integer(
@@ -98,6 +103,7 @@ internal static class GossipKeys
             4,
             "Factor on how often a message is repeated."
         )
+        .ServerOnly()
         .HasEffect();
 
     /// <summary>All keys declared here.</summary>

@@ -86,6 +86,7 @@ internal static class JoinKeys
             "0s",
             "How long a failed server of another datacenter is remembered; 0 for 72h."
         )
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<bool> RejoinAfterLeave = Keys.Bool(

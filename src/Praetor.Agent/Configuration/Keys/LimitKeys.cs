@@ -28,6 +28,7 @@ internal static class LimitKeys
             "5s",
             "How long a connection to the server port may take for its first byte and for a TLS handshake."
         )
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> RpcClientTimeout = Keys.Duration(
@@ -44,6 +45,7 @@ internal static class LimitKeys
             "Most RPC connections from one address."
         )
         .Reloads(ReloadPart.RpcLimits)
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<double> RpcRate = Keys.Fraction(
@@ -52,6 +54,7 @@ internal static class LimitKeys
             "RPCs a second that a client agent sends to servers; -1 for no limit."
         )
         .Reloads(ReloadPart.RpcLimits)
+        .ClientOnly()
         .HasEffect();
 
     public static readonly ConfigKey<int> RpcMaxBurst = Keys.Integer(
@@ -60,6 +63,7 @@ internal static class LimitKeys
             "How many RPCs a client agent may send in a burst."
         )
         .Reloads(ReloadPart.RpcLimits)
+        .ClientOnly()
         .HasEffect();
 
     public static readonly ConfigKey<string> RequestMode = Keys.Text(
@@ -68,6 +72,7 @@ internal static class LimitKeys
             "Whether the rates below count: disabled, permissive or enforcing."
         )
         .Reloads(ReloadPart.RequestLimits)
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<double> RequestReadRate = Keys.Fraction(
@@ -76,6 +81,7 @@ internal static class LimitKeys
             "Reads a second that a server takes; -1 for no limit."
         )
         .Reloads(ReloadPart.RequestLimits)
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<double> RequestWriteRate = Keys.Fraction(
@@ -84,6 +90,7 @@ internal static class LimitKeys
             "Writes a second that a server takes; -1 for no limit."
         )
         .Reloads(ReloadPart.RequestLimits)
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<ulong> KvMaxValueSize = Keys.Unsigned(
@@ -128,6 +135,7 @@ internal static class LimitKeys
             "0s",
             "Least TTL of a session; 0 for 10s."
         )
+        .ServerOnly()
         .HasEffect();
 
     /// <summary>All keys declared here.</summary>

@@ -15,6 +15,7 @@ internal static class PerformanceKeys
         )
         .InDev(1)
         .Reloads(ReloadPart.Raft)
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> LeaveDrainTime = Keys.Duration(
@@ -22,6 +23,7 @@ internal static class PerformanceKeys
             "5s",
             "How long a server that has left still answers, while clients find the others."
         )
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> RpcHoldTimeout = Keys.Duration(

@@ -60,6 +60,7 @@ internal static class PortsKeys
             "Port of gossip between datacenters, UDP and TCP; -1 turns it off."
         )
         .Flag("serf-wan-port")
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<int> Server = Keys.Integer(
@@ -68,6 +69,7 @@ internal static class PortsKeys
             "Port of the server RPC and of Raft."
         )
         .Flag("server-port")
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<int> ProxyMin = Keys.Integer(

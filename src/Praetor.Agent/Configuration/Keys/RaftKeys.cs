@@ -21,6 +21,7 @@ internal static class RaftKeys
             "Entries between snapshots."
         )
         .Reloads(ReloadPart.Raft)
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> SnapshotInterval = Keys.Duration(
@@ -29,6 +30,7 @@ internal static class RaftKeys
             "How often to see whether a snapshot is due."
         )
         .Reloads(ReloadPart.Raft)
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<int> TrailingLogs = Keys.Integer(
@@ -37,6 +39,7 @@ internal static class RaftKeys
             "Entries kept before a snapshot."
         )
         .Reloads(ReloadPart.Raft)
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<string> LogStoreBackend = Keys.Text(
@@ -50,6 +53,7 @@ internal static class RaftKeys
             false,
             "Keep no committed entries in memory: a follower that lags is served from the disk."
         )
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<bool> VerificationEnabled = Keys.Bool(
@@ -57,6 +61,7 @@ internal static class RaftKeys
             false,
             "Compare checksums of the log between servers."
         )
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> VerificationInterval = Keys.Duration(
@@ -64,6 +69,7 @@ internal static class RaftKeys
             "0s",
             "Pause between comparisons, from a second to a day. Zero means a minute."
         )
+        .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<bool> NoFreelistSync = Keys.Bool(
@@ -77,6 +83,7 @@ internal static class RaftKeys
             16,
             "Size of a segment of the log. A start reads one segment at a time into memory."
         )
+        .ServerOnly()
         .HasEffect();
 
     /// <summary>All keys declared here.</summary>

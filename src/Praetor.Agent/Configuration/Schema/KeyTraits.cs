@@ -6,10 +6,10 @@ internal enum ConfigSide
     /// <summary>Every agent.</summary>
     Both,
 
-    /// <summary>Servers; clients ignore it.</summary>
+    /// <summary>Servers; a client warns that it has no effect.</summary>
     Server,
 
-    /// <summary>Clients; most of these are refused on servers.</summary>
+    /// <summary>Clients; a server refuses it, or warns that it has no effect.</summary>
     Client,
 }
 
@@ -22,7 +22,7 @@ internal enum KeyStanding
     /// <summary>Accepted with a warning: it belongs to Consul Enterprise.</summary>
     Enterprise,
 
-    /// <summary>Accepted and always overridden, as Consul does.</summary>
+    /// <summary>Accepted with a warning, and always overridden, as Consul does.</summary>
     Internal,
 
     /// <summary>Accepted with a warning: another key takes the value.</summary>
@@ -32,7 +32,7 @@ internal enum KeyStanding
 /// <summary>Whether setting a key changes what the agent does.</summary>
 internal enum KeyEffect
 {
-    /// <summary>Not yet; docs/compatibility.md lists these keys.</summary>
+    /// <summary>Not yet, which holds for every key that declares nothing else. The agent warns; docs/compatibility.md lists these keys.</summary>
     Missing,
 
     /// <summary>It does what it does in Consul.</summary>
