@@ -22,7 +22,7 @@ public static class AgentConfigLoader
         }
 
         var problems = new List<ConfigProblem>();
-        var warnings = new List<string>();
+        var warnings = new List<string>(input.Warnings);
         var raw = new RawConfig();
         raw.Merge(input.Lists, AgentKeys.Schema);
         var sources = new SourceReader(files, input.Format, problems, warnings);

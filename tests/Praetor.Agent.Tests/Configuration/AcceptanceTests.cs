@@ -25,6 +25,15 @@ public sealed class AcceptanceTests
     [InlineData("-dev -grpc-port=-1 -grpc-tls-port=-1")]
     [InlineData("-dev -data-dir=/d", "data_dir has no effect on where the state is kept: with -dev it is in memory")]
     [InlineData("-data-dir=/d -retry-join-wan=a", "retry_join_wan has no effect when not running in server mode")]
+    [InlineData(
+        "-dev -read-replica -segment=",
+        "\"segment\" is a Consul Enterprise configuration and will have no effect"
+    )]
+    [InlineData(
+        "-dev -join=a -non-voting-server",
+        "The flag '-join' is deprecated. Use '-retry-join' instead.",
+        "The flag '-non-voting-server' is deprecated. Use '-read-replica' instead."
+    )]
     public void Flags_are_accepted_with_these_warnings(string line, params string[] warnings)
     {
         var outcome = new ScriptedMachine().Load(line.Split(' '));
@@ -42,7 +51,7 @@ public sealed class AcceptanceTests
     [InlineData(
         "a.json",
         """{"acl_enforce_version_8": true}""",
-        "The 'acl_enforce_version_8' field is deprecated and will be ignored."
+        "config key \"acl_enforce_version_8\" is deprecated and should be removed"
     )]
     [InlineData(
         "a.hcl",
@@ -79,6 +88,7 @@ public sealed class AcceptanceTests
         "verify_incoming = true",
         "The 'verify_incoming' field is deprecated. Use the 'tls.defaults.verify_incoming' field instead."
     )]
+    [InlineData("a.hcl", "non_voting_server = false")]
     public void Files_are_accepted_with_these_warnings(string path, string text, params string[] warnings)
     {
         var outcome = new ScriptedMachine().With(path, text).Load("-config-file", path, "-data-dir=/d");
@@ -128,5 +138,37 @@ public sealed class AcceptanceTests
             """.ReplaceLineEndings("\n"),
             new ScriptedMachine().With("/d/mdb/data.mdb", "").Load("-data-dir=/d").ErrorText
         );
+    }
+
+    /// <summary>Bug: these were accepted, and Consul refuses them.</summary>
+    [Theory]
+    [InlineData("primary_datacenter = \"west coast\"", "primary_datacenter")]
+    [InlineData("client_addr = \"unix:///run/a\", ports { dns = -1 }", "client_addr")]
+    [InlineData("ui_config { metrics_provider = \"my/graphs\" }", "ui_config.metrics_provider")]
+    [InlineData("ui_config { metrics_proxy { path_allowlist = [\"a/b\"] } }", "ui_config.metrics_proxy.path_allowlist")]
+    [InlineData(
+        "ui_config { metrics_proxy { path_allowlist = [\"/a?b=5\"] } }",
+        "ui_config.metrics_proxy.path_allowlist"
+    )]
+    [InlineData(
+        "ui_config { dashboard_url_templates { \"a b\" = \"https://x/\" } }",
+        "ui_config.dashboard_url_templates"
+    )]
+    [InlineData(
+        "ui_config { dashboard_url_templates { service = \"ftp://x/\" } }",
+        "ui_config.dashboard_url_templates"
+    )]
+    public void An_invalid_value_is_refused_under_its_key(string text, string key) =>
+        Assert.Equal(key, Assert.Single(new ScriptedMachine().Load("-data-dir=/d", "-hcl", text).Problems).Key);
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("internal_rpc { verify_server_hostname = false }", false)]
+    public void Names_of_servers_are_verified_as_the_defaults_say_unless_RPC_says_otherwise(string rpc, bool verifies)
+    {
+        var tls = ScriptedMachine.Accept("a.hcl", $"tls {{ defaults {{ verify_server_hostname = true }}\n{rpc} }}").Tls;
+
+        Assert.Equal((verifies, verifies), (tls.Rpc.VerifiesServerName, tls.Rpc.VerifiesOutgoing));
+        Assert.False(tls.Https.VerifiesOutgoing);
     }
 }

@@ -156,12 +156,33 @@ public sealed class DefinitionTests
     )]
     [InlineData(
         """{"service": {"name": "w", "connect": {"sidecar_service": {"id": "x"}}}}""",
-        "service \"w\": A SidecarService cannot specify an ID as this is managed by the agent"
+        "service \"w\": sidecar_service can't specify an ID"
     )]
+    [InlineData("""{"check": {"ttl": "1h"}}""", "a check needs an id or a name")]
     public void What_is_wrong_is_named(string text, string error)
     {
         var outcome = new ScriptedMachine().With("a.json", text).Load("-config-file=a.json", "-data-dir=/d");
 
         Assert.Equal(error, outcome.ErrorText);
+    }
+
+    /// <summary>Bug: refused, though Consul's documentation has such checks.</summary>
+    [Fact]
+    public void A_check_with_an_ID_needs_no_name() =>
+        Assert.Equal(
+            "c",
+            Assert.Single(ScriptedMachine.Accept("a.hcl", """check { id = "c", ttl = "1h" }""").CheckDefinitions).ID
+        );
+
+    [Theory]
+    [InlineData("Passing", "passing", 0)]
+    [InlineData("up", "", 1)]
+    public void Any_text_is_accepted_as_the_status_of_a_check(string written, string status, int warnings)
+    {
+        var check = $$"""check { id = "c", ttl = "1h", status = "{{written}}" }""";
+        var config = ScriptedMachine.Accept("a.hcl", $$"""{{check}}, service { name = "web", {{check}} }""");
+
+        Assert.Equal((status, status), (config.CheckDefinitions[0].Type.Status, config.Services[0].Checks![0].Status));
+        Assert.Equal(warnings, config.Warnings.Count);
     }
 }

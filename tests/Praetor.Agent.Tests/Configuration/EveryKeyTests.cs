@@ -47,7 +47,7 @@ public sealed class EveryKeyTests
             case ["ignored"]:
                 Assert.Equal(
                     2,
-                    warnings.Count(warning => warning.Contains("will be ignored", StringComparison.Ordinal))
+                    warnings.Count(warning => warning.Contains("is deprecated and", StringComparison.Ordinal))
                 );
                 break;
             case ["deprecated", var replacement]:
@@ -162,10 +162,8 @@ public sealed class EveryKeyTests
             "auto_config.enabled" =>
                 "auto_config.enabled does not work yet, and the agent would run without access control and encryption: set acl, encrypt and tls instead",
             "tls.grpc.verify_outgoing" => "verify_outgoing is not valid in the tls.grpc stanza",
-            "tls.defaults.verify_server_hostname"
-            or "tls.https.verify_server_hostname"
-            or "tls.grpc.verify_server_hostname" =>
-                "verify_server_hostname is only valid in the tls.internal_rpc stanza",
+            "tls.https.verify_server_hostname" or "tls.grpc.verify_server_hostname" =>
+                "verify_server_hostname is only valid in the tls.defaults or tls.internal_rpc stanza",
             "tls.defaults.use_auto_cert" or "tls.internal_rpc.use_auto_cert" or "tls.https.use_auto_cert" =>
                 "use_auto_cert is only valid in the tls.grpc stanza",
             _ => null,

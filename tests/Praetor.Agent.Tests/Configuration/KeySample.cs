@@ -49,6 +49,8 @@ internal sealed record KeySample(string Path, string Type, string Note)
         ["ui_content_path"] = "\"/x/\"",
         ["ui_config.metrics_proxy.base_url"] = "\"http://x\"",
         ["ui_config.metrics_provider_options_json"] = "\"{}\"",
+        ["ui_config.metrics_proxy.path_allowlist"] = """["/x"]""",
+        ["ui_config.dashboard_url_templates"] = """{"service": "https://x/{{Service.Name}}"}""",
         ["checks[].status"] = "\"passing\"",
         ["checks[].failures_before_warning"] = "0",
     };

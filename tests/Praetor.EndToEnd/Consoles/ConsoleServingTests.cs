@@ -14,7 +14,9 @@ public sealed partial class ConsoleServingTests
     {
         await using var agent = new AgentProcess(static _ =>
             JsonNode
-                .Parse("""{"ui_config":{"enabled":true,"content_path":"/a/b","metrics_provider":"\"><i>"}}""")!
+                .Parse(
+                    """{"ui_config":{"enabled":true,"content_path":"/a/b","dashboard_url_templates":{"service":"http://h/\"><i>"}}}"""
+                )!
                 .AsObject()
         );
         await agent.StartAsync();

@@ -31,6 +31,10 @@ internal sealed class AddressBuild(
         {
             RefuseEmpty(AddressKeys.Client);
         }
+        else if (client.Any(IsSocket))
+        {
+            Refuse("client_addr cannot be a unix socket", AddressKeys.Client);
+        }
 
         var advertise = Advertised(bind);
         var advertiseWan =

@@ -81,6 +81,7 @@ internal static class ConfigBuild
         }
 
         warnings.AddRange(ConfigWarnings.All(config));
+        warnings.AddRange(DefinitionBuild.Warnings(config));
         return AfterBootstrap(config);
     }
 

@@ -49,6 +49,14 @@ internal static partial class ConfigChecks
             yield return problem;
         }
 
+        if (node.PrimaryDatacenter != node.Datacenter)
+        {
+            foreach (var problem in BasicName("primary_datacenter", node.PrimaryDatacenter))
+            {
+                yield return problem;
+            }
+        }
+
         if (node.DataDirectory.Length == 0 && !config.DevMode)
         {
             yield return new("data_dir cannot be empty", "data_dir");
@@ -194,7 +202,8 @@ internal static partial class ConfigChecks
         }
     }
 
-    private static IEnumerable<ConfigProblem> BasicName(string key, string value)
+    /// <summary>Refuses a name that is empty, or has other characters than that of a datacenter may have.</summary>
+    public static IEnumerable<ConfigProblem> BasicName(string key, string value)
     {
         if (value.Length == 0)
         {

@@ -43,7 +43,7 @@ internal static class TlsBuild
 
     private static TlsProtocolSettings Protocol(ConfigReader read, TlsStanza own)
     {
-        var verifiesName = read.Get(own.VerifyServerHostname);
+        var verifiesName = own == TlsKeys.Rpc && Value(static stanza => stanza.VerifyServerHostname);
         return new TlsProtocolSettings
         {
             AuthorityFile = Value(static stanza => stanza.AuthorityFile),

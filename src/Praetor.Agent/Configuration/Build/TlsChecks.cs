@@ -35,12 +35,12 @@ internal static class TlsChecks
             yield return new("verify_outgoing is not valid in the tls.grpc stanza", TlsKeys.Grpc.VerifyOutgoing.Path);
         }
 
-        foreach (var stanza in new[] { TlsKeys.Defaults, TlsKeys.Https, TlsKeys.Grpc })
+        foreach (var stanza in new[] { TlsKeys.Https, TlsKeys.Grpc })
         {
             if (raw.Has(stanza.VerifyServerHostname))
             {
                 yield return new(
-                    "verify_server_hostname is only valid in the tls.internal_rpc stanza",
+                    "verify_server_hostname is only valid in the tls.defaults or tls.internal_rpc stanza",
                     stanza.VerifyServerHostname.Path
                 );
             }

@@ -46,6 +46,48 @@ internal static partial class UiChecks
                 "ui_config.metrics_proxy.base_url"
             );
         }
+
+        foreach (var problem in Metrics(ui).Concat(Dashboards(ui)))
+        {
+            yield return problem;
+        }
+    }
+
+    private static IEnumerable<ConfigProblem> Metrics(UiConfig ui) =>
+        [
+            .. ui.MetricsProvider.Length == 0
+                ? []
+                : ConfigChecks.BasicName("ui_config.metrics_provider", ui.MetricsProvider),
+            .. from path in ui.MetricsProxyPaths
+            where !path.StartsWith('/') || path.AsSpan().ContainsAny('?', '#')
+            select new ConfigProblem(
+                $"ui_config.metrics_proxy.path_allowlist: path {GoQuote.Quote(path)} is not an absolute path",
+                "ui_config.metrics_proxy.path_allowlist"
+            ),
+        ];
+
+    private static IEnumerable<ConfigProblem> Dashboards(UiConfig ui)
+    {
+        const string Key = "ui_config.dashboard_url_templates";
+        foreach (var (name, template) in ui.DashboardUrlTemplates)
+        {
+            foreach (var problem in ConfigChecks.BasicName($"{Key} key names", name))
+            {
+                yield return problem with
+                {
+                    Key = Key,
+                };
+            }
+
+            // Only the scheme is looked at: a template is no URL before its placeholders are replaced.
+            if (template.Split(':')[0].ToLowerInvariant() is not ("http" or "https"))
+            {
+                yield return new(
+                    $"{Key} values must be a valid http or https URL. received: {GoQuote.Quote(template)}",
+                    Key
+                );
+            }
+        }
     }
 
     private static bool IsHttpUrl(string text) =>

@@ -1,5 +1,6 @@
 using Praetor.Agent.Configuration.Keys;
 using Praetor.Agent.Configuration.Schema;
+using Praetor.Model.Catalog;
 using Praetor.Model.Services;
 
 namespace Praetor.Agent.Configuration.Definitions;
@@ -29,7 +30,7 @@ internal static class CheckConversion
             CheckID = raw.Get(CheckDefinitionKeys.Id),
             Name = raw.Get(CheckDefinitionKeys.Name),
             Notes = raw.Get(CheckDefinitionKeys.Notes),
-            Status = raw.Get(CheckDefinitionKeys.Status),
+            Status = StatusOf(raw),
             ScriptArgs = raw.Has(CheckDefinitionKeys.Args) ? raw.Get(CheckDefinitionKeys.Args) : null,
             Http = raw.Get(CheckDefinitionKeys.Http),
             H2Ping = raw.Get(CheckDefinitionKeys.H2Ping),
@@ -62,6 +63,12 @@ internal static class CheckConversion
             OutputMaxSize = raw.Get(CheckDefinitionKeys.OutputMaxSize),
         };
     }
+
+    /// <summary>The status that a check begins with, however it is capitalized; empty if there is none, or no known one.</summary>
+    public static string StatusOf(RawConfig raw) =>
+        raw.Get(CheckDefinitionKeys.Status).ToLowerInvariant() is var status && HealthStatus.IsValid(status)
+            ? status
+            : "";
 
     private static SortedList<string, IReadOnlyList<string>?>? Header(RawConfig raw)
     {

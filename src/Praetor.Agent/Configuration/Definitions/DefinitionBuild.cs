@@ -1,6 +1,7 @@
 using System.Globalization;
 using Praetor.Agent.Configuration.Keys;
 using Praetor.Agent.Configuration.Schema;
+using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Services;
 
@@ -25,7 +26,7 @@ internal static class DefinitionBuild
         foreach (var service in raw.Get(DefinitionKeys.Services))
         {
             var name = service.Get(ServiceDefinitionKeys.Name);
-            foreach (var error in service.Get(ServiceDefinitionKeys.Checks).SelectMany(Durations))
+            foreach (var error in ChecksOf(service).SelectMany(Durations))
             {
                 yield return error;
             }
@@ -64,17 +65,14 @@ internal static class DefinitionBuild
     {
         foreach (var check in config.RawChecks.Select(CheckConversion.ToType))
         {
-            if (check.Name.Length == 0)
+            var name = check.Name.Length > 0 ? check.Name : check.CheckID;
+            if (name.Length == 0)
             {
-                yield return new("check name cannot be empty", "checks");
+                yield return new("a check needs an id or a name", "checks");
             }
             else if (CheckRules.Refuse(check) is { } error)
             {
-                yield return new($"check \"{check.Name}\": {error}", "checks");
-            }
-            else if (check.Status.Length > 0 && !HealthStatus.IsValid(check.Status))
-            {
-                yield return new($"check \"{check.Name}\": Bad check status", "checks");
+                yield return new($"check \"{name}\": {error}", "checks");
             }
         }
 
@@ -86,6 +84,18 @@ internal static class DefinitionBuild
             }
         }
     }
+
+    /// <summary>Consul starts with any text as the status of a check in a file.</summary>
+    public static IEnumerable<string> Warnings(AgentConfig config) =>
+        from check in config.RawChecks.Concat(config.Raw.Get(DefinitionKeys.Services).SelectMany(ChecksOf))
+        let status = check.Get(CheckDefinitionKeys.Status)
+        where status.Length > 0 && CheckConversion.StatusOf(check).Length == 0
+        select $"status = {GoQuote.Quote(status)} of a check has no effect: it is not passing, warning or critical, so the check begins as critical";
+
+    private static IEnumerable<RawConfig> ChecksOf(RawConfig service) =>
+        service
+            .Get(ServiceDefinitionKeys.Checks)
+            .Concat(service.Get(ServiceDefinitionKeys.Sidecar).Get(ServiceDefinitionKeys.Checks));
 
     private static IEnumerable<string> Refusals(ServiceDefinition service)
     {
@@ -100,17 +110,13 @@ internal static class DefinitionBuild
             {
                 yield return $"Failed to validate checks for service \"{service.Name}\": {error}";
             }
-            else if (check.Status.Length > 0 && !HealthStatus.IsValid(check.Status))
-            {
-                yield return $"Failed to validate checks for service \"{service.Name}\": Status for checks must 'passing', 'warning', 'critical'";
-            }
         }
 
         if (service.Connect?.SidecarService is { } sidecar)
         {
             if (sidecar.ID.Length > 0)
             {
-                yield return $"service \"{service.Name}\": A SidecarService cannot specify an ID as this is managed by the agent";
+                yield return $"service \"{service.Name}\": sidecar_service can't specify an ID";
             }
 
             if (sidecar.Connect?.SidecarService is not null)

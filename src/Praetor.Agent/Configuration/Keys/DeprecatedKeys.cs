@@ -40,8 +40,11 @@ internal static class DeprecatedKeys
         Truth("verify_incoming_rpc", TlsKeys.Rpc.VerifyIncoming),
         Truth("verify_outgoing", TlsKeys.Defaults.VerifyOutgoing),
         Truth("verify_server_hostname", TlsKeys.Rpc.VerifyServerHostname),
-        Ignored("tls_prefer_server_cipher_suites"),
-        Ignored("acl_enforce_version_8"),
+        Ignored(
+            "tls_prefer_server_cipher_suites",
+            "The 'tls_prefer_server_cipher_suites' field is deprecated and will be ignored."
+        ),
+        Ignored("acl_enforce_version_8", "config key \"acl_enforce_version_8\" is deprecated and should be removed"),
         List("start_join", JoinKeys.RetryJoin),
         List("start_join_wan", JoinKeys.RetryJoinWan),
         Truth("ui", UiKeys.Enabled),
@@ -68,11 +71,7 @@ internal static class DeprecatedKeys
                 continue;
             }
 
-            warnings.Add(
-                deprecation.Replacement is null
-                    ? $"The '{deprecation.Key.Path}' field is deprecated and will be ignored."
-                    : $"The '{deprecation.Key.Path}' field is deprecated. Use the '{deprecation.Replacement.Path}' field instead."
-            );
+            warnings.Add(deprecation.Warning);
             HandOver(raw, deprecation, value);
         }
 
@@ -122,12 +121,17 @@ internal static class DeprecatedKeys
     private static ConfigKey<T> LikeReplacement<T>(ConfigKey<T> key, ConfigKey replacement) =>
         replacement.Effect == KeyEffect.Yes ? key.Deprecated().HasEffect() : key.Deprecated();
 
-    private static Deprecation Ignored(string path) => new(Keys.Bool(path, false, "Has no effect.").Deprecated(), null);
+    private static Deprecation Ignored(string path, string warning) =>
+        new(Keys.Bool(path, false, "Has no effect.").Deprecated(), null) { Warning = warning };
 
     private static string Help(ConfigKey replacement) => $"The former name of {replacement.Path}.";
 
     private sealed record Deprecation(ConfigKey Key, ConfigKey? Replacement)
     {
+        /// <summary>Consul's text.</summary>
+        public string Warning { get; init; } =
+            $"The '{Key.Path}' field is deprecated. Use the '{Replacement?.Path}' field instead.";
+
         /// <summary>Another key that is turned on with it.</summary>
         public ConfigKey<bool>? TurnsOn { get; init; }
 

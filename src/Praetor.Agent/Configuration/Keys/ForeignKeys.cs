@@ -9,6 +9,7 @@ internal static class ForeignKeys
     private static readonly KeyGroup Keys = new();
 
     public static readonly ConfigKey<string> Segment = Keys.Text("segment", "", "Refused here: an Enterprise feature.")
+        .Flag("segment")
         .Enterprise();
 
     public static readonly ConfigKey<IReadOnlyList<ObjectNode>> Segments = Keys.OpaqueList(

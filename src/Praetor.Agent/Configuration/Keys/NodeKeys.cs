@@ -97,6 +97,8 @@ internal static class NodeKeys
             false,
             "Whether this server never votes, and only serves reads."
         )
+        .Flag("read-replica")
+        .Alias("non_voting_server")
         .ServerOnly()
         .HasEffect();
 

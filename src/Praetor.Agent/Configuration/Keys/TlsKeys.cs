@@ -7,7 +7,7 @@ internal static class TlsKeys
 {
     private static readonly KeyGroup Keys = new();
 
-    public static readonly TlsStanza Defaults = new(Keys, "tls.defaults", "every listener", hasEffect: true);
+    public static readonly TlsStanza Defaults = new(Keys, TlsStanza.DefaultsPath, "every listener", hasEffect: true);
 
     public static readonly TlsStanza Rpc = new(Keys, TlsStanza.RpcPath, "server RPC", hasEffect: true);
 

@@ -5,6 +5,7 @@ namespace Praetor.Agent.Configuration.Keys;
 /// <summary>The keys of one stanza under <c>tls</c>. All stanzas have the same ones; some are refused in some.</summary>
 internal sealed class TlsStanza
 {
+    public const string DefaultsPath = "tls.defaults";
     public const string RpcPath = "tls.internal_rpc";
 
     /// <param name="keys">Where they are declared.</param>
@@ -41,16 +42,25 @@ internal sealed class TlsStanza
         );
         VerifyOutgoing = Key(keys.Bool($"{path}.verify_outgoing", false, HelpOfVerifyOutgoing(path)));
         var hostname = $"{path}.verify_server_hostname";
-        VerifyServerHostname =
-            path == RpcPath
-                ? Key(
-                    keys.Bool(
-                        hostname,
-                        false,
-                        $"Expect servers to have certificates for their datacenter, for {purpose}."
-                    )
+        VerifyServerHostname = path switch
+        {
+            RpcPath => Key(
+                keys.Bool(hostname, false, $"Expect servers to have certificates for their datacenter, for {purpose}.")
+            ),
+            DefaultsPath => Key(
+                keys.Bool(
+                    hostname,
+                    false,
+                    $"The value of verify_server_hostname in {RpcPath}, where that does not set it."
                 )
-                : keys.Bool(hostname, false, $"Refused, as in Consul: the key is valid only in {RpcPath}.").Refused();
+            ),
+            _ => keys.Bool(
+                    hostname,
+                    false,
+                    $"Refused, as in Consul: the key is valid only in {DefaultsPath} and {RpcPath}."
+                )
+                .Refused(),
+        };
         UseAutoCertificate = keys.Bool(
             $"{path}.use_auto_cert",
             false,

@@ -12,6 +12,13 @@ namespace Praetor.Agent.Configuration.Sources;
 /// </summary>
 public sealed class AgentFlags
 {
+    private static readonly (string Name, ConfigKey Key)[] FormerNames =
+    [
+        ("join", JoinKeys.RetryJoin),
+        ("join-wan", JoinKeys.RetryJoinWan),
+        ("non-voting-server", NodeKeys.ReadReplica),
+    ];
+
     private readonly GoFlag<bool> _dev;
 
     // Both flags for paths take files and folders, and their order among each other counts.
@@ -52,8 +59,10 @@ public sealed class AgentFlags
             }
         }
 
-        Declare("join", JoinKeys.RetryJoin);
-        Declare("join-wan", JoinKeys.RetryJoinWan);
+        foreach (var (name, key) in FormerNames)
+        {
+            Declare(name, key);
+        }
     }
 
     /// <summary>The flags.</summary>
@@ -69,6 +78,12 @@ public sealed class AgentFlags
             Fragments = _fragments.Value,
             Lists = _lists,
             Scalars = _scalars,
+            Warnings =
+            [
+                .. from former in FormerNames
+                where Set.Flags.Any(flag => flag.IsSet && flag.Name == former.Name)
+                select $"The flag '-{former.Name}' is deprecated. Use '-{former.Key.FlagName}' instead.",
+            ],
         };
 
     private string? TakePath(string path)

@@ -26,6 +26,9 @@ public sealed record ConfigInput
     /// <summary>Flags with one value: they win over files.</summary>
     internal RawConfig Scalars { get; init; } = RawConfig.Empty;
 
+    /// <summary>One for each deprecated flag that is used.</summary>
+    internal IReadOnlyList<string> Warnings { get; init; } = [];
+
     /// <summary>Whether files can have this format; empty: the file's name decides.</summary>
     internal static bool IsKnownFormat(string format) => format is "" or "hcl" or "json";
 }
