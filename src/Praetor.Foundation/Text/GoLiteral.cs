@@ -3,7 +3,7 @@ using System.Text;
 namespace Praetor.Foundation.Text;
 
 /// <summary>Go's string literals: https://go.dev/ref/spec#String_literals. <see cref="GoQuote"/> writes them.</summary>
-internal static class GoLiteral
+public static class GoLiteral
 {
     private const string Letters = "abfnrtv\\\"";
     private const string Meanings = "\a\b\f\n\r\t\v\\\"";

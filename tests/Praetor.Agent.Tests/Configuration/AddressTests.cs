@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net;
 using Praetor.Agent.Configuration.Build;
 using Praetor.Foundation.Network;
@@ -43,6 +44,11 @@ public sealed class AddressTests
         "{{ GetAllInterfaces | include \"type\" \"ipv6\" | limit 1 | math \"address\" \"-2\" | attr \"address\" }}",
         "ffff:ffff:ffff:ffff:ffff:ffff:ffff:ffff"
     )]
+    [InlineData("""a {{- GetInterfaceIP `eth1` -}} :1{{/* note */}}""", "a192.168.3.4:1")]
+    [InlineData("""{{ attr "address" (GetAllInterfaces | include "name" "eth1") }}""", "192.168.3.4")]
+    [InlineData("""{{ . | exclude "name" "lo|eth[^\\d0]|0$" | attr "address" }}""", "192.168.3.4")]
+    [InlineData("""{{ or (GetInterfaceIP "bond0") (GetInterfaceIP "eth1") }}""", "192.168.3.4")]
+    [InlineData("""{{ GetPrivateIP | printf "127.0.0.%d %s" 9 }}""", "127.0.0.9 10.0.0.7")]
     [InlineData("plain", "plain")]
     public void Templates_find_what_they_describe(string template, string expected)
     {
@@ -58,6 +64,14 @@ public sealed class AddressTests
     [InlineData("{{ GetAllInterfaces | math \"address\" \"5\" }}")]
     [InlineData("{{ GetAllInterfaces | math \"mask\" \"33\" }}")]
     [InlineData("{{ GetAllInterfaces | include \"name\" \"(\" }}")]
+    [InlineData("""{{ GetAllInterfaces | exclude "flags" "bogus" }}""")]
+    [InlineData("""{{ GetAllInterfaces | exclude "rfc" "99" }}""")]
+    [InlineData("""{{ GetAllInterfaces | exclude "type" "IPv5" }}""")]
+    [InlineData("""{{ printf "%x" 9 }}""")]
+    [InlineData("""{{ if GetPrivateIP }}a{{ end }}""")]
+    [InlineData("""{{ "open }}""")]
+    [InlineData("{{ (GetPrivateIP }}")]
+    [InlineData("{{ GetPrivateIP) }}")]
     [InlineData("{{ | }}")]
     [InlineData("{{ }}")]
     public void What_is_no_template_is_refused(string template)
@@ -65,6 +79,46 @@ public sealed class AddressTests
         Assert.False(new AddressTemplates(Machine()).TryExpand(template, out _, out var error));
         Assert.StartsWith("unable to parse address template", error, StringComparison.Ordinal);
     }
+
+    /// <summary>Bug: only the interface of the default route was seen. The values are those of Consul 1.7.3 on such a machine.</summary>
+    [Theory]
+    [InlineData("", "GetPrivateInterfaces", "172.17.0.1 10.0.0.5 192.168.56.5 100.64.0.5 fd00::5")]
+    [InlineData("eth1", "GetPrivateInterfaces", "192.168.56.5 fd00::5 172.17.0.1 10.0.0.5 100.64.0.5")]
+    [InlineData("ext0", "GetPrivateIP", "172.17.0.1")]
+    [InlineData("eth1", "GetPrivateIPs", "172.17.0.1 10.0.0.5 192.168.56.5 100.64.0.5 fd00::5")]
+    [InlineData("eth0", "GetPublicIP", "8.8.4.5")]
+    [InlineData("eth1", "GetPublicInterfaces", "2a00::5 8.8.4.5")]
+    [InlineData("eth1", "GetDefaultInterfaces", "192.168.56.5 2a00::5 fd00::5 2001:db8::5")]
+    [InlineData("", "GetInterfaceIP `tail.*`", "100.64.0.5")]
+    [InlineData("", "GetInterfaceIP `ext0`", "8.8.4.5")]
+    [InlineData("", "GetInterfaceIP `lo`", "127.0.0.1")] // Consul finds none.
+    public void Sources_see_every_interface(string routed, string source, string expected)
+    {
+        const string Addresses =
+            "eth0=10.0.0.5/24 eth0=fe80::5/64 eth1=192.168.56.5/24 eth1=2a00::5/64 eth1=fd00::5/64 eth1=2001:db8::5/64 "
+            + "docker0=172.17.0.1/16 tailscale0=100.64.0.5/32 ext0=8.8.4.5/24 ext0=169.254.3.3/16";
+        var machine = new ScriptedMachine();
+        machine.Interfaces.RemoveAll(static one => !one.IsLoopback);
+        machine.Interfaces.AddRange(
+            from text in Addresses.Split(' ')
+            let parts = text.Split('=', '/')
+            let bits = int.Parse(parts[2], CultureInfo.InvariantCulture)
+            select new InterfaceAddress(parts[0], 2, IPAddress.Parse(parts[1]), bits, true, false, parts[0] == routed)
+        );
+
+        Assert.True(
+            new AddressTemplates(machine).TryExpand("{{ " + source + " }}", out var expanded, out var error),
+            error
+        );
+        Assert.Equal(expected, expanded);
+    }
+
+    [Fact]
+    public void An_optional_address_whose_template_finds_nothing_is_warned_of() =>
+        Assert.Equal(
+            ["advertise_addr = {{ GetPublicIP }} has no effect: the template finds no address on this machine"],
+            new ScriptedMachine().Load("-dev", "-advertise={{ GetPublicIP }}").Warnings
+        );
 
     [Fact]
     public void Templates_stand_in_address_keys()
@@ -109,7 +163,7 @@ public sealed class AddressTests
         );
     }
 
-    /// <summary>Bug: "bind_addr cannot be empty" was all that an operator read whose file sets it, on a machine without default route.</summary>
+    /// <summary>Bug: "bind_addr cannot be empty" was all that an operator read whose file sets it, on a machine without a private address.</summary>
     [Theory]
     [InlineData("bind_addr")]
     [InlineData("client_addr")]
@@ -119,7 +173,7 @@ public sealed class AddressTests
         machine.Interfaces.RemoveAll(static one => one.HasDefaultRoute);
 
         Assert.Equal(
-            $$$"""{{{key}}} cannot be empty: {{ GetPrivateIP }} finds no address on this machine (GetPrivateIP and GetPublicIP need a default route)""",
+            $$$"""{{{key}}} cannot be empty: {{ GetPrivateIP }} finds no address on this machine""",
             machine.Load("-config-file=a.json", "-data-dir=/d").ErrorText
         );
     }

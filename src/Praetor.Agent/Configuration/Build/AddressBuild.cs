@@ -230,7 +230,7 @@ internal sealed class AddressBuild(
     {
         var template = read.BeforeExpansion(key);
         var reason = template.Contains("{{", StringComparison.Ordinal)
-            ? $": {template} finds no address on this machine (GetPrivateIP and GetPublicIP need a default route)"
+            ? $": {template} finds no address on this machine"
             : "";
         Refuse($"{key.Path} cannot be empty{reason}", key);
     }

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Net;
-using System.Text.RegularExpressions;
 using Praetor.Foundation.Network;
+using Praetor.Foundation.Text;
 
 namespace Praetor.Agent.Configuration.Build;
 
@@ -29,10 +29,6 @@ internal static class AddressFilters
             _ => null,
         };
 
-    /// <summary>The order of sources: by kind of address, then by value.</summary>
-    public static IReadOnlyList<InterfaceAddress> Ordered(IReadOnlyList<InterfaceAddress> addresses) =>
-        [.. addresses.OrderBy(one => one.Address.IsIPv4() ? 0 : 1).ThenBy(Bits, StringComparer.Ordinal)];
-
     /// <summary>The list from a position on; a negative one counts from the end.</summary>
     private static IReadOnlyList<InterfaceAddress>? From(IReadOnlyList<InterfaceAddress> all, string position) =>
         int.TryParse(position, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var offset)
@@ -47,97 +43,66 @@ internal static class AddressFilters
         bool wanted
     ) => Matcher(by, value) is { } matches ? [.. all.Where(one => matches(one) == wanted)] : null;
 
-    private static Func<InterfaceAddress, bool>? Matcher(string by, string value)
-    {
-        switch (by)
+    /// <summary>The test of <c>include</c> and <c>exclude</c>; null if a selector or value is unknown, which must not look like "no match".</summary>
+    public static Func<InterfaceAddress, bool>? Matcher(string by, string value) =>
+        by.ToLowerInvariant() switch
         {
-            case "name" when Pattern(value) is { } name:
-                return one => name.IsMatch(one.Interface);
-            case "address" when Pattern(value) is { } address:
-                return one => address.IsMatch(one.Address.ToString());
-            case "type":
-                return one => IsOfType(one.Address, value);
-            case "flags" or "flag":
-                return one => value.Split('|').All(flag => HasFlag(one, flag.Trim()));
-            case "network" when Networks(value) is { } networks:
-                return one => networks.Exists(network => network.Contains(one.Address));
-            case "rfc" or "rfcs":
-                return one => value.Split('|').Any(rfc => IsInRfc(one.Address, rfc.Trim()));
-            case "size" when TryCount(value.TrimStart('/'), out var bits):
-                return one => one.PrefixLength == bits;
-            default:
-                return null;
-        }
+            "name" when GoPattern.TryRead(value, out var name, out _) => one => name.IsMatch(one.Interface),
+            "address" when GoPattern.TryRead(value, out var address, out _) => one =>
+                address.IsMatch(one.Address.ToString()),
+            "size" when TryCount(value.TrimStart('/'), out var bits) => one => one.PrefixLength == bits,
+            "flags" or "flag" when Each(value, OfFlag) is { } flags => one => flags.All(has => has(one)),
+            "type" when Each(value, OfType) is { } types => one => types.Any(isOf => isOf(one)),
+            "network" when Each(value, OfNetwork) is { } networks => one => networks.Any(isIn => isIn(one)),
+            "rfc" or "rfcs" when Each(value, OfRfc) is { } rfcs => one => rfcs.Any(isIn => isIn(one)),
+            _ => null,
+        };
+
+    /// <summary>The tests of the words between bars; null if one of them has none.</summary>
+    private static List<Func<InterfaceAddress, bool>>? Each(
+        string value,
+        Func<string, Func<InterfaceAddress, bool>?> testOf
+    )
+    {
+        var words = value.ToLowerInvariant().Split('|', StringSplitOptions.TrimEntries);
+        var tests = words.Select(testOf).OfType<Func<InterfaceAddress, bool>>().ToList();
+        return tests.Count == words.Length ? tests : null;
     }
 
-    private static List<IPNetwork>? Networks(string value)
-    {
-        var networks = new List<IPNetwork>();
-        foreach (var text in value.Split('|'))
-        {
-            if (!AddressText.TryParseNetwork(text.Trim(), out var network))
-            {
-                return null;
-            }
-
-            networks.Add(network);
-        }
-
-        return networks;
-    }
-
-    /// <summary>The expression without backtracking, as Go's are; null when it is none.</summary>
-    private static Regex? Pattern(string value)
-    {
-        try
-        {
-            return new Regex(value, RegexOptions.CultureInvariant | RegexOptions.NonBacktracking);
-        }
-        catch (Exception wrong) when (wrong is ArgumentException or NotSupportedException)
-        {
-            return null;
-        }
-    }
-
-    private static bool IsOfType(IPAddress address, string type) =>
-        type.Split('|')
-            .Any(one =>
-                one.Trim().ToUpperInvariant() switch
-                {
-                    "IP" => true,
-                    "IPV4" => address.IsIPv4(),
-                    "IPV6" => !address.IsIPv4(),
-                    _ => false,
-                }
-            );
-
-    private static bool HasFlag(InterfaceAddress one, string flag) =>
+    private static Func<InterfaceAddress, bool>? OfFlag(string flag) =>
         flag switch
         {
-            "up" => one.IsUp,
-            "loopback" => one.IsLoopback,
-            "forwardable" => !one.IsLoopback && !one.Address.IsIPv6LinkLocal && !IsLinkLocal(one.Address),
-            "global unicast" => !one.IsLoopback && !one.Address.IsIPv6LinkLocal && !one.Address.IsIPv6Multicast,
-            "link-local unicast" => one.Address.IsIPv6LinkLocal || IsLinkLocal(one.Address),
-            _ => false,
+            "up" => static one => one.IsUp,
+            "loopback" => static one => one.IsLoopback,
+            "forwardable" => static one => AddressBlocks.IsForwardable(one.Address),
+            "global unicast" => static one => !IPAddress.IsLoopback(one.Address) && !IsLinkLocal(one.Address),
+            "link-local unicast" => static one => IsLinkLocal(one.Address),
+            _ => null,
         };
 
-    private static bool IsInRfc(IPAddress address, string rfc) =>
-        rfc switch
+    private static Func<InterfaceAddress, bool>? OfType(string type) =>
+        type switch
         {
-            "1918" => address.IsIPv4() && address.IsPrivate(),
-            "4193" => !address.IsIPv4() && address.IsPrivate(),
-            "6598" => address.GetAddressBytes() is [100, >= 64 and <= 127, _, _],
-            "6890" => AddressSources.IsForwardableAndPrivate(address) || IPAddress.IsLoopback(address),
-            _ => false,
+            "ip" => static _ => true,
+            "ipv4" => static one => one.Address.IsIPv4(),
+            "ipv6" => static one => !one.Address.IsIPv4(),
+            "unix" => static _ => false,
+            _ => null,
         };
 
-    private static bool IsLinkLocal(IPAddress address) => address.GetAddressBytes() is [169, 254, _, _];
+    private static Func<InterfaceAddress, bool>? OfNetwork(string text) =>
+        AddressText.TryParseNetwork(text, out var network) ? one => network.Contains(one.Address) : null;
+
+    private static Func<InterfaceAddress, bool>? OfRfc(string number) =>
+        AddressBlocks.OfRfc(number) is { } blocks ? one => blocks.Any(block => block.Contains(one.Address)) : null;
+
+    private static bool IsLinkLocal(IPAddress address) =>
+        address.IsIPv6LinkLocal || address.GetAddressBytes() is [169, 254, _, _];
 
     private static IReadOnlyList<InterfaceAddress>? Sorted(IReadOnlyList<InterfaceAddress> all, string by)
     {
         IEnumerable<InterfaceAddress> sorted = all;
-        foreach (var key in by.Split(',').Reverse())
+        foreach (var key in by.ToLowerInvariant().Split(',').Reverse())
         {
             Func<InterfaceAddress, string>? value = key.Trim().TrimStart('+', '-') switch
             {
@@ -145,7 +110,7 @@ internal static class AddressFilters
                 "address" => Bits,
                 "type" => one => one.Address.IsIPv4() ? "0" : "1",
                 "size" => one => one.PrefixLength.ToString("D3", CultureInfo.InvariantCulture),
-                "private" => one => AddressSources.IsForwardableAndPrivate(one.Address) ? "0" : "1",
+                "private" => one => AddressBlocks.IsSpecial(one.Address) ? "0" : "1",
                 "default" => one => one.HasDefaultRoute ? "0" : "1",
                 _ => null,
             };
@@ -177,7 +142,7 @@ internal static class AddressFilters
     }
 
     private static string? Attribute(InterfaceAddress one, string name) =>
-        name switch
+        name.ToLowerInvariant() switch
         {
             "address" => one.Address.ToString(),
             "name" => one.Interface,

@@ -1,53 +1,52 @@
-using System.Net;
 using Praetor.Foundation.Network;
 
 namespace Praetor.Agent.Configuration.Build;
 
-/// <summary>Where an address template begins: the machine's addresses, or one of them as text.</summary>
+/// <summary>
+/// Where an address template begins: the machine's addresses, or one of them as text. Which addresses, and in what order, was observed
+/// with Consul 1.7.3 on a machine with seven interfaces.
+/// </summary>
 internal static class AddressSources
 {
-    /// <summary>The addresses or the text that the function returns; null if there is no such function.</summary>
+    /// <summary>The addresses or the text that the function returns; null if there is no such function, or its arguments are wrong.</summary>
     public static object? Find(string function, IReadOnlyList<string> arguments, INetworkFacts network)
     {
-        IReadOnlyList<InterfaceAddress> all = [.. network.Addresses()];
+        var all = network.Addresses();
         return (function, arguments) switch
         {
             ("GetAllInterfaces", []) => all,
-            ("GetDefaultInterfaces", []) => Default(all),
-            ("GetPrivateInterfaces", []) => Private(all),
-            ("GetPublicInterfaces", []) => Public(all),
-            ("GetPrivateIP", []) => First(Private(all)),
-            ("GetPrivateIPs", []) => Joined(Private(all)),
-            ("GetPublicIP", []) => First(Public(all)),
-            ("GetPublicIPs", []) => Joined(Public(all)),
-            ("GetInterfaceIP", [var name]) => First(Named(all, name)),
-            ("GetInterfaceIPs", [var name]) => Joined(Named(all, name)),
+            ("GetDefaultInterfaces", []) => all.Where(static one => one.HasDefaultRoute).ToList(),
+            ("GetPrivateInterfaces", []) => Preferred(all.Where(IsPrivate)),
+            ("GetPublicInterfaces", []) => Preferred(all.Where(IsPublic)),
+            ("GetPrivateIP", []) => Joined(Preferred(all.Where(IsPrivate)).Take(1)),
+            ("GetPublicIP", []) => Joined(Preferred(all.Where(IsPublic)).Take(1)),
+            ("GetPrivateIPs", []) => Joined(BySize(all.Where(IsPrivate))),
+            ("GetPublicIPs", []) => Joined(BySize(all.Where(IsPublic))),
+            ("GetInterfaceIP", [var name]) when AddressFilters.Matcher("name", name) is { } isNamed => Joined(
+                BySize(all.Where(one => isNamed(one) && !one.Address.IsIPv6LinkLocal))
+                    .OrderBy(static one => !AddressBlocks.IsForwardable(one.Address))
+                    .Take(1)
+            ),
+            ("GetInterfaceIPs", [var name]) when AddressFilters.Matcher("name", name) is { } isNamed => Joined(
+                BySize(all.Where(isNamed))
+            ),
             _ => null,
         };
     }
 
-    /// <summary>RFC 6890 as far as go-sockaddr goes with it: not for the Internet, and forwardable.</summary>
-    public static bool IsForwardableAndPrivate(IPAddress address) =>
-        address.IsPrivate() || address.GetAddressBytes() is [100, >= 64 and <= 127, _, _] or [198, 18 or 19, _, _];
+    private static bool IsPrivate(InterfaceAddress one) =>
+        AddressBlocks.IsForwardable(one.Address) && AddressBlocks.IsSpecial(one.Address);
 
-    private static IReadOnlyList<InterfaceAddress> Default(IReadOnlyList<InterfaceAddress> all) =>
-        AddressFilters.Ordered([.. all.Where(one => one.HasDefaultRoute && one.IsUp)]);
+    private static bool IsPublic(InterfaceAddress one) => !AddressBlocks.IsSpecial(one.Address);
 
-    private static IReadOnlyList<InterfaceAddress> Private(IReadOnlyList<InterfaceAddress> all) =>
-        [.. Default(all).Where(one => one.Address.IsIPv4() && IsForwardableAndPrivate(one.Address))];
+    /// <summary>The addresses of interfaces that are up; those of the interface with the default route first.</summary>
+    private static List<InterfaceAddress> Preferred(IEnumerable<InterfaceAddress> addresses) =>
+        [.. BySize(addresses).Where(static one => one.IsUp).OrderBy(static one => !one.HasDefaultRoute)];
 
-    private static IReadOnlyList<InterfaceAddress> Public(IReadOnlyList<InterfaceAddress> all) =>
-        [
-            .. Default(all)
-                .Where(one => !one.IsLoopback && !IsForwardableAndPrivate(one.Address) && !one.Address.IsIPv6LinkLocal),
-        ];
+    /// <summary>IPv4 before IPv6, and the larger network first.</summary>
+    private static IEnumerable<InterfaceAddress> BySize(IEnumerable<InterfaceAddress> addresses) =>
+        addresses.OrderBy(static one => !one.Address.IsIPv4()).ThenBy(static one => one.PrefixLength);
 
-    private static IReadOnlyList<InterfaceAddress> Named(IReadOnlyList<InterfaceAddress> all, string name) =>
-        AddressFilters.Ordered([.. all.Where(one => one.Interface == name && !one.Address.IsIPv6LinkLocal)]);
-
-    private static string First(IReadOnlyList<InterfaceAddress> addresses) =>
-        addresses.Count == 0 ? "" : addresses[0].Address.ToString();
-
-    private static string Joined(IReadOnlyList<InterfaceAddress> addresses) =>
-        string.Join(' ', addresses.Select(one => one.Address));
+    private static string Joined(IEnumerable<InterfaceAddress> addresses) =>
+        string.Join(' ', addresses.Select(static one => one.Address));
 }

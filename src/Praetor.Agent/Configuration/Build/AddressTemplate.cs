@@ -1,81 +1,139 @@
-using System.Buffers;
+using System.Text.RegularExpressions;
 using Praetor.Foundation.Network;
+using Praetor.Foundation.Text;
 
 namespace Praetor.Agent.Configuration.Build;
 
 /// <summary>
-/// One go-sockaddr expression: a source of addresses, then filters, divided by bars:
-/// https://pkg.go.dev/github.com/hashicorp/go-sockaddr/template.
+/// One go-sockaddr action: a pipeline of functions, each of which gets the value before it as its last argument:
+/// https://pkg.go.dev/github.com/hashicorp/go-sockaddr/template. A value is a text or a list of addresses; numbers are texts.
 /// </summary>
-internal static class AddressTemplate
+internal sealed partial class AddressTemplate
 {
-    private static readonly SearchValues<char> WordEnds = SearchValues.Create(" \t|\"`()");
+    // Of parentheses. Published templates have one level; the bound keeps the recursion off the end of the stack.
+    private const int DepthMax = 32;
 
-    /// <summary>Works the expression out to a text: an address, or several with a separator between.</summary>
-    public static bool TryEvaluate(string expression, INetworkFacts network, out string value, out string error)
+    private readonly Queue<string> _tokens;
+    private readonly INetworkFacts _network;
+
+    private AddressTemplate(string action, INetworkFacts network)
     {
-        value = "";
-        error = "";
-        object? current = null;
-        foreach (var stage in Stages(expression))
-        {
-            if (stage.Count == 0)
-            {
-                error = "missing value for command";
-                return false;
-            }
+        _tokens = new(Tokens().Matches(action).Select(static token => token.Value));
+        _network = network;
+    }
 
-            current = current is null
-                ? AddressSources.Find(stage[0], stage.GetRange(1, stage.Count - 1), network)
-                : AddressFilters.Apply(stage[0], stage.GetRange(1, stage.Count - 1), current);
-            if (current is null)
-            {
-                error = $"function \"{stage[0]}\" is not defined here or its arguments are wrong";
-                return false;
-            }
+    private bool IsAtOperand => _tokens.TryPeek(out var token) && token is not ("|" or ")");
+
+    /// <summary>Works the action out to a text: an address, or several with a separator between.</summary>
+    public static bool TryEvaluate(string action, INetworkFacts network, out string value, out string error)
+    {
+        (value, error) = ("", "");
+        if (action is ['/', '*', .., '*', '/'])
+        {
+            return true;
         }
 
-        value = current switch
+        try
         {
-            string text => text,
-            IReadOnlyList<InterfaceAddress> addresses => string.Join(' ', addresses.Select(one => one.Address)),
-            _ => "",
+            var template = new AddressTemplate(action, network);
+            value = TextOf(template.Pipeline(depth: 0));
+            return template._tokens.Count == 0 ? true : throw new FormatException("unexpected right paren");
+        }
+        catch (FormatException wrong)
+        {
+            error = wrong.Message;
+            return false;
+        }
+    }
+
+    private object Pipeline(int depth)
+    {
+        var value = Command(piped: [], depth);
+        while (Take("|"))
+        {
+            value = Command([value], depth);
+        }
+
+        return value;
+    }
+
+    private object Command(object[] piped, int depth)
+    {
+        if (!IsAtOperand)
+        {
+            throw new FormatException("missing value for command");
+        }
+
+        var function = char.IsAsciiLetter(_tokens.Peek()[0]) ? _tokens.Dequeue() : null;
+        if (function is "if" or "range" or "with")
+        {
+            throw new FormatException($"{function} is not supported yet: an address template is made of pipelines");
+        }
+
+        var arguments = new List<object>();
+        while (IsAtOperand)
+        {
+            arguments.Add(Operand(depth));
+        }
+
+        arguments.AddRange(piped);
+        return function is not null ? Call(function, arguments)
+            : arguments is [var only] ? only
+            : throw new FormatException("can't give argument to non-function");
+    }
+
+    private object Operand(int depth) =>
+        _tokens.Dequeue() switch
+        {
+            "(" when depth < DepthMax && Pipeline(depth + 1) is var inner && Take(")") => inner,
+            "." => Call("GetAllInterfaces", []),
+            ['"' or '`', _, ..] literal when GoLiteral.Read(literal) is { } text => text,
+            [>= '0' and <= '9' or '-' or '+', ..] number => number,
+            [var first, ..] function when char.IsAsciiLetter(first) => Call(function, []),
+            var other => throw new FormatException($"unexpected {GoQuote.Quote(other)}"),
         };
-        return true;
-    }
 
-    /// <summary>The words of each stage; words in quotes lose these.</summary>
-    private static List<List<string>> Stages(string expression)
+    private bool Take(string wanted) => _tokens.TryPeek(out var token) && token == wanted && _tokens.TryDequeue(out _);
+
+    private object Call(string function, List<object> arguments)
     {
-        var stages = new List<List<string>> { new() };
-        for (var at = 0; at < expression.Length; )
+        List<string> texts = [.. arguments.OfType<string>()];
+        var result = (function, arguments) switch
         {
-            var character = expression[at];
-            if (char.IsWhiteSpace(character) || character is '(' or ')')
-            {
-                at++;
-            }
-            else if (character == '|')
-            {
-                stages.Add([]);
-                at++;
-            }
-            else if (character is '"' or '`')
-            {
-                var end = expression.IndexOf(character, at + 1);
-                end = end < 0 ? expression.Length : end;
-                stages[^1].Add(expression[(at + 1)..end]);
-                at = Math.Min(end + 1, expression.Length);
-            }
-            else
-            {
-                var end = expression.AsSpan(at).IndexOfAny(WordEnds);
-                end = end < 0 ? expression.Length : at + end;
-                stages[^1].Add(expression[at..end]);
-                at = end;
-            }
-        }
-
-        return stages;
+            ("or", [.., var last]) => arguments.Find(static value => TextOf(value).Length > 0) ?? last,
+            _ when texts.Count == arguments.Count => function == "printf"
+                ? Formatted(texts)
+                : AddressSources.Find(function, texts, _network),
+            (_, [.., var addresses and not string]) when texts.Count == arguments.Count - 1 => AddressFilters.Apply(
+                function,
+                texts,
+                addresses
+            ),
+            _ => null,
+        };
+        return result
+            ?? throw new FormatException($"function \"{function}\" is not defined here or its arguments are wrong");
     }
+
+    /// <summary>Go's <c>printf</c> with the verbs s, d and v; null for other verbs, and for too few or too many arguments.</summary>
+    private static string? Formatted(List<string> arguments)
+    {
+        var pieces = arguments.FirstOrDefault("").Split('%');
+        return pieces.Length == arguments.Count && pieces.Skip(1).All(static piece => piece is ['s' or 'd' or 'v', ..])
+            ? string.Concat(pieces.Select((piece, at) => at == 0 ? piece : arguments[at] + piece[1..]))
+            : null;
+    }
+
+    private static string TextOf(object value) =>
+        value is IReadOnlyList<InterfaceAddress> addresses
+            ? string.Join(' ', addresses.Select(static one => one.Address))
+            : (string)value;
+
+    // A literal, a word, or any other single character.
+    [GeneratedRegex(
+        """
+            "(?:[^"\\]|\\.)*"|`[^`]*`|[^\s|()"`]+|\S
+            """
+    )]
+    private static partial Regex Tokens();
 }

@@ -80,6 +80,7 @@ internal static class ConfigBuild
             problems[at] = WithSource(problems[at], raw);
         }
 
+        warnings.AddRange(read.Warnings);
         warnings.AddRange(ConfigWarnings.All(config));
         warnings.AddRange(DefinitionBuild.Warnings(config));
         return AfterBootstrap(config);

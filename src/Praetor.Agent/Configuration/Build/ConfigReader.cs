@@ -11,6 +11,7 @@ internal sealed class ConfigReader
     private readonly RawConfig _raw;
     private readonly AddressTemplates? _templates;
     private readonly List<string> _errors = [];
+    private readonly List<string> _warnings = [];
 
     public ConfigReader(RawConfig raw, bool devMode, AddressTemplates? templates)
     {
@@ -26,6 +27,9 @@ internal sealed class ConfigReader
 
     /// <summary>What could not be built, in the order in which it was read.</summary>
     public IReadOnlyList<string> Errors => _errors;
+
+    /// <summary>One for each template that yields nothing, so that its key has its default.</summary>
+    public IEnumerable<string> Warnings => _warnings.Distinct(StringComparer.Ordinal);
 
     /// <summary>Whether a file or flag sets the key. Always false for keys whose value is ignored.</summary>
     public bool IsSet(ConfigKey key) => key.Standing != KeyStanding.Internal && _raw.Has(key);
@@ -72,6 +76,10 @@ internal sealed class ConfigReader
         if (!templates.TryExpand(text, out var expanded, out var error))
         {
             _errors.Add($"{path}: {error}");
+        }
+        else if (string.IsNullOrWhiteSpace(expanded) && expanded != text)
+        {
+            _warnings.Add($"{path} = {text} has no effect: the template finds no address on this machine");
         }
 
         return expanded;

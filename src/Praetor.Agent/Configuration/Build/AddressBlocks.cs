@@ -1,0 +1,45 @@
+using System.Net;
+
+namespace Praetor.Agent.Configuration.Build;
+
+/// <summary>The blocks of addresses that RFCs reserve, by which address templates tell private addresses from public ones.</summary>
+internal static class AddressBlocks
+{
+    // RFC 6890, section 2.2: the blocks whose packets no router forwards.
+    private static readonly IPNetwork[] Unforwardable = Networks(
+        "0.0.0.0/8 127.0.0.0/8 169.254.0.0/16 192.0.0.0/24 192.0.2.0/24 198.51.100.0/24 203.0.113.0/24 240.0.0.0/4 "
+            + "::/127 2001:10::/28 2001:db8::/32 fe80::/10"
+    );
+
+    private static readonly IPNetwork[] PrivateV4 = Networks("10.0.0.0/8 172.16.0.0/12 192.168.0.0/16");
+    private static readonly IPNetwork[] PrivateV6 = Networks("fc00::/7");
+    private static readonly IPNetwork[] Shared = Networks("100.64.0.0/10");
+
+    // RFC 6890, section 2.2: all blocks with a special purpose.
+    private static readonly IPNetwork[] Special =
+    [
+        .. Unforwardable,
+        .. PrivateV4,
+        .. PrivateV6,
+        .. Shared,
+        .. Networks("192.88.99.0/24 198.18.0.0/15 64:ff9b::/96 100::/64 2001::/23 2002::/16"),
+    ];
+
+    public static bool IsForwardable(IPAddress address) => !Unforwardable.Any(block => block.Contains(address));
+
+    public static bool IsSpecial(IPAddress address) => Special.Any(block => block.Contains(address));
+
+    /// <summary>The blocks of an RFC by its number; null if it is not known here.</summary>
+    public static IPNetwork[]? OfRfc(string number) =>
+        number switch
+        {
+            "1918" => PrivateV4,
+            "4193" => PrivateV6,
+            "6598" => Shared,
+            "6890" => Special,
+            _ => null,
+        };
+
+    private static IPNetwork[] Networks(string list) =>
+        [.. list.Split(' ').Select(static text => IPNetwork.Parse(text))];
+}
