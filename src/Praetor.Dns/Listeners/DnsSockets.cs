@@ -21,7 +21,7 @@ internal sealed class DnsSockets : IDisposable
 
     private readonly List<Socket> _udp = [];
 
-    private DnsSockets(AddressFamily family) => Tcp = new Socket(family, SocketType.Stream, ProtocolType.Tcp);
+    private DnsSockets(AddressFamily family) => Tcp = NewSocket(family, SocketType.Stream, ProtocolType.Tcp);
 
     public Socket Tcp { get; }
 
@@ -89,11 +89,17 @@ internal sealed class DnsSockets : IDisposable
 
     private Socket AddUdp()
     {
-        var socket = new Socket(Tcp.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
+        var socket = NewSocket(Tcp.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
         _udp.Add(socket);
         socket.ReceiveBufferSize = ReceiveBufferSize;
         return socket;
     }
+
+    /// <summary>One of IPv6 takes IPv4 too, if it is bound to <c>::</c>.</summary>
+    private static Socket NewSocket(AddressFamily family, SocketType type, ProtocolType protocol) =>
+        family == AddressFamily.InterNetworkV6
+            ? new(family, type, protocol) { DualMode = true }
+            : new(family, type, protocol);
 
     private static void SharePort(Socket socket) =>
         socket.SetRawSocketOption(SocketLevel, ReusePort, BitConverter.GetBytes(1));

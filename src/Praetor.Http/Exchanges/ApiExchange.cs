@@ -115,8 +115,13 @@ internal sealed partial class ApiExchange : IDisposable
     public long? BodyLength =>
         _features.Get<IHttpRequestBodyDetectionFeature>() is { CanHaveBody: false } ? 0 : RequestHeaders.ContentLength;
 
-    /// <summary>The client's address; null when it came through a unix socket.</summary>
-    public IPAddress? ClientAddress => _features.Get<IHttpConnectionFeature>()?.RemoteIpAddress;
+    /// <summary>The client's address, one of IPv4 also at a listener for both families; null when it came through a unix socket.</summary>
+    public IPAddress? ClientAddress =>
+        _features.Get<IHttpConnectionFeature>()?.RemoteIpAddress switch
+        {
+            { IsIPv4MappedToIPv6: true } mapped => mapped.MapToIPv4(),
+            var address => address,
+        };
 
     /// <summary>Begins the next request of the connection.</summary>
     public void Begin(IFeatureCollection features)

@@ -10,8 +10,6 @@ internal static class ClientSource
     {
         var forwarded = exchange.RequestHeaders["X-Forwarded-For"].ToString();
         var first = forwarded.Split(',', 2)[0].Trim();
-        return IPAddress.TryParse(first, out var named) ? named.ToString()
-            : exchange.ClientAddress is { IsIPv4MappedToIPv6: true } mapped ? mapped.MapToIPv4().ToString()
-            : exchange.ClientAddress?.ToString() ?? "";
+        return IPAddress.TryParse(first, out var named) ? named.ToString() : exchange.ClientAddress?.ToString() ?? "";
     }
 }

@@ -36,7 +36,6 @@ internal static class AccessRules
             return true;
         }
 
-        var address = client.IsIPv4MappedToIPv6 ? client.MapToIPv4() : client;
-        return settings.WritersFrom.Any(network => network.Contains(address));
+        return settings.WritersFrom.Any(network => network.Contains(client));
     }
 }

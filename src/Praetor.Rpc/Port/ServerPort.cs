@@ -46,6 +46,11 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     {
         try
         {
+            if (options.Address.Address.Equals(IPAddress.IPv6Any))
+            {
+                _socket.DualMode = true;
+            }
+
             _socket.Bind(options.Address);
             _socket.Listen(512);
         }
@@ -108,6 +113,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     private async Task ServeAsync(Socket socket, CancellationToken stopping)
     {
         var client = (socket.RemoteEndPoint as IPEndPoint)?.Address;
+        client = client is { IsIPv4MappedToIPv6: true } ? client.MapToIPv4() : client;
         if (client is null || !_connections.TryEnter(client, ConnectionsPerClientMax))
         {
             if (client is not null && _tooMany.IsDue(out var suppressed))

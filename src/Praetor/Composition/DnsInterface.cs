@@ -23,7 +23,13 @@ internal static class DnsInterface
         IMeterFactory meters
     ) =>
         new(
-            [.. config.Addresses.Dns.Select(address => address.EndPoint).OfType<IPEndPoint>()],
+            [
+                .. config
+                    .Addresses.Dns.Select(address => address.EndPoint)
+                    .OfType<IPEndPoint>()
+                    .Select(Wildcards.Widen)
+                    .Distinct(),
+            ],
             Settings(config, token),
             link,
             new DnsSeams

@@ -24,7 +24,7 @@ internal static partial class HttpInterface
         ILoggerFactory loggers
     ) =>
         HttpApi.Create(
-            [.. config.Addresses.Http.Select(EndPointOf)],
+            [.. config.Addresses.Http.Select(EndPointOf).Distinct()],
             SettingsOf(config, loggers) with
             {
                 Https = HttpsOf(config, certificates, loggers),
@@ -46,7 +46,7 @@ internal static partial class HttpInterface
         var refusals = new RateLimitedLog(TimeProvider.System, RefusalLogInterval);
         return new HttpsListeners
         {
-            Addresses = [.. config.Addresses.Https.Select(EndPointOf)],
+            Addresses = [.. config.Addresses.Https.Select(EndPointOf).Distinct()],
             Tls = refused => certificates.Current.Https.ServerOptions(protocols: null, refused),
             CertificateRequested = MissingCertificateAlert.Enable,
             Refused = (client, reason) =>
@@ -61,7 +61,7 @@ internal static partial class HttpInterface
     }
 
     private static EndPoint EndPointOf(ListenAddress address) =>
-        (EndPoint?)address.EndPoint ?? new UnixDomainSocketEndPoint(address.SocketPath!); // It has one of the two.
+        address.EndPoint is { } ip ? Wildcards.Widen(ip) : new UnixDomainSocketEndPoint(address.SocketPath!); // It has one of the two.
 
     private static ApiSettings SettingsOf(AgentConfig config, ILoggerFactory loggers) =>
         new()

@@ -30,7 +30,7 @@ internal sealed class NodePools(AgentConfig config, ILoggerFactory loggers, IMet
                 nodeId,
                 new PoolWorld
                 {
-                    Bind = address => SocketTransport.Bind(address, TimeProvider.System, descriptors),
+                    Bind = address => SocketTransport.Bind(Wildcards.Widen(address), TimeProvider.System, descriptors),
                     Names = new SystemResolver(),
                     Disk = disk,
                     Time = TimeProvider.System,

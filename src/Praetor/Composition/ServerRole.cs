@@ -124,7 +124,7 @@ internal sealed class ServerRole : IAgentRole
         _port = new ServerPort(
             new ServerPortOptions
             {
-                Address = new IPEndPoint(config.Addresses.Bind, config.Ports.Server),
+                Address = Wildcards.Widen(new IPEndPoint(config.Addresses.Bind, config.Ports.Server)),
                 LinkFor = client => calls with { Source = client.ToString() },
                 Raft = _server.ServeRaftAsync,
                 Snapshot = (connection, client, stopping) =>

@@ -1,0 +1,17 @@
+using System.Net;
+using System.Net.Sockets;
+
+namespace Praetor.Composition;
+
+/// <summary>
+/// Makes a listener on <c>0.0.0.0</c> take both families, as Go does: it binds <c>::</c> where the machine has IPv6. Every listener on
+/// <c>::</c> takes IPv4 too.
+/// </summary>
+internal static class Wildcards
+{
+    /// <summary>What to bind for a configured address.</summary>
+    public static IPEndPoint Widen(IPEndPoint address) =>
+        address.Address.Equals(IPAddress.Any) && Socket.OSSupportsIPv6
+            ? new IPEndPoint(IPAddress.IPv6Any, address.Port)
+            : address;
+}
