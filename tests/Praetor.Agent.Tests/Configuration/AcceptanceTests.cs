@@ -39,7 +39,7 @@ public sealed class AcceptanceTests
         var outcome = new ScriptedMachine().Load(line.Split(' '));
 
         Assert.Equal("", outcome.ErrorText);
-        Assert.Equal(warnings, outcome.Warnings);
+        Assert.Equal(warnings, outcome.Config!.Warnings);
     }
 
     [Theory]

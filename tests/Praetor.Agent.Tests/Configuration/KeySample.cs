@@ -64,6 +64,7 @@ internal sealed record KeySample(string Path, string Type, string Note)
         ["auto_encrypt.allow_tls"] = """{"server": true}""",
         ["bootstrap"] = """{"server": true}""",
         ["bootstrap_expect"] = """{"server": true}""",
+        ["raft_logstore.verification.interval"] = """{"raft_logstore": {"verification": {"enabled": true}}}""",
         ["locality.zone"] = """{"locality": {"region": "r"}}""",
         ["verify_incoming"] = """{"tls": {"grpc": {"verify_incoming": true}}}""",
         // These two are what they become in any case unless the node is the other kind.

@@ -23,10 +23,10 @@ internal static class ConfigBuild
     )
     {
         CheckEachKey(raw, problems);
+        warnings.AddRange(IgnoredKeys.Warnings(raw));
 
         var read = new ConfigReader(raw, devMode, new AddressTemplates(network));
         var node = Node(read, network);
-        warnings.AddRange(IgnoredKeys.Warnings(raw, node.Server));
         var ports = PortsConfig.Read(read);
         ports = ports with { GrpcTls = read.IsSet(PortsKeys.GrpcTls) || !node.Server ? ports.GrpcTls : 8503 };
         var watchProblems = new List<ConfigProblem>();
@@ -83,7 +83,16 @@ internal static class ConfigBuild
         warnings.AddRange(read.Warnings);
         warnings.AddRange(ConfigWarnings.All(config));
         warnings.AddRange(DefinitionBuild.Warnings(config));
-        return AfterBootstrap(config);
+        warnings.AddRange(IgnoredKeys.OfOtherRole([PerformanceKeys.RpcEnableStreaming], config));
+
+        // Only an agent warns of the other keys of the other role: validate does not see the flag -server. Consul's validate warns of the one above.
+        return AfterBootstrap(config) with
+        {
+            Warnings =
+            [
+                .. warnings.Union(IgnoredKeys.OfOtherRole(AgentKeys.Schema.Keys, config), StringComparer.Ordinal),
+            ],
+        };
     }
 
     /// <summary>All durations and the like that cannot be read, as the one text that Consul makes of them.</summary>

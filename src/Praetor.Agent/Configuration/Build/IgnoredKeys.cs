@@ -9,34 +9,35 @@ namespace Praetor.Agent.Configuration.Build;
 /// </summary>
 internal static class IgnoredKeys
 {
-    public static IEnumerable<string> Warnings(RawConfig raw, bool isServer)
-    {
-        foreach (var key in AgentKeys.Schema.Keys)
+    /// <summary>Of the keys that no agent obeys.</summary>
+    public static IEnumerable<string> Warnings(RawConfig raw) =>
+        from key in AgentKeys.Schema.Keys
+        where raw.Has(key)
+        let warning = key.Standing switch
         {
-            if (raw.Find(key) is { Value: var value } && WarningOf(key, value, isServer) is { } warning)
-            {
-                yield return warning;
-            }
-        }
-    }
-
-    private static string? WarningOf(ConfigKey key, object value, bool isServer)
-    {
-        var setting = value is true ? $"{key.Path} = true" : key.Path;
-        return key switch
-        {
-            { Standing: KeyStanding.Enterprise } =>
-                $"\"{key.Path}\" is a Consul Enterprise configuration and will have no effect",
-            { Standing: KeyStanding.Internal } => $"{setting} has no effect: as in Consul, the key cannot be set",
-            // It has a warning of its own, and its value is judged under the key that replaces it.
-            { Standing: KeyStanding.Deprecated } => null,
-            _ when AsksForNothing(key, value) => null,
-            { Effect: not KeyEffect.Yes } => $"{setting} has no effect in this version of Praetor",
-            { Side: ConfigSide.Server } when !isServer => $"{setting} has no effect when not running in server mode",
-            { Side: ConfigSide.Client } when isServer => $"{setting} has no effect when running in server mode",
+            KeyStanding.Enterprise => $"\"{key.Path}\" is a Consul Enterprise configuration and will have no effect",
+            KeyStanding.Internal => $"{key.Path} has no effect: as in Consul, the key cannot be set",
+            KeyStanding.Ordinary when key.Effect != KeyEffect.Yes && SettingOf(key, raw) is { } setting =>
+                $"{setting} has no effect in this version of Praetor",
+            // A deprecated key has a warning of its own, and its value is judged under the key that replaces it.
             _ => null,
-        };
-    }
+        }
+        where warning is not null
+        select warning;
+
+    /// <summary>Of those among some keys that only the other kind of agent obeys.</summary>
+    public static IEnumerable<string> OfOtherRole(IEnumerable<ConfigKey> keys, AgentConfig config) =>
+        from key in keys
+        where key.Effect == KeyEffect.Yes && key.Side == (config.Node.Server ? ConfigSide.Client : ConfigSide.Server)
+        let setting = SettingOf(key, config.Raw)
+        where setting is not null
+        select $"{setting} has no effect when {(config.Node.Server ? "" : "not ")}running in server mode";
+
+    /// <summary>How a warning names what is set; null if nothing is asked for.</summary>
+    private static string? SettingOf(ConfigKey key, RawConfig raw) =>
+        raw.Find(key) is not { Value: var value } || AsksForNothing(key, value) ? null
+        : value is true ? $"{key.Path} = true"
+        : key.Path;
 
     /// <summary>Whether the value turns off what is off by default. Generated files are full of such values, and the agent does what they say.</summary>
     private static bool AsksForNothing(ConfigKey key, object value) =>
