@@ -39,6 +39,9 @@ public sealed record CheckEntry
     /// </summary>
     public TimeSpan? OutputDue { get; init; }
 
+    /// <summary>Whether the check has had a result since the agent's start, or since its definition changed.</summary>
+    public bool HasResult { get; init; }
+
     /// <summary>Whether the catalog has the same.</summary>
     public bool IsInSync { get; init; }
 

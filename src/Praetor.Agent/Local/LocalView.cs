@@ -229,16 +229,20 @@ public sealed record LocalView
         TimeSpan? criticalSince = status == HealthStatus.Critical ? entry.CriticalSince ?? now : null;
         if (entry.Check.Status == status && entry.Check.Output == output)
         {
-            return entry.CriticalSince == criticalSince ? this : With(entry with { CriticalSince = criticalSince });
+            return entry.HasResult && entry.CriticalSince == criticalSince
+                ? this
+                : With(entry with { CriticalSince = criticalSince, HasResult = true });
         }
 
         var changed = entry with
         {
             Check = entry.Check with { Status = status, Output = output },
             CriticalSince = criticalSince,
+            HasResult = true,
         };
+        // The first result does not wait: a check that fails from its start keeps the status it was registered with, and its output says why.
         return With(
-            entry.Check.Status == status && outputDelay > TimeSpan.Zero
+            entry.HasResult && entry.Check.Status == status && outputDelay > TimeSpan.Zero
                 ? changed with
                 {
                     OutputDue = entry.OutputDue ?? now + outputDelay,

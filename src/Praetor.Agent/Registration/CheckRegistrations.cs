@@ -78,6 +78,8 @@ internal sealed class CheckRegistrations(
             Token = token,
             Source = source,
             Registration = ++_registrations,
+            HasResult =
+                previous is { HasResult: true, Type: { } before } && type is not null && type.SameContent(before),
             IsInSync = isInSync,
             // What is not in sync is written at once, with its output.
             OutputDue = isInSync ? previous?.OutputDue : null,

@@ -132,7 +132,9 @@ public sealed class AntiEntropyLoopTests
     public void A_change_of_output_alone_waits_and_a_change_of_status_does_not()
     {
         _simulation.Local.Change(static view =>
-            view.With(new CheckEntry { Check = AntiEntropySimulation.Check("c", "", HealthStatus.Passing) })
+            view.With(
+                new CheckEntry { Check = AntiEntropySimulation.Check("c", "", HealthStatus.Passing), HasResult = true }
+            )
         );
         _simulation.Run(
             async () =>

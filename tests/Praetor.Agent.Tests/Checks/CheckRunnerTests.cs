@@ -257,4 +257,21 @@ public sealed class CheckRunnerTests : IDisposable
         var check = _local.View.Check(id)!.Check;
         return (check.Status, check.Output);
     }
+
+    /// <summary>Bug: the output of a check that failed from its start reached the catalog after minutes.</summary>
+    [Fact]
+    public void The_first_result_is_sent_at_once_and_later_outputs_wait()
+    {
+        _runner.Configure(Settings with { UpdateInterval = TimeSpan.FromMinutes(5) });
+        Start("c", new CheckType { Ttl = GoDuration.FromSeconds(60) });
+
+        Assert.Equal((false, true), (StaysInSyncAfter("refused"), StaysInSyncAfter("refused again")));
+
+        bool StaysInSyncAfter(string output)
+        {
+            _local.Change(static view => view.MarkSynced(view.Checks["c"]));
+            _runner.TryReport("c", HealthStatus.Critical, output);
+            return _local.View.Checks["c"].IsInSync;
+        }
+    }
 }

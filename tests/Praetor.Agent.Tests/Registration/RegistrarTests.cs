@@ -108,6 +108,7 @@ public sealed class RegistrarTests
         {
             const string Web = """{"Name":"web","Check":{"TTL":"10m"}}""";
             await Register(registrar, Web);
+            await registrar.ReportAsync("service:web", HealthStatus.Critical, "first", CancellationToken.None);
             _world.Local.Change(view => view.MarkSynced(view.Check("service:web")!));
             _world.Local.Change(view =>
                 view.WithResult(
