@@ -124,7 +124,8 @@ public sealed class LocalAgent
                 SidecarPortMax = config.Ports.SidecarMax,
             },
             FlushAsync,
-            seams.Time
+            seams.Time,
+            seams.Loggers.CreateLogger<Registrar>()
         );
         _remoteExecutor = new RemoteExecutor(
             !config.Node.DisableRemoteExec,

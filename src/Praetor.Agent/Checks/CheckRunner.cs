@@ -122,9 +122,18 @@ internal sealed partial class CheckRunner
         return isTaken;
     }
 
-    /// <summary>Writes a result to the local state.</summary>
-    public void Publish(string id, long? registration, string status, string output, TimeSpan now) =>
-        _local.Change(ChangeOf(id, registration, status, output, now));
+    /// <summary>Writes a result to the local state, and logs it if it is the first or changes the status.</summary>
+    public void Publish(string id, long? registration, string status, string output, TimeSpan now)
+    {
+        var change = ChangeOf(id, registration, status, output, now);
+        CheckEntry? before = null;
+        var after = _local.Change(view =>
+        {
+            before = view.Check(id);
+            return change(view);
+        });
+        CheckLog.Write(_logger, before, after.Check(id), output);
+    }
 
     /// <summary>Runs checks until stopping, then waits for the probes under way.</summary>
     public async Task RunAsync(CancellationToken stopping)

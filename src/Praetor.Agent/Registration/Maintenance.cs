@@ -1,9 +1,10 @@
+using Microsoft.Extensions.Logging;
 using Praetor.Model.Catalog;
 
 namespace Praetor.Agent.Registration;
 
 /// <summary>The critical checks that represent the maintenance mode of a node or a service.</summary>
-public static class Maintenance
+public static partial class Maintenance
 {
     /// <summary>The node's check.</summary>
     public const string NodeCheckId = "_node_maintenance";
@@ -42,6 +43,50 @@ public static class Maintenance
             Type = "maintenance",
         };
 
+    /// <summary>Logs, in Consul's words, that the mode that a check represents has begun or ended.</summary>
+    internal static void Log(ILogger logger, HealthCheck check, bool isEnabled)
+    {
+        switch (check.CheckID == NodeCheckId, isEnabled)
+        {
+            case (true, true):
+                LogNodeEntered(logger, check.Notes);
+                break;
+            case (true, false):
+                LogNodeLeft(logger);
+                break;
+            case (false, true):
+                LogServiceEntered(logger, check.ServiceID, check.Notes);
+                break;
+            case (false, false):
+                LogServiceLeft(logger, check.ServiceID);
+                break;
+        }
+    }
+
     private static string DefaultReason(string what) =>
         $"Maintenance mode is enabled for this {what}, but no reason was provided. This is a default message.";
+
+    [LoggerMessage(
+        EventId = 11323,
+        Level = LogLevel.Information,
+        Message = "Node entered maintenance mode: reason=\"{Reason}\""
+    )]
+    private static partial void LogNodeEntered(ILogger logger, string reason);
+
+    [LoggerMessage(EventId = 11324, Level = LogLevel.Information, Message = "Node left maintenance mode")]
+    private static partial void LogNodeLeft(ILogger logger);
+
+    [LoggerMessage(
+        EventId = 11325,
+        Level = LogLevel.Information,
+        Message = "Service entered maintenance mode: service={Service} reason=\"{Reason}\""
+    )]
+    private static partial void LogServiceEntered(ILogger logger, string service, string reason);
+
+    [LoggerMessage(
+        EventId = 11326,
+        Level = LogLevel.Information,
+        Message = "Service left maintenance mode: service={Service}"
+    )]
+    private static partial void LogServiceLeft(ILogger logger, string service);
 }

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using Praetor.Agent.Checks;
 using Praetor.Agent.Local;
 using Praetor.Agent.Loops;
@@ -26,6 +27,7 @@ public sealed class Registrar
     private readonly ServiceRegistrations _services;
     private readonly CheckRegistrations _checks;
     private readonly DefinitionLoading _loading;
+    private readonly ILogger _logger;
 
     internal Registrar(
         LocalState local,
@@ -33,9 +35,11 @@ public sealed class Registrar
         DefinitionFiles? files,
         RegistrationSettings settings,
         Func<CancellationToken, ValueTask> flush,
-        TimeProvider time
+        TimeProvider time,
+        ILogger<Registrar> logger
     )
     {
+        _logger = logger;
         _local = local;
         _settings = settings;
         _flush = flush;
@@ -241,10 +245,12 @@ public sealed class Registrar
         {
             // A second reason does not replace the first, as in Consul.
             await _checks.AddAsync(_checks.EntryOf(check, null, token, EntrySource.Api, previous: null));
+            Maintenance.Log(_logger, check, isEnabled);
         }
         else if (!isEnabled && isThere)
         {
             _checks.Remove(check.CheckID);
+            Maintenance.Log(_logger, check, isEnabled);
         }
 
         return null;

@@ -50,6 +50,45 @@ public sealed class CheckRunnerTests : IDisposable
         });
     }
 
+    /// <summary>Bug: the output of a check that failed from its start reached the catalog after minutes.</summary>
+    [Fact]
+    public void The_first_result_is_sent_at_once_and_later_outputs_wait()
+    {
+        _runner.Configure(Settings with { UpdateInterval = TimeSpan.FromMinutes(5) });
+        Start("c", new CheckType { Ttl = GoDuration.FromSeconds(60) });
+
+        Assert.Equal((false, true), (StaysInSyncAfter("refused"), StaysInSyncAfter("refused again")));
+
+        bool StaysInSyncAfter(string output)
+        {
+            _local.Change(static view => view.MarkSynced(view.Checks["c"]));
+            _runner.TryReport("c", HealthStatus.Critical, output);
+            return _local.View.Checks["c"].IsInSync;
+        }
+    }
+
+    /// <summary>Bug: the log had the same line for a failure as for a recovery.</summary>
+    [Fact]
+    public void A_first_failure_and_each_change_of_status_are_logged_without_the_secrets_of_URLs()
+    {
+        Start("c", new CheckType { Ttl = GoDuration.FromSeconds(60) });
+        _runner.TryReport("c", HealthStatus.Critical, "HTTP GET http://me:secret@h/health?key=secret: 503\n");
+        _runner.TryReport("c", HealthStatus.Critical, "again");
+        _runner.TryReport("c", HealthStatus.Warning, "slow");
+        _runner.TryReport("c", HealthStatus.Passing, "ok");
+        _runner.TryReport("c", HealthStatus.Passing, "fine");
+        _runner.Publish("c", registration: 99, HealthStatus.Critical, "of another registration", _runner.Now);
+
+        Assert.Equal(
+            [
+                (LogLevel.Warning, "Check is now critical: check=c output=\"HTTP GET http://h/health 503\""),
+                (LogLevel.Warning, "Check is now warning: check=c output=\"slow\""),
+                (LogLevel.Information, "Check is now passing: check=c"),
+            ],
+            _log.Lines.Select(static line => (line.Level, line.Text))
+        );
+    }
+
     [Fact]
     public void A_probe_that_throws_makes_its_own_check_critical_and_stops_no_other()
     {
@@ -256,22 +295,5 @@ public sealed class CheckRunnerTests : IDisposable
     {
         var check = _local.View.Check(id)!.Check;
         return (check.Status, check.Output);
-    }
-
-    /// <summary>Bug: the output of a check that failed from its start reached the catalog after minutes.</summary>
-    [Fact]
-    public void The_first_result_is_sent_at_once_and_later_outputs_wait()
-    {
-        _runner.Configure(Settings with { UpdateInterval = TimeSpan.FromMinutes(5) });
-        Start("c", new CheckType { Ttl = GoDuration.FromSeconds(60) });
-
-        Assert.Equal((false, true), (StaysInSyncAfter("refused"), StaysInSyncAfter("refused again")));
-
-        bool StaysInSyncAfter(string output)
-        {
-            _local.Change(static view => view.MarkSynced(view.Checks["c"]));
-            _runner.TryReport("c", HealthStatus.Critical, output);
-            return _local.View.Checks["c"].IsInSync;
-        }
     }
 }

@@ -239,6 +239,28 @@ public sealed class RegistrarTests
         );
     }
 
+    [Fact]
+    public void The_begin_and_the_end_of_maintenance_are_logged_once() =>
+        _world.Live(async registrar =>
+        {
+            await Register(registrar, """{"Name":"web"}""");
+            foreach (var isEnabled in (bool[])[true, true, false, false])
+            {
+                await registrar.SetNodeMaintenanceAsync(isEnabled, "disk", "", CancellationToken.None);
+                await registrar.SetServiceMaintenanceAsync("web", isEnabled, "deploy", "", CancellationToken.None);
+            }
+
+            Assert.Equal(
+                [
+                    "Node entered maintenance mode: reason=\"disk\"",
+                    "Service entered maintenance mode: service=web reason=\"deploy\"",
+                    "Node left maintenance mode",
+                    "Service left maintenance mode: service=web",
+                ],
+                _world.Log.Lines.Select(static line => line.Text)
+            );
+        });
+
     private static async Task Register(Registrar registrar, string json, bool replaceChecks = false) =>
         Assert.Null(
             await registrar.RegisterServiceAsync(

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Agent.Checks;
 using Praetor.Agent.Local;
@@ -6,6 +7,7 @@ using Praetor.Agent.Registration;
 using Praetor.Agent.Tests.Checks;
 using Praetor.Foundation.Storage;
 using Praetor.Model.Services;
+using Praetor.TestKit.Logging;
 using Praetor.TestKit.Simulation;
 
 namespace Praetor.Agent.Tests.Registration;
@@ -47,9 +49,12 @@ internal sealed class RegistrarWorld
                 SidecarPortMax = 21001,
             },
             _ => new ValueTask(WaitAsync(CatalogTakes)),
-            _world
+            _world,
+            Log.CreateLogger<Registrar>()
         );
     }
+
+    public LogRecorder Log { get; } = new();
 
     public LocalState Local { get; } = new();
 

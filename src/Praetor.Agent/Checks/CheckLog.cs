@@ -1,0 +1,50 @@
+using System.Text.RegularExpressions;
+using Microsoft.Extensions.Logging;
+using Praetor.Agent.Local;
+using Praetor.Model.Catalog;
+
+namespace Praetor.Agent.Checks;
+
+/// <summary>Logs that a check fails and why, and that it passes again. The sentences are Consul's, which alerts match.</summary>
+internal static partial class CheckLog
+{
+    // Enough for an error of the network or a status line with the beginning of a body; the API has the whole output.
+    private const int ReasonBytesMax = 256;
+
+    /// <summary>Logs a result if it changed the status of a check, or if it is a first one that does not pass.</summary>
+    /// <param name="before">The check before the result; null if there is none.</param>
+    /// <param name="after">The check with the result, or without it if it was for an earlier registration.</param>
+    /// <param name="output">The output of the result.</param>
+    public static void Write(ILogger logger, CheckEntry? before, CheckEntry? after, string output)
+    {
+        if (before is null || after is not { HasResult: true, Check: var check })
+        {
+            return;
+        }
+
+        var isChange = before.Check.Status != check.Status;
+        if (check.Status != HealthStatus.Passing && (isChange || !before.HasResult))
+        {
+            var reason = CheckOutput.Shorten(SecretsOfUrls.Replace(output.Trim(), ""), ReasonBytesMax);
+            LogFails(logger, check.Status, check.CheckID, reason);
+        }
+        else if (isChange)
+        {
+            LogPasses(logger, check.CheckID);
+        }
+    }
+
+    // The user with its password, and the query: the output of an HTTP check repeats its URL.
+    [GeneratedRegex("""(?<=://)[^/\s@]*@|\?[^\s"=?]*=[^\s"]*""", RegexOptions.CultureInvariant)]
+    private static partial Regex SecretsOfUrls { get; }
+
+    [LoggerMessage(
+        EventId = 11321,
+        Level = LogLevel.Warning,
+        Message = "Check is now {Status}: check={Check} output=\"{Output}\""
+    )]
+    private static partial void LogFails(ILogger logger, string status, string check, string output);
+
+    [LoggerMessage(EventId = 11322, Level = LogLevel.Information, Message = "Check is now passing: check={Check}")]
+    private static partial void LogPasses(ILogger logger, string check);
+}
