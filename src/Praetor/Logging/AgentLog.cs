@@ -157,7 +157,11 @@ internal sealed class AgentLog : ILoggerProvider
         if (_failures.IsDue(out _))
         {
             var text = $"Log entries are missing in {missingIn}: error={reason}";
-            WriteToOutput(LogLine.Text(_time.GetUtcNow(), LogLevel.Error, "agent", text, error: null));
+            WriteToOutput(
+                _asJson
+                    ? LogLine.Json(_time.GetUtcNow(), LogLevel.Error, "agent", text, error: null, properties: null)
+                    : LogLine.Text(_time.GetUtcNow(), LogLevel.Error, "agent", text, error: null)
+            );
         }
     }
 

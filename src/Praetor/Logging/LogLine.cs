@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.Logging;
+using Praetor.Model.Json;
 
 namespace Praetor.Logging;
 
@@ -41,28 +42,27 @@ internal static class LogLine
         IReadOnlyList<KeyValuePair<string, object?>>? properties
     )
     {
+        var entry = new LogFields(message, properties ?? []);
         var buffer = new ArrayBufferWriter<byte>(256);
         using (var json = new Utf8JsonWriter(buffer))
         {
             json.WriteStartObject();
             json.WriteString("@level", Word(level));
-            json.WriteString("@message", message);
+            json.WriteString("@message", entry.Sentence);
             json.WriteString("@module", name);
             json.WriteString(
                 "@timestamp",
                 time.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.ffffff'Z'", CultureInfo.InvariantCulture)
             );
-            foreach (var (key, value) in properties ?? [])
-            {
-                if (key != "{OriginalFormat}")
-                {
-                    json.WriteString(JsonNamingPolicy.SnakeCaseLower.ConvertName(key), value?.ToString());
-                }
-            }
-
             if (error is not null)
             {
-                json.WriteString("error", error.ToString());
+                entry.Values["error"] = error.ToString();
+            }
+
+            foreach (var (key, value) in entry.Values)
+            {
+                json.WritePropertyName(key);
+                JsonWrite.Dynamic(json, value);
             }
 
             json.WriteEndObject();
