@@ -14,6 +14,7 @@ public sealed class LogFile : IDisposable
 
     private readonly LogFileSettings _settings;
     private readonly TimeProvider _time;
+    private readonly string _current;
     private readonly string _folder;
     private readonly string _stem;
     private readonly string _extension;
@@ -29,7 +30,9 @@ public sealed class LogFile : IDisposable
     {
         _settings = settings;
         _time = time;
-        var path = Path.GetFullPath(settings.Path.EndsWith('/') ? settings.Path + DefaultName : settings.Path);
+        var path = _current = Path.GetFullPath(
+            settings.Path.EndsWith('/') ? settings.Path + DefaultName : settings.Path
+        );
         _folder = Path.GetDirectoryName(path) ?? "/"; // Only the root has no folder.
         _stem = Path.GetFileNameWithoutExtension(path);
         _extension = Path.GetExtension(path) is { Length: > 0 } extension ? extension : settings.DefaultExtension;
@@ -46,8 +49,6 @@ public sealed class LogFile : IDisposable
             _age = (TimeSpan.Zero, time.GetTimestamp());
         }
     }
-
-    private string Current => Path.Combine(_folder, _stem + _extension);
 
     /// <summary>Appends text.</summary>
     /// <exception cref="IOException">The disk is full or fails, or the file cannot be replaced. The next write tries again.</exception>
@@ -94,7 +95,7 @@ public sealed class LogFile : IDisposable
                 options.UnixCreateMode = _settings.Mode;
             }
 
-            return new FileStream(Current, options);
+            return new FileStream(_current, options);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
@@ -107,7 +108,12 @@ public sealed class LogFile : IDisposable
     {
         try
         {
-            using var file = File.Open(Current, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+            using var file = File.Open(
+                _current,
+                FileMode.Open,
+                FileAccess.Read,
+                FileShare.ReadWrite | FileShare.Delete
+            );
             file.Seek(-1, SeekOrigin.End);
             return file.ReadByte() != '\n';
         }
@@ -122,7 +128,7 @@ public sealed class LogFile : IDisposable
     {
         // Another program may have deleted, renamed or truncated the file. .NET does not tell a file's inode, so size and time identify
         // the file. Opening it for each write would be simpler, but would lose the log when the process has no descriptor left.
-        var named = new FileInfo(Current);
+        var named = new FileInfo(_current);
         named = named.LinkTarget is null ? named : named.ResolveLinkTarget(returnFinalTarget: true) as FileInfo;
         if (
             named is not { Exists: true }
@@ -159,7 +165,7 @@ public sealed class LogFile : IDisposable
         var times = Directory.EnumerateFiles(_folder).Select(TimeOf).OfType<long>().Order().ToList();
         // Later than all others also after the clock was set back, or the newest file would be deleted first.
         times.Add(Math.Max((_time.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks * 100, times.LastOrDefault() + 1));
-        File.Move(Current, OldPath(times[^1]));
+        File.Move(_current, OldPath(times[^1]));
         Reopen();
         if (_settings.OldFilesMax != 0)
         {

@@ -6,7 +6,7 @@ public sealed record LogFileSettings
     /// <summary>The path. One that ends with a slash is a folder, in which the file is called <c>consul.log</c>.</summary>
     public required string Path { get; init; }
 
-    /// <summary>Added to a path without an extension.</summary>
+    /// <summary>The extension of replaced files, if the path has none.</summary>
     public string DefaultExtension { get; init; } = ".log";
 
     /// <summary>The key of the configuration that names the file, for errors.</summary>

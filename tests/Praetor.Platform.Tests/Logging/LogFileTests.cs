@@ -13,7 +13,7 @@ public sealed class LogFileTests : IDisposable
 
     [Theory]
     [InlineData("", "consul.log")]
-    [InlineData("agent", "agent.log")]
+    [InlineData("agent", "agent")]
     [InlineData("agent.txt", "agent.txt")]
     public void The_file_is_named_as_by_Consul(string name, string expected)
     {
@@ -21,6 +21,18 @@ public sealed class LogFileTests : IDisposable
         file.Write("a\n");
 
         Assert.Equal([expected], Names());
+    }
+
+    [Fact]
+    public void Only_replaced_files_get_an_extension_that_the_name_lacks()
+    {
+        using var file = Open("agent", sizeMax: 1, kept: 1);
+        file.Write("a\n");
+        file.Write("b\n");
+        file.Write("c\n");
+
+        Assert.Equal("c\n", Content("agent"));
+        Assert.Matches(@"^agent-\d{19}\.log$", Assert.Single(Names(), static name => name != "agent"));
     }
 
     [Fact]
