@@ -42,8 +42,9 @@ internal sealed class AgentMetricsEndpoints(ApiAgent api)
         }
         else
         {
+            // Not an error, as in Consul: client libraries raise one for any other status.
             exchange.Headers["X-Consul-Reason"] = PrometheusDisabled;
-            await exchange.AnswerTextAsync(StatusCodes.Status415UnsupportedMediaType, PrometheusDisabled);
+            await exchange.AnswerAsync(StatusCodes.Status200OK);
         }
     }
 

@@ -81,14 +81,14 @@ public sealed class AgentMetricsEndpointsTests
     }
 
     [Fact]
-    public async Task Prometheus_is_refused_without_a_retention_time()
+    public async Task Prometheus_gets_an_empty_answer_and_the_reason_without_a_retention_time()
     {
         await using var agent = await ScriptedAgent.StartAsync("", Unasked);
         using var answer = await agent.Client.GetAsync("/v1/agent/metrics?format=prometheus");
 
         const string Reason = "Prometheus is not enabled since its retention time is not positive";
-        Assert.Equal(HttpStatusCode.UnsupportedMediaType, answer.StatusCode);
-        Assert.Equal(Reason, await answer.Content.ReadAsStringAsync());
+        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        Assert.Equal("", await answer.Content.ReadAsStringAsync());
         Assert.Equal(Reason, Assert.Single(answer.Headers.GetValues("X-Consul-Reason")));
     }
 
