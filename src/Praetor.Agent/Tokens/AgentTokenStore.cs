@@ -8,7 +8,7 @@ namespace Praetor.Agent.Tokens;
 
 /// <summary>
 /// Decides the agent's tokens, from the configuration and from the API. A token that was set through the API wins over the configuration:
-/// with <c>acl.enable_token_persistence</c> for good, and otherwise until a restart or until a reload configures that token. From any thread.
+/// with <c>acl.enable_token_persistence</c> for good, and otherwise until a restart or a reload. From any thread.
 /// </summary>
 /// <param name="tokens">Where the other parts of the process read the tokens.</param>
 /// <param name="disk">Where tokens are persisted; null for nowhere.</param>
@@ -89,9 +89,9 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
 
     private void Configure(AgentTokenKind kind, string configured)
     {
-        if (disk is null && configured.Length > 0)
+        if (disk is null && _fromApi.Remove(kind) && tokens[kind] != configured)
         {
-            _fromApi.Remove(kind);
+            LogDropped(logger, kind);
         }
 
         var secret = _fromApi.GetValueOrDefault(kind) is { Length: > 0 } set ? set : configured;
@@ -128,4 +128,11 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
         Message = "The persisted tokens cannot be read, only those of the configuration are used: file={File}"
     )]
     private static partial void LogDamaged(ILogger logger, string file);
+
+    [LoggerMessage(
+        EventId = 11854,
+        Level = LogLevel.Warning,
+        Message = "The reload drops a token that was set through the API; acl.enable_token_persistence would keep it: token={Kind}"
+    )]
+    private static partial void LogDropped(ILogger logger, AgentTokenKind kind);
 }

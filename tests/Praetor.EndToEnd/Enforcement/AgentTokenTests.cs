@@ -87,17 +87,18 @@ public sealed class AgentTokenTests(GuardedEstate estate)
     }
 
     [Fact]
-    public async Task Without_persistence_a_reload_replaces_only_the_tokens_that_it_configures()
+    public async Task Without_persistence_a_reload_puts_the_tokens_of_the_configuration_back()
     {
         await using var agent = await StartAsync(persists: false);
         await SetAsync(agent, "agent_recovery", "from-api");
         await SetAsync(agent, "default", Management);
+        Assert.Equal(401, (await agent.SendAsync("", "POST /v1/acl/logout")).Status);
+        Assert.Equal(200, (await agent.SendAsync("", "GET /v1/agent/self")).Status);
 
         await agent.ManageAsync("PUT /v1/agent/reload");
 
         Assert.Equal(200, (await agent.SendAsync("from-file", "GET /v1/agent/self")).Status);
-        Assert.Equal(401, (await agent.SendAsync("", "POST /v1/acl/logout")).Status);
-        Assert.Equal(200, (await agent.SendAsync("", "GET /v1/agent/self")).Status);
+        Assert.Equal(403, (await agent.SendAsync("", "GET /v1/agent/self")).Status);
         Assert.False(File.Exists(Path.Combine(agent.DataFolder, "acl-tokens.json")));
     }
 
