@@ -197,6 +197,9 @@ public sealed record ServerSeams
 {
     public required IDisk Disk { get; init; }
 
+    /// <summary>Where an operator puts the file <c>acl-bootstrap-reset</c>; null for <see cref="Disk"/>.</summary>
+    public IDisk? OperatorFiles { get; init; }
+
     /// <summary>The LAN pool, whose members the leader registers in the catalog.</summary>
     public required GossipPool Lan { get; init; }
 

@@ -21,6 +21,7 @@ using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
 using Praetor.Platform.Loops;
 using Praetor.Platform.Network;
+using Praetor.Platform.Storage;
 using Praetor.Rpc.Grpc.Calls;
 using Praetor.Rpc.Grpc.Serving;
 using Praetor.Rpc.Pool;
@@ -86,6 +87,8 @@ internal sealed class ServerRole : IAgentRole
             new ServerSeams
             {
                 Disk = disk,
+                // With -dev the disk is memory. Consul then looks in data_dir if there is one, and else in the working directory.
+                OperatorFiles = config.DevMode ? new FileDisk(Path.Combine(".", config.Node.DataDirectory)) : null,
                 Lan = pools.Lan,
                 Wan = pools.Wan,
                 Time = PreciseClock.Instance,

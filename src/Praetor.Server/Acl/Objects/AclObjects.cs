@@ -19,9 +19,13 @@ internal sealed class AclObjects(Proposals proposals, StateStore store, ServerSe
 
     public void AddTo(AclMethodTable table, BlockingQuery queries, RaftNode raft)
     {
-        new BootstrapMethod(proposals, store, Writer, seams.Disk, seams.Loggers.CreateLogger<BootstrapMethod>()).AddTo(
-            table
-        );
+        new BootstrapMethod(
+            proposals,
+            store,
+            Writer,
+            seams.OperatorFiles ?? seams.Disk,
+            seams.Loggers.CreateLogger<BootstrapMethod>()
+        ).AddTo(table);
         new TokenListMethods(queries, settings, seams.Time).AddTo(table);
         new TokenWriteMethods(Writer, store, raft, seams.Time).AddTo(table);
         new PolicyMethods(proposals, queries, store, seams.Ids).AddTo(table);
