@@ -80,7 +80,7 @@ internal sealed record HttpCheckRequest(CheckType Check, string Method, Uri Url)
 
         foreach (var (name, values) in HeadersOf(Check).Where(header => IsSent(header.Key)))
         {
-            Add(message, name, values ?? []);
+            Add(message, name, GoHeader.Lines(name, values ?? []));
         }
 
         AddMissing(message, "User-Agent", UserAgent);

@@ -40,14 +40,15 @@ public sealed class HttpProbeTests
                 Header = new SortedList<string, IReadOnlyList<string>?>(StringComparer.Ordinal)
                 {
                     ["X-Probe"] = ["one", "zwölf"],
-                    ["User-Agent"] = ["mine"],
+                    ["User-Agent"] = ["mine", "not sent"],
                     ["Host"] = ["other.example"],
                 },
             }
         );
         Assert.StartsWith("POST /x HTTP/1.1\r\n", server.Request, StringComparison.Ordinal);
-        Assert.Contains("X-Probe: one, zwölf\r\n", server.Request, StringComparison.Ordinal);
+        Assert.Contains("X-Probe: one\r\nX-Probe: zwölf\r\n", server.Request, StringComparison.Ordinal);
         Assert.Contains("User-Agent: mine\r\n", server.Request, StringComparison.Ordinal);
+        Assert.DoesNotContain("not sent", server.Request, StringComparison.Ordinal);
         Assert.Contains("Host: other.example\r\n", server.Request, StringComparison.Ordinal);
         Assert.Contains("Accept: text/plain, text/*, */*\r\n", server.Request, StringComparison.Ordinal);
         Assert.Contains("Connection: close\r\n", server.Request, StringComparison.Ordinal);

@@ -33,11 +33,11 @@ internal static class ServiceDefinitions
             },
         };
 
-    /// <summary>The definition's <c>Checks</c> and then its <c>Check</c>.</summary>
+    /// <summary>The definition's <c>Check</c> and then its <c>Checks</c>: the order in which Consul numbers them.</summary>
     public static IReadOnlyList<CheckType> ChecksOf(ServiceDefinition definition) =>
         [
-            .. definition.Checks ?? [],
             .. definition.Check is { } only && !IsEmpty(only) ? [only] : Array.Empty<CheckType>(),
+            .. definition.Checks ?? [],
         ];
 
     /// <summary>The tagged addresses, with those for IPv4 or IPv6 added if the service has an IP address.</summary>

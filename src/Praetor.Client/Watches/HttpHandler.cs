@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net.Http.Headers;
+using Praetor.Foundation.Text;
 using Praetor.Model.Watches;
 
 namespace Praetor.Client.Watches;
@@ -53,9 +54,10 @@ public sealed class HttpHandler(WatchWebhook settings, HttpMessageInvoker networ
                 request.Content.Headers.Remove(name);
             }
 
-            if (!request.Headers.TryAddWithoutValidation(name, values))
+            var lines = GoHeader.Lines(name, values);
+            if (!request.Headers.TryAddWithoutValidation(name, lines))
             {
-                request.Content.Headers.TryAddWithoutValidation(name, values);
+                request.Content.Headers.TryAddWithoutValidation(name, lines);
             }
         }
 

@@ -38,6 +38,17 @@ public sealed class RegistrarTests
         });
 
     [Fact]
+    public void The_single_check_is_numbered_before_those_of_the_list() =>
+        _world.Live(async registrar =>
+        {
+            await Register(
+                registrar,
+                """{"Name":"web","Checks":[{"Name":"listed","TTL":"1s"}],"Check":{"Name":"single","TTL":"1s"}}"""
+            );
+            Assert.Equal(["single", "listed"], _world.Local.View.LiveChecks.Select(static it => it.Check.Name));
+        });
+
+    [Fact]
     public void Registering_again_keeps_how_the_checks_are_and_replaces_them_only_when_told() =>
         _world.Live(async registrar =>
         {
