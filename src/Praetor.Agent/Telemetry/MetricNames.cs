@@ -6,7 +6,7 @@ namespace Praetor.Agent.Telemetry;
 internal sealed class MetricNames
 {
     // One series for each method and caller: Consul reports it only where a rule of the configuration allows it.
-    private const string PerMethod = "rpc.server.call";
+    internal const string PerMethod = "rpc.server.call";
 
     // Consul reports these a second time, under the names of old versions: with another "consul." before them.
     private const string OldPrefix = "consul.";

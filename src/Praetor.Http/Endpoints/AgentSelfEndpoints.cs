@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 using Praetor.Acl.Authorizer;
+using Praetor.Agent.Configuration.Report;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Routing;
 using Praetor.Model;
@@ -115,7 +116,7 @@ internal sealed class AgentSelfEndpoints(ApiAgent api)
         json.WritePropertyName("Config");
         WriteConfig(json, api);
         json.WritePropertyName("DebugConfig");
-        AgentDebugConfig.Write(json, agent.Config, agent.NodeId);
+        DebugConfig.Write(json, agent.Config, agent.NodeId);
         json.WritePropertyName("Coord");
         agent.Coordinate.WriteJson(json);
         json.WritePropertyName("Member");

@@ -41,7 +41,12 @@ internal static class TlsBuild
         return suites;
     }
 
-    private static TlsProtocolSettings Protocol(ConfigReader read, TlsStanza own)
+    /// <summary>The value of a key in a stanza; that of <c>tls.defaults</c> if the stanza does not set it.</summary>
+    public static T Inherited<T>(ConfigReader read, TlsStanza own, Func<TlsStanza, ConfigKey<T>> key) =>
+        read.Get(read.IsSet(key(own)) ? key(own) : key(TlsKeys.Defaults));
+
+    /// <summary>The settings of one stanza.</summary>
+    public static TlsProtocolSettings Protocol(ConfigReader read, TlsStanza own)
     {
         var verifiesName = own == TlsKeys.Rpc && Value(static stanza => stanza.VerifyServerHostname);
         return new TlsProtocolSettings
@@ -58,8 +63,7 @@ internal static class TlsBuild
             VerifiesServerName = verifiesName,
         };
 
-        T Value<T>(Func<TlsStanza, ConfigKey<T>> key) =>
-            read.Get(read.IsSet(key(own)) ? key(own) : key(TlsKeys.Defaults));
+        T Value<T>(Func<TlsStanza, ConfigKey<T>> key) => Inherited(read, own, key);
     }
 
 #pragma warning disable SYSLIB0039, CA5397 // The oldest versions are spoken only where the operator asks for them.
