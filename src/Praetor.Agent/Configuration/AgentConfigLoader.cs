@@ -57,4 +57,31 @@ public static class AgentConfigLoader
 
         return new ConfigOutcome(problems.Count == 0 ? config : null, problems, warnings);
     }
+
+    /// <summary>
+    /// The configuration that is in effect after a reload: the loaded values of the keys that reload, and the running values of all others.
+    /// Otherwise a changed <c>node_name</c> or port would reach some parts of the agent and not its listeners and pools.
+    /// </summary>
+    public static ConfigOutcome Reloaded(AgentConfig running, AgentConfig loaded, INetworkFacts network)
+    {
+        var raw = new RawConfig();
+        foreach (var key in AgentKeys.Schema.Keys)
+        {
+            if ((key.Reload == ReloadPart.None ? running : loaded).Raw.Find(key) is { } value)
+            {
+                raw.Set(key, value.Value, value.Source);
+            }
+        }
+
+        var problems = new List<ConfigProblem>();
+        var built = ConfigBuild.Build(raw, running.DevMode, network, problems, warnings: []);
+        // The machine may have another name or other addresses by now.
+        var config = built with
+        {
+            Node = built.Node with { Name = running.Node.Name },
+            Addresses = running.Addresses,
+            Warnings = loaded.Warnings,
+        };
+        return new ConfigOutcome(problems.Count == 0 ? config : null, problems, loaded.Warnings);
+    }
 }

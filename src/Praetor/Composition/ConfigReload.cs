@@ -3,6 +3,7 @@ using Microsoft.Extensions.Logging;
 using Praetor.Agent;
 using Praetor.Agent.Configuration;
 using Praetor.Platform.Files;
+using Praetor.Platform.Network;
 using Praetor.Platform.Tls;
 
 namespace Praetor.Composition;
@@ -75,12 +76,18 @@ internal sealed partial class ConfigReload(
     {
         LogReloading(logger);
         var outcome = source.Load();
+        if (outcome.Config is not { } loaded)
+        {
+            return outcome.ErrorText;
+        }
+
+        outcome = AgentConfigLoader.Reloaded(agent.Config, loaded, new MachineNetwork());
         if (outcome.Config is not { } config)
         {
             return outcome.ErrorText;
         }
 
-        if (Unsupported.FaultOf(config) is { } unsupported)
+        if (Unsupported.FaultOf(loaded) is { } unsupported)
         {
             return unsupported;
         }
@@ -100,7 +107,7 @@ internal sealed partial class ConfigReload(
             LogNewWarning(logger, warning);
         }
 
-        foreach (var key in ConfigDifference.Between(agent.Config, config).RestartKeys)
+        foreach (var key in ConfigDifference.Between(agent.Config, loaded).RestartKeys)
         {
             LogNeedsRestart(logger, key);
         }

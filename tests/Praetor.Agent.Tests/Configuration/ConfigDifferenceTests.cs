@@ -63,4 +63,23 @@ public sealed class ConfigDifferenceTests
         Assert.Empty(difference.Parts);
         Assert.Equal(["datacenter", "ports.http"], difference.RestartKeys);
     }
+
+    /// <summary>Bug: after a reload the agent wrote its services under a changed node name, and its watches called a port that was not open.</summary>
+    [Fact]
+    public void Keys_that_need_a_restart_keep_their_running_values_at_a_reload()
+    {
+        var running = ScriptedMachine.Accept(
+            "a.hcl",
+            """node_name = "old", node_meta { a = "old" }, max_query_time = "1m" """
+        );
+        var loaded = ScriptedMachine.Accept(
+            "a.hcl",
+            """node_name = "new", node_meta { a = "new" }, ports { http = 1 }"""
+        );
+
+        var config = AgentConfigLoader.Reloaded(running, loaded, new ScriptedMachine()).Config!;
+
+        Assert.Equal(("old", 8500, "new"), (config.Node.Name, config.Ports.Http, config.Node.Meta["a"]));
+        Assert.Equal(running.Http.MaxQueryTime, config.Http.MaxQueryTime);
+    }
 }
