@@ -72,6 +72,7 @@ internal sealed record AclCall(CommandContext Context, AclApi Api, ReadOptions R
         return ids.Where(id => prefix.Length > 0 && id.StartsWith(prefix, StringComparison.Ordinal)).ToList() switch
         {
             [var id] => id,
+            [] when noun == "rule" => throw new ApiException($"no such rule ID with prefix: {prefix}: ACL not found"),
             [] => throw new ApiException($"No such {noun} ID with prefix: {prefix}"),
             _ => throw new ApiException($"Partial {noun} ID is not unique"),
         };

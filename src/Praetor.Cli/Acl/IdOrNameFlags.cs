@@ -3,24 +3,23 @@ using Praetor.Foundation.Flags;
 namespace Praetor.Cli.Acl;
 
 /// <summary><c>-id</c> and <c>-name</c>, which choose a policy or a role. With both, the ID chooses.</summary>
-internal sealed class IdOrNameFlags(GoFlagSet flags)
+/// <param name="missing">The error if neither is given.</param>
+internal sealed class IdOrNameFlags(GoFlagSet flags, string missing = "Must specify either the -id or -name parameters")
 {
-    private readonly GoFlag<string> _id = flags.AddString("id", "", "The ID, or a unique prefix of it.");
+    public GoFlag<string> Id { get; } = flags.AddString("id", "", "The ID, or a unique prefix of it.");
 
     public GoFlag<string> Name { get; } = flags.AddString("name", "", "The name.");
 
     /// <summary>Throws if neither flag was given.</summary>
     public bool IsByName =>
-        _id.Value.Length + Name.Value.Length > 0
-            ? _id.Value.Length == 0
-            : throw new AclCommandException("Must specify either the -id or -name parameters");
+        Id.Value.Length + Name.Value.Length > 0 ? Id.Value.Length == 0 : throw new AclCommandException(missing);
 
     public async Task<string> PolicyIdAsync(AclCall call, CancellationToken cancellationToken)
     {
         const string Failure = "Error determining policy ID";
         if (!IsByName)
         {
-            return await call.PolicyIdAsync(_id.Value, cancellationToken).OrFailAsync(Failure);
+            return await call.PolicyIdAsync(Id.Value, cancellationToken).OrFailAsync(Failure);
         }
 
         var policy = await call
@@ -34,7 +33,7 @@ internal sealed class IdOrNameFlags(GoFlagSet flags)
         const string Failure = "Error determining role ID";
         if (!IsByName)
         {
-            return await call.RoleIdAsync(_id.Value, cancellationToken).OrFailAsync(Failure);
+            return await call.RoleIdAsync(Id.Value, cancellationToken).OrFailAsync(Failure);
         }
 
         var role = await call

@@ -55,7 +55,7 @@ internal sealed record ConfigEntryFile(string Kind, string Name, byte[] Json)
         }
 
         return ConfigEntryText.TryRead(writable, tree, out var entry, out fault)
-            ? (new ConfigEntryFile(kind, entry.Name, Encode(entry.WriteJson)), "")
+            ? (new ConfigEntryFile(kind, writable.Normalize(entry).Name, Encode(entry.WriteJson)), "")
             : (null, fault);
     }
 

@@ -20,6 +20,7 @@ internal sealed class DebugCommand : AgentAskingCommand
     private readonly GoFlag<GoDuration> _duration;
     private readonly GoFlag<GoDuration> _interval;
     private readonly GoFlag<string> _output;
+    private readonly GoFlag<string> _since;
 
     public DebugCommand()
         : base(HttpFlagKinds.Client)
@@ -40,9 +41,16 @@ internal sealed class DebugCommand : AgentAskingCommand
             "How often to take profiles; 5s or more."
         );
         _output = Flags.AddString("output", "", "The folder, and the name of the archive without .tar.gz.");
+        _since = Flags.AddString(
+            "since",
+            "",
+            "For hcdiag: with any value, only the present state is recorded, and the command ends at once."
+        );
     }
 
     protected override string Usage => "consul debug [options]";
+
+    protected override bool RepeatsFlagError => true;
 
     protected override string Description =>
         """
@@ -100,7 +108,19 @@ internal sealed class DebugCommand : AgentAskingCommand
             Directory.CreateDirectory(folder);
             var capture = new DebugCapture(client, folder, targets, context.Clock, Report);
             await capture.RecordFactsAsync(ended.Token);
-            await capture.RecordEventsAsync(_duration.Value.ToTimeSpan(), _interval.Value.ToTimeSpan(), ended.Token);
+            if (_since.Value.Length > 0)
+            {
+                Report("Not captured: logs, metrics and profiles of the past (-since), which the agent does not keep");
+            }
+            else if (targets.Any(DebugTargets.TakesTime))
+            {
+                await capture.RecordEventsAsync(
+                    _duration.Value.ToTimeSpan(),
+                    _interval.Value.ToTimeSpan(),
+                    ended.Token
+                );
+            }
+
             WriteIndex(folder, version, targets);
             if (!_archive.Value)
             {

@@ -6,6 +6,9 @@ internal static class DebugTargets
     /// <summary>All of them, in the order in which they are listed.</summary>
     public static readonly IReadOnlyList<string> All = ["metrics", "logs", "pprof", "host", "agent", "members"];
 
+    /// <summary>Whether a target is recorded over the duration, and not once.</summary>
+    public static bool TakesTime(string target) => target is "metrics" or "logs" or "pprof";
+
     /// <summary>The targets of the flag <c>-capture</c>; all if it is not given.</summary>
     /// <param name="unknown">The first that does not exist; null if all do.</param>
     public static IReadOnlyList<string> Of(IReadOnlyList<string> given, out string? unknown)

@@ -36,37 +36,39 @@ internal sealed class UsageInstancesCommand : AgentAskingCommand
         IReadOnlyList<string> arguments,
         CancellationToken cancellationToken
     ) =>
-        AskAsync(
-            context,
-            "Error fetching usage information",
-            async client =>
-            {
-                var usage = await client.Operator.UsageAsync(_allDatacenters.Value, Reading, cancellationToken);
-                var showsAll = _billable.Value == _connect.Value;
-                if (showsAll || _billable.Value)
+        _billable.Value && _connect.Value
+            ? Task.FromResult(Fail(context, "Cannot specify both -billable and -connect flags"))
+            : AskAsync(
+                context,
+                "Error fetching usage information",
+                async client =>
                 {
-                    context.Output.Write(Totals(usage));
-                    context.Output.WriteLine("Billable Services");
-                    context.Output.WriteLine(Billable(usage, _allDatacenters.Value));
-                    context.Output.WriteLine("");
-                    context.Output.WriteLine("Nodes");
-                    context.Output.WriteLine(Nodes(usage));
-                }
+                    var usage = await client.Operator.UsageAsync(_allDatacenters.Value, Reading, cancellationToken);
+                    var showsAll = !_billable.Value && !_connect.Value;
+                    if (showsAll || _billable.Value)
+                    {
+                        context.Output.Write(Totals(usage));
+                        context.Output.WriteLine("Billable Services");
+                        context.Output.WriteLine(Billable(usage, _allDatacenters.Value));
+                        context.Output.WriteLine("");
+                        context.Output.WriteLine("Nodes");
+                        context.Output.WriteLine(Nodes(usage));
+                    }
 
-                if (showsAll)
-                {
-                    context.Output.WriteLine("");
-                }
+                    if (showsAll)
+                    {
+                        context.Output.WriteLine("");
+                    }
 
-                if (showsAll || _connect.Value)
-                {
-                    context.Output.WriteLine("Connect Services");
-                    context.Output.Write(Connect(usage, _allDatacenters.Value));
-                }
+                    if (showsAll || _connect.Value)
+                    {
+                        context.Output.WriteLine("Connect Services");
+                        context.Output.Write(Connect(usage, _allDatacenters.Value));
+                    }
 
-                return ExitCodes.Success;
-            }
-        );
+                    return ExitCodes.Success;
+                }
+            );
 
     private static string Totals(IReadOnlyDictionary<string, ServiceUsage> usage)
     {

@@ -14,6 +14,9 @@ public abstract class Command : ICommand
     /// <summary>What it does, for the help: sentences, wrapped and indented by two.</summary>
     protected abstract string Description { get; }
 
+    /// <summary>Whether the error of a flag is printed again below the help, as Consul's command of this name does.</summary>
+    protected virtual bool RepeatsFlagError => false;
+
     /// <inheritdoc/>
     public string Help => CommandHelp.Of(Usage, Description, Sections());
 
@@ -35,7 +38,7 @@ public abstract class Command : ICommand
             case FlagOutcome.Refused:
                 context.Error.WriteFailure(Flags.Error);
                 context.Error.Write(Help);
-                return ExitCodes.Failure;
+                return RepeatsFlagError ? Fail(context, $"Error parsing flags: {Flags.Error}") : ExitCodes.Failure;
             default:
                 return await ExecuteAsync(context, Flags.Arguments, cancellationToken);
         }

@@ -41,6 +41,8 @@ internal sealed class ServicesExportCommand : AgentAskingCommand
             _name.Value.Length == 0 ? "Missing the required -name flag"
             : _peers.Value.Length == 0 && _partitions.Value.Length == 0
                 ? "Missing the required -consumer-peers or -consumer-partitions flag"
+            : Names(_peers.Value).Contains("") ? "Invalid peer \"\""
+            : Names(_partitions.Value).Contains("") ? "Invalid partition \"\""
             : null;
         return fault is not null
             ? Task.FromResult(Fail(context, fault))
@@ -103,7 +105,7 @@ internal sealed class ServicesExportCommand : AgentAskingCommand
         ];
 
     private static string[] Names(string list) =>
-        list.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        list.Length == 0 ? [] : list.Split(',', StringSplitOptions.TrimEntries);
 
     private static string Named(string kind, string list) => list.Length == 0 ? "" : $"{kind} {GoQuote.Quote(list)}";
 }

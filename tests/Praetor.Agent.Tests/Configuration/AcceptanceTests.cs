@@ -107,8 +107,8 @@ public sealed class AcceptanceTests
         "dns_config.a_record_limit cannot be -1. Must be greater than or equal to zero"
     )]
     [InlineData(
-        """{"tls": {"defaults": {"verify_server_hostname": true}}}""",
-        "verify_server_hostname is only valid in the tls.internal_rpc stanza"
+        """{"tls": {"https": {"verify_server_hostname": true}}}""",
+        "verify_server_hostname is only valid in the tls.defaults or tls.internal_rpc stanza"
     )]
     [InlineData("""{"advertise_addr_ipv6": "10.0.0.1"}""", "advertise_addr_ipv6 must be an ipv6 address")]
     public void Files_are_refused(string text, string error)

@@ -31,16 +31,22 @@ public sealed class AclCommandTests
         "-append-templated-policy=t -var=name:n",
         "dns\n      Datacenters: all\n   t\n      Name: n\n"
     )]
+    [InlineData("token", "-policy-name=new", "    - team\nTemplated")]
+    [InlineData("token", "-policy-name=new -merge-service-identities", "Identities:\n   web (Datacenters: all)\n")]
     [InlineData("token", "-replace-templated-policy=t", "Templated Policies:\n   t\n      Datacenters: all\n\n")]
     [InlineData("role", "-policy-name=new", "stored\nDescription:  about\nPolicies:\n    - old\n    - new\n")]
     [InlineData("policy", "-description=", "Description:  \nDatacenters:  dc1\nRules:\nacl\n")]
     [InlineData("binding-rule", "-bind-name=n", "role\nBindName:     n\nSelector:     a == b\n")]
     [InlineData("auth-method", "-kubernetes-host=k", "1h0m0s\nConfig:\n{\n  \"CACert\": \"pem\",\n  \"Host\": \"k\"\n")]
-    public async Task An_update_changes_only_what_its_flags_name(string kind, string flags, string expected)
+    public async Task An_update_keeps_what_Consuls_command_keeps(string kind, string flags, string expected)
     {
         var run = await StoreAsync($"acl {kind} update -{(kind == "auth-method" ? "name" : "id")}={Id} {flags}");
 
         Assert.Contains(expected, run.Output, StringComparison.Ordinal);
+        Assert.Equal(
+            flags.Contains("-merge-roles", StringComparison.Ordinal),
+            run.Error.Contains("is deprecated", StringComparison.Ordinal)
+        );
     }
 
     [Theory]
@@ -55,6 +61,9 @@ public sealed class AclCommandTests
     [InlineData("token create -templated-policy-file=a -templated-policy-file=b", "Cannot repeat")]
     [InlineData("token create -templated-policy=a -var=name:a -var=name:b", "Cannot repeat -var")]
     [InlineData("token create -service-identity=web:", "Malformed -service-identity")]
+    [InlineData("role update -name=stored", "Cannot update a role without specifying the -id parameter")]
+    [InlineData("role delete", "Must specify the -id or -name parameters")]
+    [InlineData("binding-rule create -method=m -bind-type=", "Missing required '-bind-type' flag")]
     public async Task Wrong_flags_are_refused(string line, string error)
     {
         var run = await StoreAsync("acl " + line);

@@ -86,6 +86,6 @@ public sealed class WatchHandlerTests
         Assert.Empty(server.Surprises);
         Assert.Equal("Bearer x", server.LastHeaders["Authorization"]);
         Assert.Equal((failure, "answer"), (outcome.Failure, outcome.Output));
-        Assert.Equal(("7", "1, 2"), (server.LastHeaders["X-Consul-Index"], server.LastHeaders["X-A"]));
+        Assert.Equal(("7", "1\r\nX-A: 2"), (server.LastHeaders["X-Consul-Index"], server.LastHeaders["X-A"]));
     }
 }

@@ -22,7 +22,14 @@ internal sealed class BindingRuleCreateCommand : AclCommand
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {
-        var rule = _members.Apply(new() { AuthMethod = Required(_method), BindName = Required(_members.BindName) });
+        var rule = _members.Apply(
+            new()
+            {
+                AuthMethod = Required(_method),
+                BindType = Required(_members.BindType),
+                BindName = Required(_members.BindName),
+            }
+        );
         var created = await call
             .Api.BindingRules.CreateAsync(rule, cancellationToken)
             .OrFailAsync("Failed to create new binding rule");

@@ -12,15 +12,17 @@ internal sealed class BindingRuleFlags(GoFlagSet flags)
         "",
         "The expression that a login must match. Without one, every login matches."
     );
-    private readonly GoFlag<string> _type = flags.AddString(
-        "bind-type",
-        "service",
-        "What the token gets: service, node, role, policy or templated-policy."
-    );
     private readonly GoFlag<IReadOnlyDictionary<string, string>> _variables = flags.AddMap(
         "bind-vars",
         "The variable of a templated policy, such as name=${value.team}."
     );
+
+    public GoFlag<string> BindType { get; } =
+        flags.AddString(
+            "bind-type",
+            "service",
+            "What the token gets: service, node, role, policy or templated-policy."
+        );
 
     public GoFlag<string> BindName { get; } =
         flags.AddString(
@@ -34,11 +36,11 @@ internal sealed class BindingRuleFlags(GoFlagSet flags)
         {
             Description = _description.IsSet ? _description.Value : rule.Description,
             Selector = _selector.IsSet ? _selector.Value : rule.Selector,
-            BindType = _type.IsSet || rule.BindType.Length == 0 ? _type.Value : rule.BindType,
+            BindType = BindType.IsSet || rule.BindType.Length == 0 ? BindType.Value : rule.BindType,
             BindName = BindName.IsSet ? BindName.Value : rule.BindName,
             BindVars = _variables.Value.ToList() switch
             {
-                [] => _type.IsSet && _type.Value != rule.BindType ? null : rule.BindVars,
+                [] => BindType.IsSet && BindType.Value != rule.BindType ? null : rule.BindVars,
                 [("name" or "Name", var name)] => new() { Name = name },
                 _ => throw new AclCommandException("Malformed -bind-vars argument: expected name=VALUE"),
             },

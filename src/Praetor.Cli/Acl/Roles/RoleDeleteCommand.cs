@@ -7,7 +7,7 @@ internal sealed class RoleDeleteCommand : AclCommand
 {
     private readonly IdOrNameFlags _which;
 
-    public RoleDeleteCommand() => _which = new(Flags);
+    public RoleDeleteCommand() => _which = new(Flags, "Must specify the -id or -name parameters");
 
     protected override string Usage => "consul acl role delete [options] -id ID|-name NAME";
 

@@ -26,13 +26,14 @@ internal sealed class RoleUpdateCommand : AclCommand
         _format = new(Flags);
     }
 
-    protected override string Usage => "consul acl role update [options] -id ID|-name NAME";
+    protected override string Usage => "consul acl role update [options] -id ID";
 
     protected override string Description =>
-        "Changes a role. Policies and identities are added to those that it has. With -id, -name renames it.";
+        "Changes a role. Policies and identities are added to those that it has. -name renames it.";
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {
+        Required(_which.Id, "Cannot update a role without specifying the -id parameter");
         var id = await _which.RoleIdAsync(call, cancellationToken);
         var stored =
             await call

@@ -4,7 +4,11 @@ namespace Praetor.Cli.Acl.Tokens;
 
 /// <summary>A flag such as <c>-merge-policies</c>. Decides whether an update of a token keeps the stored entries of one kind.</summary>
 /// <param name="replacing">The names of the flags that replace these entries. Each exists with <c>append-</c> too.</param>
-internal sealed class MergeFlag(GoFlagSet flags, string name, string[] replacing)
+/// <param name="isOfIdentities">
+/// As in Consul, an update keeps identities only if it merges or appends them, and these flags are not warned of. Policies and roles are kept
+/// unless others are given.
+/// </param>
+internal sealed class MergeFlag(GoFlagSet flags, string name, string[] replacing, bool isOfIdentities = false)
 {
     private readonly GoFlag<bool> _merge = flags.AddBool(name, false, $"Deprecated: use -append-{replacing[0]}.");
 
@@ -16,6 +20,11 @@ internal sealed class MergeFlag(GoFlagSet flags, string name, string[] replacing
             throw new AclCommandException(
                 $"Cannot combine the use of {string.Join('/', replacing)} flags with append- variants."
             );
+        }
+
+        if (isOfIdentities)
+        {
+            return _merge.Value || IsAnySet(appending) ? stored : [];
         }
 
         if (_merge.Value)

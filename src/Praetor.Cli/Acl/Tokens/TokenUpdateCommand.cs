@@ -27,8 +27,8 @@ internal sealed class TokenUpdateCommand : AclCommand
         _templates = new(Flags);
         _policies = new(Flags, "merge-policies", ["policy-name", "policy-id"]);
         _roles = new(Flags, "merge-roles", ["role-name", "role-id"]);
-        _services = new(Flags, "merge-service-identities", ["service-identity"]);
-        _nodes = new(Flags, "merge-node-identities", ["node-identity"]);
+        _services = new(Flags, "merge-service-identities", ["service-identity"], isOfIdentities: true);
+        _nodes = new(Flags, "merge-node-identities", ["node-identity"], isOfIdentities: true);
         _format = new(Flags);
     }
 
@@ -36,7 +36,8 @@ internal sealed class TokenUpdateCommand : AclCommand
 
     protected override string Description =>
         "Changes a token. Flags such as -policy-name replace all entries of their kind, and flags such as "
-        + "-append-policy-name add to them. What the flags do not give is kept.";
+        + "-append-policy-name add to them. Policies and roles that the flags do not give are kept. Service and "
+        + "node identities are dropped, unless they are appended to or merged (-merge-service-identities, -merge-node-identities).";
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {
