@@ -89,6 +89,7 @@ public sealed class AcceptanceTests
         "The 'verify_incoming' field is deprecated. Use the 'tls.defaults.verify_incoming' field instead."
     )]
     [InlineData("a.hcl", "non_voting_server = false")]
+    [InlineData("a.hcl", "ui_config { content_path = \"\" }")]
     public void Files_are_accepted_with_these_warnings(string path, string text, params string[] warnings)
     {
         var outcome = new ScriptedMachine().With(path, text).Load("-config-file", path, "-data-dir=/d");
@@ -111,6 +112,14 @@ public sealed class AcceptanceTests
         "verify_server_hostname is only valid in the tls.defaults or tls.internal_rpc stanza"
     )]
     [InlineData("""{"advertise_addr_ipv6": "10.0.0.1"}""", "advertise_addr_ipv6 must be an ipv6 address")]
+    [InlineData(
+        """{"dns_config": {"soa": {"retry": -1}}}""",
+        "dns_config.soa.retry cannot be -1. Must be greater than or equal to zero"
+    )]
+    [InlineData(
+        """{"dns_config": {"service_ttl": {"*": "5"}}}""",
+        "1 error occurred:\n\t* dns_config.service_ttl[\"*\"]: invalid duration: \"5\": time: missing unit in duration \"5\"\n\n"
+    )]
     public void Files_are_refused(string text, string error)
     {
         var outcome = new ScriptedMachine().With("a.json", text).Load("-config-file=a.json", "-data-dir=/d");

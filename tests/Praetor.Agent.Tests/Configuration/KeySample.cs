@@ -29,6 +29,7 @@ internal sealed record KeySample(string Path, string Type, string Note)
         ["auto_config.enabled"] = "true",
         ["bootstrap_expect"] = "3",
         ["dns_config.recursor_strategy"] = "\"random\"",
+        ["dns_config.service_ttl"] = """{"web": "7s"}""",
         ["encrypt"] = "\"AAAAAAAAAAAAAAAAAAAAAA==\"",
         ["limits.request_limits.mode"] = "\"enforcing\"",
         ["locality.zone"] = "\"z\"",

@@ -109,6 +109,15 @@ internal static class ConfigBuild
             }
         }
 
+        foreach (var (service, ttl) in raw.Get(DnsKeys.ServiceTtl))
+        {
+            ValueKinds.Duration.Parse(ttl, out var error);
+            if (error is not null)
+            {
+                wrong.Add($"{DnsKeys.ServiceTtl.Path}[{GoQuote.Quote(service)}]: {error}");
+            }
+        }
+
         wrong.AddRange(DefinitionBuild.Unbuildable(raw));
         if (wrong.Count > 0)
         {

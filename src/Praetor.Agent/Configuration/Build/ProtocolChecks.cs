@@ -87,6 +87,10 @@ internal static class ProtocolChecks
             {
                 ("dns_config.udp_answer_limit", config.Dns.UdpAnswerLimit),
                 ("dns_config.a_record_limit", config.Dns.ARecordLimit),
+                ("dns_config.soa.refresh", config.Dns.SoaRefresh),
+                ("dns_config.soa.retry", config.Dns.SoaRetry),
+                ("dns_config.soa.expire", config.Dns.SoaExpire),
+                ("dns_config.soa.min_ttl", config.Dns.SoaMinTtl),
             }
         )
         {
