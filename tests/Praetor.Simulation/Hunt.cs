@@ -20,6 +20,7 @@ internal sealed record Hunt(Func<int, SimulationReport> Scenario, int FirstSeed,
         Func<int, SimulationReport>? scenario = values.GetValueOrDefault("--scenario") switch
         {
             "raft" => RaftScenario.Raft,
+            "restore" => RaftScenario.Restores,
             "disk" => RaftScenario.Disk,
             "servers" => ServerScenario.Run,
             "catch-up" => CatchUpScenario.Run,
@@ -82,6 +83,6 @@ internal sealed record HuntOutcome(
             ? "FAILED " + Failure.Message
             : string.Create(
                 format,
-                $"{Reports.Count} seeds, {Reports.Sum(report => (long)report.Steps)} steps, {Reports.Sum(report => report.Acknowledged)} writes acknowledged, {Reports.Sum(report => report.Elections)} elections, {Reports.Sum(report => report.Reads)} reads confirmed, {Took.TotalSeconds:F1} s: no property broken"
+                $"{Reports.Count} seeds, {Reports.Sum(report => (long)report.Steps)} steps, {Reports.Sum(report => report.Acknowledged)} writes acknowledged, {Reports.Sum(report => report.Elections)} elections, {Reports.Sum(report => report.Reads)} reads confirmed, {Reports.Sum(report => report.RestoresUndone)} restores undone, {Took.TotalSeconds:F1} s: no property broken"
             );
 }

@@ -68,6 +68,9 @@ internal sealed class ConfigurationHistory
         }
     }
 
+    /// <summary>Forgets all, because a snapshot replaces the log. <see cref="Reset"/> must follow.</summary>
+    public void Clear() => _entries.Clear();
+
     /// <summary>Starts again from a snapshot.</summary>
     public void Reset(SnapshotMark mark)
     {

@@ -119,7 +119,8 @@ internal sealed class FollowerRole : RoleState
         };
 
     /// <remarks>
-    /// 1. The entry before must match, or nothing is taken (5.3). What our snapshot covers is committed and matches.
+    /// 1. The entry before must match, or nothing is taken (5.3). What our snapshot covers matches, unless the leader has an entry
+    ///    of a later term there.
     /// 2. Entries that we have are skipped, whatever comes behind them: a message may be old, and truncating what it
     ///    does not mention would lose what was acknowledged since. Only a real conflict truncates.
     /// 3. The commit index goes no further than what this message proves to match.
@@ -129,6 +130,12 @@ internal sealed class FollowerRole : RoleState
     private void Append(RaftMessage.AppendEntries append)
     {
         var log = _core.Log;
+        if (ContradictsSnapshot(append))
+        {
+            RefuseContradiction(append, LogIndex.Min(append.Last, log.Previous));
+            return;
+        }
+
         if (append.Previous >= log.Previous && log.TermAt(append.Previous) != append.PreviousTerm)
         {
             if (append.Previous <= _core.Commit)
@@ -182,11 +189,40 @@ internal sealed class FollowerRole : RoleState
         );
     }
 
-    private void RefuseContradiction(RaftMessage.AppendEntries append, LogIndex index) =>
+    /// <summary>Terms never fall along a log, so the message's last entry that the snapshot covers decides.</summary>
+    private bool ContradictsSnapshot(RaftMessage.AppendEntries append)
+    {
+        var log = _core.Log;
+        if (append.Previous > log.Previous)
+        {
+            return false;
+        }
+
+        var covered = (int)(LogIndex.Min(append.Last, log.Previous).Value - append.Previous.Value);
+        return (covered == 0 ? append.PreviousTerm : append.Entries[covered - 1].Term) > log.PreviousTerm;
+    }
+
+    private void RefuseContradiction(RaftMessage.AppendEntries append, LogIndex index)
+    {
+        if (_core.MayHoldLostRestore)
+        {
+            _core.Effects.Refusals.Add(
+                (
+                    append.From,
+                    $"its entry {index} contradicts the snapshot here, which ends with entry {_core.Commit}: the group has continued "
+                        + "without a restore that this server received. This server stores no entries until the leader sends a newer "
+                        + "snapshot. If the leader is a server of Consul, that may take long: start this server with an empty data directory"
+                )
+            );
+            _core.Send(Refusal(_core, append) with { ContradictedTerm = _core.Log.PreviousTerm });
+            return;
+        }
+
         MessageCheck.Refuse(
             _core,
             append,
             $"its entry {index} contradicts what is committed here up to {_core.Commit}. If it is the leader, one of the two servers has "
-                + "lost data, or restored a snapshot that the others never received: stop that server, and start it with an empty data directory"
+                + "lost data: stop that server, and start it with an empty data directory"
         );
+    }
 }

@@ -18,13 +18,16 @@ internal sealed class LeaderRole : RoleState
     private readonly LogIndex _firstOfTerm;
     private TimeSpan _tickedAt;
 
+    // Reads wait for this entry: the first of the term, or the first behind a restored state, which may be lost until that entry is committed.
+    private LogIndex _firstReadable;
+
     public LeaderRole(RaftCore core)
     {
         _core = core;
         _reads = new LeaderReads(core);
         _transfer = new LeadershipTransfer(core);
         _restoration = new StateRestoration(core);
-        _firstOfTerm = core.Log.Last.Next;
+        _firstOfTerm = _firstReadable = core.Log.Last.Next;
     }
 
     public override RaftRole Kind => RaftRole.Leader;
@@ -120,6 +123,10 @@ internal sealed class LeaderRole : RoleState
                 follower.Matched(reply.Index);
                 AdvanceCommit();
                 break;
+            case RaftMessage.AppendReply { ContradictedTerm.Value: > 0 } reply:
+                follower.Answered(_core.Now);
+                SnapshotTransfer.Contradicted(_core, reply, follower);
+                break;
             case RaftMessage.AppendReply reply:
                 follower.Answered(_core.Now);
                 follower.Refused(reply.Index, reply.LastLog, _core.Log.Last);
@@ -137,7 +144,7 @@ internal sealed class LeaderRole : RoleState
         switch (request)
         {
             case ReadRequest read:
-                _reads.Ask(read, LogIndex.Max(_core.Commit, _firstOfTerm));
+                _reads.Ask(read, LogIndex.Max(_core.Commit, _firstReadable));
                 break;
             case TransferRequest transfer:
                 _transfer.Begin(transfer, _followers);
@@ -181,6 +188,7 @@ internal sealed class LeaderRole : RoleState
         if (_restoration.TryAdopt(ready))
         {
             Append(LogEntryType.Noop, default, default);
+            _firstReadable = _core.Log.Last;
             _core.Effects.Accepted.Add((ready.Request, _core.Log.Last, _core.Term));
         }
     }
@@ -272,10 +280,15 @@ internal sealed class LeaderRole : RoleState
 
     private bool IsMajorityAnswering() =>
         _core.Now < _core.LeaseHoldsUntil
-        || CommitRule.IsMajority(
-            _core.Configuration,
-            id => id == _core.Self || _core.Now - _followers[id].LastAnswer < _core.Options.LeaderLease
-        );
+        || CommitRule.IsMajority(_core.Configuration, id => id == _core.Self || Counts(_followers[id]));
+
+    /// <summary>
+    /// Followers with a restore that this leader cannot replace yet do not count. If they are the majority, this leader can never commit, and
+    /// one of them must be elected.
+    /// </summary>
+    private bool Counts(Progress follower) =>
+        _core.Now - follower.LastAnswer < _core.Options.LeaderLease
+        && !(follower.ContradictedTerm >= _core.Log.TermAt(_core.Commit));
 
     private void AdvanceCommit()
     {
@@ -308,8 +321,7 @@ internal sealed class LeaderRole : RoleState
         var log = _core.Log;
         if (follower.Next <= log.Previous)
         {
-            follower.BeginSnapshot();
-            _core.Effects.SnapshotSends.Add(new SnapshotSend(id, _core.Term));
+            SnapshotTransfer.Begin(_core, id, follower);
             return false;
         }
 

@@ -59,6 +59,9 @@ internal sealed class Progress
     /// <summary>The index of the snapshot that was delivered last; null once the logs match.</summary>
     public LogIndex? DeliveredSnapshot { get; private set; }
 
+    /// <summary>The term of its snapshot, if the leader's entries have contradicted it: see <see cref="SnapshotTransfer.Contradicted"/>.</summary>
+    public Term? ContradictedTerm { get; set; }
+
     /// <summary>The earliest time of the next probe; later than others after a snapshot could not be delivered.</summary>
     public TimeSpan ProbeAt { get; set; } = TimeSpan.MinValue;
 

@@ -91,6 +91,12 @@ internal sealed class RaftCore
     /// </summary>
     public ServerId? EndedLeader { get; private set; }
 
+    /// <summary>
+    /// No entry behind the snapshot is known to be committed. If the snapshot is an operator's restore, which a follower cannot tell, the group may
+    /// have continued without it: see <see cref="StateRestoration"/>.
+    /// </summary>
+    public bool MayHoldLostRestore => Commit == Log.Previous && Commit > default(LogIndex);
+
     public bool IsOnlyVoter => Configuration.VoterCount == 1 && Configuration.IsVoter(Self);
 
     /// <param name="input">What happened.</param>
@@ -217,10 +223,14 @@ internal sealed class RaftCore
         _durability.TruncatedFrom(index);
     }
 
-    /// <summary>Takes over a leader's snapshot, which is durable here already.</summary>
-    public void Restore(SnapshotMark mark)
+    /// <summary>Whether a leader's snapshot holds more than is committed here, or replaces a restore that the group never committed.</summary>
+    public bool Lacks(SnapshotMark mark) => mark.Index > Commit || (MayHoldLostRestore && mark.Term > Log.PreviousTerm);
+
+    /// <summary>Takes over a snapshot that this server <see cref="Lacks"/>.</summary>
+    public void Restore(SnapshotMark mark, IStagedSnapshot snapshot)
     {
-        Invariant.Check(mark.Index > Commit, "A snapshot below the commit index is not restored.");
+        Invariant.Check(Lacks(mark), "A snapshot with nothing new is not restored.");
+        Effects.Adopted.Add(snapshot);
         if (Log.TermAt(mark.Index) == mark.Term)
         {
             Log.CompactTo(mark.Index);
@@ -231,7 +241,7 @@ internal sealed class RaftCore
             Log.Reset(mark.Index, mark.Term);
             Write().Operations.Add(new LogOperation.Reset(mark.Index, mark.Term));
             _durability.TruncatedFrom(mark.Index.Next);
-            Configurations.TruncateFrom(new LogIndex(1));
+            Configurations.Clear();
         }
 
         Snapshot = mark;
@@ -368,7 +378,7 @@ internal sealed class RaftCore
 
     private void OnSnapshotTaken(SnapshotMark mark, int trailingLogs)
     {
-        if (mark.Index <= Snapshot.Index)
+        if (!mark.IsAfter(Snapshot.Index, Snapshot.Term))
         {
             return; // A leader's snapshot has come in between.
         }

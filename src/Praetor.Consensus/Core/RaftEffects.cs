@@ -3,12 +3,15 @@ using Praetor.Consensus.Log;
 namespace Praetor.Consensus.Core;
 
 /// <summary>
-/// What the driver must do after a batch of steps. Reused between batches. The order: <see cref="Write"/> is handed to
-/// the log's writer, then <see cref="Messages"/> are sent (those that need durability are held back by the core until
-/// the write is confirmed), then commits are handed to the apply loop, then requests are answered.
+/// What the driver must do after a batch of steps. Reused between batches. The order: <see cref="Adopted"/> are published,
+/// <see cref="Write"/> is handed to the log's writer, then <see cref="Messages"/> are sent (those that need durability are held back
+/// by the core until the write is confirmed), then commits are handed to the apply loop, then requests are answered.
 /// </summary>
 internal sealed class RaftEffects
 {
+    /// <summary>Snapshots that replace the log from now on. Each must have its name before <see cref="Write"/> removes entries.</summary>
+    public List<IStagedSnapshot> Adopted { get; } = [];
+
     /// <summary>What must become durable; null if nothing. Its completion comes back as <see cref="RaftInput.Persisted"/>.</summary>
     public LogWrite? Write { get; set; }
 
@@ -38,6 +41,9 @@ internal sealed class RaftEffects
     /// <summary>Followers that need a snapshot, over a connection of its own.</summary>
     public List<SnapshotSend> SnapshotSends { get; } = [];
 
+    /// <summary>A follower needs a snapshot that is newer than the newest: see <see cref="SnapshotTransfer.Contradicted"/>.</summary>
+    public bool IsSnapshotDue { get; set; }
+
     /// <summary>Restored states to write as snapshots with this index and term; completion arrives as <see cref="RaftInput.RestoreReady"/>.</summary>
     public List<(RestoreRequest Request, SnapshotMark Mark)> RestoredSnapshots { get; } = [];
 
@@ -46,6 +52,7 @@ internal sealed class RaftEffects
 
     public void Clear()
     {
+        Adopted.Clear();
         Write = null;
         Messages.Clear();
         CommittedTo = null;
@@ -55,6 +62,7 @@ internal sealed class RaftEffects
         Ended.Clear();
         LogReads.Clear();
         SnapshotSends.Clear();
+        IsSnapshotDue = false;
         RestoredSnapshots.Clear();
         Refusals.Clear();
     }

@@ -37,12 +37,15 @@ internal abstract record RaftInput
     /// <summary>The configuration was reloaded with other times. Timers that run keep their ends.</summary>
     internal sealed record TimesChanged(CoreOptions Options) : RaftInput;
 
-    /// <summary>The snapshot asked for by <see cref="RaftEffects.RestoredSnapshots"/> is durable, or could not be written.</summary>
-    internal sealed record RestoreReady(RestoreRequest Request, bool IsDurable) : RaftInput;
+    /// <summary>The snapshot asked for by <see cref="RaftEffects.RestoredSnapshots"/> is durable; null if it could not be written.</summary>
+    internal sealed record RestoreReady(RestoreRequest Request, IStagedSnapshot? Snapshot) : RaftInput;
 
-    /// <summary>A snapshot from a leader is complete, checked and durable on this server's disk.</summary>
+    /// <summary>A snapshot from a leader has arrived completely.</summary>
     internal sealed record SnapshotReceived(ServerId From, Term Term, SnapshotMark Mark) : RaftInput
     {
+        /// <summary>The snapshot, checked and durable; null if it was dropped because it seemed to cover nothing new.</summary>
+        public IStagedSnapshot? Snapshot { get; init; }
+
         /// <summary>Where the leader waits for the reply.</summary>
         public IReplyAddress? ReplyTo { get; init; }
     }
@@ -90,4 +93,7 @@ internal sealed record SnapshotMark(
 )
 {
     public static SnapshotMark None { get; } = new(default, default, ServerConfiguration.Empty, default);
+
+    /// <summary>Whether this snapshot is from later in the group's history than an entry. The term decides first, as between two logs.</summary>
+    public bool IsAfter(LogIndex index, Term term) => Term == term ? Index > index : Term > term;
 }

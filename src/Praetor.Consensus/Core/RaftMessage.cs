@@ -67,6 +67,12 @@ internal abstract record RaftMessage(ServerId From, ServerId To, Term Term)
         /// </summary>
         public required LogIndex LastLog { get; init; }
 
+        /// <summary>
+        /// On refusal: the term of the follower's snapshot, if the leader's entries contradict it. Only a snapshot of a later term can replace
+        /// it (<see cref="StateRestoration"/>). Zero otherwise, and from servers of HashiCorp Raft.
+        /// </summary>
+        public Term ContradictedTerm { get; init; }
+
         public override RaftMessage ToRefusal(Term term) => this with { Term = term, IsSuccess = false };
     }
 

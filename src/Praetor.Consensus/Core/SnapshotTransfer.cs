@@ -12,6 +12,13 @@ internal static class SnapshotTransfer
     // 100 ms doubled six times is more than the longest pause.
     private const int DoublingsMax = 6;
 
+    /// <summary>On the leader: has the driver send the newest snapshot.</summary>
+    public static void Begin(RaftCore core, ServerId id, Progress follower)
+    {
+        follower.BeginSnapshot();
+        core.Effects.SnapshotSends.Add(new SnapshotSend(id, core.Term));
+    }
+
     /// <summary>
     /// On the leader: the transfer is over. After a failure the next probe leads to another try, later each time. So does a snapshot that the
     /// follower had already: one of HashiCorp Raft that keeps conflicting entries behind it takes nothing until a newer one covers them.
@@ -45,7 +52,30 @@ internal static class SnapshotTransfer
         follower.ProbeAt = now + (pause < PauseMax ? pause : PauseMax);
     }
 
-    /// <summary>On the follower: the whole snapshot is here, was checked against its checksum and is on disk.</summary>
+    /// <summary>
+    /// On the leader: the follower holds a restore that the group never committed. A snapshot of a later term replaces it; if there is none, the
+    /// driver takes one. Before an entry of a later term is committed that is impossible, and the follower counts as a server that is down.
+    /// </summary>
+    public static void Contradicted(RaftCore core, RaftMessage.AppendReply reply, Progress follower)
+    {
+        follower.ContradictedTerm = reply.ContradictedTerm;
+        if (follower.Mode == ProgressMode.Snapshot)
+        {
+            return;
+        }
+
+        if (core.Snapshot.Term > reply.ContradictedTerm)
+        {
+            Begin(core, reply.From, follower);
+            return;
+        }
+
+        // The refusal of the next probe leads here again.
+        follower.ProbeAt = core.Now + core.Options.IdleProbeInterval;
+        core.Effects.IsSnapshotDue |= core.Log.TermAt(core.Commit) > reply.ContradictedTerm;
+    }
+
+    /// <summary>On the follower: the whole snapshot has arrived. It stays on disk only if it is adopted here.</summary>
     public static void Received(RaftCore core, RaftInput.SnapshotReceived received)
     {
         var reply = new RaftMessage.AppendReply(core.Self, received.From, core.Term)
@@ -57,7 +87,7 @@ internal static class SnapshotTransfer
         };
         if (received.Term < core.Term)
         {
-            // From an older leader. The snapshot does no harm on disk: everything it covers is committed.
+            // From an older leader. It may be a restore that the present leader does not have.
             core.Send(reply.ToRefusal(core.Term));
             return;
         }
@@ -75,11 +105,13 @@ internal static class SnapshotTransfer
         }
 
         ((FollowerRole)core.Role).Heard(received.From);
-        if (received.Mark.Index > core.Commit)
+        if (core.Lacks(received.Mark) && received.Snapshot is { } snapshot)
         {
-            core.Restore(received.Mark);
+            core.Restore(received.Mark, snapshot);
         }
 
-        core.SendWhenDurable(reply with { Term = core.Term, LastLog = core.Log.Last });
+        // Confirms only what is here: the bytes may have been dropped, or the snapshot contradicts what is committed.
+        var isHeld = received.Mark.Index <= core.Commit && received.Mark.Term <= core.Log.TermAt(core.Commit);
+        core.SendWhenDurable(reply with { Term = core.Term, IsSuccess = isHeld, LastLog = core.Log.Last });
     }
 }

@@ -4,11 +4,7 @@ namespace Praetor.Consensus.Core;
 
 /// <summary>Asks the leader to replace the state of the whole group by one that is already on the leader's disk.</summary>
 /// <param name="After">The log continues after this index too: that of the entry at which the state was saved.</param>
-internal record RestoreRequest(LogIndex After) : RaftRequest
-{
-    /// <summary>Whether the leader has taken the state over: from then on its snapshot must not be deleted.</summary>
-    public bool IsAdopted { get; set; }
-}
+internal record RestoreRequest(LogIndex After) : RaftRequest;
 
 /// <summary>
 /// Replaces the state of a group, as an operator does who restores an archive (<c>consul snapshot restore</c>). HashiCorp Raft does it in
@@ -21,8 +17,9 @@ internal record RestoreRequest(LogIndex After) : RaftRequest
 /// <item>The leader's log restarts behind that snapshot. Followers lack the entry, so each is sent the snapshot.</item>
 /// <item>An entry behind it commits when a majority has the snapshot. Only then the request is answered.</item>
 /// </list>
-/// If the leader dies between 3 and 4, another leader may continue without the restored state. The old leader then finds that it has
-/// committed what the others do not have, and refuses their entries; its data directory must be deleted. The same is true of Consul.
+/// Between 3 and 4 the snapshot is like an entry that is not committed: another leader may continue without it, although servers have
+/// applied it. Their log is gone, so they cannot truncate. They refuse that leader's entries (<see cref="FollowerRole"/>) until it sends a snapshot
+/// of a later term, which holds all that was committed before the restore (<see cref="SnapshotTransfer"/>).
 /// </remarks>
 internal sealed class StateRestoration(RaftCore core)
 {
@@ -69,14 +66,13 @@ internal sealed class StateRestoration(RaftCore core)
         Invariant.Check(core.Commit == core.Log.Last, "Nothing is appended while a state is being restored.");
         var (request, mark) = (_request, _mark);
         (_request, _mark) = (null, null);
-        if (!ready.IsDurable)
+        if (ready.Snapshot is null)
         {
             core.End(request, RequestEnd.Refused);
             return false;
         }
 
-        request.IsAdopted = true;
-        core.Restore(mark);
+        core.Restore(mark, ready.Snapshot);
         return true;
     }
 

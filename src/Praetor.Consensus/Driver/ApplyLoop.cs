@@ -4,6 +4,7 @@ using Praetor.Consensus.Core;
 using Praetor.Consensus.Log;
 using Praetor.Consensus.Snapshots;
 using Praetor.Foundation;
+using Praetor.Foundation.Storage;
 
 namespace Praetor.Consensus.Driver;
 
@@ -97,6 +98,7 @@ internal sealed partial class ApplyLoop
                 var began = _time.GetTimestamp();
                 Restore(restore.Mark);
                 _metrics.Restored(_time.GetElapsedTime(began));
+                PruneSnapshots();
                 if (restore.IsRemote)
                 {
                     LogSnapshotInstalled(_logger);
@@ -199,6 +201,18 @@ internal sealed partial class ApplyLoop
         _at = mark;
         Volatile.Write(ref _applied, mark.Index.Value);
         AnswerReads();
+    }
+
+    private void PruneSnapshots()
+    {
+        try
+        {
+            _snapshots.Prune();
+        }
+        catch (StorageException)
+        {
+            // Only disk space is lost. The next snapshot prunes again, and reports a failure.
+        }
     }
 
     private void AnswerReads()

@@ -9,6 +9,7 @@ namespace Praetor.Consensus.Driver;
 /// The inbox of the core's loop. Callers and the connections of other servers wait for room. Inputs of our own loops have a queue
 /// of their own, whose writers never wait for the core, or two loops could wait for each other.
 /// </summary>
+[SuppressMessage("Design", "CA1001", Justification = "Its token source has no timer and no wait handle.")]
 internal sealed class CoreInbox
 {
     // A few milliseconds of full load. A full inbox makes callers wait.
@@ -33,10 +34,15 @@ internal sealed class CoreInbox
         new BoundedChannelOptions(MessagesMax) { SingleReader = true }
     );
 
+    private readonly CancellationTokenSource _closed = new();
+
     // One token says that there is something in one of the others.
     private readonly Channel<bool> _wake = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { SingleReader = true, FullMode = BoundedChannelFullMode.DropWrite }
     );
+
+    /// <summary>Cancelled by <see cref="Close"/>: a message that was not answered by then never is.</summary>
+    public CancellationToken Closed => _closed.Token;
 
     /// <summary>Puts a request in; waits for room.</summary>
     /// <exception cref="ChannelClosedException">The node has stopped.</exception>
@@ -105,5 +111,9 @@ internal sealed class CoreInbox
     }
 
     /// <summary>Nothing more is taken in; what is there can still be taken out.</summary>
-    public void Close() => _requests.Writer.TryComplete();
+    public void Close()
+    {
+        _requests.Writer.TryComplete();
+        _closed.Cancel();
+    }
 }

@@ -30,6 +30,7 @@ internal sealed partial class CoreLoop
     private readonly CoreInbox _inbox;
     private readonly LogLoop _log;
     private readonly ApplyLoop _apply;
+    private readonly SnapshotLoop _snapshots;
     private readonly RaftTransport _transport;
     private readonly OldEntriesLoop _oldEntries;
     private readonly TimeProvider _time;
@@ -58,6 +59,7 @@ internal sealed partial class CoreLoop
         CoreInbox inbox,
         LogLoop log,
         ApplyLoop apply,
+        SnapshotLoop snapshots,
         RaftTransport transport,
         OldEntriesLoop oldEntries,
         TimeProvider time,
@@ -67,7 +69,7 @@ internal sealed partial class CoreLoop
     )
     {
         (_core, _inbox, _log, _apply) = (core, inbox, log, apply);
-        (_transport, _oldEntries) = (transport, oldEntries);
+        (_snapshots, _transport, _oldEntries) = (snapshots, transport, oldEntries);
         (_time, _started, _metrics, _logger) = (time, started, metrics, logger);
         _view = MakeView();
     }
@@ -153,6 +155,12 @@ internal sealed partial class CoreLoop
             _metrics.Accepted(_effects.Accepted.Count);
         }
 
+        foreach (var snapshot in _effects.Adopted)
+        {
+            // A rename and a sync of its folder. The log's loop and the apply loop both rely on it, so neither can do it.
+            snapshot.Publish();
+        }
+
         if (_effects.Write is { } write)
         {
             await _log.WriteAsync(write, stopping);
@@ -211,6 +219,11 @@ internal sealed partial class CoreLoop
         foreach (var send in _effects.SnapshotSends)
         {
             _transport.SendSnapshot(send, _core.Configuration);
+        }
+
+        if (_effects.IsSnapshotDue)
+        {
+            _snapshots.TakeSoon();
         }
     }
 

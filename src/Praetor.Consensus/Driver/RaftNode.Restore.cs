@@ -28,26 +28,18 @@ public sealed partial class RaftNode
             return await ended;
         }
 
-        var isDurable = false;
-        SnapshotMeta? snapshot = null;
+        IStagedSnapshot? staged = null;
         try
         {
-            snapshot = await upload.Writer.CompleteAsync(mark, seams.Time.GetUtcNow());
-            isDurable = true;
+            await upload.Writer.StageAsync(mark, seams.Time.GetUtcNow());
+            staged = upload.Writer;
         }
         finally
         {
-            _inbox.AddInternal(new RaftInput.RestoreReady(request, isDurable));
+            _inbox.AddInternal(new RaftInput.RestoreReady(request, staged));
         }
 
-        var status = await ended;
-        if (!request.IsAdopted)
-        {
-            // Otherwise this server would start from it the next time.
-            Started(_disk).Snapshots.Delete(snapshot);
-        }
-
-        return status;
+        return await ended;
     }
 }
 

@@ -136,6 +136,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
             _inbox,
             _log,
             _apply,
+            _snapshots,
             _transport,
             _oldEntries,
             seams.Time,

@@ -32,49 +32,42 @@ internal sealed class RequestReceiver(
     /// <remarks>
     /// A snapshot that covers nothing new is read and dropped, without touching the disk: a server that came back at the address of
     /// another may get one that was meant for that. The core decides again, with what was committed until then. A snapshot of a server
-    /// that cannot be the leader ends the connection, before it is on disk: the next start would restore it.
+    /// that cannot be the leader ends the connection, before it costs space on disk.
     /// </remarks>
     /// <exception cref="IOException">The sender cannot be the leader, or the snapshot could not be stored.</exception>
     public async ValueTask ReceiveSnapshotAsync(
         SnapshotHead head,
         RaftStreamReader connection,
-        IReplyAddress replyTo,
+        PendingReply reply,
         CancellationToken cancellationToken
     )
     {
         var (term, mark) = (head.Term, head.Mark);
         var now = view();
-        if (mark.Index <= now.Commit || term < now.Term)
+        var received = new RaftInput.SnapshotReceived(head.From, term, mark) { ReplyTo = reply };
+        var mayReplaceRestore = now.Commit == now.Snapshot && mark.Term > now.SnapshotTerm;
+        if ((mark.Index <= now.Commit && !mayReplaceRestore) || term < now.Term)
         {
             await connection.CopyAsync(Stream.Null, head.Size, cancellationToken);
+            await inbox.AddMessageAsync(received, cancellationToken);
+            return;
         }
-        else if (new LeaderClaim(head.From, term).WhyRefused(now.Configuration, now.Term, now.Leader?.Id) is { } reason)
+
+        if (new LeaderClaim(head.From, term).WhyRefused(now.Configuration, now.Term, now.Leader?.Id) is { } reason)
         {
             throw new IOException($"The snapshot of server {head.From} was refused: {reason}");
         }
-        else
-        {
-            using var measured = metrics.SnapshotInstallation();
-            await StoreAsync(head, connection, cancellationToken);
-        }
 
-        await inbox.AddMessageAsync(
-            new RaftInput.SnapshotReceived(head.From, term, mark) { ReplyTo = replyTo },
-            cancellationToken
-        );
-    }
-
-    private async ValueTask StoreAsync(
-        SnapshotHead head,
-        RaftStreamReader connection,
-        CancellationToken cancellationToken
-    )
-    {
         try
         {
-            using var writer = snapshots.Create(head.Mark, time.GetUtcNow());
+            using var measured = metrics.SnapshotInstallation();
+            using var writer = snapshots.Create(mark, time.GetUtcNow());
             await connection.CopyAsync(writer.State, head.Size, cancellationToken);
-            await writer.CompleteAsync();
+            await writer.StageAsync();
+            await inbox.AddMessageAsync(received with { Snapshot = writer }, cancellationToken);
+
+            // The writer deletes a snapshot that was not adopted, so it must outlast the core's decision, also if the connection ends.
+            await reply.WaitAsync(inbox.Closed);
         }
         catch (StorageException failure)
         {

@@ -31,6 +31,7 @@ internal sealed partial class SnapshotLoop(
     // The request being handled: its caller must be answered when the loop ends.
     private TaskCompletionSource<SnapshotMeta>? _current;
     private LogIndex _last = lastSnapshot;
+    private volatile bool _isDue;
     private volatile SnapshotPolicy _policy = new(
         options.SnapshotInterval,
         options.SnapshotThreshold,
@@ -41,6 +42,13 @@ internal sealed partial class SnapshotLoop(
     public void Apply(SnapshotPolicy policy)
     {
         _policy = policy;
+        _requests.Writer.TryWrite(null);
+    }
+
+    /// <summary>Has a snapshot taken whatever the policy says, unless one is being written. From any thread; does not wait.</summary>
+    public void TakeSoon()
+    {
+        _isDue = true;
         _requests.Writer.TryWrite(null);
     }
 
@@ -90,7 +98,9 @@ internal sealed partial class SnapshotLoop(
 
     private async ValueTask HandleAsync(TaskCompletionSource<SnapshotMeta>? request, CancellationToken stopping)
     {
-        if (request is null && apply.Applied.Value - _last.Value < (ulong)_policy.Threshold)
+        // The state goes back where a leader's snapshot replaces a restore that was never committed.
+        _last = apply.Applied < _last ? default : _last;
+        if (request is null && !_isDue && apply.Applied.Value - _last.Value < (ulong)_policy.Threshold)
         {
             return;
         }
@@ -98,7 +108,9 @@ internal sealed partial class SnapshotLoop(
         try
         {
             var meta =
-                apply.Applied == _last && snapshots.List() is [var newest, ..] ? newest : await WriteAsync(stopping);
+                apply.Applied == _last && !_isDue && snapshots.List() is [var newest, ..]
+                    ? newest
+                    : await WriteAsync(stopping);
             request?.TrySetResult(meta);
         }
         catch (StorageException failure)
@@ -120,7 +132,7 @@ internal sealed partial class SnapshotLoop(
         using var writer = snapshots.Create(captured.Mark, time.GetUtcNow());
         await source.WriteAsync(writer.State, stopping);
         var meta = await writer.CompleteAsync();
-        _last = meta.Index;
+        (_last, _isDue) = (meta.Index, false);
         inbox.AddInternal(new RaftInput.SnapshotTaken(captured.Mark, _policy.TrailingLogs));
         var took = time.GetElapsedTime(began);
         metrics.SnapshotTaken(took);

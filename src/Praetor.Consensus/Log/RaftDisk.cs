@@ -36,7 +36,8 @@ internal sealed class RaftDisk : IDisposable
 
     /// <remarks>
     /// 1. A folder with Consul's store is refused: we do not read it, and must not vote against the votes that it recorded.
-    /// 2. The newest whole snapshot, the segments, the term and the durable index are read; nothing is changed yet.
+    /// 2. The newest whole snapshot, the segments, the term and the durable index are read. Nothing is changed yet, but for a log behind a
+    ///    restore that the snapshot has replaced (<see cref="StateRestoration"/>): it is reset.
     /// 3. If something is lost that was durable, the server does not start, unless it is alone and its operator has accepted that.
     /// 4. The rest of an unfinished write is cut from the log.
     /// 5. A log that ends before the newest snapshot, or contradicts it (a crash came between the two), is replaced by an empty

@@ -22,7 +22,15 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
         var snapshot = newest?.ToMark() ?? SnapshotMark.None;
         var state = HardStateFile.Read(disk, _folder);
         var segments = SegmentRecovery.Read(disk, _logFolder);
-        var loss = FindLoss(segments, snapshot, state);
+        var durable = _mark.Read() ?? default;
+        if (IsBehindLostRestore(segments, snapshot))
+        {
+            await MakeDurableAsync(segments);
+            segments = await ResetAsync(segments, snapshot) with { Torn = null };
+            durable = snapshot.Index;
+        }
+
+        var loss = FindLoss(segments, snapshot, state, durable);
         if (loss is not null)
         {
             // A damaged snapshot may be what is missing.
@@ -85,9 +93,18 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
         };
     }
 
-    private DataLoss? FindLoss(RecoveredSegments segments, SnapshotMark snapshot, HardState? state)
+    /// <summary>
+    /// Whether the log continues a restore that the snapshot has replaced: a crash came before the log was reset. Zero is the term of a damaged head.
+    /// </summary>
+    private static bool IsBehindLostRestore(RecoveredSegments segments, SnapshotMark snapshot) =>
+        segments.Segments.Exists(segment =>
+            segment.FirstIndex > snapshot.Index
+            && segment.PreviousTerm > default(Term)
+            && segment.PreviousTerm < snapshot.Term
+        );
+
+    private DataLoss? FindLoss(RecoveredSegments segments, SnapshotMark snapshot, HardState? state, LogIndex durable)
     {
-        var durable = _mark.Read() ?? default;
         // Recovery leaves a whole segment out only if its head cannot be read.
         var damage = segments.Torn is { Offset: 0 } torn
             ? $"the head of {disk.Description}/{torn.Path} is damaged"

@@ -323,14 +323,10 @@ internal sealed class SegmentedLog : IDisposable
     {
         await TruncateFromAsync(snapshot.Next);
         _lastTerm = term;
-        if (_segments is [var only] && only.FirstIndex == snapshot.Next)
+        if (_segments is [var only] && only.FirstIndex >= snapshot.Next)
         {
-            if (only.PreviousTerm == term)
-            {
-                return; // It is empty already.
-            }
-
-            DeleteLast();
+            await ReplaceOnlySegmentAsync(only, snapshot.Next);
+            return;
         }
 
         if (_active is not null)
@@ -346,6 +342,23 @@ internal sealed class SegmentedLog : IDisposable
         _disk.SyncDirectory(SegmentFolder);
         (_synced, _isNameDurable) = (_active.Length, true);
         CompactTo(snapshot);
+    }
+
+    /// <summary>The log begins at or behind the snapshot's end, so the new segment is not the last until the old one is gone.</summary>
+    private async ValueTask ReplaceOnlySegmentAsync(LogSegment old, LogIndex first)
+    {
+        var segment = new LogSegment(LogSegment.PathFor(SegmentFolder, first), first, _lastTerm, _salt);
+        _active?.Dispose();
+        _active = null;
+        await WaitForSpaceAsync(() => ReplacedFile.WriteAsync(_disk, segment.Path, segment.Head()));
+        _segments = [segment];
+        if (old.Path != segment.Path)
+        {
+            _disk.Delete(old.Path);
+            _disk.SyncDirectory(SegmentFolder);
+        }
+
+        OpenLast();
     }
 
     private void DeleteLast()

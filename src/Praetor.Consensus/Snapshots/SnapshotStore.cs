@@ -83,7 +83,7 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
                 .ThenByDescending(meta => meta.Id, StringComparer.Ordinal),
         ];
 
-    /// <summary>Begins a snapshot; nothing of it is seen by others until <see cref="SnapshotWriter"/>.</summary>
+    /// <summary>Begins a snapshot; nothing of it is seen by others until <see cref="SnapshotWriter.Publish"/>.</summary>
     public SnapshotWriter Create(SnapshotMark mark, DateTimeOffset now)
     {
         var id = SnapshotMeta.NewId(mark, now);
@@ -97,7 +97,6 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
     /// <summary>Gives a durable snapshot its name, in one step.</summary>
     public void Publish(string temporary, string id)
     {
-        disk.SyncDirectory(temporary);
         disk.Rename(temporary, $"{_folder}/{id}");
         disk.SyncDirectory(_folder);
     }
@@ -106,7 +105,7 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
     public Stream Open(SnapshotMeta meta) => new StateReadStream(disk.OpenRead(StatePath(meta)));
 
     /// <summary>Deletes a snapshot that must not be used.</summary>
-    public void Delete(SnapshotMeta snapshot)
+    private void Delete(SnapshotMeta snapshot)
     {
         // First the name, in one step: a crash must not leave half a snapshot that passes for a whole one
         // (regression: seed 2810).
@@ -117,7 +116,7 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
         disk.DeleteDirectory(unfinished);
     }
 
-    /// <summary>Deletes damaged snapshots, and what is older than those to keep.</summary>
+    /// <summary>Deletes damaged snapshots, what is older than those to keep, and a restore that the newest contradicts.</summary>
     public void Prune()
     {
         lock (_pruning)
@@ -133,7 +132,9 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
             disk.DeleteDirectory($"{_folder}/{damaged}");
         }
 
-        foreach (var old in List().Skip(retained))
+        var all = List();
+        var lost = all.Where(meta => meta.Term < all[0].Term && meta.Index >= all[0].Index).ToList();
+        foreach (var old in lost.Concat(all.Except(lost).Skip(retained)))
         {
             try
             {
@@ -195,8 +196,8 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
     }
 }
 
-/// <summary>A snapshot being written: first the state, through <see cref="State"/>, then <see cref="SnapshotWriter"/>.</summary>
-internal sealed class SnapshotWriter : IDisposable
+/// <summary>A snapshot being written: first the state, through <see cref="State"/>, then <see cref="CompleteAsync"/>.</summary>
+internal sealed class SnapshotWriter : IStagedSnapshot, IDisposable
 {
     private readonly IDisk _disk;
     private readonly SnapshotStore _store;
@@ -224,15 +225,24 @@ internal sealed class SnapshotWriter : IDisposable
         return new StateReadStream(_disk.OpenRead($"{_temporary}/state.bin"));
     }
 
-    /// <summary>The same as <see cref="CompleteAsync()"/> for a state of which only now is known what it covers.</summary>
-    public ValueTask<SnapshotMeta> CompleteAsync(SnapshotMark mark, DateTimeOffset now)
+    /// <summary>For a snapshot of this server's own state: makes it durable and gives it its name, then deletes those that are too old.</summary>
+    public async ValueTask<SnapshotMeta> CompleteAsync()
     {
-        (_mark, _id) = (mark, SnapshotMeta.NewId(mark, now));
-        return CompleteAsync();
+        var meta = await StageAsync();
+        Publish();
+        _store.Prune();
+        return meta;
     }
 
-    /// <summary>Makes the snapshot durable and gives it its name, then deletes those that are too old.</summary>
-    public async ValueTask<SnapshotMeta> CompleteAsync()
+    /// <summary>The same as <see cref="StageAsync()"/> for a state of which only now is known what it covers.</summary>
+    public ValueTask<SnapshotMeta> StageAsync(SnapshotMark mark, DateTimeOffset now)
+    {
+        (_mark, _id) = (mark, SnapshotMeta.NewId(mark, now));
+        return StageAsync();
+    }
+
+    /// <summary>Makes the snapshot durable under its temporary name.</summary>
+    public async ValueTask<SnapshotMeta> StageAsync()
     {
         State.Flush();
         await _file.SyncAsync();
@@ -254,10 +264,14 @@ internal sealed class SnapshotWriter : IDisposable
             await file.SyncAsync();
         }
 
+        _disk.SyncDirectory(_temporary);
+        return meta;
+    }
+
+    public void Publish()
+    {
         _store.Publish(_temporary, _id);
         _isComplete = true;
-        _store.Prune();
-        return meta;
     }
 
     /// <summary>Closes the file, and deletes a snapshot that is not complete.</summary>

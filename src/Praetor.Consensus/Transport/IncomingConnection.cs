@@ -2,7 +2,6 @@ using System.Buffers;
 using System.Threading.Channels;
 using Praetor.Consensus.Core;
 using Praetor.Consensus.Transport.Messages;
-using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Consensus.Transport;
@@ -19,11 +18,11 @@ internal interface IRequestTarget
     /// <summary>The connection has ended, and this server was the last that sent entries or heartbeats on it.</summary>
     void LeaderDisconnected(ServerId leader, Term term);
 
-    /// <summary>Reads a snapshot's bytes from the connection and hands it to the core when it is durable.</summary>
+    /// <summary>Reads a snapshot's bytes from the connection and hands it to the core when it is durable. Completes with the reply.</summary>
     ValueTask ReceiveSnapshotAsync(
         SnapshotHead head,
         RaftStreamReader connection,
-        IReplyAddress replyTo,
+        PendingReply reply,
         CancellationToken cancellationToken
     );
 }
@@ -135,21 +134,5 @@ internal sealed class IncomingConnection(Stream stream, MessageCodec codec, IReq
             ending.Cancel();
             throw;
         }
-    }
-
-    private sealed class PendingReply(RaftRpc rpc) : IReplyAddress
-    {
-        private readonly TaskCompletionSource<RaftMessage> _completion = new(
-            TaskCreationOptions.RunContinuationsAsynchronously
-        );
-
-        public RaftRpc Rpc { get; } = rpc;
-
-        public bool IsCompleted => _completion.Task.IsCompleted;
-
-        public ValueTask<RaftMessage> WaitAsync(CancellationToken stopping) =>
-            CancellableWait.WaitAsync(_completion, stopping);
-
-        public void Reply(RaftMessage reply) => _completion.TrySetResult(reply);
     }
 }

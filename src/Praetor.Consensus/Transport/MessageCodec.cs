@@ -149,7 +149,8 @@ internal sealed class MessageCodec(ServerId self, string address)
                             Term = append.Term.Value,
                             LastLog = append.LastLog.Value,
                             Success = append.IsSuccess,
-                            NoRetryBackoff = !append.IsSuccess,
+                            NoRetryBackoff = !append.IsSuccess && append.ContradictedTerm == default,
+                            ContradictedTerm = append.ContradictedTerm.Value,
                         }
                     )
                     .WriteMsgPack(ref writer);
@@ -216,6 +217,7 @@ internal sealed class MessageCodec(ServerId self, string address)
                     IsSuccess = appended.Success,
                     Index = appended.Success ? append.Last : append.Previous,
                     LastLog = new LogIndex(appended.LastLog),
+                    ContradictedTerm = new Term(appended.ContradictedTerm),
                 };
             case RaftMessage.Heartbeat heartbeat:
                 var beat = AppendEntriesResponse.ReadMsgPack(ref reader);

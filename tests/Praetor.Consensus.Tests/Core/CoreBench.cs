@@ -61,6 +61,9 @@ internal sealed class CoreBench
     /// <summary>What the last step refused, and why.</summary>
     public IReadOnlyList<(ServerId From, string Reason)> Refusals => _effects.Refusals;
 
+    /// <summary>All that the last step asked for.</summary>
+    public RaftEffects Effects => _effects;
+
     /// <summary>Whether the last step asked for anything to be made durable.</summary>
     public LogWrite? Write { get; private set; }
 
@@ -199,4 +202,10 @@ internal sealed class CoreBench
                 ),
             ],
         };
+}
+
+/// <summary>A snapshot without bytes, for the core, which only passes it on.</summary>
+internal sealed class StagedSnapshot : IStagedSnapshot
+{
+    public void Publish() { }
 }

@@ -168,5 +168,8 @@ public sealed class MessageCheckTests
                 new ServerConfiguration([new RaftServer(new ServerId(from), $"{from}:8300", Suffrage.Voter)]),
                 new LogIndex(Math.Min(index, 1))
             )
-        );
+        )
+        {
+            Snapshot = new StagedSnapshot(),
+        };
 }

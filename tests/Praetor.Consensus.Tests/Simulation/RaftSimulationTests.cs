@@ -21,6 +21,13 @@ public sealed class RaftSimulationTests
     }
 
     [Fact]
+    public void Thirty_seeds_of_interrupted_restores_lose_nothing_acknowledged()
+    {
+        var reports = Enumerable.Range(1, 30).AsParallel().Select(RaftScenario.Restores).ToList();
+        Assert.True(reports.Sum(report => report.RestoresUndone) > 5);
+    }
+
+    [Fact]
     public void Two_hundred_seeds_of_power_failures_lose_nothing_acknowledged()
     {
         var reports = Enumerable.Range(1, 200).AsParallel().Select(RaftScenario.Disk).ToList();

@@ -74,7 +74,8 @@ public sealed class SnapshotStoreTests
             second.State.Write("second"u8);
         }
 
-        var meta = await first.CompleteAsync(Mark(7), DateTimeOffset.UnixEpoch);
+        var meta = await first.StageAsync(Mark(7), DateTimeOffset.UnixEpoch);
+        first.Publish();
         using var state = new StreamReader(store.Open(meta));
         Assert.Equal("first", await state.ReadToEndAsync());
     }

@@ -20,6 +20,15 @@ public sealed class ChainMachine
 
     public ulong Chain { get; private set; }
 
+    /// <summary>The state of an operator's archive, which follows from no entries, as a snapshot at an index.</summary>
+    public static ChainMachine OfArchive(LogIndex index, Term term) =>
+        new()
+        {
+            Index = index,
+            Term = term,
+            Chain = ~index.Value,
+        };
+
     public void Apply(LogEntry entry)
     {
         var bytes = new byte[entry.Data.Length + 25];

@@ -20,6 +20,7 @@ internal sealed class RaftScenario
     private readonly SimCluster _cluster;
     private readonly Random _random;
     private readonly bool _changesMembership;
+    private bool _restoresOften;
     private int _proposed;
     private int _lossesRefused;
     private bool _areFaultsOver;
@@ -38,6 +39,14 @@ internal sealed class RaftScenario
         var size = new[] { 1, 3, 3, 5, 5 }[seed % 5];
         var cluster = new SimCluster(seed, size, others: size == 1 ? 0 : 1);
         return Report(seed, cluster, new RaftScenario(cluster).RunRaft);
+    }
+
+    /// <summary>The same, but most faults are an operator's restores, and most of those are interrupted.</summary>
+    /// <exception cref="SimulationException">A property does not hold; names seed and step.</exception>
+    public static SimulationReport Restores(int seed)
+    {
+        var cluster = new SimCluster(seed, founders: seed % 3 == 0 ? 5 : 3, others: 1);
+        return Report(seed, cluster, new RaftScenario(cluster) { _restoresOften = true }.RunRaft);
     }
 
     /// <summary>One server whose power fails again and again: what was acknowledged stays.</summary>
@@ -69,7 +78,10 @@ internal sealed class RaftScenario
             cluster.Checker.Acknowledged,
             cluster.Checker.Elections,
             cluster.ReadsConfirmed
-        );
+        )
+        {
+            RestoresUndone = cluster.Checker.RestoresUndone,
+        };
     }
 
     private void RunRaft()
@@ -132,7 +144,10 @@ internal sealed class RaftScenario
         _cluster.Trace("the faults stop");
         StopMinority();
         var acknowledged = _cluster.Checker.Acknowledged;
-        if (!_cluster.RunUntil(() => _cluster.Checker.Acknowledged >= acknowledged + 3, HealedWithin))
+        bool TakesWrites() => _cluster.Checker.Acknowledged >= acknowledged + 3;
+
+        // A server with a restore that the group never committed counts as one that is away, until the others have committed an entry.
+        if (!_cluster.RunUntil(TakesWrites, HealedWithin) && !_cluster.Servers.Any(HoldsUncommittedRestore))
         {
             throw new NoProgressException("the faults have stopped, and the group takes no writes");
         }
@@ -142,11 +157,14 @@ internal sealed class RaftScenario
             _cluster.Start(server);
         }
 
-        if (!_cluster.RunUntil(HasEverybodyEverything, HealedWithin))
+        if (!_cluster.RunUntil(() => TakesWrites() && HasEverybodyEverything(), HealedWithin))
         {
             throw new NoProgressException("the faults have stopped, and some server does not learn what is committed");
         }
     }
+
+    private bool HoldsUncommittedRestore(SimServer server) =>
+        server.IsUp && _cluster.Checker.IsJustRestored(server.Machine);
 
     /// <summary>Starts a majority of the founders, and lets the others be away; all, where the members have changed.</summary>
     private void StopMinority()
@@ -177,7 +195,9 @@ internal sealed class RaftScenario
         }
 
         var members = leader.Configuration.Servers.Select(member => _cluster.Find(member.Id)!);
-        return members.All(server => server.Machine.Index.Value + 20 >= leader.Commit.Value);
+        return members.All(server =>
+            server.Machine.Term == leader.Term && server.Machine.Index.Value + 20 >= leader.Commit.Value
+        );
     }
 
     private void LoadLater() =>
@@ -248,7 +268,7 @@ internal sealed class RaftScenario
             {
                 if (!_areFaultsOver)
                 {
-                    Fault();
+                    (_restoresOften && _random.Next(3) > 0 ? RestoreOrRepair : (Action)Fault)();
                     FaultLater();
                 }
             }
@@ -258,7 +278,7 @@ internal sealed class RaftScenario
     {
         var server = _cluster.Servers[_random.Next(_cluster.Servers.Count)];
         var other = _cluster.Servers[_random.Next(_cluster.Servers.Count)];
-        switch (_random.Next(12))
+        switch (_random.Next(13))
         {
             case 0 or 1 when server.IsUp:
                 _cluster.Trace($"the power of {server.Id} is about to fail");
@@ -294,6 +314,68 @@ internal sealed class RaftScenario
             case 11 when _cluster.Leader is { } leader:
                 _cluster.After(TimeSpan.Zero, leader, () => leader.Step(new TransferRequest(null)));
                 break;
+            case 12 when _cluster.Leader is { } leader:
+                Restore(leader);
+                break;
+        }
+    }
+
+    private void RestoreOrRepair()
+    {
+        if (_cluster.Leader is { } leader && _random.Next(2) == 0)
+        {
+            Restore(leader);
+        }
+        else if (_cluster.Servers.FirstOrDefault(static server => !server.IsUp) is { } down)
+        {
+            _cluster.Start(down);
+        }
+        else
+        {
+            _cluster.Network.Heal();
+        }
+    }
+
+    /// <summary>
+    /// An operator restores an archive, older than the log or far ahead of it. Most restores are interrupted, at a moment within the few
+    /// writes and messages that their steps take: counted from the request, or from when the leader has adopted the state.
+    /// </summary>
+    private void Restore(SimServer leader)
+    {
+        var savedAt = _random.Next(2) == 0 ? default : leader.Core!.Log.Last.Plus(_random.Next(2000)); // Not null: it leads.
+        _cluster.Trace($"an operator restores an archive of index {savedAt} at {leader.Id}");
+        _cluster.After(TimeSpan.Zero, leader, () => leader.Step(new RestoreRequest(savedAt)));
+        var stepsTake = (_cluster.DiskDelayMax + _cluster.Network.DelayMax) * 3;
+        void InterruptSoon() => _cluster.After(_random.NextSpan(stepsTake), null, () => Interrupt(leader));
+        if (_random.Next(3) == 0)
+        {
+            InterruptSoon();
+        }
+        else
+        {
+            leader.AfterNextRestore = InterruptSoon;
+        }
+    }
+
+    private void Interrupt(SimServer leader)
+    {
+        if (_areFaultsOver || !leader.IsUp)
+        {
+            return;
+        }
+
+        switch (_random.Next(4))
+        {
+            case 0:
+                leader.Crash();
+                break;
+            case 1:
+                leader.Disk.ChangesUntilPowerFails = _random.Next(20);
+                break;
+            case 2:
+                _cluster.Trace("the network splits");
+                _cluster.Network.Split(2);
+                break;
         }
     }
 
@@ -316,6 +398,9 @@ public sealed record SimulationReport(int Steps, int Acknowledged, int Elections
 {
     /// <summary>How often a server refused to start without a part of its log that was taken away.</summary>
     public int LossesRefused { get; init; }
+
+    /// <summary>How often a server gave up a restored state that the group never committed.</summary>
+    public int RestoresUndone { get; init; }
 }
 
 /// <summary>A run failed; the message names seed and step, and what happened before.</summary>

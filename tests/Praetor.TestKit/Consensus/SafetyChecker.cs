@@ -24,12 +24,18 @@ internal sealed class SafetyChecker
     private readonly SortedDictionary<ulong, (Term Term, ulong Chain)> _applied = [];
     private readonly SortedDictionary<ulong, Term> _committed = [];
 
+    // The snapshots that leaders made of an operator's archives. Each is as uncommitted as an entry until one behind it is committed.
+    private readonly HashSet<(LogIndex, Term)> _restores = [];
+
     /// <summary>The highest index that a client was told to be done.</summary>
     public LogIndex LastAcknowledged { get; private set; }
 
     public int Acknowledged { get; private set; }
 
     public int Elections => _leaders.Count;
+
+    /// <summary>How often a server had to give up a restored state, because the group had continued without it.</summary>
+    public int RestoresUndone { get; private set; }
 
     public ulong LastCommitted => _committed.Count == 0 ? 0 : _committed.Keys.Last();
 
@@ -55,10 +61,10 @@ internal sealed class SafetyChecker
         foreach (var (index, term) in _committed)
         {
             var at = new LogIndex(index);
-            if (at > core.Log.Previous && term < core.Term)
+            if (term < core.Term)
             {
                 Check(
-                    core.Log.TermAt(at) == term,
+                    at > core.Log.Previous ? core.Log.TermAt(at) == term : term <= core.Log.PreviousTerm,
                     $"{id} leads in term {core.Term} without the committed entry {index}"
                 );
             }
@@ -105,9 +111,42 @@ internal sealed class SafetyChecker
         }
     }
 
-    /// <summary>State machine safety.</summary>
+    /// <summary>A restart takes no committed entry from a server's disk.</summary>
+    public void Restarted(SimServer server, IEnumerable<KeyValuePair<ulong, Term>> onDiskBefore)
+    {
+        foreach (var (index, term) in onDiskBefore)
+        {
+            Check(
+                _committed.GetValueOrDefault(index) != term || server.HasOnDisk(new LogIndex(index), term),
+                $"{server.Id} had the committed entry {index} on disk, and has started without it"
+            );
+        }
+    }
+
+    /// <summary>A leader makes an operator's archive a snapshot.</summary>
+    public void RestoreBegun(SnapshotMark mark) => _restores.Add((mark.Index, mark.Term));
+
+    /// <summary>Whether the state is that of an operator's archive, and no entry was applied to it.</summary>
+    public bool IsJustRestored(ChainMachine machine) => _restores.Contains((machine.Index, machine.Term));
+
+    /// <summary>Only a restore that the group never committed is replaced by a state with a lower index.</summary>
+    public void Replaces(ServerId id, ChainMachine machine, SnapshotMark mark)
+    {
+        if (mark.Index <= machine.Index)
+        {
+            Check(IsJustRestored(machine), $"{id} goes back from entry {machine.Index} to entry {mark.Index}");
+            RestoresUndone++;
+        }
+    }
+
+    /// <summary>State machine safety. A restored state is compared when the next entry is applied to it.</summary>
     public void Applied(ServerId id, ChainMachine machine)
     {
+        if (IsJustRestored(machine))
+        {
+            return;
+        }
+
         var now = (machine.Term, machine.Chain);
         if (!_applied.TryAdd(machine.Index.Value, now))
         {
@@ -125,12 +164,18 @@ internal sealed class SafetyChecker
         LastAcknowledged = LogIndex.Max(LastAcknowledged, index);
     }
 
-    /// <summary>A read sees every write that was acknowledged before it was asked.</summary>
-    public static void ReadConfirmed(ServerId id, LogIndex index, LogIndex acknowledgedBefore) =>
+    /// <summary>A read sees every write that was acknowledged before it was asked, and no restore that may still be lost.</summary>
+    public void ReadConfirmed(ServerId id, (LogIndex Index, Term Term) at, LogIndex acknowledgedBefore)
+    {
         Check(
-            index >= acknowledgedBefore,
-            $"{id} confirmed a read at {index} after {acknowledgedBefore} was acknowledged"
+            at.Index >= acknowledgedBefore,
+            $"{id} confirmed a read at {at.Index} after {acknowledgedBefore} was acknowledged"
         );
+        Check(
+            !_restores.Contains(at),
+            $"{id} confirmed a read of the restored state {at.Index} before it was committed"
+        );
+    }
 
     private static void Check(bool condition, string what)
     {

@@ -28,6 +28,9 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
     // The terms of the entries that the core has asked to be written, durable or not, and of the one before them.
     private readonly SortedDictionary<ulong, Term> _inMemory = [];
     private RaftDisk? _open;
+
+    // The snapshot that stands for everything before it on this server's disk.
+    private SnapshotMark _snapshotOnDisk = SnapshotMark.None;
     private SnapshotMark _at = SnapshotMark.None;
     private bool _isFlushing;
     private bool _isMarkDue;
@@ -42,14 +45,14 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
 
     public ChainMachine Machine { get; private set; } = new();
 
+    /// <summary>Called once, when this server next hands an operator's archive to its core.</summary>
+    public Action? AfterNextRestore { get; set; }
+
     /// <summary>Counts starts: what was under way before a crash is for another life.</summary>
     public int Life { get; private set; }
 
     /// <summary>What is on this server's disk for certain: the terms of its entries.</summary>
     public SortedDictionary<ulong, Term> OnDisk { get; } = [];
-
-    /// <summary>The snapshot that stands for everything before on this server's disk.</summary>
-    public LogIndex SnapshotOnDisk { get; private set; }
 
     public void Start()
     {
@@ -67,12 +70,13 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
         Machine = new ChainMachine();
         var recovered = _open.Recovered;
         _at = recovered.Snapshot;
-        SnapshotOnDisk = recovered.Snapshot.Index;
+        _snapshotOnDisk = recovered.Snapshot;
         if (_open.NewestSnapshot is { } newest)
         {
             RestoreMachine(newest);
         }
 
+        var onDiskBefore = OnDisk.ToList();
         OnDisk.Clear();
         _inMemory.Clear();
         _inMemory[recovered.Tail.Previous.Value] = recovered.Tail.PreviousTerm;
@@ -81,6 +85,7 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
             OnDisk[index.Value] = _inMemory[index.Value] = recovered.Tail.TermAt(index)!.Value;
         }
 
+        cluster.Checker.Restarted(this, onDiskBefore);
         Core = new RaftCore(SimCluster.OptionsFor(id), recovered, cluster.Random, cluster.Now);
 
         // As the driver's loop for the durable index does when it starts.
@@ -131,7 +136,7 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
             newest is null
             || LogSegment.FirstIndexOf(newest) is not { } first
             || first > durable
-            || first <= SnapshotOnDisk
+            || first <= _snapshotOnDisk.Index
         )
         {
             return false;
@@ -188,7 +193,7 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
         }
 
         cluster.Trace($"{id} takes a snapshot at {_at.Index}");
-        SnapshotOnDisk = LogIndex.Max(SnapshotOnDisk, _at.Index);
+        Published(_at);
         Step(new RaftInput.SnapshotTaken(_at));
     }
 
@@ -201,27 +206,33 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
             return false;
         }
 
-        using (var writer = _open!.Snapshots.Create(meta.ToMark(), cluster.WallClock))
+        using var writer = _open!.Snapshots.Create(meta.ToMark(), cluster.WallClock);
+        writer.State.Write(state.AsSpan(0, arrived));
+        if (arrived < state.Length)
         {
-            writer.State.Write(state.AsSpan(0, arrived));
-            if (arrived < state.Length)
-            {
-                return false;
-            }
-
-            SimCluster.Finished(writer.CompleteAsync().AsTask());
+            return false;
         }
 
-        SnapshotOnDisk = LogIndex.Max(SnapshotOnDisk, meta.Index);
+        SimCluster.Finished(writer.StageAsync().AsTask());
+
         // The leader learns of it by the end of the transfer.
         var replyTo = new SimReplyAddress(static _ => { });
-        Step(new RaftInput.SnapshotReceived(from, term, meta.ToMark()) { ReplyTo = replyTo });
+        Step(new RaftInput.SnapshotReceived(from, term, meta.ToMark()) { Snapshot = writer, ReplyTo = replyTo });
         return true;
     }
 
-    /// <summary>Whether an entry is on this server's disk, by itself or in a snapshot.</summary>
+    /// <summary>Whether an entry is on this server's disk, by itself or in a snapshot. No snapshot holds an entry of a later term.</summary>
     public bool HasOnDisk(LogIndex index, Term term) =>
-        index <= SnapshotOnDisk || (OnDisk.TryGetValue(index.Value, out var known) && known == term);
+        (index <= _snapshotOnDisk.Index && term <= _snapshotOnDisk.Term)
+        || (OnDisk.TryGetValue(index.Value, out var known) && known == term);
+
+    private void Published(SnapshotMark mark)
+    {
+        if (mark.Term == _snapshotOnDisk.Term ? mark.Index > _snapshotOnDisk.Index : mark.Term > _snapshotOnDisk.Term)
+        {
+            _snapshotOnDisk = mark;
+        }
+    }
 
     private void Perform(RaftCore core)
     {
@@ -233,6 +244,12 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
             }
         }
 
+        foreach (var snapshot in _effects.Adopted)
+        {
+            snapshot.Publish();
+            Published(core.Snapshot);
+        }
+
         if (_effects.Write is { } write)
         {
             CheckWrite(write);
@@ -240,12 +257,20 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
             FlushSoon();
         }
 
+        foreach (var (request, covered) in _effects.RestoredSnapshots)
+        {
+            cluster.Checker.RestoreBegun(covered);
+            Later(cluster.DiskDelay(this), () => StoreArchive(request, covered));
+        }
+
         cluster.Network.Send(_effects.Messages);
         if (_effects.Restore is { } mark)
         {
+            cluster.Checker.Replaces(id, Machine, mark);
             RestoreMachine(_open!.Snapshots.List().First(meta => meta.Index == mark.Index && meta.Term == mark.Term));
             _at = mark;
             cluster.Checker.Applied(id, Machine);
+            _open.Snapshots.Prune();
         }
 
         if (_effects.CommittedTo is { } commit)
@@ -260,6 +285,35 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
         }
 
         Feed();
+    }
+
+    /// <summary>Makes an operator's archive a snapshot, as the caller of a restore does beside the core's loop.</summary>
+    private void StoreArchive(RestoreRequest request, SnapshotMark mark)
+    {
+        using var writer = _open!.Snapshots.Create(mark, cluster.WallClock);
+        ChainMachine.OfArchive(mark.Index, mark.Term).Write(writer.State);
+        SimCluster.Finished(writer.StageAsync().AsTask());
+        cluster.Trace($"{id} has stored an archive as snapshot {mark.Index}");
+        AfterNextRestore?.Invoke();
+        AfterNextRestore = null;
+        Step(new RaftInput.RestoreReady(request, writer));
+    }
+
+    /// <summary>Does something after a time, unless this process has ended by then.</summary>
+    private void Later(TimeSpan delay, Action action)
+    {
+        var life = Life;
+        cluster.After(
+            delay,
+            this,
+            () =>
+            {
+                if (life == Life && IsUp)
+                {
+                    action();
+                }
+            }
+        );
     }
 
     private void CheckWrite(LogWrite write)
@@ -293,18 +347,7 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
         }
 
         _isFlushing = true;
-        var life = Life;
-        cluster.After(
-            cluster.DiskDelay(this),
-            this,
-            () =>
-            {
-                if (life == Life && Core is not null)
-                {
-                    Flush();
-                }
-            }
-        );
+        Later(cluster.DiskDelay(this), Flush);
     }
 
     private void Flush()
@@ -340,17 +383,12 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
         }
 
         _isMarkDue = true;
-        var life = Life;
-        cluster.After(
+        Later(
             cluster.Random.NextSpan(TimeSpan.FromSeconds(1)),
-            this,
             () =>
             {
-                if (life == Life && _open is not null)
-                {
-                    _isMarkDue = false;
-                    SimCluster.Finished(_open.Mark.SaveAsync().AsTask());
-                }
+                _isMarkDue = false;
+                SimCluster.Finished(_open!.Mark.SaveAsync().AsTask());
             }
         );
     }
@@ -424,7 +462,7 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
         {
             if (_reads.Remove(request, out var acknowledgedBefore) && end == RequestEnd.Confirmed)
             {
-                SafetyChecker.ReadConfirmed(id, index, acknowledgedBefore);
+                cluster.Checker.ReadConfirmed(id, (index, Core!.Term), acknowledgedBefore); // Not null: it has just stepped.
                 cluster.ReadsConfirmed++;
             }
         }
@@ -449,6 +487,11 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
             var state = new byte[meta.Size];
             stream.ReadExactly(state);
             cluster.Network.Ship(this, send, meta, state);
+        }
+
+        if (_effects.IsSnapshotDue)
+        {
+            Later(cluster.DiskDelay(this), TakeSnapshot);
         }
     }
 
