@@ -25,10 +25,19 @@ internal sealed class LeaderReads(RaftCore core)
             return;
         }
 
-        // The round that the next flush begins: a message that is already out was sent before the question.
-        _waiting.Add((request, index, CurrentRound + 1));
-        _isAsked = true;
+        _waiting.Add((request, index, AskForRound()));
     }
+
+    /// <summary>Has the next flush begin a round, and returns it: a message that is already out was sent before the question.</summary>
+    public ulong AskForRound()
+    {
+        _isAsked = true;
+        return CurrentRound + 1;
+    }
+
+    /// <summary>The newest round that a majority has answered.</summary>
+    public ulong ConfirmedRound(IReadOnlyDictionary<ServerId, Progress> followers) =>
+        CommitRule.ReachedByMajority(core.Configuration, id => id == core.Self ? ulong.MaxValue : followers[id].Round);
 
     /// <summary>Begins a round if a read waits for one; then every follower must be sent a heartbeat.</summary>
     public bool BeginRound()
@@ -51,10 +60,7 @@ internal sealed class LeaderReads(RaftCore core)
             return;
         }
 
-        var confirmed = CommitRule.ReachedByMajority(
-            core.Configuration,
-            id => id == core.Self ? ulong.MaxValue : followers[id].Round
-        );
+        var confirmed = ConfirmedRound(followers);
         foreach (var (request, index, round) in _waiting)
         {
             if (round <= confirmed)

@@ -13,6 +13,7 @@ internal sealed class LeaderRole : RoleState
     private readonly RaftCore _core;
     private readonly SortedDictionary<ServerId, Progress> _followers = new(ServerId.Ordinal);
     private readonly LeaderReads _reads;
+    private readonly LeaderLease _lease;
     private readonly LeadershipTransfer _transfer;
     private readonly StateRestoration _restoration;
     private readonly LogIndex _firstOfTerm;
@@ -25,6 +26,7 @@ internal sealed class LeaderRole : RoleState
     {
         _core = core;
         _reads = new LeaderReads(core);
+        _lease = new LeaderLease(core, _reads, _followers);
         _transfer = new LeadershipTransfer(core);
         _restoration = new StateRestoration(core);
         _firstOfTerm = _firstReadable = core.Log.Last.Next;
@@ -60,6 +62,9 @@ internal sealed class LeaderRole : RoleState
     /// <summary>Whether an entry of this term is committed: before, what earlier leaders committed is not known.</summary>
     public bool IsReady => _core.Commit >= _firstOfTerm;
 
+    /// <summary>Whether another server may have been elected while this one stood still.</summary>
+    public bool IsInDoubt => _lease.IsInDoubt;
+
     /// <summary>What is known of the followers, in the order of their ids.</summary>
     public IReadOnlyDictionary<ServerId, Progress> Followers => _followers;
 
@@ -74,7 +79,7 @@ internal sealed class LeaderRole : RoleState
     public override void Tick()
     {
         _tickedAt = _core.Now;
-        if (!IsMajorityAnswering() || (_core.IsDiskStalled && !_core.IsOnlyVoter))
+        if (!_lease.Tick() || (_core.IsDiskStalled && !_core.IsOnlyVoter))
         {
             // A leader that cannot reach a majority, or cannot write, makes room for another (6.2 of the thesis). The only
             // voter keeps leading: no other server could, and its state is the newest, so that reads can go on.
@@ -110,6 +115,7 @@ internal sealed class LeaderRole : RoleState
                 follower.Answered(_core.Now);
                 follower.Confirmed(reply.Round);
                 _reads.Answered(_followers);
+                _lease.Answered();
                 break;
             case RaftMessage.AppendReply { IsSuccess: true } reply when reply.Index > _core.Log.Last:
                 MessageCheck.Refuse(
@@ -277,18 +283,6 @@ internal sealed class LeaderRole : RoleState
             _followers.TryAdd(id, new Progress(_core.Log.Last.Next, _core.Now));
         }
     }
-
-    private bool IsMajorityAnswering() =>
-        _core.Now < _core.LeaseHoldsUntil
-        || CommitRule.IsMajority(_core.Configuration, id => id == _core.Self || Counts(_followers[id]));
-
-    /// <summary>
-    /// Followers with a restore that this leader cannot replace yet do not count. If they are the majority, this leader can never commit, and
-    /// one of them must be elected.
-    /// </summary>
-    private bool Counts(Progress follower) =>
-        _core.Now - follower.LastAnswer < _core.Options.LeaderLease
-        && !(follower.ContradictedTerm >= _core.Log.TermAt(_core.Commit));
 
     private void AdvanceCommit()
     {

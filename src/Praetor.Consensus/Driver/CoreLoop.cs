@@ -377,7 +377,7 @@ internal sealed partial class CoreLoop
             Leader = leader is null
                 ? null
                 : _core.Configuration.Find(leader.Value) ?? new RaftServer(leader.Value, "", Suffrage.NonVoter),
-            IsReadyLeader = _core.Role is LeaderRole { IsReady: true },
+            IsReadyLeader = _core.Role is LeaderRole { IsReady: true, IsInDoubt: false },
             Commit = _core.Commit,
             Applied = default,
             LastLog = _core.Log.Last,

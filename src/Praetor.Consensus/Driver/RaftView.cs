@@ -22,7 +22,7 @@ public sealed record RaftView
     /// <summary>The leader this server follows or is; null if it is unknown. The address is from the configuration.</summary>
     public required RaftServer? Leader { get; init; }
 
-    /// <summary>Whether this server leads and has committed an entry of its own term: only then is its state the newest.</summary>
+    /// <summary>Whether this server leads, has committed an entry of its own term and holds its lease: only then is its state the newest.</summary>
     public required bool IsReadyLeader { get; init; }
 
     public required LogIndex Commit { get; init; }

@@ -204,8 +204,8 @@ public sealed class ElectionPaperTests
     {
         var bench = new CoreBench().Lead();
         bench.Step(new ReadRequest());
-        bench.Tick(0.4).Match("c", 1);
-        bench.Tick(0.4);
+        bench.Tick(0.2).Tick(0.2).Match("c", 1);
+        bench.Tick(0.2).Tick(0.2);
         Assert.Equal(RaftRole.Leader, bench.Core.Role.Kind);
         bench.Tick(0.2);
         Assert.Equal(RaftRole.Follower, bench.Core.Role.Kind);
@@ -218,9 +218,9 @@ public sealed class ElectionPaperTests
         var bench = new CoreBench().Lead();
         var usual = bench.Core.Options;
         bench.Step(new RaftInput.TimesChanged(usual with { LeaderLease = usual.LeaderLease * 5 }));
-        bench.Tick(2);
+        bench.Tick(1).Tick(1);
         bench.Step(new RaftInput.TimesChanged(usual));
-        bench.Tick(0.4);
+        bench.Tick(0.2).Tick(0.2);
         Assert.Equal(RaftRole.Leader, bench.Core.Role.Kind);
         bench.Step(new RaftInput.TimesChanged(usual));
         bench.Tick(0.2);

@@ -103,6 +103,7 @@ internal sealed class RaftScenario
         FaultLater();
         _cluster.RunUntil(FaultsLast);
         Recover();
+        SurviveShortStall();
     }
 
     private void RunDisk()
@@ -160,6 +161,24 @@ internal sealed class RaftScenario
         if (!_cluster.RunUntil(() => TakesWrites() && HasEverybodyEverything(), HealedWithin))
         {
             throw new NoProgressException("the faults have stopped, and some server does not learn what is committed");
+        }
+    }
+
+    /// <summary>The leader stands still for longer than its lease and shorter than an election timeout, and goes on leading.</summary>
+    private void SurviveShortStall()
+    {
+        _cluster.RunUntil(() => _cluster.Servers.All(server => server.StallsUntil < _cluster.Now), HealedWithin);
+        _cluster.RunUntil(_cluster.Now + TimeSpan.FromSeconds(0.2));
+        if (_cluster.Leader is not { Core.Term: var term } leader)
+        {
+            return;
+        }
+
+        _cluster.Stall(leader, TimeSpan.FromSeconds(0.7));
+        _cluster.RunUntil(_cluster.Now + TimeSpan.FromSeconds(0.9));
+        if (leader.Core is not { Role: LeaderRole { IsInDoubt: false } } core || core.Term != term)
+        {
+            throw new NoProgressException($"a short stall has cost {leader.Id} its leadership");
         }
     }
 
@@ -278,7 +297,7 @@ internal sealed class RaftScenario
     {
         var server = _cluster.Servers[_random.Next(_cluster.Servers.Count)];
         var other = _cluster.Servers[_random.Next(_cluster.Servers.Count)];
-        switch (_random.Next(13))
+        switch (_random.Next(14))
         {
             case 0 or 1 when server.IsUp:
                 _cluster.Trace($"the power of {server.Id} is about to fail");
@@ -316,6 +335,11 @@ internal sealed class RaftScenario
                 break;
             case 12 when _cluster.Leader is { } leader:
                 Restore(leader);
+                break;
+            case 13
+                when (_random.Next(2) == 0 ? _cluster.Leader : server) is { IsUp: true } it
+                    && it.StallsUntil < _cluster.Now:
+                _cluster.Stall(it, _random.NextSpan(TimeSpan.FromSeconds(3)));
                 break;
         }
     }

@@ -125,6 +125,14 @@ internal sealed class SimCluster
         }
     }
 
+    /// <summary>A process stands still, as under SIGSTOP. Then it gets a tick before all that has waited, as from the driver.</summary>
+    public void Stall(SimServer server, TimeSpan time)
+    {
+        Trace($"{server.Id} stands still for {time.TotalSeconds:F2} s");
+        server.StallsUntil = Now + time;
+        After(time, server, () => server.Step(RaftInput.Tick.Instance));
+    }
+
     /// <summary>Whether an entry is on the disks of a majority of the voters.</summary>
     public bool IsOnMajorityOfDisks(RaftCore core, LogEntry entry) =>
         CommitRule.IsMajority(core.Configuration, id => Find(id)?.HasOnDisk(entry.Index, entry.Term) ?? false);
@@ -192,6 +200,12 @@ internal sealed class SimCluster
     {
         _queue.TryDequeue(out var next, out var key);
         Now = key.Due;
+        if (next.Server is { } server && server.StallsUntil > Now)
+        {
+            After(server.StallsUntil - Now, server, next.Action);
+            return;
+        }
+
         Steps++;
         Guard(next.Server, next.Action);
     }

@@ -48,6 +48,9 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
     /// <summary>Called once, when this server next hands an operator's archive to its core.</summary>
     public Action? AfterNextRestore { get; set; }
 
+    /// <summary>Until when the process stands still: what is due for it waits.</summary>
+    public TimeSpan StallsUntil { get; set; }
+
     /// <summary>Counts starts: what was under way before a crash is for another life.</summary>
     public int Life { get; private set; }
 
@@ -115,6 +118,7 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
         }
 
         _open = null;
+        StallsUntil = default;
         _isFlushing = _isMarkDue = false;
         _pending.Clear();
         _awaited.Clear();
@@ -172,7 +176,7 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
         Core.Step(input, cluster.Now, _effects);
         Core.Flush(cluster.Now, _effects);
         Perform(Core);
-        if (Core.Role is LeaderRole)
+        if (Core.Role is LeaderRole { IsInDoubt: false })
         {
             cluster.Checker.IsLeader(id, Core);
         }
