@@ -77,7 +77,6 @@ internal sealed partial class ServerParts
             new MemberReconciler(_seams.Lan, _store, _proposals, _settings, metrics, Logger<MemberReconciler>()),
             _seams.Lan,
             _directory,
-            _lockDelays,
             _settings,
             _seams.Ids,
             metrics,

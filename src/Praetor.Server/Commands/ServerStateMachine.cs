@@ -93,7 +93,11 @@ internal sealed partial class ServerStateMachine(
             transaction.Stage();
             foreach (var (key, delay) in transaction.LockDelays)
             {
-                lockDelays.Arm(key, delay.ToTimeSpan());
+                lockDelays.Arm(
+                    key,
+                    delay.ToTimeSpan(),
+                    entry.AppendedAt.IsZero ? null : entry.AppendedAt.ToDateTimeOffset()
+                );
             }
         }
 

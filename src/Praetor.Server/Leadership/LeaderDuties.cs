@@ -28,7 +28,6 @@ internal sealed partial class LeaderDuties(
     MemberReconciler members,
     GossipPool lan,
     ServerDirectory servers,
-    LockDelays lockDelays,
     ServerSettings settings,
     IIdSource ids,
     LeaderMetrics metrics,
@@ -53,7 +52,6 @@ internal sealed partial class LeaderDuties(
             }
         }
 
-        lockDelays.Clear();
         sessions.Start();
         await AnnounceLeaderAsync(cancellationToken);
         return true;
@@ -104,7 +102,6 @@ internal sealed partial class LeaderDuties(
         entries.Stop();
         _tombstones.Clear();
         _tombstonesHinted = 0;
-        lockDelays.Clear();
         members.Reset();
     }
 

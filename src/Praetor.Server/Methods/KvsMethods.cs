@@ -37,6 +37,11 @@ internal sealed class KvsMethods(Proposals proposals, BlockingQuery queries, Loc
             return denial;
         }
 
+        if (request.Op == KvOp.Lock && !proposals.KnowsLockDelays)
+        {
+            return RpcError.NoLeader;
+        }
+
         if (request.Op == KvOp.Lock && lockDelays.IsDelayed(key))
         {
             return false;

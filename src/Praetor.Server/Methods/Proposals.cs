@@ -14,6 +14,9 @@ internal sealed class Proposals(RaftNode raft)
     // a counter that restarts with each process gives no number twice.
     private ulong _lastChunked;
 
+    /// <summary>False in a new leader until it has applied what its predecessors committed: it does not know their lock delays before.</summary>
+    public bool KnowsLockDelays => raft.ServesNewest;
+
     /// <summary>Proposes a command and waits until it is applied here.</summary>
     /// <typeparam name="TCommand">The command's record.</typeparam>
     /// <typeparam name="TReply">What applying it answers.</typeparam>

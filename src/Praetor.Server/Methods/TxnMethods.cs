@@ -43,6 +43,11 @@ internal sealed class TxnMethods(
                 : failure;
         }
 
+        if (!proposals.KnowsLockDelays && request.Ops.Any(static it => it.KV?.Verb == KvOp.Lock))
+        {
+            return RpcError.NoLeader;
+        }
+
         var (operations, errors) = Prepare(request.Ops ?? [], caller.Rights);
         if (errors.Count > 0)
         {

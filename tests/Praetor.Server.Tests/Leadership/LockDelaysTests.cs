@@ -41,4 +41,15 @@ public sealed class LockDelaysTests
 
         Assert.False(delays.IsDelayed("k"));
     }
+
+    [Theory]
+    [InlineData(70, true)]
+    [InlineData(3600, false)]
+    public void Entry_that_is_applied_late_arms_a_delay_unless_it_is_long_past(int secondsLate, bool isDelayed)
+    {
+        var delays = new LockDelays(_clock);
+        delays.Arm("k", TimeSpan.FromSeconds(15), _clock.GetUtcNow().AddSeconds(-secondsLate));
+
+        Assert.Equal(isDelayed, delays.IsDelayed("k"));
+    }
 }

@@ -135,9 +135,11 @@ public sealed class ServerScenario
         );
     }
 
-    /// <summary>The leader crashes once more: the next one expires sessions that it did not create, and reports all members as healthy.</summary>
+    /// <summary>The leader crashes once more: the next one keeps lock delays, expires sessions that it did not create, and reports all members as healthy.</summary>
     private async Task ChangeLeaderAsync()
     {
+        var delayed = new DelayedLock(_world, _random);
+        await delayed.InvalidateHolderAsync();
         string? session = null;
         await _world.UntilAsync(
             "a session is created",
@@ -152,6 +154,7 @@ public sealed class ServerScenario
         await last.CrashAsync(losesPower: true);
         await _world.UntilAsync("another server leads", () => Task.FromResult(_world.Leader is not null));
         await last.StartAsync();
+        await delayed.TakeAsync();
         await _world.UntilAsync(
             "sessions with a time to live have expired",
             async () =>

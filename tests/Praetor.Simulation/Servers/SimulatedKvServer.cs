@@ -52,7 +52,8 @@ internal sealed class SimulatedKvServer(ServerWorld world, ServerSlot slot, Rand
     public Task<string?> CreateSessionAsync() => CreateSessionAsync(ttl: "");
 
     /// <param name="ttl">The time to live as Consul writes it; empty for a session that lives until it is destroyed.</param>
-    public async Task<string?> CreateSessionAsync(string ttl) =>
+    /// <param name="lockDelay">For how long its keys cannot be locked after its end.</param>
+    public async Task<string?> CreateSessionAsync(string ttl, TimeSpan lockDelay = default) =>
         await CallAsync(
             ServerMethods.SessionApply,
             new SessionRequest
@@ -62,7 +63,7 @@ internal sealed class SimulatedKvServer(ServerWorld world, ServerSlot slot, Rand
                 {
                     Node = ClientsNode,
                     Ttl = ttl,
-                    LockDelay = GoDuration.Zero,
+                    LockDelay = GoDuration.From(lockDelay),
                     NodeChecks = [],
                 },
             }
