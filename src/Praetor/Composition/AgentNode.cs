@@ -306,6 +306,8 @@ internal sealed partial class AgentNode : IAsyncDisposable
 
     private async ValueTask LeaveAndEndAsync()
     {
+        // First: Consul's servers forward no request to a leader that has left the pool.
+        await HandOverLeadershipAsync();
         await LeaveAsync();
         _left.Cancel();
     }
