@@ -100,7 +100,7 @@ internal sealed partial class ServerParts
         );
 
     private RequestForwarding CreateForwarding() =>
-        new(_directory, _seams.Remote, Raft, _settings.Datacenter, Metrics.Requests, _seams.Time, _leaving);
+        new(_directory, _seams.Remote, Raft, _settings, Metrics.Requests, _seams.Time, _leaving);
 
     private FollowerReads CreateFollowerReads() =>
         new(Raft, _directory, _seams.Remote, _settings, Metrics.Queries, _seams.Time, Logger<FollowerReads>());

@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using Microsoft.Extensions.Logging;
+using Praetor.Agent.Loops;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
@@ -39,16 +40,24 @@ public sealed partial class RemoteServerLink(
     // A request that is held is tried many times a second, and all requests fail alike. The debug log has every failure.
     private static readonly TimeSpan FailureLogInterval = TimeSpan.FromSeconds(10);
 
-    // A server of the same datacenter names its leader within milliseconds. A request that has been held already waits this much longer.
+    // A server of the same datacenter names its leader within milliseconds. A request that has been held already waits this much longer for each server that hangs.
     private static readonly TimeSpan LeaderSearchMax = TimeSpan.FromSeconds(1);
 
+    // Long enough for every subscription to notice and move, which takes a second.
+    private static readonly TimeSpan LeaderlessAvoided = TimeSpan.FromSeconds(30);
+
+    private readonly WakeSignal _wake = new(time);
     private readonly CancellationTokenSource _stopping = new();
     private readonly CallMetrics _metrics = new(meters);
     private readonly Jitter _jitter = new(new Random(random.Next()));
     private volatile TokenBucket _rate = new(double.PositiveInfinity, 0, time);
 
-    // Guards _choice, _failures and random.
+    // The server of the last slow call, until the loop has checked it.
+    private volatile ServerAddress? _slow;
+
+    // Guards the fields below, and random.
     private readonly Lock _gate = new();
+    private (ServerAddress Server, long Since)? _leaderless;
     private readonly ServerChoice _choice = new(random);
     private readonly RateLimitedLog _failures = new(time, FailureLogInterval);
 
@@ -60,6 +69,23 @@ public sealed partial class RemoteServerLink(
             lock (_gate)
             {
                 return _choice.Order;
+            }
+        }
+    }
+
+    /// <summary><see cref="Servers"/> without one that was just found to have no leader while another has: its state no longer changes.</summary>
+    public IReadOnlyList<ServerAddress> ServersForSubscriptions
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return
+                    _leaderless is var (server, since)
+                    && time.GetElapsedTime(since) < LeaderlessAvoided
+                    && _choice.Count > 1
+                    ? [.. _choice.Order.Where(it => it != server)]
+                    : _choice.Order;
             }
         }
     }
@@ -79,9 +105,10 @@ public sealed partial class RemoteServerLink(
     /// <summary>Updates the list of live servers from the LAN pool. From any thread; does not wait.</summary>
     public void MembersChanged()
     {
+        // A server that is leaving answers until it has left. No event follows if it stays after all.
         var alive = (
             from member in lan.View.Members
-            where member.Status == MemberStatus.Alive
+            where member.Status is MemberStatus.Alive or MemberStatus.Leaving
             let server = ServerMember.Of(member.Name, member.Address, member.Tags)
             where server is not null
             select server.Address
@@ -152,7 +179,11 @@ public sealed partial class RemoteServerLink(
         }
 
         // A server without a leader has used up the whole hold. Repeating the request everywhere would multiply that in an outage.
-        if (fault == ServerFault.NoLeader && await TryChooseServerWithLeaderAsync(cancellationToken))
+        if (
+            fault == ServerFault.NoLeader
+            && Servers is [.., var last]
+            && await TryChooseServerWithLeaderAsync(last, RpcError.NoLeader, cancellationToken)
+        )
         {
             (result, _) = await TryAsync(method, hold.Again(request), cancellationToken);
         }
@@ -164,17 +195,58 @@ public sealed partial class RemoteServerLink(
     private static bool CanRepeat<TRequest>(TRequest request, ServerFault? fault) =>
         fault is not null && (fault != ServerFault.Broken || request is QueryOptions);
 
-    /// <summary>Chooses another server from time to time, until stopping.</summary>
+    /// <summary>Chooses another server from time to time, and when calls are slow because the current one has no leader. Until stopping.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         while (true)
         {
             var spread = TimeSpan.FromSeconds(lan.View.Members.Length * KnownServers / RebalancesPerSecond);
-            await Task.Delay(_jitter.AddTo(spread > RebalanceMin ? spread : RebalanceMin), time, stopping);
+            var (began, pause) = (time.GetTimestamp(), _jitter.AddTo(spread > RebalanceMin ? spread : RebalanceMin));
+            while (pause - time.GetElapsedTime(began) is { Ticks: > 0 } rest)
+            {
+                await _wake.WaitAsync(rest, stopping);
+                await CheckSlowServerAsync(stopping);
+            }
+
             lock (_gate)
             {
                 _choice.Rebalance();
             }
+        }
+    }
+
+    /// <summary>
+    /// A server without a leader holds requests for longer than many callers wait, and one that hangs never answers. So their calls end with
+    /// no error that would show the fault.
+    /// </summary>
+    private async ValueTask CheckSlowServerAsync(CancellationToken stopping)
+    {
+        if (_slow is not { } server)
+        {
+            return;
+        }
+
+        if (
+            Servers is [var current, _, ..]
+            && current == server
+            && await AskForLeaderAsync(server, stopping) is { } fault
+        )
+        {
+            await TryChooseServerWithLeaderAsync(server, fault, stopping);
+        }
+
+        // However many calls are slow, the servers are asked once in this time.
+        await Task.Delay(LeaderSearchMax, time, stopping);
+        _slow = null;
+    }
+
+    /// <summary>A call has taken a second, or its caller has given up. That is usual for a blocking query.</summary>
+    private void NoteSlow<TRequest>(ServerAddress server, TRequest request)
+    {
+        if (request is not QueryOptions { MinQueryIndex: > 0 })
+        {
+            _slow = server;
+            _wake.Raise();
         }
     }
 
@@ -189,14 +261,17 @@ public sealed partial class RemoteServerLink(
             return (new RpcError(RpcErrorKind.Unavailable, WellKnownErrors.NoServers), Fault: null);
         }
 
-        var result = await remote.CallWhileCurrentAsync(
-            server,
-            method,
-            request,
-            () => !Servers.Contains(server),
-            time,
-            cancellationToken
-        );
+        RpcResult<TReply> result;
+        try
+        {
+            result = await remote.CallWhileCurrentAsync(server, method, request, WhyLost, time, cancellationToken);
+        }
+        catch (OperationCanceledException)
+        {
+            NoteSlow(server, request);
+            throw;
+        }
+
         if (result.Error is not { } error)
         {
             return (result, Fault: null);
@@ -212,6 +287,12 @@ public sealed partial class RemoteServerLink(
             fault == ServerFault.Unreached ? error : error with { Text = WellKnownErrors.CallPrefix + error.Text },
             fault
         );
+
+        string? WhyLost()
+        {
+            NoteSlow(server, request);
+            return Servers.Contains(server) ? null : WatchedCalls.Lost(server);
+        }
     }
 
     /// <summary>Null for an error that every server would answer.</summary>
@@ -241,38 +322,42 @@ public sealed partial class RemoteServerLink(
         }
     }
 
-    /// <summary>Asks the other servers for their leader, and takes the first that has one. The server that had none is last in the order.</summary>
-    private async ValueTask<bool> TryChooseServerWithLeaderAsync(CancellationToken cancellationToken)
+    /// <summary>Asks the other servers for their leader, and takes the first that has one.</summary>
+    private async ValueTask<bool> TryChooseServerWithLeaderAsync(
+        ServerAddress leaderless,
+        RpcError fault,
+        CancellationToken cancellationToken
+    )
     {
-        var servers = Servers;
-        using var timeout = new ResettableTimeout(LeaderSearchMax, time, cancellationToken);
-        try
+        foreach (var server in Servers.Where(it => it != leaderless))
         {
-            foreach (var server in servers.SkipLast(1))
+            if (await AskForLeaderAsync(server, cancellationToken) is null)
             {
-                var asked = await remote.CallAsync(server, ServerMethods.StatusLeader, new(), timeout.Token);
-                if (asked.TryGet(out var leader, out _) && leader.Length > 0)
+                lock (_gate)
                 {
-                    Choose(server);
-                    Report(servers[^1], RpcError.NoLeader);
-                    return true;
+                    _choice.Failed(leaderless);
+                    _choice.Choose(server);
+                    _leaderless = (leaderless, time.GetTimestamp());
                 }
+
+                Report(leaderless, fault);
+                return true;
             }
-        }
-        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
-        {
-            // A server hangs. The request ends with the error that it has.
         }
 
         return false;
     }
 
-    private void Choose(ServerAddress server)
+    /// <summary>Null if the server names a leader in time; otherwise why not.</summary>
+    private async ValueTask<RpcError?> AskForLeaderAsync(ServerAddress server, CancellationToken cancellationToken)
     {
-        lock (_gate)
-        {
-            _choice.Choose(server);
-        }
+        var asked = await CallDeadline.RunAsync(
+            ended => remote.CallAsync(server, ServerMethods.StatusLeader, new(), ended),
+            LeaderSearchMax,
+            time,
+            cancellationToken
+        );
+        return asked.Error ?? (asked.Value.Length > 0 ? null : RpcError.NoLeader);
     }
 
     private void Report(ServerAddress server, RpcError error)

@@ -25,17 +25,17 @@ internal readonly record struct ViewKey(string Datacenter, string Peer, string S
 
 /// <summary>
 /// The instances of a service as a subscription delivers them, for all queries that wait for them. Its loop subscribes again when the
-/// subscription ends, at the next server if the connection broke.
+/// subscription ends, at the next server if the connection broke or the server is lost.
 /// </summary>
 /// <param name="key">What it is a view of.</param>
-/// <param name="serverOf">The server to ask after so many failures; null if none is known.</param>
+/// <param name="servers">The servers that can be asked, in the order in which they are tried.</param>
 /// <param name="remote">Subscribes.</param>
 /// <param name="unusedViews">What the views that no client uses may hold together.</param>
 /// <param name="time">For pauses and for the end of unused views.</param>
 /// <param name="logger">Receives a line when the view ends because no server serves it.</param>
 internal sealed partial class ServiceView(
     ViewKey key,
-    Func<int, ServerAddress?> serverOf,
+    Func<IReadOnlyList<ServerAddress>> servers,
     IRemoteSubscriptions remote,
     ByteBudget unusedViews,
     TimeProvider time,
@@ -82,7 +82,7 @@ internal sealed partial class ServiceView(
                     await Task.Delay(PauseMin * Math.Pow(2, Math.Min(failures, DoublingsMax)), time, ended.Token);
                 }
 
-                (status, var hasWorked) = await FollowAsync(serverOf(failures), isReset, ended.Token);
+                (status, var hasWorked) = await FollowAsync(ServerAfter(failures), isReset, ended.Token);
                 failures = hasWorked ? 1 : failures + 1;
             }
 
@@ -184,6 +184,9 @@ internal sealed partial class ServiceView(
         }
     }
 
+    private ServerAddress? ServerAfter(int failures) =>
+        servers() is { Count: > 0 } alive ? alive[failures % alive.Count] : null;
+
     /// <summary>Follows one subscription to its end.</summary>
     /// <returns>How it ended, and whether it delivered anything.</returns>
     private async Task<(CallStatus Status, bool HasWorked)> FollowAsync(
@@ -198,7 +201,13 @@ internal sealed partial class ServiceView(
         }
 
         var hasWorked = false;
-        var events = remote.SubscribeAsync(server, NewRequest(isReset), cancellationToken);
+        var events = remote.SubscribeWhileCurrentAsync(
+            server,
+            NewRequest(isReset),
+            () => servers().Contains(server) ? null : WatchedCalls.Lost(server),
+            time,
+            cancellationToken
+        );
         await foreach (var it in events)
         {
             if (it is SubscriptionEnd end)

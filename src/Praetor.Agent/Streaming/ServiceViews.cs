@@ -13,7 +13,7 @@ namespace Praetor.Agent.Streaming;
 /// subscription.
 /// </summary>
 /// <param name="link">Answers what no subscription can.</param>
-/// <param name="servers">The servers that are alive, in the order in which they are called.</param>
+/// <param name="servers">The servers that can be asked, in the order in which they are called. A subscription at any other is ended.</param>
 /// <param name="remote">Subscribes.</param>
 /// <param name="settings">How long queries wait.</param>
 /// <param name="random">Spreads the ends of waits.</param>
@@ -139,16 +139,13 @@ public sealed class ServiceViews(
                 return null;
             }
 
-            view = new ServiceView(key, ServerOf, remote, _unusedViews, time, logger);
+            view = new ServiceView(key, servers, remote, _unusedViews, time, logger);
             view.TryEnter();
             _views[key] = view;
             _following.Begin(stopping => RunAsync(view, stopping));
             return view;
         }
     }
-
-    private ServerAddress? ServerOf(int failures) =>
-        servers() is { Count: > 0 } alive ? alive[failures % alive.Count] : null;
 
     private TimeSpan WaitOf(ServiceSpecificRequest request)
     {

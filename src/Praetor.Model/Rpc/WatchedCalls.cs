@@ -1,24 +1,23 @@
+using System.Runtime.CompilerServices;
 using Praetor.Foundation.Loops;
+using Praetor.Model.Subscriptions;
 
 namespace Praetor.Model.Rpc;
 
 /// <summary>
-/// Calls a server and does not wait for its answer any longer when another one has taken its place. A process that hangs keeps its
+/// Calls a server and does not wait for its answer any longer when it is lost or another one has taken its place. A process that hangs keeps its
 /// connections open: without this its callers would wait until it continues, long after a new leader was elected.
 /// </summary>
 public static class WatchedCalls
 {
-    /// <summary>What the caller is told of a write that may have been done.</summary>
-    public const string Replaced = "leadership lost while committing log";
-
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    /// <summary>As <see cref="IRemoteServers.CallAsync"/>; as after a broken connection when the server was replaced.</summary>
+    /// <summary>As <see cref="IRemoteServers.CallAsync"/>; as after a broken connection when the server is lost.</summary>
     /// <param name="remote">Calls the server.</param>
     /// <param name="server">The server.</param>
     /// <param name="method">The method.</param>
     /// <param name="request">The request.</param>
-    /// <param name="isReplaced">Whether another server is to be called by now. Asked every second, from any thread.</param>
+    /// <param name="whyLost">The error's text if another server is to be called by now, otherwise null. Asked every second, from any thread.</param>
     /// <param name="time">The clock.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
     public static async ValueTask<RpcResult<TReply>> CallWhileCurrentAsync<TRequest, TReply>(
@@ -26,31 +25,93 @@ public static class WatchedCalls
         ServerAddress server,
         RpcMethod<TRequest, TReply> method,
         TRequest request,
-        Func<bool> isReplaced,
+        Func<string?> whyLost,
         TimeProvider time,
         CancellationToken cancellationToken
     )
     {
-        using var ended = new ResettableTimeout(Timeout.InfiniteTimeSpan, time, cancellationToken);
-        await using var watch = time.CreateTimer(
-            _ =>
-            {
-                if (isReplaced())
-                {
-                    ended.Restart(TimeSpan.Zero);
-                }
-            },
-            state: null,
-            Interval,
-            Interval
-        );
+        await using var watch = new Watch(whyLost, time, cancellationToken);
         try
         {
-            return await remote.CallAsync(server, method, request, ended.Token);
+            return await remote.CallAsync(server, method, request, watch.Token);
         }
-        catch (OperationCanceledException) when (ended.IsOver && !cancellationToken.IsCancellationRequested)
+        catch (OperationCanceledException) when (watch.Reason is { } why && !cancellationToken.IsCancellationRequested)
         {
-            return new RpcError(RpcErrorKind.NoLeader, Replaced);
+            return new RpcError(RpcErrorKind.NoLeader, why);
+        }
+    }
+
+    /// <summary>The same for <see cref="IRemoteSubscriptions.SubscribeAsync"/>.</summary>
+    public static async IAsyncEnumerable<SubscriptionEvent> SubscribeWhileCurrentAsync(
+        this IRemoteSubscriptions remote,
+        ServerAddress server,
+        SubscribeRequest request,
+        Func<string?> whyLost,
+        TimeProvider time,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        await using var watch = new Watch(whyLost, time, cancellationToken);
+        await using var events = remote.SubscribeAsync(server, request, watch.Token).GetAsyncEnumerator(watch.Token);
+        for (var isLost = false; !isLost; )
+        {
+            SubscriptionEvent next;
+            try
+            {
+                if (!await events.MoveNextAsync())
+                {
+                    yield break;
+                }
+
+                next = events.Current;
+            }
+            catch (OperationCanceledException)
+                when (watch.Reason is { } why && !cancellationToken.IsCancellationRequested)
+            {
+                (next, isLost) = (new SubscriptionEnd(new CallStatus(CallCode.Unavailable, why)), true);
+            }
+
+            yield return next;
+        }
+    }
+
+    /// <summary>What the caller is told when a server has failed, has left, or is cut off. A write may have been done.</summary>
+    public static string Lost(ServerAddress server) =>
+        $"lost contact with server {server.Name} at {server.Address} before it answered";
+
+    private sealed class Watch : IAsyncDisposable
+    {
+        private readonly Func<string?> _whyLost;
+        private readonly ResettableTimeout _ended;
+        private readonly ITimer _timer;
+        private volatile string? _reason;
+
+        public Watch(Func<string?> whyLost, TimeProvider time, CancellationToken cancellationToken)
+        {
+            _whyLost = whyLost;
+            _ended = new ResettableTimeout(Timeout.InfiniteTimeSpan, time, cancellationToken);
+            _timer = time.CreateTimer(static watch => ((Watch)watch!).Ask(), this, Interval, Interval); // Not null: this.
+        }
+
+        /// <summary>Cancelled by the caller, or when the server is lost.</summary>
+        public CancellationToken Token => _ended.Token;
+
+        /// <summary>Why the server is lost; null while it is not.</summary>
+        public string? Reason => _reason;
+
+        public async ValueTask DisposeAsync()
+        {
+            await _timer.DisposeAsync();
+            _ended.Dispose();
+        }
+
+        private void Ask()
+        {
+            if (_whyLost() is { } reason)
+            {
+                _reason = reason;
+                _ended.Restart(TimeSpan.Zero);
+            }
         }
     }
 }

@@ -6,6 +6,9 @@ public static class WellKnownErrors
     /// <summary>The group has no leader at the moment.</summary>
     public const string NoLeader = "No cluster leader";
 
+    /// <summary>The leader changed while a write was under way, which may have been done.</summary>
+    public const string LeadershipLost = "leadership lost while committing log";
+
     /// <summary>The datacenter asked for is unknown.</summary>
     public const string NoDatacenterPath = "No path to datacenter";
 

@@ -64,7 +64,7 @@ internal sealed class Proposals(RaftNode raft)
                 var other => throw new InvariantException($"Applying {type} answered {other ?? "nothing"}."),
             },
             ProposeStatus.NotLeader or ProposeStatus.Busy => RpcError.NoLeader,
-            ProposeStatus.LeadershipLost => NoLeader("leadership lost while committing log"),
+            ProposeStatus.LeadershipLost => NoLeader(WellKnownErrors.LeadershipLost),
             ProposeStatus.Stopped => NoLeader("raft is already shutdown"),
             ProposeStatus.TooLarge => RpcError.Invalid("The command is too large for the log"),
             _ => throw new InvariantException($"Unknown outcome {outcome.Status}."),

@@ -9,7 +9,7 @@ namespace Praetor.Server.Requests;
 /// <param name="directory">The servers that gossip knows.</param>
 /// <param name="remote">Calls them.</param>
 /// <param name="raft">Knows the leader.</param>
-/// <param name="datacenter">This datacenter.</param>
+/// <param name="settings">This datacenter, and how long requests are held.</param>
 /// <param name="metrics">Counts what is sent to other datacenters.</param>
 /// <param name="time">To notice that a server was replaced.</param>
 /// <param name="leaving">Cancelled when this server is about to stop.</param>
@@ -17,7 +17,7 @@ internal sealed class RequestForwarding(
     ServerDirectory directory,
     IRemoteServers remote,
     RaftNode raft,
-    string datacenter,
+    ServerSettings settings,
     RequestMetrics metrics,
     TimeProvider time,
     CancellationToken leaving
@@ -45,7 +45,8 @@ internal sealed class RequestForwarding(
             return RpcError.NoLeader;
         }
 
-        var result = await CallAsync(AddressOf(leader), method, request, IsLostLeader, cancellationToken);
+        var address = AddressOf(leader);
+        var result = await CallAsync(address, method, request, WhyLost, cancellationToken);
         return result.Error switch
         {
             null => result,
@@ -56,7 +57,16 @@ internal sealed class RequestForwarding(
             var error => Forwarded(error),
         };
 
-        bool IsLostLeader() => raft.View is { Leader: not null } view ? view.Term != asked.Term : HasFailed(leader);
+        // A follower that is cut off on the server port alone learns of no successor, and gossip finds no fault.
+        string? WhyLost() =>
+            raft.View switch
+            {
+                { Leader: not null } view => view.Term != asked.Term ? WellKnownErrors.LeadershipLost : null,
+                var view when HasFailed(leader) || view.LastContact > settings.RpcHoldTimeout => WatchedCalls.Lost(
+                    address
+                ),
+                _ => null,
+            };
     }
 
     /// <summary>
@@ -85,13 +95,7 @@ internal sealed class RequestForwarding(
         {
             foreach (var it in servers)
             {
-                var result = await CallAsync(
-                    it.Server.Address,
-                    method,
-                    request,
-                    () => HasFailedSince(name, it),
-                    cancellationToken
-                );
+                var result = await CallAsync(it.Server.Address, method, request, WatchOf(name, it), cancellationToken);
                 if (!IsForNextServer(request, result.Error))
                 {
                     return result.Error is { } error ? Forwarded(error) : result;
@@ -106,6 +110,9 @@ internal sealed class RequestForwarding(
     private static bool IsForNextServer<TRequest>(TRequest request, RpcError? error) =>
         error is { Kind: RpcErrorKind.Unavailable }
         || (request is QueryOptions && error is { Kind: RpcErrorKind.NoLeader, Text: not WellKnownErrors.NoLeader });
+
+    private Func<string?> WatchOf(string name, KnownServer chosen) =>
+        () => HasFailedSince(name, chosen) ? WatchedCalls.Lost(chosen.Server.Address) : null;
 
     /// <summary>Whether a server of another datacenter was alive when it was chosen, and no longer is.</summary>
     private bool HasFailedSince(string name, KnownServer chosen) =>
@@ -174,14 +181,12 @@ internal sealed class RequestForwarding(
         {
             { IsAlive: true } known => known.Server.Address,
             { } known => known.Server.Address with { Address = server.Address },
-            null => new ServerAddress("", datacenter, server.Address, UsesTls: false),
+            null => new ServerAddress("", settings.Datacenter, server.Address, UsesTls: false),
         };
 
-    /// <summary>The servers of another datacenter, in the order in which they are to be tried.</summary>
-    public RpcResult<IReadOnlyList<ServerAddress>> ServersOf(string name) =>
-        InTurn(name) is { Count: > 0 } known
-            ? RpcResult.Of<IReadOnlyList<ServerAddress>>([.. known.Select(static it => it.Server.Address)])
-            : NoPath;
+    /// <summary>The server of another datacenter to subscribe at, and what says when it is lost; null if none is known.</summary>
+    public (ServerAddress Server, Func<string?> WhyLost)? ServerForSubscription(string name) =>
+        InTurn(name) is [var first, ..] ? (first.Server.Address, WatchOf(name, first)) : null;
 
     /// <summary>Those that are alive first. Each request begins with the next of them, so that they share the requests.</summary>
     private List<KnownServer> InTurn(string name)
@@ -206,19 +211,19 @@ internal sealed class RequestForwarding(
         ServerAddress server,
         RpcMethod<TRequest, TReply> method,
         TRequest request,
-        Func<bool> isReplaced,
+        Func<string?> whyLost,
         CancellationToken cancellationToken
     )
     {
         if (request is not QueryOptions { MinQueryIndex: > 0 } query)
         {
-            return await remote.CallWhileCurrentAsync(server, method, request, isReplaced, time, cancellationToken);
+            return await remote.CallWhileCurrentAsync(server, method, request, whyLost, time, cancellationToken);
         }
 
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(leaving, cancellationToken);
         try
         {
-            return await remote.CallWhileCurrentAsync(server, method, request, isReplaced, time, ended.Token);
+            return await remote.CallWhileCurrentAsync(server, method, request, whyLost, time, ended.Token);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {

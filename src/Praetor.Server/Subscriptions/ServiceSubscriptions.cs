@@ -44,8 +44,8 @@ internal sealed partial class ServiceSubscriptions(
     {
         if (settings.IsOtherDatacenter(request.Datacenter))
         {
-            return forwarding.ServersOf(request.Datacenter).TryGet(out var servers, out _)
-                ? remote.SubscribeAsync(servers[0], request, cancellationToken)
+            return forwarding.ServerForSubscription(request.Datacenter) is var (server, whyLost)
+                ? remote.SubscribeWhileCurrentAsync(server, request, whyLost, time, cancellationToken)
                 : EndAsync(NoAddresses);
         }
 

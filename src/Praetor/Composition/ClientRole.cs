@@ -72,7 +72,7 @@ internal sealed class ClientRole : IAgentRole
         );
         _views = new ServiceViews(
             _link,
-            () => _link.Servers,
+            () => _link.ServersForSubscriptions,
             _grpcClient,
             config.Http.QueryWaits,
             new Random(),

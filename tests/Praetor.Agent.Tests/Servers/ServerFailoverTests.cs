@@ -64,6 +64,78 @@ public sealed class ServerFailoverTests
             }
         );
 
+    /// <summary>Bug: a call that its caller gave up never counted, so the agent kept the server until it next chose one at random.</summary>
+    [Theory]
+    [InlineData(false, 3000)]
+    [InlineData(false, 300)]
+    [InlineData(true, 3000)]
+    public void Callers_that_give_up_early_are_soon_served_by_another_server(bool hangs, int patienceMilliseconds) =>
+        Run(
+            async (link, servers, _) =>
+            {
+                var first = link.Servers[0];
+                (hangs ? servers.Hanging : servers.Leaderless).Add(first);
+                var began = servers.Time.GetTimestamp();
+                while (!await WritesAsync(link, TimeSpan.FromMilliseconds(patienceMilliseconds), servers.Time))
+                {
+                    Assert.True(servers.Time.GetElapsedTime(began) < Hold);
+                }
+
+                Assert.DoesNotContain(first, link.ServersForSubscriptions);
+            }
+        );
+
+    [Fact]
+    public void Server_that_is_slow_and_has_a_leader_is_kept() =>
+        Run(
+            async (link, servers, _) =>
+            {
+                var order = link.Servers;
+                servers.Breaks = 1;
+
+                Assert.False(await WritesAsync(link, TimeSpan.FromSeconds(5), servers.Time));
+                Assert.Equal(order, link.ServersForSubscriptions);
+            }
+        );
+
+    /// <summary>Bug: the error said "leadership lost", and operators searched for an election that never took place.</summary>
+    [Fact]
+    public void Write_whose_server_fails_in_gossip_names_that_server() =>
+        Run(
+            async (link, servers, log) =>
+            {
+                servers.Hanging.UnionWith(link.Servers);
+                while (link.Servers[0].Name == servers.Members[0].Name)
+                {
+                    await Task.Delay(TimeSpan.FromMinutes(1), servers.Time);
+                }
+
+                var name = link.Servers[0].Name;
+                var write = link.CallAsync(ServerMethods.KvsApply, Write, default);
+                await servers.Members.Single(it => it.Name == name).StopAsync();
+                await Task.Delay(TimeSpan.FromSeconds(30), servers.Time);
+                link.MembersChanged();
+
+                Assert.Contains(
+                    $"lost contact with server {name} ",
+                    (await write).Error?.Text,
+                    StringComparison.Ordinal
+                );
+                Assert.DoesNotContain("leadership", Assert.Single(log.Lines).Text, StringComparison.Ordinal);
+            }
+        );
+
+    private static async Task<bool> WritesAsync(RemoteServerLink link, TimeSpan patience, TimeProvider time) =>
+        (
+            await CallDeadline.RunAsync(
+                ended => link.CallAsync(ServerMethods.KvsApply, Write, ended),
+                patience,
+                time,
+                default
+            )
+        ).Error
+            is null;
+
     private static void Run(Func<RemoteServerLink, ScriptedServers, LogRecorder, Task> test) =>
         new PoolWorld(seed: 7).Run(async pools =>
         {
@@ -72,7 +144,7 @@ public sealed class ServerFailoverTests
                 options => options with { Member = options.Member with { Tags = RemoteServerLinkTests.Tags() } }
             );
             using var log = new LogRecorder();
-            var servers = new ScriptedServers(pools.World);
+            var servers = new ScriptedServers(pools.World, members);
             using var link = new RemoteServerLink(
                 members[0].Pool,
                 servers,
@@ -83,11 +155,19 @@ public sealed class ServerFailoverTests
                 log.CreateLogger<RemoteServerLink>()
             );
             link.MembersChanged();
+            members[0].Run("link", link.RunAsync);
             await test(link, servers, log);
         });
 
-    private sealed class ScriptedServers(TimeProvider time) : IRemoteServers
+    private sealed class ScriptedServers(TimeProvider time, PoolMember[] members) : IRemoteServers
     {
+        public TimeProvider Time => time;
+
+        public PoolMember[] Members => members;
+
+        /// <summary>They never answer, and keep their connections open.</summary>
+        public HashSet<ServerAddress> Hanging { get; } = [];
+
         public HashSet<ServerAddress> Leaderless { get; } = [];
 
         /// <summary>For how many more requests the connection breaks, each after ten seconds.</summary>
@@ -103,6 +183,11 @@ public sealed class ServerFailoverTests
             CancellationToken cancellationToken
         )
         {
+            if (Hanging.Contains(server))
+            {
+                await Task.Delay(Timeout.InfiniteTimeSpan, time, cancellationToken);
+            }
+
             if (method.Name == ServerMethods.StatusLeader.Name)
             {
                 return RpcResult.Of((TReply)(object)(Leaderless.Contains(server) ? "" : "10.0.0.9:8300"));

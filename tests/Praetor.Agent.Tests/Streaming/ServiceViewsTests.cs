@@ -20,17 +20,17 @@ public sealed class ServiceViewsTests : IAsyncDisposable
     private readonly ServiceViews _views;
     private readonly StreamedHealth _link;
     private readonly Task _running;
+    private volatile ServerAddress[] _alive =
+    [
+        new("a", "dc1", "a:8300", UsesTls: false),
+        new("b", "dc1", "b:8300", UsesTls: false),
+    ];
 
     public ServiceViewsTests()
     {
-        ServerAddress[] servers =
-        [
-            new("a", "dc1", "a:8300", UsesTls: false),
-            new("b", "dc1", "b:8300", UsesTls: false),
-        ];
         _views = new ServiceViews(
             _servers,
-            () => servers,
+            () => _alive,
             _servers,
             new WaitSettings(TimeSpan.FromMinutes(5), TimeSpan.FromMinutes(10)),
             new Random(1),
@@ -39,6 +39,23 @@ public sealed class ServiceViewsTests : IAsyncDisposable
         );
         _link = new StreamedHealth(_servers, _views.WaitAsync);
         _running = _views.RunAsync(_stop.Token);
+    }
+
+    /// <summary>Bug: the view waited until its connection broke, a minute after gossip had given the server up.</summary>
+    [Fact]
+    public async Task Subscription_moves_when_its_silent_server_is_no_longer_alive()
+    {
+        var waiting = Ask(5);
+        var first = await _servers.SubscribedAsync();
+        first.Send(Change(5, "n1"), new SnapshotEnd(5));
+        await Ask(4).WaitAsync(Limit);
+
+        _alive = [.. _alive.Where(it => it != first.Server)];
+
+        var second = await _servers.SubscribedAsync();
+        second.Send(Change(6, "n2"));
+        Assert.Equal(_alive[0], second.Server);
+        Assert.Equal(["n1", "n2"], Names(await waiting.WaitAsync(Limit)));
     }
 
     [Fact]

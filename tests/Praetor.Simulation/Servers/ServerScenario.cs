@@ -7,7 +7,7 @@ using Praetor.TestKit.Histories;
 namespace Praetor.Simulation.Servers;
 
 /// <summary>
-/// Whole servers by seed: clients write, lock and hold sessions while servers crash, lose what was not synced, and are parted.
+/// Whole servers by seed: clients write, lock and hold sessions while servers crash, lose what was not synced, hang, and are parted.
 /// Always: no acknowledged write is lost, no lock is held twice, no session ends early, and all servers have the same state at the
 /// same index. Once the faults stop: the group goes on, and a new leader does its duties.
 /// </summary>
@@ -86,7 +86,7 @@ public sealed class ServerScenario
     private async Task FaultAsync()
     {
         var slot = _world.Slots[_random.Next(ServerWorld.Count)];
-        switch (_random.Next(8))
+        switch (_random.Next(9))
         {
             case 0 or 1 or 2 when slot.Running is null:
                 await slot.StartAsync();
@@ -109,10 +109,30 @@ public sealed class ServerScenario
             case 6:
                 slot.Disk.SyncTakes = TimeSpan.FromMilliseconds(_random.Next(2) * _random.Next(300));
                 break;
+            case 7:
+                await HangAsync(_world.Leader ?? slot);
+                break;
             default:
                 await _states.CompareAsync(slot);
                 break;
         }
+    }
+
+    /// <summary>A server falls silent without closing its connections. A request at another server ends all the same, with or without an error.</summary>
+    private async Task HangAsync(ServerSlot slot)
+    {
+        if (_world.Running.FirstOrDefault(it => it != slot.Running) is not { } asked)
+        {
+            return;
+        }
+
+        _world.Hanging = slot;
+        _world.Pools.Network.SideOf = address => address.Equals(slot.Address.Address) ? 1 : 0;
+        var read = asked.Server.Link.CallAsync(ServerMethods.KvsGet, new() { Key = "any" }, CancellationToken.None);
+        await _world.UntilAsync($"a read ends while {slot.Name} hangs", () => Task.FromResult(read.IsCompleted));
+        await read;
+        _world.Hanging = null;
+        _world.Pools.Network.SideOf = static _ => 0;
     }
 
     /// <summary>The faults stop, and clients are answered again.</summary>

@@ -36,6 +36,9 @@ internal sealed class ServerWorld
     /// <summary>How fast each connection of Raft takes requests; null for no limit.</summary>
     public int? RaftBytesPerSecond { get; set; }
 
+    /// <summary>A server that answers no call and keeps its connections open; null if none does.</summary>
+    public ServerSlot? Hanging { get; set; }
+
     public PoolWorld Pools { get; }
 
     public SimWorld Time => Pools.World;

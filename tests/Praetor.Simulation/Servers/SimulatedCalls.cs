@@ -20,6 +20,11 @@ internal sealed class SimulatedCalls(ServerWorld world, SimulatedServer caller) 
     {
         var replacement = world.Intercept(method);
         await Task.Delay(world.Pools.Network.Delay, world.Time, cancellationToken);
+        while ($"{world.Hanging?.Address}" == server.Address)
+        {
+            await Task.Delay(BrokenAfter, world.Time, cancellationToken);
+        }
+
         if (world.Find(server.Address) is not { } called || !IsConnected(called))
         {
             return new RpcError(RpcErrorKind.Unavailable, $"dial tcp {server.Address}: connect: connection refused");

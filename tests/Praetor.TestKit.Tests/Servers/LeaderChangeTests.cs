@@ -62,4 +62,31 @@ public sealed class LeaderChangeTests
             },
             new AclSettings()
         );
+
+    /// <summary>Bug: the follower waited for a successor that it could not learn of, while gossip found the leader alive.</summary>
+    [Fact]
+    public void Forwarded_write_ends_when_the_leader_is_silent_on_the_server_port_alone() =>
+        AclDatacenter.Run(
+            async servers =>
+            {
+                await servers.CallAsync(ServerMethods.KvsGet, new() { Key = "a" });
+                var leader = servers.Leader;
+                var asked = servers.Follower;
+                (servers.World.Hanging, servers.World.RaftBytesPerSecond) = (leader, 1);
+
+                var write = asked.Link.CallAsync(
+                    ServerMethods.KvsApply,
+                    new() { Entry = new() { Key = "a" } },
+                    default
+                );
+
+                await servers.World.UntilAsync("the write ends", () => Task.FromResult(write.IsCompleted));
+                Assert.Contains(
+                    $"lost contact with server {leader.Name} ",
+                    (await write).Error?.Text,
+                    StringComparison.Ordinal
+                );
+            },
+            new AclSettings()
+        );
 }
