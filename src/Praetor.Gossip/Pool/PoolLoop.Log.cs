@@ -39,8 +39,11 @@ internal sealed partial class PoolLoop
             case SwimNoticeKind.DeclaredDead:
                 LogDeclaredDead(_logger, _options.Pool, notice.Node, notice.Detail);
                 break;
+            case SwimNoticeKind.Refuted when notice.Node.Length == 0:
+                LogRefutedOldState(_logger, _options.Pool, notice.Detail);
+                break;
             case SwimNoticeKind.Refuted:
-                LogRefuted(_logger, _options.Pool, notice.Node);
+                LogRefuted(_logger, _options.Pool, notice.Detail, notice.Node);
                 break;
             case SwimNoticeKind.OnlyStreamsPass:
                 LogOnlyStreamsPass(_logger, _options.Pool, notice.Node);
@@ -106,10 +109,17 @@ internal sealed partial class PoolLoop
     [LoggerMessage(
         EventId = 3008,
         Level = LogLevel.Warning,
-        Message = "memberlist: {Pool}: refuting a suspect or dead message from {Member} about this member; packets to this "
-            + "member are lost, or the machine is overloaded"
+        Message = "memberlist: {Pool}: Refuting {Claim} (from: {Member}); packets between that member and this one are lost, "
+            + "or one of the machines is overloaded"
     )]
-    private static partial void LogRefuted(ILogger logger, string pool, string member);
+    private static partial void LogRefuted(ILogger logger, string pool, string claim, string member);
+
+    [LoggerMessage(
+        EventId = 3090,
+        Level = LogLevel.Warning,
+        Message = "memberlist: {Pool}: Refuting {Claim} about this member in the state of another; that is usual after a restart or a partition"
+    )]
+    private static partial void LogRefutedOldState(ILogger logger, string pool, string claim);
 
     [LoggerMessage(
         EventId = 3009,

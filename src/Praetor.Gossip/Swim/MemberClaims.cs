@@ -114,7 +114,7 @@ internal sealed class MemberClaims(SwimCore core)
 
         if (core.IsSelf(node))
         {
-            Refute(claim.Incarnation);
+            Refute(claim.Incarnation, "a suspect message", claim.From);
             return;
         }
 
@@ -144,7 +144,7 @@ internal sealed class MemberClaims(SwimCore core)
 
         if (core.IsSelf(node) && !core.IsLeaving)
         {
-            Refute(claim.Incarnation);
+            Refute(claim.Incarnation, "a dead message", claim.From);
             return;
         }
 
@@ -235,7 +235,7 @@ internal sealed class MemberClaims(SwimCore core)
             && claim.Versions == self.Versions;
         if (!isSame)
         {
-            Refute(claim.Incarnation);
+            Refute(claim.Incarnation, "an alive message", claim.Node);
         }
     }
 
@@ -273,14 +273,15 @@ internal sealed class MemberClaims(SwimCore core)
         return broadcast;
     }
 
-    private void Refute(uint accused)
+    private void Refute(uint accused, string message, string accuser)
     {
         // An incarnation at the end of its range cannot be exceeded. Only a hostile peer sends one, and it could do worse.
         _incarnation = Math.Max(_incarnation, accused) is var highest and < uint.MaxValue ? highest + 1 : uint.MaxValue;
         var self = core.Self with { Incarnation = _incarnation };
         core.Table.Replace(self);
         core.Awareness.Apply(1);
-        core.Effects.Notices.Add(new SwimNotice(SwimNoticeKind.Refuted, self.Name));
+        // Alive messages and the state in a push/pull do not say who made the claim, and carry this node's own name.
+        core.Effects.Notices.Add(new SwimNotice(SwimNoticeKind.Refuted, accuser == self.Name ? "" : accuser, message));
         Enqueue(self.Name, self.ToAlive());
     }
 

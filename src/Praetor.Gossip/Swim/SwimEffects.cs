@@ -65,7 +65,7 @@ internal enum SwimNoticeKind
     /// <summary>A suspicion has timed out in this node; the detail has the number of confirmations.</summary>
     DeclaredDead,
 
-    /// <summary>This node refuted a suspect or dead message about itself.</summary>
+    /// <summary>This node refuted a claim about itself. The node is the accuser, empty if unknown; the detail is the kind of message.</summary>
     Refuted,
 
     /// <summary>A node answers streams but not packets: a firewall may drop UDP.</summary>

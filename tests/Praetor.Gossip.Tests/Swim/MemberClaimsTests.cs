@@ -254,4 +254,19 @@ public sealed class MemberClaimsTests
 
     private static TimeSpan Deadline(SwimBench bench) =>
         bench.Core.Claims.SuspicionOf("n2")?.Deadline ?? TimeSpan.MaxValue;
+
+    /// <summary>Bug: the log named the node that was accused, and operators look for the accuser.</summary>
+    [Fact]
+    public void A_refutation_names_the_accuser()
+    {
+        var bench = WithNodes(3);
+        bench.Hear(Suspect(1, from: 2, bench.IncarnationOf(1)));
+        bench.Hear(Dead(1, from: 3, bench.IncarnationOf(1)));
+        bench.Hear(Alive(1, incarnation: 9));
+
+        Assert.Equal(
+            ["n2", "n3", ""],
+            bench.Notices.Where(it => it.Kind == SwimNoticeKind.Refuted).Select(it => it.Node)
+        );
+    }
 }
