@@ -17,6 +17,9 @@ internal sealed class MemberList(SerfCore core)
     /// <summary>Serf's: who comes back sooner has probably not failed.</summary>
     private static readonly TimeSpan FlapMax = TimeSpan.FromMinutes(1);
 
+    /// <summary>Several times what a <see cref="Departure"/> takes at most.</summary>
+    private static readonly TimeSpan LeavingMax = TimeSpan.FromSeconds(30);
+
     private readonly Dictionary<string, Intent> _intents = new(StringComparer.Ordinal);
 
     /// <summary>The members by name. The collection is immutable: any thread may read it.</summary>
@@ -50,6 +53,7 @@ internal sealed class MemberList(SerfCore core)
             entry = entry with
             {
                 StatusTime = intent.Time,
+                GoneAt = core.Now,
                 Status = intent.IsLeave ? MemberStatus.Leaving : MemberStatus.Alive,
             };
         }
@@ -126,7 +130,8 @@ internal sealed class MemberList(SerfCore core)
             MemberStatus.Failed => MemberStatus.Left,
             var same => same,
         };
-        entry = Keep(entry with { StatusTime = leave.Time, Status = status });
+        var goneAt = entry.Status == MemberStatus.Alive ? core.Now : entry.GoneAt;
+        entry = Keep(entry with { StatusTime = leave.Time, Status = status, GoneAt = goneAt });
         if (hadFailed)
         {
             core.Report(MemberChange.Left, entry);
@@ -159,7 +164,7 @@ internal sealed class MemberList(SerfCore core)
         return true;
     }
 
-    /// <summary>Removes members that left or failed long ago, and old intents.</summary>
+    /// <summary>Removes members that left or failed long ago, and old intents. Members that have not left after all are alive again.</summary>
     public void Reap()
     {
         foreach (var entry in All)
@@ -176,6 +181,11 @@ internal sealed class MemberList(SerfCore core)
             {
                 Erase(entry);
             }
+            else if (entry.Status == MemberStatus.Leaving && gone > LeavingMax && Answers(entry))
+            {
+                // The intent was not its own: it was forced out during a partition, and its refutation was lost or had the same time.
+                Keep(entry with { Status = MemberStatus.Alive, IsPruned = false });
+            }
         }
 
         foreach (var (name, intent) in _intents.ToArray())
@@ -186,6 +196,9 @@ internal sealed class MemberList(SerfCore core)
             }
         }
     }
+
+    private bool Answers(MemberEntry entry) =>
+        entry.Name != core.Options.Name && core.Swim.Table.Find(entry.Name)?.State == NodeState.Alive;
 
     private bool Remember(string node, Intent intent)
     {
@@ -247,7 +260,7 @@ internal sealed record MemberEntry(string Name)
     /// <summary>The time, on the clock of members, of the intent that counts.</summary>
     public ulong StatusTime { get; init; }
 
-    /// <summary>Since when it has left or failed.</summary>
+    /// <summary>Since when it is leaving, has left or has failed.</summary>
     public TimeSpan GoneAt { get; init; }
 
     /// <summary>Whether it is to be removed from the list when it has left.</summary>

@@ -182,9 +182,11 @@ internal sealed class SerfDelegate(SerfCore core, BroadcastQueue[] queues) : ISw
 
         foreach (var (name, time) in theirs.StatusTimes ?? WireMap<ulong>.Empty)
         {
-            if (!left.Contains(name))
+            var isNew = !left.Contains(name) && core.Members.Intend(new SerfMessage.Join(time, name));
+            if (isNew && name == core.Options.Name && !core.IsLeaving)
             {
-                core.Members.Intend(new SerfMessage.Join(time, name));
+                // An intent about this member that it never sent. A push/pull does not say whether it was a leave, so it is refuted like one.
+                core.BroadcastJoin(core.Clock.Time);
             }
         }
     }

@@ -43,6 +43,28 @@ public sealed class PoolTests
         }
     }
 
+    /// <summary>
+    /// Bug: after a partition, a push/pull with a member that had it as left made a running member "leaving" for ever. Push/pulls bring that member
+    /// the intent's time as if it were that of a join, so it never refuted it.
+    /// </summary>
+    [Theory]
+    [InlineData(0)]
+    [InlineData(5)]
+    public void A_running_member_does_not_stay_leaving_by_an_intent_that_it_never_heard(ulong aheadOfItsOwn)
+    {
+        var members = Joined(4);
+        var (runner, believer) = (members[0], members[1]);
+        runner.Core.Members.Intend(new SerfMessage.Join(100, runner.Name));
+        believer.Core.Members.Intend(new SerfMessage.Leave(100 + aheadOfItsOwn, runner.Name, Prune: false));
+        Assert.Equal(MemberStatus.Leaving, believer.StatusOf(runner));
+
+        _network.Run(TimeSpan.FromMinutes(2));
+
+        Assert.All(members, member => Assert.Equal(MemberStatus.Alive, member.StatusOf(runner)));
+        // Agents of Consul have no timeout, and need a later join.
+        Assert.True(aheadOfItsOwn == 0 || believer.Core.Members.Find(runner.Name)!.StatusTime > 100 + aheadOfItsOwn);
+    }
+
     [Theory]
     [InlineData(false, nameof(MemberStatus.Left))]
     [InlineData(true, nameof(MemberStatus.None))]
