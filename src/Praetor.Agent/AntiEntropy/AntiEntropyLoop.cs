@@ -3,6 +3,7 @@ using Praetor.Agent.Local;
 using Praetor.Agent.Loops;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.AntiEntropy;
@@ -174,7 +175,7 @@ internal sealed partial class AntiEntropyLoop(
     }
 
     /// <summary>Marks in the local state what differs from the catalog.</summary>
-    /// <returns>Why the catalog could not be read; null if it was.</returns>
+    /// <returns>Why the catalog could not be read, or does not give this agent its node; otherwise null.</returns>
     private async ValueTask<RpcError?> CompareAsync(CancellationToken cancellationToken)
     {
         var current = facts();
@@ -194,6 +195,11 @@ internal sealed partial class AntiEntropyLoop(
             return error;
         }
 
+        if (await ClaimNodeAsync(remote.NodeServices.Node, current, cancellationToken) is { } refusal)
+        {
+            return refusal;
+        }
+
         var checks = await link.CallAsync(ServerMethods.HealthNodeChecks, request, cancellationToken);
         if (!checks.TryGet(out var remoteChecks, out error))
         {
@@ -205,6 +211,29 @@ internal sealed partial class AntiEntropyLoop(
             CatalogComparison.Compare(view, current, remote.NodeServices, remoteChecks.HealthChecks, isFiltered)
         );
         return null;
+    }
+
+    /// <summary>
+    /// A node with this agent's name and another ID may be that of a second machine. Removals name only the node, so they would delete that
+    /// machine's services and checks. So nothing is compared or written before the catalog has given this agent the name, which it refuses while the
+    /// other node is healthy.
+    /// </summary>
+    private async ValueTask<RpcError?> ClaimNodeAsync(
+        Node? known,
+        NodeFacts current,
+        CancellationToken cancellationToken
+    )
+    {
+        if (known is not { ID.Length: > 0 } || string.Equals(known.ID, current.Id, StringComparison.OrdinalIgnoreCase))
+        {
+            return null;
+        }
+
+        var request = SyncPlan.NodeRegistration(local.View with { IsNodeInSync = false }, current, tokens());
+        var error = (await link.CallAsync(ServerMethods.CatalogRegister, request, cancellationToken)).Error;
+
+        // Not as a denial, after which services are written with their own tokens.
+        return error is { Kind: RpcErrorKind.PermissionDenied } ? RpcError.Invalid(error.Text) : error;
     }
 
     /// <summary>How long the loop may sleep if nothing wakes it.</summary>

@@ -49,9 +49,14 @@ internal static class SyncPlan
             { CheckId: { } id } => view.Checks.TryGetValue(id, out var check)
                 ? StepOf(check, view, facts, tokens)
                 : null,
-            _ => view.IsNodeInSync
-                ? null
-                : new SyncStep.Register(Registration(view, facts) with { Token = tokens.OwnToken }, null, []),
+            _ => view.IsNodeInSync ? null : new SyncStep.Register(NodeRegistration(view, facts, tokens), null, []),
+        };
+
+    /// <summary>The request that registers the node alone.</summary>
+    public static RegisterRequest NodeRegistration(LocalView view, NodeFacts facts, SyncTokens tokens) =>
+        Registration(view, facts) with
+        {
+            Token = tokens.OwnToken,
         };
 
     private static SyncStep? StepOf(ServiceEntry entry, LocalView view, NodeFacts facts, SyncTokens tokens) =>

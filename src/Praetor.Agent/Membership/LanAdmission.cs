@@ -43,6 +43,12 @@ internal sealed class LanAdmission(string datacenter, string nodeName, string no
         return null;
     }
 
+    /// <summary>The node ID of a member, in lower case; null if it has none that lasts.</summary>
+    public static string? IdOf(SerfMember member) =>
+        member.Tags.GetValueOrDefault("id", "") is { Length: > 0 } id && HasLastingId(member)
+            ? id.ToLowerInvariant()
+            : null;
+
     private string? RefuseId(SerfMember member, Dictionary<string, string> names)
     {
         // A member that left may return under another name.

@@ -41,6 +41,7 @@ internal static class PoolSettings
                 ResolvesNameConflicts = false,
                 HasCoordinates = !config.Node.DisableCoordinates,
                 Admits = admission.Admits,
+                IdOf = LanAdmission.IdOf,
                 RefuseMerge = admission.Refuse,
             },
             Layers = Layers(config, keys),

@@ -51,6 +51,9 @@ internal sealed partial class PoolLoop
             case SwimNoticeKind.NameConflict:
                 LogNameConflict(_logger, _options.Pool, notice.Node, notice.Detail);
                 break;
+            case SwimNoticeKind.IdConflict:
+                LogIdConflict(_logger, _options.Pool, notice.Node, notice.Detail);
+                break;
             case SwimNoticeKind.MergeRefused:
                 LogMergeRefused(_logger, _options.Pool, notice.Detail);
                 break;
@@ -163,4 +166,12 @@ internal sealed partial class PoolLoop
         Message = "serf: {Pool}: an event was dropped because the event queue is full (and {Before} before it)"
     )]
     private static partial void LogEventsLost(ILogger logger, string pool, long before);
+
+    [LoggerMessage(
+        EventId = 3091,
+        Level = LogLevel.Warning,
+        Message = "memberlist: {Pool}: Member '{Member}' has conflicting node ID {Detail}, and is not admitted. If its machine is a copy, "
+            + "stop its agent and delete its data directory"
+    )]
+    private static partial void LogIdConflict(ILogger logger, string pool, string member, string detail);
 }

@@ -35,6 +35,14 @@ internal sealed class Departure(SerfCore core)
             return;
         }
 
+        if (core.Swim.IsNameTaken)
+        {
+            // The messages carry only the name: the pool would take the other member of that name for gone.
+            core.Effects.Snapshot.Add(new SnapshotLine.Leave());
+            _step = Step.Gone;
+            return;
+        }
+
         _step = Step.BroadcastingIntent;
         _endsAt = core.Now + core.Options.BroadcastTimeout;
         var intent = new SerfMessage.Leave(core.Clock.Next(), core.Options.Name, Prune: false);

@@ -22,6 +22,9 @@ internal sealed class MemberList(SerfCore core)
 
     private readonly Dictionary<string, Intent> _intents = new(StringComparer.Ordinal);
 
+    // The name of the member that last joined with each ID; see SerfOptions.IdOf.
+    private readonly Dictionary<string, string> _namesById = new(StringComparer.Ordinal);
+
     /// <summary>The members by name. The collection is immutable: any thread may read it.</summary>
     public ImmutableSortedDictionary<string, MemberEntry> ByName { get; private set; } =
         ImmutableSortedDictionary.Create<string, MemberEntry>(StringComparer.Ordinal);
@@ -32,6 +35,10 @@ internal sealed class MemberList(SerfCore core)
     public int Count => ByName.Count;
 
     public MemberEntry? Find(string name) => ByName.GetValueOrDefault(name);
+
+    /// <summary>The member that is alive and has an ID; null if there is none.</summary>
+    public MemberEntry? AliveWith(string id) =>
+        _namesById.TryGetValue(id, out var name) && Find(name) is { Status: MemberStatus.Alive } entry ? entry : null;
 
     public int CountOf(MemberStatus status) => All.Count(entry => entry.Status == status);
 
@@ -63,7 +70,7 @@ internal sealed class MemberList(SerfCore core)
             core.Effects.Swim.Measurements.Add(new GossipMeasurement(Measured.Flap));
         }
 
-        core.Report(MemberChange.Joined, Keep(entry.Of(node)));
+        core.Report(MemberChange.Joined, KeepAs(entry, node));
     }
 
     /// <summary>memberlist reports that a node is dead or has left.</summary>
@@ -97,7 +104,7 @@ internal sealed class MemberList(SerfCore core)
     {
         if (Find(node.Name) is { } entry)
         {
-            core.Report(MemberChange.Updated, Keep(entry.Of(node)));
+            core.Report(MemberChange.Updated, KeepAs(entry, node));
         }
     }
 
@@ -233,8 +240,34 @@ internal sealed class MemberList(SerfCore core)
         }
 
         ByName = ByName.Remove(entry.Name);
+        ForgetId(entry);
         core.Forget(entry.Name);
         core.Report(MemberChange.Reaped, entry);
+    }
+
+    /// <summary>Keeps a member with the address and tags that memberlist reports.</summary>
+    private MemberEntry KeepAs(MemberEntry entry, SwimMember node)
+    {
+        if (Find(entry.Name) is { } known)
+        {
+            ForgetId(known);
+        }
+
+        entry = entry.Of(node);
+        if (core.Options.IdOf?.Invoke(entry.ToMember()) is { } id)
+        {
+            _namesById[id] = entry.Name;
+        }
+
+        return Keep(entry);
+    }
+
+    private void ForgetId(MemberEntry entry)
+    {
+        if (core.Options.IdOf?.Invoke(entry.ToMember()) is { } id && _namesById.GetValueOrDefault(id) == entry.Name)
+        {
+            _namesById.Remove(id);
+        }
     }
 
     private MemberEntry Keep(MemberEntry entry)

@@ -33,7 +33,20 @@ internal sealed class SerfDelegate(SerfCore core, BroadcastQueue[] queues) : ISw
             return false;
         }
 
-        return core.Options.Admits?.Invoke(ToMember(member)) ?? true;
+        var applicant = ToMember(member);
+        if (
+            core.Options.IdOf?.Invoke(applicant) is { } id
+            && core.Members.AliveWith(id) is { } first
+            && first.Name != member.Name
+        )
+        {
+            core.Effects.Swim.Notices.Add(
+                new SwimNotice(SwimNoticeKind.IdConflict, member.Name, $"'{id}' with member '{first.Name}'")
+            );
+            return false;
+        }
+
+        return core.Options.Admits?.Invoke(applicant) ?? true;
     }
 
     public string? RefuseMerge(IReadOnlyList<SwimMember> members) =>

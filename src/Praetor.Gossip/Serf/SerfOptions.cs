@@ -71,6 +71,9 @@ public sealed record SerfOptions
     /// <summary>Whether a member may join; null: all may.</summary>
     public Func<SerfMember, bool>? Admits { get; init; }
 
+    /// <summary>What only one living member may have, whatever its name; null for a member without one. A second member with it is not admitted.</summary>
+    public Func<SerfMember, string?>? IdOf { get; init; }
+
     /// <summary>Why members must not be joined; null for never.</summary>
     public Func<IReadOnlyList<SerfMember>, string?>? RefuseMerge { get; init; }
 }

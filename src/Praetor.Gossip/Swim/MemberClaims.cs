@@ -74,6 +74,7 @@ internal sealed class MemberClaims(SwimCore core)
                 core.Effects.Notices.Add(
                     new SwimNotice(SwimNoticeKind.NameConflict, node.Name, $"{node.Address} and {address}")
                 );
+                core.IsNameTaken |= isSelf;
                 core.Application.Conflicted(node.ToMember(), claimed);
                 return;
             }

@@ -70,6 +70,12 @@ internal sealed class SwimCore
     /// <summary>Whether this node is leaving or has left.</summary>
     public bool IsLeaving { get; private set; }
 
+    /// <summary>
+    /// Whether the pool knows this node's name at another address: it has heard of such a node, and was not probed since. The node that had the name
+    /// first hears of the second one too, but is probed about once in an interval.
+    /// </summary>
+    public bool IsNameTaken { get; set; }
+
     /// <summary>Whether the leave message was sent often enough, or there are no other nodes.</summary>
     public bool HasLeft => IsLeaving && (_leaveBroadcast is null or { IsFinished: true } || !Table.HasOthers());
 
@@ -160,6 +166,7 @@ internal sealed class SwimCore
                 // Otherwise the ping is for another node that had this address before.
                 if (ping.Node.Length == 0 || ping.Node == Options.Name)
                 {
+                    IsNameTaken = false;
                     var payload = Application.AckPayload();
                     Send(AnswerTo(from, ping.Source), new SwimMessage.Ack(ping.Sequence, payload));
                 }

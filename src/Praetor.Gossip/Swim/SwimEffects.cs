@@ -74,6 +74,9 @@ internal enum SwimNoticeKind
     /// <summary>Two nodes use the same name.</summary>
     NameConflict,
 
+    /// <summary>A node was not admitted because a living one has its ID; the detail has the ID and that node.</summary>
+    IdConflict,
+
     /// <summary>A push/pull was refused; the detail has the reason.</summary>
     MergeRefused,
 

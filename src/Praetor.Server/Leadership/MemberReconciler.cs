@@ -120,7 +120,7 @@ internal sealed partial class MemberReconciler(
         {
             MemberStatus.Alive => WriteAliveAsync(member, cancellationToken),
             MemberStatus.Failed when member.Name != settings.NodeName => RegisterAsync(
-                MemberRegistration.Failed(store.View(), member, settings.Datacenter),
+                UnlessNamesakeLives(MemberRegistration.Failed(store.View(), member, settings.Datacenter), member.Name),
                 LogFailed,
                 cancellationToken
             ),
@@ -130,7 +130,7 @@ internal sealed partial class MemberReconciler(
 
     private async ValueTask<RpcError?> WriteAliveAsync(SerfMember member, CancellationToken cancellationToken) =>
         await RegisterAsync(
-            MemberRegistration.Replaced(store.View(), member, settings.Datacenter),
+            UnlessNamesakeLives(MemberRegistration.Replaced(store.View(), member, settings.Datacenter), member.Name),
             LogReplaced,
             cancellationToken
         )
@@ -169,7 +169,8 @@ internal sealed partial class MemberReconciler(
         // The leader does not remove its own node: it leads until another server does.
         if (
             member == settings.NodeName
-            || MemberRegistration.Gone(store.View(), member, settings.Datacenter) is not { } request
+            || UnlessNamesakeLives(MemberRegistration.Gone(store.View(), member, settings.Datacenter), member)
+                is not { } request
         )
         {
             return null;
@@ -178,6 +179,21 @@ internal sealed partial class MemberReconciler(
         LogDeregisters(logger, member, reason);
         return await ProposeAsync(CommandType.Deregister, request, cancellationToken);
     }
+
+    /// <summary>
+    /// Names that differ only in case are two members to gossip and one node to the catalog. What one of them does must not take that node from
+    /// the other while it is alive.
+    /// </summary>
+    private T? UnlessNamesakeLives<T>(T? request, string name)
+        where T : class =>
+        request is not null
+        && lan.View.Members.Any(it =>
+            it.Status == MemberStatus.Alive
+            && it.Name != name
+            && string.Equals(it.Name, name, StringComparison.OrdinalIgnoreCase)
+        )
+            ? null
+            : request;
 
     private async ValueTask<RpcError?> ProposeAsync<TCommand>(
         CommandType type,

@@ -329,4 +329,36 @@ public sealed class AntiEntropyLoopTests
         _simulation.Local.Change(view =>
             view.WithResult("c", null, status, output, _simulation.World.Now, TimeSpan.FromSeconds(30))
         );
+
+    /// <summary>Bug: the second machine's node was refused, and it deleted the services and checks of the first, with their sessions.</summary>
+    [Theory]
+    [InlineData(RpcErrorKind.Invalid)]
+    [InlineData(RpcErrorKind.PermissionDenied)]
+    public void A_second_machine_of_the_same_name_changes_nothing_until_it_gets_the_name(RpcErrorKind refusal)
+    {
+        var catalog = _simulation.Catalog;
+        catalog.Node = new Node { ID = "00000000-0000-4000-8000-000000000002", Name = "n" };
+        catalog.Services["web"] = AntiEntropySimulation.Service("web");
+        catalog.Checks["disk"] = AntiEntropySimulation.Check("disk", "");
+        (catalog.IsNameReserved, catalog.RefusesWith) = (true, refusal);
+        _simulation.Local.Change(static view =>
+            view.With(new ServiceEntry { Service = AntiEntropySimulation.Service("own") })
+        );
+        _simulation.Run(
+            async () =>
+            {
+                await _simulation.WaitAsync(TimeSpan.FromMinutes(3));
+                _simulation.Local.Change(static view =>
+                    view.With(new ServiceEntry { Service = AntiEntropySimulation.Service("web"), IsDeleted = true })
+                );
+                await _simulation.Loop.FlushAsync(CancellationToken.None);
+                Assert.Equal(["web", "disk"], catalog.Services.Keys.Concat(catalog.Checks.Keys));
+
+                catalog.IsNameReserved = false;
+                await _simulation.WaitAsync(TimeSpan.FromSeconds(40));
+                Assert.Equal("", _simulation.Difference());
+            },
+            TimeSpan.FromMinutes(10)
+        );
+    }
 }

@@ -30,6 +30,9 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
     /// <summary>The names of the services whose registration is refused.</summary>
     public SortedSet<string> Refused { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>Whether the node is healthy, so that its name is refused to another ID.</summary>
+    public bool IsNameReserved { get; set; }
+
     /// <summary>What refusals are.</summary>
     public RpcErrorKind RefusesWith { get; set; } = RpcErrorKind.PermissionDenied;
 
@@ -97,6 +100,11 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
         if (request.Service is { } refused && Refused.Contains(refused.Service))
         {
             return new RpcError(RefusesWith, WellKnownErrors.PermissionDenied);
+        }
+
+        if (IsNameReserved && !request.SkipNodeUpdate && Node?.ID != request.ID)
+        {
+            return new RpcError(RefusesWith, "Node name n is reserved");
         }
 
         if (Node is null || !request.SkipNodeUpdate)

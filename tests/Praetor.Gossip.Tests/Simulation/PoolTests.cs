@@ -65,6 +65,56 @@ public sealed class PoolTests
         Assert.True(aheadOfItsOwn == 0 || believer.Core.Members.Find(runner.Name)!.StatusTime > 100 + aheadOfItsOwn);
     }
 
+    /// <summary>Bug: its leave made the pool take the first member for gone, and the leader deleted that node with its sessions.</summary>
+    [Fact]
+    public void A_second_member_of_the_same_name_leaves_without_a_word_and_the_first_as_usual()
+    {
+        var members = Joined(4, configure: static options => options with { ResolvesNameConflicts = false });
+        var first = members[1];
+        var second = new GossipMember(
+            _network,
+            9,
+            SwimProfile.Lan,
+            options => options with { Name = first.Name, ResolvesNameConflicts = false }
+        );
+        second.Join(members[0]);
+        _network.Run(TimeSpan.FromMinutes(2));
+        members[0].Events.Clear();
+
+        second.Step(new SerfInput.Leave());
+        _network.Run(TimeSpan.FromSeconds(15));
+        Assert.True(second.Core.HasLeft);
+        Assert.Empty(members[0].Events);
+
+        second.IsDown = true;
+        _network.Run(TimeSpan.FromSeconds(15));
+        first.Step(new SerfInput.Leave());
+        _network.Run(TimeSpan.FromSeconds(15));
+        Assert.Equal(MemberStatus.Left, members[0].StatusOf(first));
+    }
+
+    /// <summary>Bug: the copy of a machine was admitted, took over the original's node, and made the joins of all other agents fail.</summary>
+    [Fact]
+    public void A_second_member_with_the_ID_of_a_living_one_is_admitted_only_when_that_has_failed()
+    {
+        static SerfOptions WithIds(SerfOptions options) =>
+            options with
+            {
+                IdOf = static member => member.Name is "node-2" or "node-9" ? "copied" : null,
+            };
+        var members = Joined(4, configure: WithIds);
+        var original = members.Single(static it => it.Name == "node-2");
+        var seed = members.First(it => it != original);
+        var copy = new GossipMember(_network, 9, SwimProfile.Lan);
+        copy.Join(seed);
+        _network.Run(TimeSpan.FromMinutes(1));
+        Assert.All(members, member => Assert.Equal(MemberStatus.None, member.StatusOf(copy)));
+        Assert.Contains(seed.Notices, static it => it is { Kind: SwimNoticeKind.IdConflict, Node: "node-9" });
+
+        original.IsDown = true;
+        Assert.True(_network.RunUntil(() => seed.StatusOf(copy) == MemberStatus.Alive, TimeSpan.FromMinutes(5)));
+    }
+
     [Theory]
     [InlineData(false, nameof(MemberStatus.Left))]
     [InlineData(true, nameof(MemberStatus.None))]
