@@ -8,6 +8,10 @@ namespace Praetor.Client.Locks;
 /// A lock for a number of holders. Each process that wants it has an entry below the prefix, locked by its session; the entry <c>.lock</c> names
 /// those that hold it, and is changed only by compare-and-set.
 /// </summary>
+/// <remarks>
+/// A holder whose session has ended may not know yet, and still work. It keeps its place for the session's lock delay, as the holder of an
+/// <see cref="ExclusiveLock"/> does. Consul's clients take the place at once.
+/// </remarks>
 /// <param name="client">The agent.</param>
 /// <param name="prefix">The prefix of the entries, without a slash at its end.</param>
 /// <param name="limit">The most holders. All processes must agree on it.</param>
@@ -46,7 +50,8 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
         var (view, _) = await ReadAsync(new ReadOptions(), CancellationToken.None);
         return view.ModifyIndex == 0
             || (
-                view.Holders.Count == 0
+                view.Holders.All(view.Lost.Contains)
+                && (await WithoutExpiredAsync(view)).Count == 0
                 && await Client.Kv.CompareAndDeleteAsync(LockKey, view.ModifyIndex, CancellationToken.None)
             );
     }
@@ -72,11 +77,20 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
     )
     {
         var (view, index) = await ReadAsync(options, cancellationToken);
-        return view.Holders.Contains(session) ? TakeAttempt.Taken
-            : view.Holders.Count >= limit ? TakeAttempt.Held(index)
-            : await WriteAsync(view, view.Holders.Append(session)) ? TakeAttempt.Taken
-            // Another process has changed the entry meanwhile.
-            : TakeAttempt.Held(0);
+        if (view.IsHeldBy(session))
+        {
+            return TakeAttempt.Taken;
+        }
+
+        var holders = await WithoutExpiredAsync(view);
+        if (holders.Count >= limit)
+        {
+            // The end of a lock delay changes nothing that could be waited for.
+            return holders.Exists(view.Lost.Contains) ? TakeAttempt.Refused : TakeAttempt.Held(index);
+        }
+
+        // Not written if another process has changed the entry meanwhile.
+        return await WriteAsync(view, holders.Append(session)) ? TakeAttempt.Taken : TakeAttempt.Held(0);
     }
 
     private protected override async Task<ReadAnswer<bool>> IsHeldAsync(
@@ -86,16 +100,38 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
     )
     {
         var (view, index) = await ReadAsync(options, cancellationToken);
-        return new ReadAnswer<bool>(view.Holders.Contains(session), index);
+        return new ReadAnswer<bool>(view.IsHeldBy(session), index);
     }
 
-    /// <summary>Reads who holds it. Holders whose sessions have ended are left out: their entries are gone or unlocked.</summary>
+    /// <summary>The holders without those whose lock delay is over. Only the servers know that: until then they refuse to lock the lost holder's entry.</summary>
+    private async Task<List<string>> WithoutExpiredAsync(View view)
+    {
+        var holders = view.Holders.ToList();
+        foreach (var lost in view.Lost)
+        {
+            var probe = new DirEntry
+            {
+                Key = ContenderKey(lost),
+                Flags = Mark,
+                Session = Holder,
+            };
+            if (await Client.Kv.AcquireAsync(probe, CancellationToken.None))
+            {
+                await Client.Kv.DeleteAsync(probe.Key, CancellationToken.None);
+                holders.Remove(lost);
+            }
+        }
+
+        return holders;
+    }
+
+    /// <summary>Reads who holds it.</summary>
     private async Task<ReadAnswer<View>> ReadAsync(ReadOptions options, CancellationToken cancellationToken)
     {
         var (entries, index) = await Client.Kv.ListAsync($"{prefix}/", options, cancellationToken);
         if (entries.FirstOrDefault(entry => entry.Key == LockKey) is not { } entry)
         {
-            return new ReadAnswer<View>(new View([], 0), index);
+            return new ReadAnswer<View>(new View([], [], 0), index);
         }
 
         var state = StateOf(entry);
@@ -108,7 +144,10 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
             .Where(it => it.Session.Length > 0 && it.Key == ContenderKey(it.Session))
             .Select(static it => it.Session)
             .ToHashSet(StringComparer.Ordinal);
-        return new ReadAnswer<View>(new View([.. state.Holders.Where(living.Contains)], entry.ModifyIndex), index);
+        return new ReadAnswer<View>(
+            new View(state.Holders, [.. state.Holders.Where(it => !living.Contains(it))], entry.ModifyIndex),
+            index
+        );
     }
 
     private static SemaphoreState StateOf(DirEntry entry)
@@ -143,7 +182,11 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
 
     private ByteString ContenderKey(string session) => $"{prefix}/{session}";
 
-    /// <param name="Holders">The sessions that hold it.</param>
+    /// <param name="Holders">The sessions that have a place.</param>
+    /// <param name="Lost">Those of them that have ended: their entries are gone or unlocked.</param>
     /// <param name="ModifyIndex">Of the entry that says so; 0 if there is none.</param>
-    private sealed record View(IReadOnlyList<string> Holders, ulong ModifyIndex);
+    private sealed record View(IReadOnlyList<string> Holders, IReadOnlyList<string> Lost, ulong ModifyIndex)
+    {
+        public bool IsHeldBy(string session) => Holders.Contains(session) && !Lost.Contains(session);
+    }
 }
