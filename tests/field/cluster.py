@@ -88,5 +88,31 @@ def cut(selector):
     ip(f"rule add pref 10 {selector} blackhole")
 
 
+def heal():
+    """Ends all cuts."""
+    ip("rule flush pref 10")
+
+
+def isolate(agent):
+    """Cuts an agent off from the other agents. The case itself sends from 127.0.0.1, and still reaches it."""
+    others = address().rsplit(".", 1)[0] + ".0/24"
+    ip(f"rule add pref 5 from {agent.host} to {agent.host} lookup local")
+    cut(f"from {agent.host} to {others}")
+    cut(f"from {others} to {agent.host}")
+
+
+def writes(agent, key="probe", timeout=3):
+    """Whether a write is acknowledged in time."""
+    try:
+        return agent.put(f"/v1/kv/{key}", "x", timeout=timeout).status == 200
+    except (OSError, http.client.HTTPException):
+        return False
+
+
+def connections(agent):
+    """The lines of `ss` for the connections that an agent has opened to the port of servers."""
+    return subprocess.run(["ss", "-Htn", "state", "established", f"src {agent.host} and dport = :8300"], capture_output=True, text=True).stdout.splitlines()
+
+
 def ip(command):
     subprocess.run(["ip", *command.split()], check=True)
