@@ -90,7 +90,7 @@ public sealed class LocalAgent
         _antiEntropy = new AntiEntropyLoop(
             Local,
             seams.Server,
-            () => Facts,
+            () => Facts with { IsNameTaken = Pools.Lan.View.IsNameTaken },
             () => Tokens,
             () => Pools.Lan.View.Members.Length,
             new SyncSettings(

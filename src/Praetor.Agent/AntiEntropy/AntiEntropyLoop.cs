@@ -206,6 +206,15 @@ internal sealed partial class AntiEntropyLoop(
             return error;
         }
 
+        // New facts: the agent may have joined while the calls waited for a server.
+        if (
+            remote.NodeServices.Node is { } node
+            && CatalogComparison.IsOfAnotherAgent(node, remoteChecks.HealthChecks, facts())
+        )
+        {
+            return RpcError.Invalid($"Node name {node.Name} is in use by a living agent at {node.Address}");
+        }
+
         var isFiltered = tokens().AreEnforced;
         local.Change(view =>
             CatalogComparison.Compare(view, current, remote.NodeServices, remoteChecks.HealthChecks, isFiltered)

@@ -101,6 +101,15 @@ internal static class CatalogComparison
         return result;
     }
 
+    /// <summary>
+    /// Whether the catalog's node is that of a living agent at another address. A copy of a whole machine has its name and its ID, so the
+    /// catalog would take the copy's requests for the original's.
+    /// </summary>
+    public static bool IsOfAnotherAgent(Node node, IReadOnlyList<HealthCheck>? checks, NodeFacts facts) =>
+        facts.IsNameTaken
+        && node.Address != facts.Address
+        && (checks ?? []).Any(static it => it is { CheckID: SerfHealth, Status: HealthStatus.Passing });
+
     private static bool IsSame(NodeFacts facts, Node node) =>
         node.ID == facts.Id
         && node.Address == facts.Address

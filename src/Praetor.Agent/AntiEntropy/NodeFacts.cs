@@ -26,6 +26,9 @@ public sealed record NodeFacts
     /// <summary>Where it runs, if that is known.</summary>
     public Locality? Locality { get; init; }
 
+    /// <summary>Whether gossip knows the node's name at another address.</summary>
+    public bool IsNameTaken { get; init; }
+
     /// <summary>Whether the agent is a server: the leader maintains the <c>consul</c> service of servers.</summary>
     public required bool IsServer { get; init; }
 }

@@ -323,6 +323,7 @@ internal sealed partial class PoolLoop
             Place = _core.Coordinates?.Place,
             Places = _core.Places,
             Suspects = _core.Swim.Claims.SuspectNames,
+            IsNameTaken = _core.Swim.IsNameTaken,
             Numbers = new PoolNumbers
             {
                 IsEncrypted = _options.Layers is { Keyring: not null, VerifiesOutgoing: true },

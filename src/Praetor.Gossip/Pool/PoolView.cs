@@ -23,6 +23,9 @@ public sealed record PoolView
     /// <summary>The names of the members that did not answer a probe and are not declared failed yet, sorted.</summary>
     public required IReadOnlyCollection<string> Suspects { get; init; }
 
+    /// <summary>Whether the pool seems to know this member's name at another address: that of a second machine, or its own before a restart.</summary>
+    public required bool IsNameTaken { get; init; }
+
     /// <summary>Numbers about the pool.</summary>
     public required PoolNumbers Numbers { get; init; }
 

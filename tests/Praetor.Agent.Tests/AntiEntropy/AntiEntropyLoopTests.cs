@@ -361,4 +361,31 @@ public sealed class AntiEntropyLoopTests
             TimeSpan.FromMinutes(10)
         );
     }
+
+    [Fact]
+    public void A_copy_with_the_same_name_and_ID_changes_nothing_until_the_original_has_failed()
+    {
+        var catalog = _simulation.Catalog;
+        catalog.Node = new Node
+        {
+            ID = AntiEntropySimulation.Facts.Id,
+            Name = "n",
+            Address = "10.0.0.2",
+        };
+        catalog.Services["web"] = AntiEntropySimulation.Service("web");
+        catalog.Checks["serfHealth"] = AntiEntropySimulation.Check("serfHealth", "", HealthStatus.Passing);
+        _simulation.IsNameTaken = true;
+        _simulation.Run(
+            async () =>
+            {
+                await _simulation.WaitAsync(TimeSpan.FromMinutes(3));
+                Assert.Equal(("10.0.0.2", 1), (catalog.Node.Address, catalog.Services.Count));
+
+                catalog.Checks["serfHealth"] = AntiEntropySimulation.Check("serfHealth", "");
+                await _simulation.WaitAsync(TimeSpan.FromSeconds(40));
+                Assert.Equal("", _simulation.Difference());
+            },
+            TimeSpan.FromMinutes(10)
+        );
+    }
 }

@@ -31,7 +31,7 @@ internal sealed class AntiEntropySimulation
         Loop = new AntiEntropyLoop(
             Local,
             Catalog,
-            static () => Facts,
+            () => Facts with { IsNameTaken = IsNameTaken },
             static () => new SyncTokens("default", "agent", "file"),
             static () => 1,
             new SyncSettings(TimeSpan.FromMinutes(1), HoldMax: TimeSpan.FromSeconds(7)),
@@ -41,6 +41,9 @@ internal sealed class AntiEntropySimulation
             Log.CreateLogger<AntiEntropyLoop>()
         );
     }
+
+    /// <summary>Whether gossip knows the agent's name at another address.</summary>
+    public bool IsNameTaken { get; set; }
 
     public SimWorld World { get; }
 
