@@ -1,6 +1,5 @@
 using System.Diagnostics.Metrics;
 using Microsoft.Extensions.Logging;
-using Praetor.Agent.Loops;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
@@ -33,31 +32,16 @@ public sealed partial class RemoteServerLink(
     ILogger<RemoteServerLink> logger
 ) : IServerLink, IDisposable
 {
-    // Consul's: connections move over the servers about this often, less often in large pools.
-    private static readonly TimeSpan RebalanceMin = TimeSpan.FromMinutes(2);
-    private const double RebalancesPerSecond = 64;
-
     // A request that is held is tried many times a second, and all requests fail alike. The debug log has every failure.
     private static readonly TimeSpan FailureLogInterval = TimeSpan.FromSeconds(10);
 
-    // A server of the same datacenter names its leader within milliseconds. A request that has been held already waits this much longer for each server that hangs.
-    private static readonly TimeSpan LeaderSearchMax = TimeSpan.FromSeconds(1);
-
-    // Long enough for every subscription to notice and move, which takes a second.
-    private static readonly TimeSpan LeaderlessAvoided = TimeSpan.FromSeconds(30);
-
-    private readonly WakeSignal _wake = new(time);
     private readonly CancellationTokenSource _stopping = new();
     private readonly CallMetrics _metrics = new(meters);
     private readonly Jitter _jitter = new(new Random(random.Next()));
     private volatile TokenBucket _rate = new(double.PositiveInfinity, 0, time);
 
-    // The server of the last slow call, until the loop has checked it.
-    private volatile ServerAddress? _slow;
-
-    // Guards the fields below, and random.
+    // Guards _choice, _failures, _leaderless and random.
     private readonly Lock _gate = new();
-    private (ServerAddress Server, long Since)? _leaderless;
     private readonly ServerChoice _choice = new(random);
     private readonly RateLimitedLog _failures = new(time, FailureLogInterval);
 
@@ -69,23 +53,6 @@ public sealed partial class RemoteServerLink(
             lock (_gate)
             {
                 return _choice.Order;
-            }
-        }
-    }
-
-    /// <summary><see cref="Servers"/> without one that was just found to have no leader while another has: its state no longer changes.</summary>
-    public IReadOnlyList<ServerAddress> ServersForSubscriptions
-    {
-        get
-        {
-            lock (_gate)
-            {
-                return
-                    _leaderless is var (server, since)
-                    && time.GetElapsedTime(since) < LeaderlessAvoided
-                    && _choice.Count > 1
-                    ? [.. _choice.Order.Where(it => it != server)]
-                    : _choice.Order;
             }
         }
     }
@@ -195,61 +162,6 @@ public sealed partial class RemoteServerLink(
     private static bool CanRepeat<TRequest>(TRequest request, ServerFault? fault) =>
         fault is not null && (fault != ServerFault.Broken || request is QueryOptions);
 
-    /// <summary>Chooses another server from time to time, and when calls are slow because the current one has no leader. Until stopping.</summary>
-    public async Task RunAsync(CancellationToken stopping)
-    {
-        while (true)
-        {
-            var spread = TimeSpan.FromSeconds(lan.View.Members.Length * KnownServers / RebalancesPerSecond);
-            var (began, pause) = (time.GetTimestamp(), _jitter.AddTo(spread > RebalanceMin ? spread : RebalanceMin));
-            while (pause - time.GetElapsedTime(began) is { Ticks: > 0 } rest)
-            {
-                await _wake.WaitAsync(rest, stopping);
-                await CheckSlowServerAsync(stopping);
-            }
-
-            lock (_gate)
-            {
-                _choice.Rebalance();
-            }
-        }
-    }
-
-    /// <summary>
-    /// A server without a leader holds requests for longer than many callers wait, and one that hangs never answers. So their calls end with
-    /// no error that would show the fault.
-    /// </summary>
-    private async ValueTask CheckSlowServerAsync(CancellationToken stopping)
-    {
-        if (_slow is not { } server)
-        {
-            return;
-        }
-
-        if (
-            Servers is [var current, _, ..]
-            && current == server
-            && await AskForLeaderAsync(server, stopping) is { } fault
-        )
-        {
-            await TryChooseServerWithLeaderAsync(server, fault, stopping);
-        }
-
-        // However many calls are slow, the servers are asked once in this time.
-        await Task.Delay(LeaderSearchMax, time, stopping);
-        _slow = null;
-    }
-
-    /// <summary>A call has taken a second, or its caller has given up. That is usual for a blocking query.</summary>
-    private void NoteSlow<TRequest>(ServerAddress server, TRequest request)
-    {
-        if (request is not QueryOptions { MinQueryIndex: > 0 })
-        {
-            _slow = server;
-            _wake.Raise();
-        }
-    }
-
     private async ValueTask<(RpcResult<TReply> Result, ServerFault? Fault)> TryAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
@@ -320,44 +232,6 @@ public sealed partial class RemoteServerLink(
         {
             Report(server, error);
         }
-    }
-
-    /// <summary>Asks the other servers for their leader, and takes the first that has one.</summary>
-    private async ValueTask<bool> TryChooseServerWithLeaderAsync(
-        ServerAddress leaderless,
-        RpcError fault,
-        CancellationToken cancellationToken
-    )
-    {
-        foreach (var server in Servers.Where(it => it != leaderless))
-        {
-            if (await AskForLeaderAsync(server, cancellationToken) is null)
-            {
-                lock (_gate)
-                {
-                    _choice.Failed(leaderless);
-                    _choice.Choose(server);
-                    _leaderless = (leaderless, time.GetTimestamp());
-                }
-
-                Report(leaderless, fault);
-                return true;
-            }
-        }
-
-        return false;
-    }
-
-    /// <summary>Null if the server names a leader in time; otherwise why not.</summary>
-    private async ValueTask<RpcError?> AskForLeaderAsync(ServerAddress server, CancellationToken cancellationToken)
-    {
-        var asked = await CallDeadline.RunAsync(
-            ended => remote.CallAsync(server, ServerMethods.StatusLeader, new(), ended),
-            LeaderSearchMax,
-            time,
-            cancellationToken
-        );
-        return asked.Error ?? (asked.Value.Length > 0 ? null : RpcError.NoLeader);
     }
 
     private void Report(ServerAddress server, RpcError error)
