@@ -233,7 +233,7 @@ internal sealed partial class AntiEntropyLoop(
         CancellationToken cancellationToken
     )
     {
-        if (known is not { ID.Length: > 0 } || string.Equals(known.ID, current.Id, StringComparison.OrdinalIgnoreCase))
+        if (known is not { ID.Length: > 0 } || NameCase.Same(known.ID, current.Id))
         {
             return null;
         }

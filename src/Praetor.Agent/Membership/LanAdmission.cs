@@ -46,7 +46,7 @@ internal sealed class LanAdmission(string datacenter, string nodeName, string no
     /// <summary>The node ID of a member, in lower case; null if it has none that lasts.</summary>
     public static string? IdOf(SerfMember member) =>
         member.Tags.GetValueOrDefault("id", "") is { Length: > 0 } id && HasLastingId(member)
-            ? id.ToLowerInvariant()
+            ? NameCase.Lower(id)
             : null;
 
     private string? RefuseId(SerfMember member, Dictionary<string, string> names)

@@ -188,9 +188,7 @@ internal sealed partial class MemberReconciler(
         where T : class =>
         request is not null
         && lan.View.Members.Any(it =>
-            it.Status == MemberStatus.Alive
-            && it.Name != name
-            && string.Equals(it.Name, name, StringComparison.OrdinalIgnoreCase)
+            it.Status == MemberStatus.Alive && it.Name != name && NameCase.Same(it.Name, name)
         )
             ? null
             : request;
