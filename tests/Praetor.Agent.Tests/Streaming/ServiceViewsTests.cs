@@ -150,7 +150,7 @@ public sealed class ServiceViewsTests : IAsyncDisposable
         var server = new ServerAddress("a", "dc1", "a:8300", UsesTls: false);
         using var view = new ServiceView(
             new ViewKey("", "", "web", false, ""),
-            _ => server,
+            () => [server],
             _servers,
             budget,
             clock,

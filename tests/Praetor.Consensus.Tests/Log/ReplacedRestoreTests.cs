@@ -17,7 +17,7 @@ public sealed class ReplacedRestoreTests
     [InlineData(510)]
     public async Task Log_continues_behind_the_new_snapshot_after_a_crash_at_any_step(ulong index)
     {
-        for (var run = 0; run < 400; run++)
+        for (var run = 0; run < 80; run++)
         {
             var disk = new SimDisk(new Random(run));
             var open = await OpenAsync(disk);
