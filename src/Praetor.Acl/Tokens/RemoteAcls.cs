@@ -23,8 +23,6 @@ internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams,
     private readonly ReplyCache<AclPolicyBatchReply> _policies = new(settings.PolicyTtl, settings, tasks, seams.Time);
     private readonly BoundedCache<string, string> _ruleTexts = new(TextsGenerationSize);
 
-    // Guards _outages.
-    private readonly Lock _lock = new();
     private readonly RateLimitedLog _outages = new(seams.Time, TimeSpan.FromMinutes(1));
 
     public ValueTask<RpcResult<CachedReply<AclTokenReply>>> TokenAsync(
@@ -113,7 +111,7 @@ internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams,
         where TRequest : QueryOptions
     {
         var result = await seams.Servers.CallAsync(method, request with { AllowStale = true }, stopping);
-        if (result.Error is { IsOutage: true } outage && IsOutageLogDue())
+        if (result.Error is { IsOutage: true } outage && _outages.IsDue(out _))
         {
             LogOutage(logger, settings.DownPolicy, outage.Text);
         }
@@ -134,14 +132,6 @@ internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams,
         catch (OperationCanceledException) when (!stopping.IsCancellationRequested)
         {
             return result;
-        }
-    }
-
-    private bool IsOutageLogDue()
-    {
-        lock (_lock)
-        {
-            return _outages.IsDue(out _);
         }
     }
 

@@ -40,8 +40,6 @@ public sealed partial class AuditWriter(
     private long _dropped;
     private bool _hasFailed;
 
-    // Guards _reports.
-    private readonly Lock _lock = new();
     private readonly RateLimitedLog _reports = new(time, TimeSpan.FromMinutes(1));
 
     /// <summary>Writes until stopping, and then what has queued. Needs a thread that it may block.</summary>
@@ -129,13 +127,7 @@ public sealed partial class AuditWriter(
     private void Drop(long count, string reason)
     {
         var total = Interlocked.Add(ref _dropped, count);
-        bool isDue;
-        lock (_lock)
-        {
-            isDue = _reports.IsDue(out _);
-        }
-
-        if (isDue)
+        if (_reports.IsDue(out _))
         {
             LogDropped(logger, name, total, reason);
         }

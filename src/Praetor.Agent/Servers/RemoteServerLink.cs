@@ -40,7 +40,7 @@ public sealed partial class RemoteServerLink(
     private readonly Jitter _jitter = new(new Random(random.Next()));
     private volatile TokenBucket _rate = new(double.PositiveInfinity, 0, time);
 
-    // Guards _choice, _failures, _leaderless and random.
+    // Guards _choice, _leaderless and random.
     private readonly Lock _gate = new();
     private readonly ServerChoice _choice = new(random);
     private readonly RateLimitedLog _failures = new(time, FailureLogInterval);
@@ -237,14 +237,7 @@ public sealed partial class RemoteServerLink(
     private void Report(ServerAddress server, RpcError error)
     {
         _metrics.Failed();
-        bool isDue;
-        long suppressed;
-        lock (_gate)
-        {
-            isDue = _failures.IsDue(out suppressed);
-        }
-
-        if (isDue)
+        if (_failures.IsDue(out var suppressed))
         {
             LogServerFailed(logger, server.Name, error.Text, suppressed);
         }

@@ -21,8 +21,6 @@ internal sealed partial class Recursors(DnsSeams seams)
 
     private readonly ILogger _logger = seams.Loggers.CreateLogger<Recursors>();
 
-    // Guards _unanswered, which is not thread-safe.
-    private readonly Lock _gate = new();
     private readonly RateLimitedLog _unanswered = new(seams.Time, LogEvery);
     private int _running;
 
@@ -118,14 +116,7 @@ internal sealed partial class Recursors(DnsSeams seams)
 
     private void TellUnanswered()
     {
-        bool isDue;
-        long suppressed;
-        lock (_gate)
-        {
-            isDue = _unanswered.IsDue(out suppressed);
-        }
-
-        if (isDue)
+        if (_unanswered.IsDue(out var suppressed))
         {
             LogUnanswered(_logger, suppressed + 1);
         }

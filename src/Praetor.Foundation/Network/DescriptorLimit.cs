@@ -20,8 +20,6 @@ public sealed partial class DescriptorLimit(int? openFilesMax, TimeProvider time
     private const int ReservedMax = 512;
     private static readonly TimeSpan LogEvery = TimeSpan.FromSeconds(10);
 
-    // Guards _refused, which is not thread-safe.
-    private readonly Lock _gate = new();
     private readonly RateLimitedLog _refused = new(time, LogEvery);
 
     private readonly int? _connectionsBelow = openFilesMax - Math.Min(openFilesMax / 4 ?? 0, ReservedMax);
@@ -34,14 +32,7 @@ public sealed partial class DescriptorLimit(int? openFilesMax, TimeProvider time
             return true;
         }
 
-        bool isDue;
-        long suppressed;
-        lock (_gate)
-        {
-            isDue = _refused.IsDue(out suppressed);
-        }
-
-        if (isDue)
+        if (_refused.IsDue(out var suppressed))
         {
             LogRefused(logger, openFilesMax ?? 0, suppressed + 1);
         }

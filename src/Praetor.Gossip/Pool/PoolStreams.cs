@@ -37,8 +37,6 @@ internal sealed partial class PoolStreams(
     private readonly AsyncSlots _slots = new(DecompressionsMax);
     private readonly RateLimitedLog _crowded = new(seams.Time, LogInterval);
 
-    // Guards the rest.
-    private readonly Lock _gate = new();
     private readonly RateLimitedLog _refused = new(seams.Time, LogInterval);
     private readonly RateLimitedLog _unexpected = new(seams.Time, LogInterval);
 
@@ -217,13 +215,7 @@ internal sealed partial class PoolStreams(
 
     private void LogUnexpected(ITransportConnection stream, Exception unexpected)
     {
-        bool isDue;
-        lock (_gate)
-        {
-            isDue = _unexpected.IsDue(out _);
-        }
-
-        if (isDue)
+        if (_unexpected.IsDue(out _))
         {
             LogStreamDied(logger, options.Pool, stream.RemoteAddress, unexpected);
         }
@@ -232,14 +224,7 @@ internal sealed partial class PoolStreams(
     private void Refuse(ITransportConnection stream, GossipFormatException refused)
     {
         metrics.Refused(refused.Fault);
-        bool isDue;
-        long before;
-        lock (_gate)
-        {
-            isDue = _refused.IsDue(out before);
-        }
-
-        if (isDue)
+        if (_refused.IsDue(out var before))
         {
             LogStreamRefused(logger, options.Pool, stream.RemoteAddress, refused.Message, before);
         }

@@ -15,8 +15,6 @@ internal sealed partial class RequestLog(TimeProvider time, ILogger logger)
 
     private static readonly RequestRedaction Redaction = new(hidesAnyToken: true);
 
-    // Guards _errors.
-    private readonly Lock _gate = new();
     private readonly RateLimitedLog _errors = new(time, ErrorInterval);
 
     /// <param name="exchange">A request that has a route.</param>
@@ -24,7 +22,7 @@ internal sealed partial class RequestLog(TimeProvider time, ILogger logger)
     public void Add(ApiExchange exchange, TimeSpan latency)
     {
         var text = exchange.AbortReason ?? (IsError(exchange) ? exchange.AnswerText : null);
-        if (text is not null && IsErrorDue(out var suppressed))
+        if (text is not null && _errors.IsDue(out var suppressed))
         {
             var (method, url, source) = Describe(exchange);
             // An error may quote an ID, which may be a secret that a person took for an accessor.
@@ -49,14 +47,6 @@ internal sealed partial class RequestLog(TimeProvider time, ILogger logger)
                     and <= StatusCodes.Status500InternalServerError
                     and not (StatusCodes.Status404NotFound or StatusCodes.Status429TooManyRequests)
             };
-
-    private bool IsErrorDue(out long suppressed)
-    {
-        lock (_gate)
-        {
-            return _errors.IsDue(out suppressed);
-        }
-    }
 
     private static (string Method, string Url, string Source) Describe(ApiExchange exchange)
     {

@@ -21,8 +21,6 @@ internal sealed partial class RequestLimiter(
 
     private static readonly TimeSpan LogInterval = TimeSpan.FromSeconds(1);
 
-    // Guards _exceeded.
-    private readonly Lock _gate = new();
     private readonly RateLimitedLog _exceeded = new(time, LogInterval);
     private volatile Rates? _rates;
 
@@ -61,13 +59,7 @@ internal sealed partial class RequestLimiter(
 
     private void Report(string method, string limit, bool isEnforced)
     {
-        bool isDue;
-        long suppressed;
-        lock (_gate)
-        {
-            isDue = _exceeded.IsDue(out suppressed);
-        }
-
+        var isDue = _exceeded.IsDue(out var suppressed);
         metrics.Exceeded(method, limit, isEnforced, isLogged: isDue);
         if (isDue)
         {
