@@ -1,3 +1,4 @@
+using Praetor.Foundation.Text;
 using Praetor.Model;
 using Praetor.Model.Acl;
 using Praetor.State.Tables;
@@ -110,7 +111,10 @@ public sealed partial class StateTransaction
     /// <summary>Writes a policy, unless another one has its name.</summary>
     public WriteOutcome SetAclPolicy(AclPolicy policy)
     {
-        if (Schema.AclPoliciesByName.Find(_store, Keys.Of(policy.Name)) is { } named && !SameName(named.ID, policy.ID))
+        if (
+            Schema.AclPoliciesByName.Find(_store, Keys.Of(policy.Name)) is { } named
+            && !NameCase.Same(named.ID, policy.ID)
+        )
         {
             return WriteOutcome.Refused($"A policy with name \"{policy.Name}\" already exists");
         }
@@ -133,7 +137,7 @@ public sealed partial class StateTransaction
     /// <summary>Writes a role, with the names of the policies that it links to by ID, unless another one has its name.</summary>
     public WriteOutcome SetAclRole(AclRole role, bool allowMissingLinks)
     {
-        if (Schema.AclRolesByName.Find(_store, Keys.Of(role.Name)) is { } named && !SameName(named.ID, role.ID))
+        if (Schema.AclRolesByName.Find(_store, Keys.Of(role.Name)) is { } named && !NameCase.Same(named.ID, role.ID))
         {
             return WriteOutcome.Refused($"A role with name \"{role.Name}\" already exists");
         }

@@ -55,7 +55,7 @@ public sealed partial class StateTransaction
     private WriteOutcome EnsureCheckOf(RegisterRequest request, HealthCheck check)
     {
         var node = check.Node.Length == 0 ? request.Node : check.Node;
-        if (!SameName(node, request.Node))
+        if (!NameCase.Same(node, request.Node))
         {
             return WriteOutcome.Refused(
                 $"check node {GoQuote.Quote(check.Node)} does not match node {GoQuote.Quote(request.Node)}"

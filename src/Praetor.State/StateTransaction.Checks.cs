@@ -1,3 +1,4 @@
+using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.State.Tables;
 
@@ -61,7 +62,7 @@ public sealed partial class StateTransaction
         Schema.Checks.Put(_store, written);
         IndexTable.SetScoped(_store, peer, IndexTable.Checks, Index);
         MoveServicesOfCheck(written);
-        if (present is not null && !SameName(present.ServiceID, written.ServiceID))
+        if (present is not null && !NameCase.Same(present.ServiceID, written.ServiceID))
         {
             MoveServicesOfCheck(present);
         }

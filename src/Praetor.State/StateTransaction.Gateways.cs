@@ -1,3 +1,4 @@
+using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
@@ -20,7 +21,7 @@ public sealed partial class StateTransaction
     /// <summary>The entries of the terminating gateways that list the name.</summary>
     private IEnumerable<ConfigEntry> GatewaysListing(string service) =>
         EntriesOf(ConfigEntryKinds.TerminatingGateway)
-            .Where(gateway => NamesListedBy(gateway).Exists(name => SameName(name, service)));
+            .Where(gateway => NamesListedBy(gateway).Exists(name => NameCase.Same(name, service)));
 
     private List<(string Node, NodeService Service)> InstancesOf(ConfigEntry gateway) =>
         [

@@ -152,7 +152,7 @@ public sealed partial class StateTransaction
             var sources = entry.Content.Records("Sources"u8);
             for (var place = 0; place < sources.Count; place++)
             {
-                if (id.Length > 0 && SameName(sources[place].Text("LegacyID"u8), id))
+                if (id.Length > 0 && NameCase.Same(sources[place].Text("LegacyID"u8), id))
                 {
                     return (entry, place);
                 }

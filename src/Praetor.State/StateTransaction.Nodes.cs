@@ -16,7 +16,7 @@ public sealed partial class StateTransaction
     public WriteOutcome EnsureNode(Node node)
     {
         var present = node.ID.Length == 0 ? null : NodeById(node.PeerName, node.ID);
-        if (present is null || !SameName(present.Name, node.Name))
+        if (present is null || !NameCase.Same(present.Name, node.Name))
         {
             if (node.ID.Length > 0 && NameTakenBy(node, maySucceedNameless: present is null) is { } owner)
             {
@@ -100,8 +100,6 @@ public sealed partial class StateTransaction
         return WriteOutcome.Done;
     }
 
-    private static bool SameName(string left, string right) => NameCase.Same(left, right);
-
     private Node? NodeByName(string peer, string name) => Schema.Nodes.Find(_store, Keys.Of(peer, name));
 
     private Node? NodeById(string peer, string id) => Schema.NodesById.Find(_store, Keys.Of(peer, id));
@@ -110,7 +108,7 @@ public sealed partial class StateTransaction
     private static bool IsUnchanged(Node present, Node node) =>
         present.Name == node.Name
             ? present.SameContent(node)
-            : SameName(present.Name, node.Name) && present.SameContent(node with { Name = present.Name });
+            : NameCase.Same(present.Name, node.Name) && present.SameContent(node with { Name = present.Name });
 
     /// <summary>
     /// The living node that has the name already, if it is another. A node counts as living while its serf check says
@@ -119,7 +117,7 @@ public sealed partial class StateTransaction
     private Node? NameTakenBy(Node node, bool maySucceedNameless)
     {
         var owner = NodeByName(node.PeerName, node.Name);
-        if (owner is null || SameName(owner.ID, node.ID) || (owner.ID.Length == 0 && maySucceedNameless))
+        if (owner is null || NameCase.Same(owner.ID, node.ID) || (owner.ID.Length == 0 && maySucceedNameless))
         {
             return null;
         }

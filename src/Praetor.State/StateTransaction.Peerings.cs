@@ -214,7 +214,7 @@ public sealed partial class StateTransaction
     {
         foreach (var peering in Schema.Peerings.Prefix(_store, []))
         {
-            if (SameName(peering.Text(PeeringFields.Name), name))
+            if (NameCase.Same(peering.Text(PeeringFields.Name), name))
             {
                 return peering;
             }

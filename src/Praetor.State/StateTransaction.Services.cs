@@ -1,3 +1,4 @@
+using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.State.Tables;
 
@@ -50,7 +51,7 @@ public sealed partial class StateTransaction
         var isNewName = !HasKindName(written);
         var record = new ServiceRecord(owner.Name, written);
         var isNewInMesh = record.ProxiedName is { } proxied && !IsInMesh(written.PeerName, proxied);
-        var isRenamed = present is not null && !SameName(present.Service.Service, written.Service);
+        var isRenamed = present is not null && !NameCase.Same(present.Service.Service, written.Service);
         Schema.Services.Put(_store, record);
         MoveService(record);
         if (present is not null && isRenamed)

@@ -82,7 +82,7 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
         Allows(resource, access, name) ? null : Denial(resource, access, Encoding.UTF8.GetString(name));
 
     /// <summary>For a large request that is not decoded yet: null if the token may write anything, or read the tokens that it replicates.</summary>
-    public RpcError? RequireAnyWrite() =>
+    public RpcError? RequireForLargeRequest() =>
         Allows(AclResource.Acl, AclAccess.Read, "")
         || Enum.GetValues<AclResource>().Any(it => AllowsAny(it, AclAccess.Write))
             ? null

@@ -241,7 +241,7 @@ internal sealed partial class AntiEntropyLoop(
         var request = SyncPlan.NodeRegistration(local.View with { IsNodeInSync = false }, current, tokens());
         var error = (await link.CallAsync(ServerMethods.CatalogRegister, request, cancellationToken)).Error;
 
-        // Not as a denial, after which services are written with their own tokens.
+        // Returned as another error: after a denial the loop would go on, and write services to the other machine's node.
         return error is { Kind: RpcErrorKind.PermissionDenied } ? RpcError.Invalid(error.Text) : error;
     }
 

@@ -116,26 +116,26 @@ internal sealed partial class CatalogWriter(
             SyncStep.Register register => (
                 await link.CallAsync(ServerMethods.CatalogRegister, register.Request, cancellationToken)
             ).Error,
-            SyncStep.RemoveService remove => await RemoveAsync(remove.Request, remove.SecondToken, cancellationToken),
-            SyncStep.RemoveCheck remove => await RemoveAsync(remove.Request, remove.SecondToken, cancellationToken),
+            SyncStep.RemoveService remove => await RemoveAsync(remove.Request, remove.FallbackToken, cancellationToken),
+            SyncStep.RemoveCheck remove => await RemoveAsync(remove.Request, remove.FallbackToken, cancellationToken),
             _ => throw new Foundation.InvariantException($"no step is a {step.GetType().Name}"),
         };
 
     private async ValueTask<RpcError?> RemoveAsync(
         DeregisterRequest request,
-        string secondToken,
+        string fallbackToken,
         CancellationToken cancellationToken
     )
     {
         var error = (await link.CallAsync(ServerMethods.CatalogDeregister, request, cancellationToken)).Error;
-        if (error?.Kind == RpcErrorKind.PermissionDenied && request.Token != secondToken)
+        if (error?.Kind == RpcErrorKind.PermissionDenied && request.Token != fallbackToken)
         {
             error = (
                 await link.CallAsync(
                     ServerMethods.CatalogDeregister,
                     request with
                     {
-                        Token = secondToken,
+                        Token = fallbackToken,
                     },
                     cancellationToken
                 )

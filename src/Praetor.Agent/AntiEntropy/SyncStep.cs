@@ -15,9 +15,10 @@ internal abstract record SyncStep
     public sealed record Register(RegisterRequest Request, ServiceEntry? Service, IReadOnlyList<CheckEntry> Checks)
         : SyncStep;
 
-    /// <summary>Removes a service. A denied request is repeated with <paramref name="SecondToken"/>, if that is another one.</summary>
-    public sealed record RemoveService(DeregisterRequest Request, ServiceEntry Service, string SecondToken) : SyncStep;
+    /// <summary>Removes a service. A denied request is repeated with <paramref name="FallbackToken"/>, if that is another one.</summary>
+    public sealed record RemoveService(DeregisterRequest Request, ServiceEntry Service, string FallbackToken)
+        : SyncStep;
 
     /// <summary>Removes a check, likewise.</summary>
-    public sealed record RemoveCheck(DeregisterRequest Request, CheckEntry Check, string SecondToken) : SyncStep;
+    public sealed record RemoveCheck(DeregisterRequest Request, CheckEntry Check, string FallbackToken) : SyncStep;
 }

@@ -184,7 +184,7 @@ public sealed class AgentCache(
                         }
                     );
                     var result = await FetchAsync(method, asked, stopping);
-                    if (result.TryGet(out var reply, out _))
+                    if (result.TryGet(out var reply, out _) && reply.Index != index)
                     {
                         Measure(key, entry, method.ReplyCodec, reply);
                     }

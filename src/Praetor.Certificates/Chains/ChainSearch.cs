@@ -30,7 +30,7 @@ internal sealed class ChainSearch(
     private readonly List<ChainCertificate> _chain = [];
     private int _signatures;
 
-    // Why the first chain was given up that had more than an issuer's name in common with a valid one.
+    // The first fault found in any candidate chain; reported if none is valid.
     private string? _fault;
 
     /// <summary>Go's error text if there is no valid chain; null if there is one.</summary>

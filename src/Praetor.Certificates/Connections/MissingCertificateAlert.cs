@@ -10,7 +10,7 @@ namespace Praetor.Certificates.Connections;
 /// </summary>
 /// <remarks>
 /// The framework has no option for it, so this sets the flag on its private handle. It decides no trust: where it has no effect,
-/// <see cref="TlsServer"/> refuses the client as before.
+/// <see cref="TlsServer"/> refuses the client after the handshake.
 /// </remarks>
 public static partial class MissingCertificateAlert
 {

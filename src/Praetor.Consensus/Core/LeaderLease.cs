@@ -57,5 +57,5 @@ internal sealed class LeaderLease(RaftCore core, LeaderReads reads, IReadOnlyDic
     /// </summary>
     private bool Counts(Progress follower) =>
         core.Now - follower.LastAnswer < core.Options.LeaderLease
-        && !(follower.ContradictedTerm >= core.Log.TermAt(core.Commit));
+        && (follower.ContradictedTerm is not { } term || term < core.Log.TermAt(core.Commit));
 }

@@ -45,6 +45,7 @@ internal sealed class RequestReceiver(
         var (term, mark) = (head.Term, head.Mark);
         var now = view();
         var received = new RaftInput.SnapshotReceived(head.From, term, mark) { ReplyTo = reply };
+        // RaftCore.Lacks, from the view: change both together.
         var mayReplaceRestore = now.Commit == now.Snapshot && mark.Term > now.SnapshotTerm;
         if ((mark.Index <= now.Commit && !mayReplaceRestore) || term < now.Term)
         {

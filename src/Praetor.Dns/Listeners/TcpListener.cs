@@ -5,6 +5,7 @@ using System.Net.Sockets;
 using Microsoft.Extensions.Logging;
 using Praetor.Dns.Answers;
 using Praetor.Dns.Messages;
+using Praetor.Foundation.Limits;
 
 namespace Praetor.Dns.Listeners;
 
@@ -31,7 +32,7 @@ internal sealed partial class TcpListener(Socket socket, ResponderSource respond
 
     private readonly TimeProvider _time = seams.Time;
     private readonly ILogger _logger = seams.Loggers.CreateLogger<TcpListener>();
-    private readonly ConnectionCounts _connections = new(ConnectionsMax, ConnectionsPerClientMax);
+    private readonly ClientCounts _connections = new(ConnectionsMax);
 
     /// <summary>Accepts connections until stopping, then waits until the open ones have ended.</summary>
     public async Task RunAsync(CancellationToken stopping)
@@ -45,7 +46,10 @@ internal sealed partial class TcpListener(Socket socket, ResponderSource respond
                 open.RemoveAll(static ended => ended.IsCompleted);
                 // A stream socket that was accepted has an IP endpoint.
                 var client = ((IPEndPoint)connection.RemoteEndPoint!).Address;
-                if (seams.Descriptors?.Allows(connection.Handle) == false || !_connections.TryAdd(client))
+                if (
+                    seams.Descriptors?.Allows(connection.Handle) == false
+                    || !_connections.TryEnter(client, ConnectionsPerClientMax)
+                )
                 {
                     connection.Dispose();
                     continue;
@@ -95,7 +99,7 @@ internal sealed partial class TcpListener(Socket socket, ResponderSource respond
         }
         finally
         {
-            _connections.Remove(client);
+            _connections.Leave(client);
         }
     }
 

@@ -1,14 +1,18 @@
 namespace Praetor.Foundation.Logging;
 
 /// <summary>
-/// Limits how often one kind of event is logged: the first is logged, then one per interval, with the number of events
+/// Limits how often one kind of event is logged: the first of an interval are logged, with the number of events
 /// that were not logged in between. From any thread.
 /// </summary>
-public sealed class RateLimitedLog(TimeProvider time, TimeSpan interval)
+/// <param name="time">The clock.</param>
+/// <param name="interval">Begins with a logged event.</param>
+/// <param name="burst">How many events of an interval are logged.</param>
+public sealed class RateLimitedLog(TimeProvider time, TimeSpan interval, int burst = 1)
 {
     // Guards the fields below.
     private readonly Lock _gate = new();
-    private long? _last;
+    private long? _began;
+    private int _logged;
     private long _suppressed;
 
     /// <summary>Whether to log this event.</summary>
@@ -17,14 +21,19 @@ public sealed class RateLimitedLog(TimeProvider time, TimeSpan interval)
     {
         lock (_gate)
         {
+            if (_began is not { } began || time.GetElapsedTime(began) >= interval)
+            {
+                (_began, _logged) = (time.GetTimestamp(), 0);
+            }
+
             suppressed = _suppressed;
-            if (_last is { } last && time.GetElapsedTime(last) < interval)
+            if (_logged == burst)
             {
                 _suppressed++;
                 return false;
             }
 
-            (_last, _suppressed) = (time.GetTimestamp(), 0);
+            (_logged, _suppressed) = (_logged + 1, 0);
             return true;
         }
     }

@@ -23,7 +23,7 @@ public static class NameCase
     /// <summary>Whether two names are spellings of one. Does not allocate.</summary>
     public static bool Same(string? left, string? right)
     {
-        if (left is null || right is null || left.Length != right.Length)
+        if (left == right || left is null || right is null || left.Length != right.Length)
         {
             return left == right;
         }

@@ -1,5 +1,6 @@
 using System.Net;
 using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
@@ -25,6 +26,9 @@ internal sealed partial class PoolStreams(
     /// </summary>
     private const int AnsweringMax = 128;
 
+    /// <summary>Of all addresses: streams that wait for a slot or for their end also count. One address may have <see cref="AnsweringMax"/>.</summary>
+    private const int StreamsMax = 1024;
+
     /// <summary>How many messages are decompressed at once: as many as a small machine has processors.</summary>
     private const int DecompressionsMax = 2;
 
@@ -33,7 +37,7 @@ internal sealed partial class PoolStreams(
 
     private readonly ChildTasks _dials = new(logger);
     private readonly StreamBudget _budget = new();
-    private readonly StreamPlaces _places = new();
+    private readonly ClientCounts _places = new(StreamsMax);
     private readonly AsyncSlots _slots = new(DecompressionsMax);
     private readonly RateLimitedLog _crowded = new(seams.Time, LogInterval);
 
@@ -86,7 +90,7 @@ internal sealed partial class PoolStreams(
 
     private bool TryTakePlace(IPAddress from)
     {
-        if (_places.TryTake(from))
+        if (_places.TryEnter(from, AnsweringMax))
         {
             return true;
         }
@@ -124,7 +128,7 @@ internal sealed partial class PoolStreams(
         }
         finally
         {
-            _places.Give(stream.RemoteAddress.Address);
+            _places.Leave(stream.RemoteAddress.Address);
         }
     }
 

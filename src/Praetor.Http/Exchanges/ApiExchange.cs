@@ -164,11 +164,11 @@ internal sealed partial class ApiExchange : IDisposable
         if (HttpProtocol.IsHttp2(_request.Protocol))
         {
             // The limit on connections bounds the headers of HTTP/1.1. Here each connection has 250 requests.
-            bytes +=
-                2L
-                * RequestHeaders.Sum(static header =>
-                    header.Key.Length + header.Value.Sum(static it => it?.Length ?? 0)
-                );
+            foreach (var (name, values) in RequestHeaders)
+            {
+                bytes += 2L * (name.Length + values.ToString().Length);
+            }
+
             bytesFree /= 8;
         }
 

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
+using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Encoded;
 
@@ -37,6 +38,7 @@ public static class ProxyProtocol
         {
             null => "<nil>",
             bool flag => flag ? "true" : "false",
+            double number => GoValue.Show(number),
             IReadOnlyList<object?> list => $"[{string.Join(' ', list.Select(GoText))}]",
             IReadOnlyDictionary<string, object?> map =>
                 $"map[{string.Join(' ', map.Select(static pair => $"{pair.Key}:{GoText(pair.Value)}"))}]",

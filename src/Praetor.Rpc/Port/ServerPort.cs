@@ -35,7 +35,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     private readonly ByteBudget _requests = new(CallLimits.HeldBytesMax);
 
     // Any host that reaches the port can make a connection fail. The burst shows each agent of a small cluster with a wrong certificate.
-    private readonly TokenBucket _failureLines = new(perSecond: 1, burst: 60, time);
+    private readonly RateLimitedLog _failures = new(time, TimeSpan.FromMinutes(1), burst: 60);
 
     /// <summary>How many connections a client address may have at once; 0 is no limit. May change at any time.</summary>
     public int ConnectionsPerClientMax { get; set; } = options.ConnectionsPerClientMax;
@@ -139,9 +139,9 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         }
         catch (Exception broken) when (broken is IOException or WireFormatException or SocketException)
         {
-            if (_failureLines.TryTake())
+            if (_failures.IsDue(out var suppressed))
             {
-                LogConnectionFailed(logger, client, broken.Message);
+                LogConnectionFailed(logger, client, broken.Message, suppressed);
             }
         }
         catch (Exception fault)
@@ -314,9 +314,9 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     [LoggerMessage(
         EventId = 13002,
         Level = LogLevel.Warning,
-        Message = "RPC connection failed: from={Client} error={Error}"
+        Message = "RPC connection failed: from={Client} error={Error} suppressed={Suppressed}"
     )]
-    private static partial void LogConnectionFailed(ILogger logger, IPAddress client, string error);
+    private static partial void LogConnectionFailed(ILogger logger, IPAddress client, string error, long suppressed);
 
     [LoggerMessage(
         EventId = 13004,

@@ -13,7 +13,8 @@ namespace Praetor.Server.Methods;
 internal static class CatalogRules
 {
     /// <summary>Only the stream of a peering writes what is imported from it: no rule of this cluster means those names.</summary>
-    public static RpcError Imported { get; } = RpcError.Invalid("cannot register requests with PeerName in them");
+    public static RpcError PeerNameRefused { get; } =
+        RpcError.Invalid("cannot register requests with PeerName in them");
 
     /// <summary>The request as it goes into the log, or why it is refused.</summary>
     public static RpcResult<RegisterRequest> Apply(RegisterRequest request)
@@ -67,7 +68,7 @@ internal static class CatalogRules
                     : refusal;
             case { Check: { Verb: not TxnVerb.Get } write }:
                 return write.Check.PeerName.Length > 0
-                    ? Imported
+                    ? PeerNameRefused
                     : operation with
                     {
                         Check = write with { Check = WithId(write.Check) },
@@ -79,7 +80,7 @@ internal static class CatalogRules
 
     private static string? NodeFault(string name, string id, string peer) =>
         name.Length == 0 ? "Must provide node"
-        : peer.Length > 0 ? Imported.Text
+        : peer.Length > 0 ? PeerNameRefused.Text
         : id.Length == 0 ? null
         : id.Length != 36 ? "Bad node ID: uuid string is wrong length"
         : Guid.TryParseExact(id, "D", out _) ? null
@@ -89,7 +90,7 @@ internal static class CatalogRules
     {
         if (service.PeerName.Length > 0)
         {
-            return Imported;
+            return PeerNameRefused;
         }
 
         if (service.Service.Length == 0)
@@ -122,7 +123,7 @@ internal static class CatalogRules
         {
             if (check.PeerName.Length > 0)
             {
-                return Imported;
+                return PeerNameRefused;
             }
 
             var completed = WithId(check) with

@@ -62,7 +62,7 @@ internal sealed class CatalogWriteMethods(Proposals proposals, StateStore store)
 
         if (request.PeerName.Length > 0)
         {
-            return CatalogRules.Imported;
+            return CatalogRules.PeerNameRefused;
         }
 
         return new CatalogWriteRights(caller.Rights, store.View()).Deregister(request)

@@ -1,5 +1,5 @@
 using Microsoft.Extensions.Logging;
-using Praetor.Foundation.Limits;
+using Praetor.Foundation.Logging;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Rpc;
 using Praetor.Server.Coordinates;
@@ -24,7 +24,7 @@ internal sealed partial class QueryFailover(
 )
 {
     // Any client can execute a query, by DNS too, and while a datacenter is down each execution fails there.
-    private readonly TokenBucket _lines = new(perSecond: 1, burst: 20, time);
+    private readonly RateLimitedLog _failures = new(time, TimeSpan.FromSeconds(20), burst: 20);
 
     /// <summary>
     /// The first answer with instances, or else the last answer, with the number of targets that were asked. A target that fails counts, and
@@ -65,9 +65,9 @@ internal sealed partial class QueryFailover(
             }
             else
             {
-                if (_lines.TryTake())
+                if (_failures.IsDue(out var suppressed))
                 {
-                    LogFailed(logger, query.Name, query.ID, target.Datacenter, error);
+                    LogFailed(logger, query.Name, query.ID, target.Datacenter, error, suppressed);
                 }
 
                 continue;
@@ -135,7 +135,14 @@ internal sealed partial class QueryFailover(
     [LoggerMessage(
         EventId = 5801,
         Level = LogLevel.Warning,
-        Message = "Failed querying for service in datacenter: query={Query} id={Id} datacenter={Datacenter} error={Error}"
+        Message = "Failed querying for service in datacenter: query={Query} id={Id} datacenter={Datacenter} error={Error} suppressed={Suppressed}"
     )]
-    private static partial void LogFailed(ILogger logger, string query, string id, string datacenter, RpcError error);
+    private static partial void LogFailed(
+        ILogger logger,
+        string query,
+        string id,
+        string datacenter,
+        RpcError error,
+        long suppressed
+    );
 }

@@ -143,7 +143,7 @@ internal sealed class ServerRole : IAgentRole
                 Grpc = _grpcServer.ServeAsync,
                 RefuseLarge = async (token, cancellationToken) =>
                     (await Tokens.ResolveAsync(token, cancellationToken)).TryGet(out var rights, out var unknown)
-                        ? rights.RequireAnyWrite()
+                        ? rights.RequireForLargeRequest()
                         : unknown,
                 HandshakeTimeout = config.Limits.RpcHandshakeTimeout.ToTimeout(),
                 ConnectionsPerClientMax = config.Limits.RpcMaxConnectionsPerClient,

@@ -28,6 +28,6 @@ public sealed class RemovalTokenTests
         var step = SyncPlan.StepOf(PendingSync.OfService(id), view, AntiEntropySimulation.Facts, tokens);
 
         var removal = Assert.IsType<SyncStep.RemoveService>(step);
-        Assert.Equal((first, second), (removal.Request.Token, removal.SecondToken));
+        Assert.Equal((first, second), (removal.Request.Token, removal.FallbackToken));
     }
 }

@@ -158,10 +158,16 @@ public sealed class RightsBeforeWorkTests : IAsyncLifetime
             }
         );
 
-        Assert.Equal(Enumerable.Repeat(CatalogRules.Imported.Text, 3), response.Errors?.Select(static it => it.What));
-        Assert.Equal(CatalogRules.Imported, (await _server.TryAsync(ServerMethods.CatalogDeregister, removal)).Error);
-        Assert.Equal(CatalogRules.Imported, CatalogRules.Apply(Hidden with { Service = service }).Error);
-        Assert.Equal(CatalogRules.Imported, CatalogRules.Apply(Hidden with { Check = check }).Error);
+        Assert.Equal(
+            Enumerable.Repeat(CatalogRules.PeerNameRefused.Text, 3),
+            response.Errors?.Select(static it => it.What)
+        );
+        Assert.Equal(
+            CatalogRules.PeerNameRefused,
+            (await _server.TryAsync(ServerMethods.CatalogDeregister, removal)).Error
+        );
+        Assert.Equal(CatalogRules.PeerNameRefused, CatalogRules.Apply(Hidden with { Service = service }).Error);
+        Assert.Equal(CatalogRules.PeerNameRefused, CatalogRules.Apply(Hidden with { Check = check }).Error);
     }
 
     [Fact]

@@ -8,7 +8,6 @@ using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
 using Praetor.Rpc.Grpc.Messages;
-using Praetor.Rpc.Port;
 
 namespace Praetor.Rpc.Grpc.Serving;
 

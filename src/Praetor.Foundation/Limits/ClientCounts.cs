@@ -1,0 +1,42 @@
+using System.Net;
+
+namespace Praetor.Foundation.Limits;
+
+/// <summary>Counts what each client address has open, connections or streams, so that one client cannot take all. From any thread.</summary>
+/// <param name="totalMax">For all clients together.</param>
+public sealed class ClientCounts(int totalMax = int.MaxValue)
+{
+    // Guards the fields below.
+    private readonly Lock _gate = new();
+    private readonly Dictionary<IPAddress, int> _counts = [];
+    private int _total;
+
+    /// <summary>Counts one more, unless the total or the client's limit is reached; a limit of 0 is none. A caller that entered must <see cref="Leave"/>.</summary>
+    public bool TryEnter(IPAddress client, int countMax)
+    {
+        lock (_gate)
+        {
+            var count = _counts.GetValueOrDefault(client);
+            if (_total >= totalMax || (countMax > 0 && count >= countMax))
+            {
+                return false;
+            }
+
+            _counts[client] = count + 1;
+            _total++;
+            return true;
+        }
+    }
+
+    public void Leave(IPAddress client)
+    {
+        lock (_gate)
+        {
+            _total--;
+            if (--_counts[client] == 0)
+            {
+                _counts.Remove(client);
+            }
+        }
+    }
+}

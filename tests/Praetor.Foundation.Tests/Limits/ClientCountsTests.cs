@@ -1,0 +1,44 @@
+using System.Net;
+using Praetor.Foundation.Limits;
+using Xunit;
+
+namespace Praetor.Foundation.Tests.Limits;
+
+public sealed class ClientCountsTests
+{
+    private const int TotalMax = 1024;
+    private const int PerClientMax = 128;
+
+    [Fact]
+    public void All_addresses_together_have_no_more_than_all_places()
+    {
+        var places = new ClientCounts(TotalMax);
+        var taken = 0;
+        for (var n = 0; n < 2 * TotalMax; n++)
+        {
+            taken += places.TryEnter(AddressOf(n), PerClientMax) ? 1 : 0;
+        }
+
+        Assert.Equal(TotalMax, taken);
+        places.Leave(AddressOf(0));
+        Assert.True(places.TryEnter(AddressOf(5000), PerClientMax));
+        Assert.False(places.TryEnter(AddressOf(5001), PerClientMax));
+    }
+
+    [Fact]
+    public void One_address_has_its_part_and_gets_it_back()
+    {
+        var places = new ClientCounts(TotalMax);
+        for (var n = 0; n < PerClientMax; n++)
+        {
+            Assert.True(places.TryEnter(AddressOf(1), PerClientMax));
+        }
+
+        Assert.False(places.TryEnter(AddressOf(1), PerClientMax));
+        Assert.True(places.TryEnter(AddressOf(2), PerClientMax));
+        places.Leave(AddressOf(1));
+        Assert.True(places.TryEnter(AddressOf(1), PerClientMax));
+    }
+
+    private static IPAddress AddressOf(int number) => new([10, 0, (byte)(number >> 8), (byte)number]);
+}
