@@ -94,7 +94,10 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
     /// <summary>The error that names this token and the permission that it lacks, with Consul's text.</summary>
     public RpcError Denial(AclResource resource, AclAccess access, string name = "")
     {
-        var on = resource.HasNames && name.Length > 0 ? $" on {GoQuote.Quote(name)}" : "";
+        // The caller chooses the name, and quoting can make it four times as long.
+        const int ShownMax = 1024;
+        var on =
+            resource.HasNames && name.Length > 0 ? $" on {GoQuote.Quote(name[..Math.Min(name.Length, ShownMax)])}" : "";
         var lack = $"lacks permission '{resource.Name}:{access.Name}'{on}";
         var text = IsAnonymous
             ? $"anonymous token {lack}. The anonymous token is used implicitly when a request does not specify a token."

@@ -57,7 +57,7 @@ public sealed class ServiceViews(
         !RecordFilter.TryRead<CheckServiceNode>(request.Filter, cancellationToken, out var filter, out var error)
             ? ValueTask.FromResult<RpcResult<IndexedCheckServiceNodes>>(RpcError.Invalid(error.Message))
         // It would be kept during the wait. A server keeps only its text.
-        : filter.IsCostly ? link.CallAsync(ServerMethods.HealthServiceNodes, request, cancellationToken)
+        : filter.IsLarge ? link.CallAsync(ServerMethods.HealthServiceNodes, request, cancellationToken)
         : WaitAsync(request, filter, cancellationToken);
 
     /// <summary>Answers every query with what is there: the agent is about to stop.</summary>
@@ -92,13 +92,12 @@ public sealed class ServiceViews(
             view.Leave();
         }
 
-        await filter.YieldToConnectionAsync();
         cancellationToken.ThrowIfCancellationRequested();
         return reply is null
             ? await link.CallAsync(ServerMethods.HealthServiceNodes, request, cancellationToken)
             : reply with
             {
-                Nodes = request.Select(filter.Apply(reply.Nodes ?? [])),
+                Nodes = request.Select(await filter.ApplyAsync(reply.Nodes ?? [], cancellationToken)),
                 Backend = StreamedHealth.Streaming,
                 ConsistencyLevel = request.ConsistencyLevel,
             };

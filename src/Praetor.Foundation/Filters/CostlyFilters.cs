@@ -9,7 +9,7 @@ namespace Praetor.Foundation.Filters;
 public static class CostlyFilters
 {
     /// <summary>
-    /// A filter is costly above this many characters, or if its regular expressions are as much work to read. That is a hundred comparisons
+    /// A filter is large above this many characters, or if its regular expressions are as much work to read. That is a hundred comparisons
     /// or steps for each record, and some tens of kilobytes.
     /// </summary>
     public const int CheapMax = 1024;

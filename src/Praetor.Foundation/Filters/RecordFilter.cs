@@ -55,7 +55,8 @@ public static class RecordFilter
             return matches(record);
         })
         {
-            IsCostly = Math.Max(text.Length, binding.PatternWork) > CostlyFilters.CheapMax,
+            IsLarge = Math.Max(text.Length, binding.PatternWork) > CostlyFilters.CheapMax,
+            HasPattern = binding.PatternWork > 0,
         };
         return true;
     }
@@ -113,8 +114,16 @@ public sealed class RecordFilter<T>
     /// <summary>Whether there is no expression.</summary>
     public bool MatchesAll => _matches is null;
 
-    /// <summary>Whether it must be applied in a turn of <see cref="CostlyFilters"/>, and not be kept while a request waits.</summary>
-    public bool IsCostly { get; internal init; }
+    /// <summary>Whether it takes too much memory to be kept for many requests that wait.</summary>
+    public bool IsLarge { get; internal init; }
+
+    /// <summary>
+    /// Whether it must be applied in a turn of <see cref="CostlyFilters"/>. Every regular expression must: its time grows with the text that it
+    /// searches, which a client may have written.
+    /// </summary>
+    public bool IsCostly => IsLarge || HasPattern;
+
+    internal bool HasPattern { get; init; }
 
     /// <summary>
     /// Await this before applying a client's filter. The HTTP port and the server port read on, and so notice that the client has

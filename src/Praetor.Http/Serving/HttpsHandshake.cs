@@ -1,10 +1,12 @@
 using System.IO.Pipelines;
+using System.Net;
 using System.Net.Security;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Http.Serving;
 
@@ -12,7 +14,7 @@ namespace Praetor.Http.Serving;
 /// Surrounds Kestrel's handshake of one connection, so that the client and the operator learn why it fails: Kestrel only closes the
 /// connection. It is the connection's output, because the first write is the only sign that the client's first message has been read.
 /// </summary>
-internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https) : PipeWriter
+internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, HandshakeTurns turns) : PipeWriter
 {
     // Go's answer.
     private static readonly byte[] PlainRefusal =
@@ -38,7 +40,7 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https) : 
         listen.Use(serve =>
             connection =>
             {
-                Of(connection)._fault = null;
+                Of(connection).End();
                 return serve(connection);
             }
         );
@@ -90,9 +92,10 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https) : 
             return;
         }
 
-        var handshake = new HttpsHandshake(transport.Output, https);
+        using var turns = new HandshakeTurns((connection.RemoteEndPoint as IPEndPoint)?.Address);
+        var handshake = new HttpsHandshake(transport.Output, https, turns);
         connection.Features.Set(handshake);
-        connection.Transport = new DuplexPipe(transport.Input, handshake);
+        connection.Transport = new DuplexPipe(new HandshakeReader(transport.Input, turns), handshake);
         await serve(connection);
         if (handshake._fault is { } fault)
         {
@@ -127,7 +130,18 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https) : 
             _fault =
                 "the handshake ended early: the client has no certificate, does not trust ours, or has other versions of TLS";
         }
+        else
+        {
+            // Without the client's certificates a handshake is cheap.
+            turns.Dispose();
+        }
 
         return options;
+    }
+
+    private void End()
+    {
+        _fault = null;
+        turns.Dispose();
     }
 }

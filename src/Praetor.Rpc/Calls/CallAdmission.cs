@@ -10,12 +10,12 @@ namespace Praetor.Rpc.Calls;
 public delegate ValueTask<RpcError?> LargeRequestCheck(string token, CancellationToken cancellationToken);
 
 /// <summary>Decides whether the server port takes the requests of one client, before they are decoded. From any thread.</summary>
-/// <param name="Budget">Shared by all clients.</param>
+/// <param name="Budgets">Shared by all clients.</param>
 /// <param name="Client">The client's address.</param>
 /// <param name="RefuseLarge">Null if every token may send large requests.</param>
 /// <param name="Time">For the deadline of a request's arrival.</param>
 internal sealed record CallAdmission(
-    ByteBudget Budget,
+    CallBudgets Budgets,
     IPAddress Client,
     LargeRequestCheck? RefuseLarge,
     TimeProvider Time
@@ -27,9 +27,13 @@ internal sealed record CallAdmission(
     // The texts of a read are kept while it waits: as UTF-16, in lower case, and in the keys that it watches.
     private const int CopiesOfRead = 5;
 
-    private static readonly RpcError Busy = new(RpcErrorKind.RateLimited, WellKnownErrors.RateLimited);
+    public static readonly RpcError Busy = new(RpcErrorKind.RateLimited, WellKnownErrors.RateLimited);
 
-    public BudgetClaim NewClaim() => new(Budget, Client, CallLimits.FreeBytes);
+    public BudgetClaim NewClaim() => new(Budgets.Requests, Client, CallLimits.FreeBytes);
+
+    public BudgetClaim NewReadClaim() => new(Budgets.Reads, Client, CallLimits.FreeBytes);
+
+    public BudgetClaim NewReplyClaim() => new(Budgets.Replies, Client, CallLimits.FreeBytes);
 
     /// <summary>Why a request that has arrived is refused; null if the claim now holds what it will take.</summary>
     public async ValueTask<RpcError?> RefuseAsync(

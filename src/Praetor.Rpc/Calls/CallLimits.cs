@@ -15,13 +15,16 @@ internal static class CallLimits
     /// </summary>
     public const int SkippedRequestBytesMax = 1024 * 1024;
 
-    /// <summary>
-    /// What the requests of all connections may hold together, from their first byte until they are answered. One client gets half of it:
-    /// the largest request, or the largest values of nearly 200 writes at once.
-    /// </summary>
-    public const long HeldBytesMax = 384 * 1024 * 1024;
+    /// <summary>A larger reply counts as this for <see cref="CallBudgets.Replies"/>, so that the largest list can still be sent.</summary>
+    public const int ReplyChargeMax = 128 * 1024 * 1024;
 
-    /// <summary>A buffer or request of this size is outside of that budget. Nearly all are smaller.</summary>
+    /// <summary>A caller must take its reply at this rate, and has <see cref="ArrivalTimeMax"/> more. A link of half a megabit.</summary>
+    public const int ReplyBytesPerSecondMin = 64 * 1024;
+
+    /// <summary>A longer text of an error is cut. Some repeat what the caller has sent.</summary>
+    public const int ErrorLengthMax = 4 * 1024;
+
+    /// <summary>A buffer, request or reply of this size is outside of <see cref="CallBudgets"/>. Nearly all are smaller.</summary>
     public const int FreeBytes = 16 * 1024;
 
     /// <summary>A request that is estimated to take more is decoded only for a token that may write. Several times the largest value.</summary>

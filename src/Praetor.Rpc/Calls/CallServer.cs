@@ -28,12 +28,14 @@ internal sealed class CallServer(
     private static readonly byte[] EmptyMap = [0x80];
 
     /// <summary>Answers until the stream ends or stopping. A call whose caller disconnects is cancelled.</summary>
-    /// <exception cref="IOException">The stream failed, or a request took too long or too much memory to arrive.</exception>
+    /// <exception cref="IOException">The stream failed, or a request or reply took too long or too much memory.</exception>
     /// <exception cref="WireFormatException">The peer does not speak the protocol.</exception>
     public async Task ServeAsync(Stream stream, CancellationToken stopping)
     {
         using var buffered = admission.NewClaim();
-        using var decoded = admission.NewClaim();
+        using var ofWrite = admission.NewClaim();
+        using var ofRead = admission.NewReadClaim();
+        using var ofReply = admission.NewReplyClaim();
         using var late = new ResettableTimeout(Timeout.InfiniteTimeSpan, admission.Time, stopping);
         var messages = new MessageReader(stream, buffered);
         var reply = new ArrayBufferWriter<byte>();
@@ -46,6 +48,7 @@ internal sealed class CallServer(
                 method is null ? CallLimits.SkippedRequestBytesMax : CallLimits.RequestBytesMax,
                 late
             );
+            var decoded = method is { IsRead: true } ? ofRead : ofWrite;
             reply.ResetWrittenCount();
             var error = method is null
                 ? UnknownText(header.Method)
@@ -58,9 +61,20 @@ internal sealed class CallServer(
                     )
                 )?.Text
                     ?? "";
+            if (!ofReply.TryResize(Math.Min(reply.WrittenCount, CallLimits.ReplyChargeMax)))
+            {
+                // A write has been done, so its caller must not be told to repeat it.
+                error = method is { IsRead: true }
+                    ? CallAdmission.Busy.Text
+                    : throw new IOException("too many bytes of replies at once");
+                reply = new ArrayBufferWriter<byte>();
+            }
+
             answered?.Invoke(error.Length > 0);
-            await WriteAsync(stream, new ReplyHeader(error, header.Sequence, header.Method), reply, stopping);
+            error = error[..Math.Min(error.Length, CallLimits.ErrorLengthMax)];
+            await SendAsync(stream, new ReplyHeader(error, header.Sequence, header.Method), reply, late);
             decoded.TryResize(0);
+            ofReply.TryResize(0);
             if (method is null)
             {
                 // Go's server closes the stream too.
@@ -144,6 +158,35 @@ internal sealed class CallServer(
         }
 
         return await answering;
+    }
+
+    /// <summary>Writes a reply. Most are taken at once, and cost no timer.</summary>
+    private static async ValueTask SendAsync(
+        Stream stream,
+        ReplyHeader header,
+        ArrayBufferWriter<byte> reply,
+        ResettableTimeout late
+    )
+    {
+        var writing = WriteAsync(stream, header, reply, late.Token);
+        if (writing.IsCompleted)
+        {
+            await writing;
+            return;
+        }
+
+        late.Restart(
+            CallLimits.ArrivalTimeMax + TimeSpan.FromSeconds(reply.WrittenCount / CallLimits.ReplyBytesPerSecondMin)
+        );
+        try
+        {
+            await writing;
+            late.Restart(Timeout.InfiniteTimeSpan);
+        }
+        catch (OperationCanceledException) when (late.IsOver)
+        {
+            throw new IOException("a reply was not taken in time");
+        }
     }
 
     private static async ValueTask WriteAsync(

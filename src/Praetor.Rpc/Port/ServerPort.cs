@@ -1,9 +1,11 @@
 using System.Net;
+using System.Net.Security;
 using System.Net.Sockets;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Wire;
 using Praetor.Rpc.Calls;
 using Praetor.Rpc.Yamux;
@@ -32,7 +34,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
 
     private readonly ClientCounts _connections = new();
     private readonly ClientCounts _streams = new();
-    private readonly ByteBudget _requests = new(CallLimits.HeldBytesMax);
+    private readonly CallBudgets _budgets = new();
 
     // Any host that reaches the port can make a connection fail. The burst shows each agent of a small cluster with a wrong certificate.
     private readonly RateLimitedLog _failures = new(time, TimeSpan.FromMinutes(1), burst: 60);
@@ -164,7 +166,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
                 : await KindOfAsync(stream, stopping);
         if (kind == ConnectionKind.Tls && tls.Accept is { } accept)
         {
-            await using var secured = await WithinAsync(token => accept(stream, token), stopping);
+            await using var secured = await AcceptAsync(accept, stream.Socket, client, stopping);
             var inner =
                 ApplicationProtocols.KindOf(secured.NegotiatedApplicationProtocol)
                 ?? await KindOfAsync(secured, stopping);
@@ -177,7 +179,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         }
         else if (kind == ConnectionKind.TlsInsecure && tls.AcceptInsecure is { } acceptInsecure)
         {
-            await using var secured = await WithinAsync(token => acceptInsecure(stream, token), stopping);
+            await using var secured = await AcceptAsync(acceptInsecure, stream.Socket, client, stopping);
             // Consul offers two methods here, with which an agent gets its certificate: AutoEncrypt.Sign and
             // AutoConfig.InitialConfiguration. This server has neither, so it offers none, and the client has no reason to stay.
             var calls = new CallServer(options.LinkFor(client), static _ => false, AdmissionOf(client));
@@ -303,10 +305,21 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         return await handshake(deadline.Token);
     }
 
+    private async ValueTask<SslStream> AcceptAsync(
+        Func<Stream, CancellationToken, ValueTask<SslStream>> accept,
+        Socket socket,
+        IPAddress client,
+        CancellationToken stopping
+    )
+    {
+        using var turns = new HandshakeTurns(client);
+        return await WithinAsync(token => accept(new HandshakeStream(socket, turns), token), stopping);
+    }
+
     private ResettableTimeout HandshakeDeadline(CancellationToken stopping) =>
         new(options.HandshakeTimeout, time, stopping);
 
-    private CallAdmission AdmissionOf(IPAddress client) => new(_requests, client, options.RefuseLarge, time);
+    private CallAdmission AdmissionOf(IPAddress client) => new(_budgets, client, options.RefuseLarge, time);
 
     [LoggerMessage(EventId = 13001, Level = LogLevel.Error, Message = "failed to accept RPC conn: error={Error}")]
     private static partial void LogNotAccepted(ILogger logger, string error);

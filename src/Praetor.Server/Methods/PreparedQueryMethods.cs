@@ -1,5 +1,6 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Ids;
+using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.PreparedQueries;
@@ -17,6 +18,9 @@ internal sealed class PreparedQueryMethods(Proposals proposals, BlockingQuery qu
     // Hundreds of usual queries. A session's ID is no secret: every reader of a lock sees it.
     private const int BytesWithoutRightMax = 256 * 1024;
 
+    // Writes without the right come one at a time: each is measured against the state that the one before it has left.
+    private readonly AsyncSlots _turnWithoutRight = new(1);
+
     public void AddTo(MethodTable table)
     {
         table.Add(ServerMethods.PreparedQueryApply, AnsweredBy.Leader, ApplyAsync);
@@ -25,6 +29,29 @@ internal sealed class PreparedQueryMethods(Proposals proposals, BlockingQuery qu
     }
 
     private async ValueTask<RpcResult<string>> ApplyAsync(
+        PreparedQueryRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        if (caller.Rights.AllowsAny(AclResource.Query, AclAccess.Write))
+        {
+            return await ProposeAsync(request, caller, cancellationToken);
+        }
+
+        await _turnWithoutRight.AcquireAsync(cancellationToken);
+        try
+        {
+            // The turn lasts until the entry is applied, also if the caller disconnects.
+            return await ProposeAsync(request, caller, CancellationToken.None);
+        }
+        finally
+        {
+            _turnWithoutRight.Release();
+        }
+    }
+
+    private async ValueTask<RpcResult<string>> ProposeAsync(
         PreparedQueryRequest request,
         Caller caller,
         CancellationToken cancellationToken

@@ -30,16 +30,28 @@ public sealed class GoComparisonTests
     {
         var chains = await GoChain.GenerateAsync(seed: 2, count: 200 * Scale);
         var (usable, faults) = (new List<GoChain>(), new List<string?>());
+        var refusedByOpenSsl = 0;
         foreach (var chain in chains)
         {
             if (await FaultsOfHandshakesAsync(chain) is [var first, var second])
             {
+                // The known difference of docs/internals/certificates.md: OpenSSL has met a wrong signature in a chain of its own.
+                if (
+                    chain is { IsServer: false, Error: "" }
+                    && first?.EndsWith("EVP lib", StringComparison.Ordinal) == true
+                )
+                {
+                    refusedByOpenSsl++;
+                    continue;
+                }
+
                 usable.AddRange(chain, chain);
                 faults.AddRange(first, second);
             }
         }
 
         Assert.InRange(usable.Count / 2, chains.Count / 2, chains.Count);
+        Assert.InRange(refusedByOpenSsl, 0, chains.Count / 50);
         AssertSame(usable, faults);
     }
 

@@ -93,10 +93,10 @@ public sealed class RecordFilterTests
         );
 
     [Theory]
-    [InlineData("Name matches `^web-[0-9]{1,3}$`", 3, false)]
-    [InlineData("Name matches `(a?){1000}`", 1, true)]
+    [InlineData("Size == 4", 3, false)]
+    [InlineData("Name matches `a`", 1, true)]
     [InlineData("Size == 4", 200, true)]
-    public void Long_filters_and_large_regular_expressions_are_costly(string part, int times, bool isCostly) =>
+    public void Long_filters_and_all_regular_expressions_are_costly(string part, int times, bool isCostly) =>
         Assert.Equal(isCostly, Read(string.Join(" or ", Enumerable.Repeat(part, times))).IsCostly);
 
     [Fact]

@@ -24,6 +24,8 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
 
     private readonly CancellationTokenSource _stop = new();
     private readonly ByteBudget _budget = new(BudgetBytes);
+    private readonly ByteBudget _reads = new(BudgetBytes);
+    private readonly ByteBudget _replies = new(BudgetBytes);
     private readonly TimerClock _clock = new();
     private readonly Stream _connection;
     private readonly CallClient _client;
@@ -40,7 +42,12 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
 
     private CallAdmission Admission =>
         new(
-            _budget,
+            new CallBudgets
+            {
+                Requests = _budget,
+                Reads = _reads,
+                Replies = _replies,
+            },
             IPAddress.Loopback,
             (token, _) => ValueTask.FromResult(token == "none" ? RpcError.PermissionDenied : null),
             _clock
@@ -169,9 +176,41 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     }
 
     [Fact]
+    public async Task Read_that_waits_takes_nothing_from_the_budget_of_writes()
+    {
+        using var gone = new CancellationTokenSource();
+        var request = new KeyRequest { Key = new string('k', 100_000), MinQueryIndex = 1 };
+
+        var waiting = _client.CallAsync(ServerMethods.KvsGet, request, gone.Token).AsTask();
+
+        while (_reads.Held == 0 || _budget.Held > 0)
+        {
+            await Task.Yield();
+            TestContext.Current.CancellationToken.ThrowIfCancellationRequested();
+            Assert.False(waiting.IsCompleted);
+        }
+
+        gone.Cancel();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting);
+    }
+
+    [Fact]
+    public async Task Client_that_has_not_taken_its_share_of_replies_gets_only_small_ones()
+    {
+        Assert.True(_replies.TryTake(BudgetBytes / 2, IPAddress.Loopback));
+
+        var large = new KeyRequest { Key = new string('k', 100_000) };
+        var refused = await _client.CallAsync(ServerMethods.KvsGet, large, _stop.Token);
+        var small = await _client.CallAsync(ServerMethods.KvsGet, new KeyRequest { Key = "a" }, _stop.Token);
+
+        Assert.Equal((RpcErrorKind.RateLimited, null), (refused.Error?.Kind, small.Error));
+    }
+
+    [Fact]
     public async Task Client_that_has_used_its_share_can_send_only_small_requests()
     {
         Assert.True(_budget.TryTake(BudgetBytes / 2, IPAddress.Loopback));
+        Assert.True(_reads.TryTake(BudgetBytes / 2, IPAddress.Loopback));
 
         var refused = await _client.CallAsync(
             ServerMethods.KvsGet,

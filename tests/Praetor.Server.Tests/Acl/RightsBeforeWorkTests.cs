@@ -110,9 +110,13 @@ public sealed class RightsBeforeWorkTests : IAsyncLifetime
         );
         var service = new string('s', 100_000);
 
-        Assert.Null(await CreateQueryAsync(session, service));
-        Assert.Null(await CreateQueryAsync(session, service));
-        Assert.Equal(RpcErrorKind.PermissionDenied, (await CreateQueryAsync(session, service))?.Kind);
+        // At once: each must count those that are not applied yet.
+        var errors = await Task.WhenAll(
+            Enumerable.Range(0, 20).Select(async _ => await CreateQueryAsync(session, service))
+        );
+
+        Assert.Equal(2, errors.Count(static error => error is null));
+        Assert.Equal(18, errors.Count(static error => error?.Kind == RpcErrorKind.PermissionDenied));
     }
 
     /// <summary>The class of CVE-2026-87107.</summary>
