@@ -50,8 +50,8 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
         var (view, _) = await ReadAsync(new ReadOptions(), CancellationToken.None);
         return view.ModifyIndex == 0
             || (
-                view.Holders.All(view.Lost.Contains)
-                && (await WithoutExpiredAsync(view)).Count == 0
+                // A lost holder keeps its place. Whether its delay is over only a contender can ask, with a session that lives.
+                view.Holders.Count == 0
                 && await Client.Kv.CompareAndDeleteAsync(LockKey, view.ModifyIndex, CancellationToken.None)
             );
     }

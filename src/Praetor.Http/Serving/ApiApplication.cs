@@ -139,7 +139,7 @@ internal sealed partial class ApiApplication(
         {
             return exchange.AnswerTextAsync(
                 StatusCodes.Status403Forbidden,
-                "The Host header is not in http_config.allowed_hosts"
+                $"The Host header is not in http_config.allowed_hosts: {exchange.RequestHeaders.Host}"
             );
         }
 

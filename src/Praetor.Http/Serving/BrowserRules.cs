@@ -47,14 +47,24 @@ internal static class BrowserRules
             );
     }
 
-    // A proxy in front of the console may replace the Host.
-    private static bool IsOwn(string origin, IHeaderDictionary headers, ApiSettings settings) =>
-        origin.Split("://") is [_, var authority]
-        && (
-            Ascii.EqualsIgnoreCase(authority, headers.Host.ToString())
-            || Ascii.EqualsIgnoreCase(authority, headers["X-Forwarded-Host"].ToString())
-            || IsListed(authority, settings)
-        );
+    // A proxy in front of the console may replace the Host, or pass it on without its port.
+    private static bool IsOwn(string origin, IHeaderDictionary headers, ApiSettings settings)
+    {
+        if (origin.Split("://") is not [_, var authority])
+        {
+            return false;
+        }
+
+        var host = new HostString(authority).Host;
+        bool IsNamedBy(string header) =>
+            Ascii.EqualsIgnoreCase(header, authority) || Ascii.EqualsIgnoreCase(header, host);
+        return host.Length > 0
+            && (
+                IsNamedBy(headers.Host.ToString())
+                || IsNamedBy(headers["X-Forwarded-Host"].ToString())
+                || IsListed(host, settings)
+            );
+    }
 
     private static bool IsListed(string host, ApiSettings settings) =>
         settings.AllowedHosts.Any(allowed => Ascii.EqualsIgnoreCase(allowed, host));

@@ -16,6 +16,9 @@ public sealed class BrowserRulesTests
     [InlineData("POST", "Host: agent:8500|Origin: http://agent:8500", 200)]
     [InlineData("POST", "Origin: https://proxy.example|Sec-Fetch-Site: same-origin", 200)]
     [InlineData("POST", "Origin: http://proxy.example|X-Forwarded-Host: proxy.example", 200)]
+    [InlineData("POST", "Host: proxy.example|Origin: http://proxy.example:8080", 200)]
+    [InlineData("POST", "Origin: http://proxy.example:8080|X-Forwarded-Host: proxy.example", 200)]
+    [InlineData("POST", "Origin: http://", 403)]
     [InlineData("POST", "Origin: https://cors.example|Sec-Fetch-Site: cross-site", 200)]
     public async Task Write_that_a_browser_marks_as_from_another_site_is_refused(
         string method,
@@ -35,7 +38,7 @@ public sealed class BrowserRulesTests
     [InlineData("GET", "Host: Agent.Example:8500", 200)]
     [InlineData("GET", "Host: localhost:8500", 200)]
     [InlineData("GET", "Host: [::1]:8500", 200)]
-    [InlineData("POST", "Host: 10.0.0.1|Origin: http://agent.example", 200)]
+    [InlineData("POST", "Host: 10.0.0.1|Origin: http://agent.example:8080", 200)]
     public async Task With_a_list_of_hosts_other_names_are_refused(string method, string headers, int status) =>
         Assert.Equal(status, await StatusAsync(new ApiSettings { AllowedHosts = ["agent.example"] }, method, headers));
 
