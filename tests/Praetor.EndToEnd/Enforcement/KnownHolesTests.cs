@@ -47,7 +47,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
                 await Eventually.HoldsAsync(
                     "the log has the last request",
                     () => Task.FromResult(agent.Process.Output + agent.Process.Errors),
-                    static log => log.Contains("Deregistered service=logged", StringComparison.Ordinal)
+                    static log => log.Contains("Deregistered service: service=logged", StringComparison.Ordinal)
                 )
             );
             Assert.All(
