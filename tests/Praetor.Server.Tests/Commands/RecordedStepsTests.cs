@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Praetor.Consensus;
 using Praetor.Consensus.Log;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Operations;
@@ -69,6 +70,24 @@ public sealed class RecordedStepsTests
             entry => Assert.True(machine.ApplyAlone(entry) is true or EmptyReply)
         );
         Assert.Equal(61UL, _store.View().CARoots(null).Index);
+    }
+
+    [Fact]
+    public void What_the_hourly_pruning_of_a_leader_writes_is_applied()
+    {
+        var machine = ConsulLogTests.Machine(_store);
+        // The pruning replaces the roots on condition that they are those of index 21.
+        var roots = ConsulLog
+            .Rows("raft-log-secondary.jsonl")
+            .Select(ConsulLog.EntryOf)
+            .Single(it => it.Index.Value == 15);
+        machine.ApplyAlone(roots with { Index = new LogIndex(21) });
+
+        Assert.All(
+            ConsulLog.Rows("raft-log-pruning.jsonl").Select(ConsulLog.EntryOf),
+            entry => Assert.True(machine.ApplyAlone(entry) is true or EmptyReply)
+        );
+        Assert.Equal(89UL, _store.View().CARoots(null).Index);
     }
 
     private void Expect(JsonElement step)
