@@ -26,6 +26,33 @@ public sealed class GoComparisonTests
     }
 
     [Fact]
+    public async Task Accepted_certificate_is_refused_once_its_signature_is_changed()
+    {
+        var accepted = (await GoChain.GenerateAsync(seed: 3, count: 400 * Scale)).FindAll(static it => it.Error == "");
+        var algorithms = new HashSet<string?>(StringComparer.Ordinal);
+        foreach (var chain in accepted)
+        {
+            var sent = new X509Certificate2Collection();
+            sent.ImportFromPem(chain.Certificates);
+            algorithms.Add(sent[0].SignatureAlgorithm.Value);
+            var changed = sent[0].RawData;
+            changed[^2] ^= 1;
+            sent[0] = X509CertificateLoader.LoadCertificate(changed);
+
+            Assert.NotNull(FaultOf(chain with { Certificates = sent.ExportCertificatePems() }));
+        }
+
+        // ECDSA with SHA-256, RSA with SHA-256, RSA-PSS and Ed25519.
+        Assert.Superset(
+            new HashSet<string?>(
+                ["1.2.840.10045.4.3.2", "1.2.840.113549.1.1.11", "1.2.840.113549.1.1.10", "1.3.101.112"],
+                StringComparer.Ordinal
+            ),
+            algorithms
+        );
+    }
+
+    [Fact]
     public async Task First_and_second_handshake_have_the_verdict_of_Go()
     {
         var chains = await GoChain.GenerateAsync(seed: 2, count: 200 * Scale);

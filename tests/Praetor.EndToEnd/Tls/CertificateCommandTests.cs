@@ -36,6 +36,22 @@ public sealed class CertificateCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Authority_that_the_flags_name_signs_the_certificate()
+    {
+        await _files.RunAsync("ca", "create");
+        await _files.RunAsync("ca", "create", "-domain=other");
+        await _files.RunAsync("cert", "create", "-cli", "-ca=other-agent-ca.pem", "-key=other-agent-ca-key.pem");
+
+        await Program.RunAsync(
+            "openssl",
+            "verify",
+            "-CAfile",
+            _files.PathOf("other-agent-ca"),
+            _files.PathOf("dc1-cli-consul-0")
+        );
+    }
+
+    [Fact]
     public async Task Existing_authority_is_not_overwritten()
     {
         await _files.RunAsync("ca", "create");
