@@ -31,6 +31,7 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
     public static async ValueTask<AgentPools> OpenAsync(AgentConfig config, string nodeId, PoolWorld world)
     {
         var lanKeys = await KeysAsync(config, world, LanKeyring);
+        KeyringFile.WarnOfNoKey(lanKeys, config.Raw, world.Loggers.CreateLogger<GossipPool>());
         var lan = Open(
             PoolSettings.Lan(config, nodeId, lanKeys) with
             {

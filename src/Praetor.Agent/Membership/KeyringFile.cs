@@ -1,6 +1,8 @@
 using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.Logging;
+using Praetor.Agent.Configuration.Keys;
+using Praetor.Agent.Configuration.Schema;
 using Praetor.Foundation.Storage;
 using Praetor.Gossip.Encryption;
 
@@ -52,6 +54,18 @@ internal static partial class KeyringFile
         }
     }
 
+    /// <summary>Warns the operator who has asked for encrypted gossip if neither the configuration nor the file has a key.</summary>
+    public static void WarnOfNoKey(Keyring? ring, RawConfig raw, ILogger logger)
+    {
+        foreach (var key in new[] { EncryptionKeys.VerifyIncoming, EncryptionKeys.VerifyOutgoing })
+        {
+            if (ring is null && raw.Has(key) && raw.Get(key))
+            {
+                LogNoKey(logger, key.Path);
+            }
+        }
+    }
+
     /// <summary>Replaces the file atomically and durably.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
     public static async ValueTask SaveAsync(IDisk disk, string path, IReadOnlyList<byte[]> keys)
@@ -99,4 +113,11 @@ internal static partial class KeyringFile
         Message = "The configured gossip key is not in {Path}, whose keys are used instead; change keys with the keyring command"
     )]
     private static partial void LogOtherKeys(ILogger logger, string path);
+
+    [LoggerMessage(
+        EventId = 11640,
+        Level = LogLevel.Warning,
+        Message = "{Key} = true has no effect without a gossip key: gossip is not encrypted; set encrypt"
+    )]
+    private static partial void LogNoKey(ILogger logger, string key);
 }

@@ -24,6 +24,9 @@ public sealed class AcceptanceTests
     [InlineData("-dev -grpc-port=8502", "ports.grpc has no effect in this version of Praetor")]
     [InlineData("-dev -grpc-port=-1 -grpc-tls-port=-1")]
     [InlineData("-dev -data-dir=/d", "data_dir has no effect on where the state is kept: with -dev it is in memory")]
+    [InlineData("-dev -hcl=acl{down_policy=\"deny\"}", "acl.down_policy has no effect without acl.enabled")]
+    [InlineData("-dev -hcl=acl{down_policy=\"deny\",enabled=true}")]
+    [InlineData("-dev -hcl=acl{down_policy=\"extend-cache\"}")]
     [InlineData("-data-dir=/d -retry-join-wan=a", "retry_join_wan has no effect when not running in server mode")]
     [InlineData(
         "-dev -read-replica -segment=",

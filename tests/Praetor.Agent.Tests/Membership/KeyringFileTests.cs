@@ -1,5 +1,6 @@
 using System.Text;
 using Praetor.Agent.Membership;
+using Praetor.Agent.Tests.Configuration;
 using Praetor.Foundation.Storage;
 using Praetor.Gossip.Encryption;
 using Praetor.TestKit.Logging;
@@ -50,6 +51,29 @@ public sealed class KeyringFileTests
 
         Assert.Equal(warnings, log.Lines.Count(static it => it.Text.Contains(Path, StringComparison.Ordinal)));
         Assert.DoesNotContain(log.Lines, it => it.Text.Contains(Second, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("encrypt_verify_incoming = true", false, 1)]
+    [InlineData("encrypt_verify_outgoing = true", false, 1)]
+    [InlineData("encrypt_verify_incoming = true", true, 0)]
+    [InlineData("encrypt_verify_incoming = false", false, 0)]
+    [InlineData("encrypt = \"\"", false, 0)]
+    public void Agent_warns_if_it_is_to_verify_gossip_and_has_no_key(string setting, bool hasKey, int warnings)
+    {
+        using var log = new LogRecorder();
+        var config = new ScriptedMachine().Load("-dev", "-hcl", setting).Config!;
+
+        KeyringFile.WarnOfNoKey(
+            hasKey ? Keyring.Create(Bytes(First), []).Ring : null,
+            config.Raw,
+            log.CreateLogger("x")
+        );
+
+        Assert.Equal(
+            warnings,
+            log.Lines.Count(static it => it.Text.Contains("not encrypted", StringComparison.Ordinal))
+        );
     }
 
     [Fact]

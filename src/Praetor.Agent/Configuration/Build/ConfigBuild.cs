@@ -91,6 +91,7 @@ internal static class ConfigBuild
             Warnings =
             [
                 .. warnings.Union(IgnoredKeys.OfOtherRole(AgentKeys.Schema.Keys, config), StringComparer.Ordinal),
+                .. IgnoredKeys.WithoutAcl(config),
             ],
         };
     }

@@ -9,6 +9,19 @@ namespace Praetor.Agent.Configuration.Build;
 /// </summary>
 internal static class IgnoredKeys
 {
+    // The other tokens are missing: an agent without access control still sends them to servers that have it.
+    private static readonly ConfigKey[] OnlyWithAcl =
+    [
+        AclKeys.DownPolicy,
+        AclKeys.TokenTtl,
+        AclKeys.PolicyTtl,
+        AclKeys.RoleTtl,
+        AclKeys.EnableKeyListPolicy,
+        AclKeys.EnableTokenReplication,
+        AclKeys.InitialManagement,
+        AclKeys.AgentRecovery,
+    ];
+
     /// <summary>Of the keys that no agent obeys.</summary>
     public static IEnumerable<string> Warnings(RawConfig raw) =>
         from key in AgentKeys.Schema.Keys
@@ -32,6 +45,12 @@ internal static class IgnoredKeys
         let setting = SettingOf(key, config.Raw)
         where setting is not null
         select $"{setting} has no effect when {(config.Node.Server ? "" : "not ")}running in server mode";
+
+    /// <summary>Of the keys of access control that differ from their defaults while it is off.</summary>
+    public static IEnumerable<string> WithoutAcl(AgentConfig config) =>
+        from key in OnlyWithAcl
+        where !config.Acl.Enabled && config.Raw.Find(key) is { } set && !key.Same(set.Value, null, config.DevMode)
+        select $"{key.Path} has no effect without acl.enabled";
 
     /// <summary>How a warning names what is set; null if nothing is asked for.</summary>
     private static string? SettingOf(ConfigKey key, RawConfig raw) =>
