@@ -65,10 +65,12 @@ internal sealed class RequestReceiver(
             using var writer = snapshots.Create(mark, time.GetUtcNow());
             await connection.CopyAsync(writer.State, head.Size, cancellationToken);
             await writer.StageAsync();
-            await inbox.AddMessageAsync(received with { Snapshot = writer }, cancellationToken);
 
-            // The writer deletes a snapshot that was not adopted, so it must outlast the core's decision, also if the connection ends.
-            await reply.WaitAsync(inbox.Closed);
+            // The writer deletes a snapshot that was not adopted, so it must outlast the core's decision. The connection's reply cannot say when
+            // that is: it is cancelled when the connection ends.
+            var decision = new PendingReply(reply.Rpc);
+            await inbox.AddMessageAsync(received with { Snapshot = writer, ReplyTo = decision }, cancellationToken);
+            reply.Reply(await decision.WaitAsync(inbox.Closed));
         }
         catch (StorageException failure)
         {

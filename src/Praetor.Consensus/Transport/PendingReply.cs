@@ -15,6 +15,7 @@ internal sealed class PendingReply(RaftRpc rpc) : IReplyAddress
 
     public bool IsCompleted => _completion.Task.IsCompleted;
 
+    /// <summary>For one caller only: its cancellation cancels the reply.</summary>
     public ValueTask<RaftMessage> WaitAsync(CancellationToken stopping) =>
         CancellableWait.WaitAsync(_completion, stopping);
 
