@@ -44,6 +44,7 @@ public sealed partial class StateTransaction
         // Its own holder locks again without counting: the index increases with each new holder only.
         var lockIndex = (present?.LockIndex ?? 0) + (present?.Session == entry.Session ? 0UL : 1UL);
         KvSet(entry with { LockIndex = lockIndex }, takesSession: true);
+        (_lockedKeys ??= []).Add(entry.Key);
         return WriteOutcome.Done;
     }
 

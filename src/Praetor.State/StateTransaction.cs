@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Text;
 using Praetor.State.Store;
@@ -17,6 +18,7 @@ public sealed partial class StateTransaction : IDisposable
     private readonly EntryBatch _batch;
     private readonly StoreTransaction _store;
     private readonly List<LockDelay> _lockDelays = [];
+    private List<ByteString>? _lockedKeys;
     private bool _isOver;
 
     internal StateTransaction(EntryBatch batch, ulong index)
@@ -34,6 +36,9 @@ public sealed partial class StateTransaction : IDisposable
     /// time, the state does not know it.
     /// </summary>
     public IReadOnlyList<LockDelay> LockDelays => _lockDelays;
+
+    /// <summary>The keys that sessions acquired in this transaction.</summary>
+    public ReadOnlySpan<ByteString> LockedKeys => CollectionsMarshal.AsSpan(_lockedKeys);
 
     /// <summary>The state with what this transaction wrote so far. Only to read while the transaction is open.</summary>
     public StateView View => new(_store, _batch.Watches);

@@ -91,17 +91,24 @@ internal sealed partial class ServerStateMachine(
         if (!IsRefused(answer))
         {
             transaction.Stage();
-            foreach (var (key, delay) in transaction.LockDelays)
-            {
-                lockDelays.Arm(
-                    key,
-                    delay.ToTimeSpan(),
-                    entry.AppendedAt.IsZero ? null : entry.AppendedAt.ToDateTimeOffset()
-                );
-            }
+            UpdateLockDelays(transaction, entry.AppendedAt);
         }
 
         return answer;
+    }
+
+    private void UpdateLockDelays(StateTransaction transaction, GoTime appendedAt)
+    {
+        DateTimeOffset? AppendedAt() => appendedAt.IsZero ? null : appendedAt.ToDateTimeOffset();
+        foreach (var key in transaction.LockedKeys)
+        {
+            lockDelays.Locked(key, AppendedAt());
+        }
+
+        foreach (var (key, delay) in transaction.LockDelays)
+        {
+            lockDelays.Arm(key, delay.ToTimeSpan(), AppendedAt());
+        }
     }
 
     private static bool IsRefused(object answer) => answer is RpcError or TxnResponse { Errors.Count: > 0 };

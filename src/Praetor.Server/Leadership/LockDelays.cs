@@ -16,9 +16,11 @@ internal sealed class LockDelays(TimeProvider time)
     // How far the clocks of two servers may differ without shortening a delay.
     private static readonly TimeSpan ClockSkewMax = TimeSpan.FromMinutes(1);
 
-    // Guards _until.
+    // Guards _delays.
     private readonly Lock _gate = new();
-    private readonly Dictionary<ByteString, long> _until = [];
+
+    // Until is a timestamp of this server; InvalidatedAt is by the clock of the leader.
+    private readonly Dictionary<ByteString, (long Until, DateTimeOffset? InvalidatedAt, TimeSpan Length)> _delays = [];
 
     /// <summary>Forbids locking the key for a while from now, unless the invalidation is long past: a start applies the log again.</summary>
     /// <param name="key">The key whose holder was invalidated.</param>
@@ -32,11 +34,26 @@ internal sealed class LockDelays(TimeProvider time)
         }
 
         var now = time.GetTimestamp();
-        var until = time.TimestampAfter(delay < DelayMax ? delay : DelayMax);
+        var length = delay < DelayMax ? delay : DelayMax;
         lock (_gate)
         {
             RemovePastLocked(now);
-            _until[key] = until;
+            _delays[key] = (time.TimestampAfter(length), invalidatedAt, length);
+        }
+    }
+
+    /// <summary>Ends the key's delay if it was over when the leader appended the lock: a start has armed it again.</summary>
+    /// <param name="key">The key that a session has acquired.</param>
+    /// <param name="lockedAt">By the clock of the leader at that time; null if the entry does not say.</param>
+    /// <remarks>An earlier lock passed the leader's check before the invalidation was applied. The old holder may still act, so the delay stays.</remarks>
+    public void Locked(ByteString key, DateTimeOffset? lockedAt)
+    {
+        lock (_gate)
+        {
+            if (_delays.TryGetValue(key, out var delay) && lockedAt - delay.InvalidatedAt >= delay.Length)
+            {
+                _delays.Remove(key);
+            }
         }
     }
 
@@ -45,23 +62,23 @@ internal sealed class LockDelays(TimeProvider time)
     {
         lock (_gate)
         {
-            return _until.TryGetValue(key, out var until) && time.GetTimestamp() < until;
+            return _delays.TryGetValue(key, out var delay) && time.GetTimestamp() < delay.Until;
         }
     }
 
     private void RemovePastLocked(long now)
     {
         // Only when the table has grown, so that the scan costs no more than the additions that made it grow.
-        if (_until.Count < 64 || _until.Count != _until.EnsureCapacity(0))
+        if (_delays.Count < 64 || _delays.Count != _delays.EnsureCapacity(0))
         {
             return;
         }
 
-        foreach (var (key, until) in _until)
+        foreach (var (key, (until, _, _)) in _delays)
         {
             if (until <= now)
             {
-                _until.Remove(key);
+                _delays.Remove(key);
             }
         }
     }

@@ -1,0 +1,100 @@
+using Microsoft.Extensions.Logging.Abstractions;
+using Praetor.Consensus;
+using Praetor.Consensus.Log;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Catalog;
+using Praetor.Model.Kv;
+using Praetor.Model.Operations;
+using Praetor.Model.Sessions;
+using Praetor.Server.Commands;
+using Praetor.Server.Leadership;
+using Praetor.Server.Verification;
+using Praetor.State;
+using Praetor.TestKit.Clocks;
+using Xunit;
+
+namespace Praetor.Server.Tests.Commands;
+
+/// <summary>A start applies the log again, in much less time than lay between its entries.</summary>
+public sealed class LockDelayReplayTests
+{
+    private const string First = "aaaaaaaa-0000-0000-0000-000000000000";
+    private const string Second = "bbbbbbbb-0000-0000-0000-000000000000";
+
+    private readonly ManualClock _clock = new();
+    private readonly LockDelays _delays;
+    private readonly ServerStateMachine _machine;
+    private ulong _index;
+
+    public LockDelayReplayTests()
+    {
+        _delays = new LockDelays(_clock);
+        _machine = new ServerStateMachine(
+            new StateStore(),
+            _delays,
+            new StateHashes(),
+            new ServerMetrics(meters: null, "dc1", _clock).Commands,
+            NullLogger<ServerStateMachine>.Instance
+        );
+    }
+
+    /// <summary>
+    /// Bug: the delay began again at the start, and the next holder could not acquire its own key. A lock within the delay had passed the
+    /// leader's check before the invalidation was applied: the first holder may still act, so the delay stays.
+    /// </summary>
+    [Theory]
+    [InlineData(5.5, false)]
+    [InlineData(0.01, true)]
+    public void Lock_that_was_appended_after_the_delay_ends_it(double secondsLater, bool isDelayed)
+    {
+        Apply(Command.Encode(MessageType.Register, new RegisterRequest { Node = "n", Address = "10.0.0.1" }));
+        Apply(SessionCommand(SessionOp.Create, First));
+        Apply(SessionCommand(SessionOp.Create, Second));
+        Assert.True(Apply(LockCommand(First)) is true);
+        Apply(SessionCommand(SessionOp.Destroy, First));
+        Assert.True(_delays.IsDelayed("k"));
+
+        Assert.True(Apply(LockCommand(Second), secondsLater) is true);
+
+        Assert.Equal(isDelayed, _delays.IsDelayed("k"));
+    }
+
+    private static ReadOnlyMemory<byte> SessionCommand(string op, string id) =>
+        Command.Encode(
+            MessageType.Session,
+            new SessionRequest
+            {
+                Op = op,
+                Session = new Session
+                {
+                    ID = id,
+                    Node = "n",
+                    LockDelay = GoDuration.FromSeconds(5),
+                },
+            }
+        );
+
+    private static ReadOnlyMemory<byte> LockCommand(string session) =>
+        Command.Encode(
+            MessageType.Kvs,
+            new KvsRequest
+            {
+                Op = KvOp.Lock,
+                Entry = new DirEntry { Key = "k", Session = session },
+            }
+        );
+
+    /// <summary>Applies an entry that was appended ten seconds before the start, or so many seconds later.</summary>
+    private object? Apply(ReadOnlyMemory<byte> command, double secondsLater = 0) =>
+        _machine.ApplyAlone(
+            new LogEntry
+            {
+                Index = new LogIndex(++_index),
+                Term = new Term(1),
+                Type = LogEntryType.Command,
+                Data = command,
+                AppendedAt = GoTime.From(_clock.GetUtcNow().AddSeconds(secondsLater - 10)),
+            }
+        );
+}
