@@ -211,7 +211,9 @@ internal sealed class FollowerRole : RoleState
                     append.From,
                     $"its entry {index} contradicts the snapshot here, which ends with entry {_core.Commit}: the group has continued "
                         + "without a restore that this server received. This server stores no entries until the leader sends a newer "
-                        + "snapshot. If the leader is a server of Consul, that may take long: start this server with an empty data directory"
+                        + "snapshot, and the leader needs a majority without this server for that. If writes fail, start the servers that are down, "
+                        + "with their data. If that is impossible, or the leader is a server of Consul, see \"A restore was interrupted\" in "
+                        + "docs/howto/recover-a-cluster.md"
                 )
             );
             _core.Send(Refusal(_core, append) with { ContradictedTerm = _core.Log.PreviousTerm });

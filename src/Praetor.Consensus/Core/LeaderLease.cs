@@ -35,7 +35,16 @@ internal sealed class LeaderLease(RaftCore core, LeaderReads reads, IReadOnlyDic
         }
 
         _askedRound ??= reads.AskForRound();
-        return core.Now < _answersDueAt;
+        if (core.Now < _answersDueAt)
+        {
+            return true;
+        }
+
+        core.Effects.BlockingFollower = followers
+            .Where(it => IsAnswering(it.Value) && !Counts(it.Value))
+            .Select(static it => (ServerId?)it.Key)
+            .FirstOrDefault();
+        return false;
     }
 
     /// <summary>A follower has answered a heartbeat.</summary>
@@ -52,10 +61,11 @@ internal sealed class LeaderLease(RaftCore core, LeaderReads reads, IReadOnlyDic
         || CommitRule.IsMajority(core.Configuration, id => id == core.Self || Counts(followers[id]));
 
     /// <summary>
-    /// Followers with a restore that this leader cannot replace yet do not count. If they are the majority, this leader can never commit, and
-    /// one of them must be elected.
+    /// Followers with a restore that this leader cannot replace yet do not count. If it needs them for a majority, it can never commit, and
+    /// makes room for one of them. That one is elected only by a majority without entries of a later term.
     /// </summary>
     private bool Counts(Progress follower) =>
-        core.Now - follower.LastAnswer < core.Options.LeaderLease
-        && (follower.ContradictedTerm is not { } term || term < core.Log.TermAt(core.Commit));
+        IsAnswering(follower) && (follower.ContradictedTerm is not { } term || term < core.Log.TermAt(core.Commit));
+
+    private bool IsAnswering(Progress follower) => core.Now - follower.LastAnswer < core.Options.LeaderLease;
 }

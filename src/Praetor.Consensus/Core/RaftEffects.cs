@@ -50,6 +50,9 @@ internal sealed class RaftEffects
     /// <summary>Messages that no correct member of the group sends, with the reason; they changed nothing.</summary>
     public List<(ServerId From, string Reason)> Refusals { get; } = [];
 
+    /// <summary>The leader has stepped down, and this follower did not count for it: see <see cref="SnapshotTransfer.Contradicted"/>.</summary>
+    public ServerId? BlockingFollower { get; set; }
+
     public void Clear()
     {
         Adopted.Clear();
@@ -65,6 +68,7 @@ internal sealed class RaftEffects
         IsSnapshotDue = false;
         RestoredSnapshots.Clear();
         Refusals.Clear();
+        BlockingFollower = null;
     }
 }
 

@@ -47,4 +47,14 @@ internal sealed partial class CoreLoop
         Message = "A Raft message of server {From} was refused: {Reason}. Further refusals are logged every 10 s at most"
     )]
     private static partial void LogRefused(ILogger logger, ServerId from, string reason);
+
+    [LoggerMessage(
+        EventId = 2030,
+        Level = LogLevel.Error,
+        Message = "This leader steps down: server {Follower} holds an interrupted restore and stores no entries, and the others that answer "
+            + "are no majority. Start the servers that are down, with their data. If that is impossible and this message keeps repeating, recover "
+            + "with a raft/peers.json that names only this server, which has all acknowledged writes: see \"A restore was interrupted\" in "
+            + "docs/howto/recover-a-cluster.md"
+    )]
+    private static partial void LogBlockedByRestore(ILogger logger, ServerId follower);
 }

@@ -292,6 +292,11 @@ internal sealed partial class CoreLoop
 
         ReportRole(before, view);
         ReportRefusals();
+        if (_effects.BlockingFollower is { } follower)
+        {
+            LogBlockedByRestore(_logger, follower);
+        }
+
         if (_core.IsDiskStalled == _isDiskStalled)
         {
             return;

@@ -73,16 +73,31 @@ public sealed class LostRestoreTests
     }
 
     [Fact]
-    public void Leader_steps_down_if_it_cannot_commit_without_a_follower_with_a_lost_restore()
+    public void Leader_steps_down_and_names_the_follower_with_a_lost_restore_if_it_cannot_commit_without_it()
     {
         var bench = new CoreBench().Lead();
         Assert.False(bench.Receive(Contradiction(bench)).Effects.IsSnapshotDue);
-        for (var tenth = 0; tenth < 7; tenth++)
+        for (var tenth = 0; tenth < 7 && bench.Core.Role is LeaderRole; tenth++)
         {
             bench.Beat("b", 0).Tick(0.1);
         }
 
         Assert.Equal(RaftRole.Follower, bench.Core.Role.Kind);
+        Assert.Equal(B, bench.Effects.BlockingFollower);
+    }
+
+    [Fact]
+    public void Leader_that_steps_down_does_not_name_a_follower_that_no_longer_answers()
+    {
+        var bench = new CoreBench().Lead();
+        bench.Receive(Contradiction(bench));
+        for (var tenth = 0; tenth < 7 && bench.Core.Role is LeaderRole; tenth++)
+        {
+            bench.Tick(0.1);
+        }
+
+        Assert.Equal(RaftRole.Follower, bench.Core.Role.Kind);
+        Assert.Null(bench.Effects.BlockingFollower);
     }
 
     [Fact]
