@@ -93,9 +93,9 @@ internal static class DefinitionBuild
         select $"status = {GoQuote.Quote(status)} of a check has no effect: it is not passing, warning or critical, so the check begins as critical";
 
     private static IEnumerable<RawConfig> ChecksOf(RawConfig service) =>
-        service
-            .Get(ServiceDefinitionKeys.Checks)
-            .Concat(service.Get(ServiceDefinitionKeys.Sidecar).Get(ServiceDefinitionKeys.Checks));
+        ServiceConversion
+            .ChecksOf(service)
+            .Concat(ServiceConversion.ChecksOf(service.Get(ServiceDefinitionKeys.Sidecar)));
 
     private static IEnumerable<string> Refusals(ServiceDefinition service)
     {

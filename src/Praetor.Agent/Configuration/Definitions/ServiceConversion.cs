@@ -8,6 +8,10 @@ namespace Praetor.Agent.Configuration.Definitions;
 /// <summary>Converts the services of configuration files.</summary>
 internal static class ServiceConversion
 {
+    /// <summary>In the order in which Consul numbers those of a file, whatever the order of the keys. Its API puts <c>check</c> first.</summary>
+    public static IEnumerable<RawConfig> ChecksOf(RawConfig service) =>
+        service.Get(ServiceDefinitionKeys.Checks).Concat(service.Get(ServiceDefinitionKeys.Check));
+
     public static ServiceDefinition ToDefinition(RawConfig raw) =>
         new()
         {
@@ -20,7 +24,7 @@ internal static class ServiceConversion
             Meta = raw.Has(ServiceDefinitionKeys.Meta) ? raw.Get(ServiceDefinitionKeys.Meta) : null,
             Port = raw.Get(ServiceDefinitionKeys.Port),
             SocketPath = raw.Get(ServiceDefinitionKeys.SocketPath),
-            Checks = [.. raw.Get(ServiceDefinitionKeys.Checks).Select(CheckConversion.ToType)],
+            Checks = [.. ChecksOf(raw).Select(CheckConversion.ToType)],
             Weights = new Weights
             {
                 Passing = raw.Get(ServiceDefinitionKeys.WeightPassing),

@@ -59,7 +59,13 @@ internal static class ServiceDefinitionKeys
             () => CheckDefinitionKeys.Schema,
             "Checks of it."
         )
-        .Alias("check")
+        .HasEffect();
+
+    public static readonly ConfigKey<IReadOnlyList<RawConfig>> Check = Keys.Records(
+            "check",
+            () => CheckDefinitionKeys.Schema,
+            "A further check of it, numbered after those of checks."
+        )
         .HasEffect();
 
     public static readonly ConfigKey<string> Token = Keys.Text("token", "", "The secret with which it is registered.")
