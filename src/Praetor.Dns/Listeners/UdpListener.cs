@@ -19,15 +19,17 @@ internal sealed partial class UdpListener(
     ILogger<UdpListener> logger
 )
 {
-    // The longest datagram.
-    private const int PacketMax = 65535;
+    /// <summary>The longest datagram.</summary>
+    public const int PacketMax = 65535;
 
     // The thread's own.
+    private readonly WildcardSocket? _wildcard = WildcardSocket.Of(socket);
     private Responder _responder = responders.Create();
 
-    // Guards _laterAnswer and _laterResponder, which answers share that waited.
+    // Guards _laterAnswer, _laterWildcard and _laterResponder, which answers share that waited.
     private readonly Lock _laterGate = new();
     private readonly byte[] _laterAnswer = new byte[PacketMax];
+    private readonly WildcardSocket? _laterWildcard = WildcardSocket.Of(socket);
     private Responder _laterResponder = responders.Create();
 
     /// <summary>Answers until the socket is closed.</summary>
@@ -40,8 +42,11 @@ internal sealed partial class UdpListener(
         {
             try
             {
-                var length = socket.ReceiveFrom(packet, SocketFlags.None, client);
-                Answer(packet.AsSpan(0, length), answer, client, stopping);
+                AskedAddress asked = default;
+                var length =
+                    _wildcard?.Receive(packet, client, out asked)
+                    ?? socket.ReceiveFrom(packet, SocketFlags.None, client);
+                Answer(packet.AsSpan(0, length), answer, client, asked, stopping);
             }
             catch (SocketException) when (stopping.IsCancellationRequested)
             {
@@ -64,7 +69,13 @@ internal sealed partial class UdpListener(
         }
     }
 
-    private void Answer(ReadOnlySpan<byte> packet, byte[] answer, SocketAddress client, CancellationToken stopping)
+    private void Answer(
+        ReadOnlySpan<byte> packet,
+        byte[] answer,
+        SocketAddress client,
+        AskedAddress asked,
+        CancellationToken stopping
+    )
     {
         var began = responders.Now;
         var span = QuerySpan.Begin();
@@ -72,7 +83,7 @@ internal sealed partial class UdpListener(
         var beginning = _responder.Begin(packet, Transport.Udp, client, answer, stopping);
         if (!beginning.IsAnswered)
         {
-            var pending = new PendingPacket(packet.ToArray(), Copy(client), beginning.Finding, began, span);
+            var pending = new PendingPacket(packet.ToArray(), Copy(client), asked, beginning.Finding, began, span);
             if (later.TryRun(() => AnswerLaterAsync(pending)))
             {
                 return;
@@ -87,7 +98,7 @@ internal sealed partial class UdpListener(
 
         if (beginning.Length > 0)
         {
-            socket.SendTo(answer.AsSpan(0, beginning.Length), SocketFlags.None, client);
+            Send(_wildcard, answer.AsSpan(0, beginning.Length), client, asked);
             responders.Answered(_responder, began);
         }
 
@@ -104,12 +115,20 @@ internal sealed partial class UdpListener(
         {
             _laterResponder = responders.Renew(_laterResponder);
             var length = _laterResponder.Finish(pending.Packet, Transport.Udp, found, _laterAnswer);
-            socket.SendTo(_laterAnswer.AsSpan(0, length), SocketFlags.None, pending.Client);
+            Send(_laterWildcard, _laterAnswer.AsSpan(0, length), pending.Client, pending.Asked);
             responders.Answered(_laterResponder, pending.Began);
             if (pending.Span is { } span)
             {
                 QuerySpan.End(span, pending.Packet, _laterAnswer.AsSpan(0, length));
             }
+        }
+    }
+
+    private void Send(WildcardSocket? wildcard, ReadOnlySpan<byte> answer, SocketAddress client, AskedAddress asked)
+    {
+        if (wildcard is null || !wildcard.TrySend(answer, client, asked))
+        {
+            socket.SendTo(answer, SocketFlags.None, client);
         }
     }
 
@@ -140,6 +159,7 @@ internal sealed partial class UdpListener(
     private sealed record PendingPacket(
         byte[] Packet,
         SocketAddress Client,
+        AskedAddress Asked,
         ValueTask<Found> Finding,
         long Began,
         Activity? Span

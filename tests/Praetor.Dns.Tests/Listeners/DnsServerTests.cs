@@ -49,6 +49,24 @@ public sealed class DnsServerTests : IAsyncDisposable
         }
     }
 
+    /// <summary>Bug: the kernel chose the source, and a connected client, as resolvers are, dropped the answer.</summary>
+    [Theory]
+    [InlineData("0.0.0.0")]
+    [InlineData("::")]
+    public async Task A_listener_on_all_addresses_answers_from_the_one_that_was_asked(string wildcard)
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux is asked for the address.");
+        await using var server = Create(new IPEndPoint(IPAddress.Parse(wildcard), 0));
+        server.Start(_background);
+        using var client = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
+        client.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        await client.ConnectAsync(new IPEndPoint(IPAddress.Parse("127.0.5.53"), server.BoundAddresses[0].Port));
+
+        await client.SendAsync(Client.Query("web.service.consul", RecordType.A));
+
+        Assert.Equal(["web.service.consul. 0 A 10.1.0.1"], (await ReceiveAsync(client)).Answers);
+    }
+
     [Fact]
     public async Task Many_questions_on_one_TCP_connection_are_answered_in_order()
     {
