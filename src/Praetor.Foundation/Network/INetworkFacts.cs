@@ -29,4 +29,14 @@ public sealed record InterfaceAddress(
     bool IsUp,
     bool IsLoopback,
     bool HasDefaultRoute
-);
+)
+{
+    /// <summary>Whether the interface has the flag BROADCAST.</summary>
+    public bool CanBroadcast { get; init; }
+
+    /// <summary>Whether the interface has the flag MULTICAST.</summary>
+    public bool CanMulticast { get; init; }
+
+    /// <summary>Whether the interface has the flag POINTOPOINT, as tunnels do.</summary>
+    public bool IsPointToPoint { get; init; }
+}

@@ -17,6 +17,7 @@ public sealed class MachineNetwork : INetworkFacts
     public IReadOnlyList<InterfaceAddress> Addresses()
     {
         var routed = InterfacesWithDefaultRoute();
+        var flagsOf = InterfaceFlags.Read();
         var addresses = new List<InterfaceAddress>();
         foreach (var found in NetworkInterface.GetAllNetworkInterfaces())
         {
@@ -36,6 +37,11 @@ public sealed class MachineNetwork : INetworkFacts
                         found.NetworkInterfaceType == NetworkInterfaceType.Loopback,
                         routed?.Contains(found.Name) ?? properties.GatewayAddresses.Count > 0
                     )
+                    {
+                        CanBroadcast = (flagsOf(found) & InterfaceFlags.Broadcast) != 0,
+                        CanMulticast = found.SupportsMulticast,
+                        IsPointToPoint = (flagsOf(found) & InterfaceFlags.PointToPoint) != 0,
+                    }
                 );
             }
         }

@@ -113,6 +113,66 @@ public sealed class AddressTests
         Assert.Equal(expected, expanded);
     }
 
+    /// <summary>Bug: an address had to have all flags. The values are those of Consul 1.7.3 on such a machine.</summary>
+    [Theory]
+    [InlineData("exclude `flags` `loopback|link-local unicast`", "10.0.0.5 100.64.0.1 192.168.0.5 172.16.0.5")]
+    [InlineData(
+        "include `flags` `up|link-local unicast`",
+        "127.0.0.1 10.0.0.5 169.254.1.1 100.64.0.1 169.254.2.2 172.16.0.5"
+    )]
+    [InlineData("include `flags` `up|loopback`", "127.0.0.1")]
+    [InlineData("include `flags` `point-to-point|loopback`", "127.0.0.1")]
+    [InlineData("include `flags` `point-to-point|up`", "172.16.0.5")]
+    [InlineData("include `flags` `broadcast|multicast`", "10.0.0.5 169.254.1.1 100.64.0.1")]
+    [InlineData("exclude `flags` `broadcast`", "127.0.0.1 172.16.0.5")]
+    [InlineData("exclude `flags` `forwardable|up`", "169.254.2.2")]
+    [InlineData("exclude `flags` `up|down`", "")]
+    [InlineData("exclude `flags` `down|up`", "192.168.0.5 169.254.2.2")]
+    [InlineData("include `rfc` `3927`", "169.254.1.1 169.254.2.2")]
+    [InlineData("include `rfc` `6598|1918`", "100.64.0.1 10.0.0.5 192.168.0.5 172.16.0.5")]
+    [InlineData("include `network` `100.64.0.0/10|10.0.0.0/8`", "100.64.0.1 10.0.0.5")]
+    [InlineData("include `network` `10.0.0.0/8|10.0.0.0/16`", "10.0.0.5")] // Consul lists it twice.
+    [InlineData("exclude `rfc` `1918|3927`", "127.0.0.1 100.64.0.1")] // Consul excludes nothing.
+    public void Selectors_with_several_words_choose_and_order_as_in_Consul(string stage, string expected)
+    {
+        var up = new InterfaceAddress("eth0", 2, IPAddress.Any, 24, true, false, false)
+        {
+            CanBroadcast = true,
+            CanMulticast = true,
+        };
+        var down = up with { Interface = "eth1", IsUp = false, CanMulticast = false };
+        var tunnel = up with { Interface = "tun0", CanBroadcast = false, IsPointToPoint = true };
+        var machine = new ScriptedMachine();
+        machine.Interfaces.RemoveAll(static one => !one.Address.Equals(IPAddress.Loopback));
+        Add(up, "10.0.0.5 169.254.1.1 100.64.0.1");
+        Add(down, "192.168.0.5 169.254.2.2");
+        Add(tunnel, "172.16.0.5");
+
+        new AddressTemplates(machine).TryExpand("{{ GetAllInterfaces | " + stage + " }}", out var expanded, out _);
+
+        Assert.Equal(expected, expanded);
+
+        void Add(InterfaceAddress like, string addresses) =>
+            machine.Interfaces.AddRange(
+                addresses.Split(' ').Select(text => like with { Address = IPAddress.Parse(text) })
+            );
+    }
+
+    [Theory]
+    [InlineData("`flags` `up|running`", "unknown interface flag \"running\"")]
+    [InlineData("`rfc` `1918|99`", "unsupported RFC \"99\"")]
+    [InlineData("`type` `ipv4|ipv5`", "unsupported type \"ipv5\"")]
+    public void An_unknown_word_of_a_selector_is_named(string selector, string expected)
+    {
+        new AddressTemplates(Machine()).TryExpand(
+            "{{ GetAllInterfaces | include " + selector + " }}",
+            out _,
+            out var error
+        );
+
+        Assert.EndsWith(expected, error, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void An_optional_address_whose_template_finds_nothing_is_warned_of() =>
         Assert.Equal(

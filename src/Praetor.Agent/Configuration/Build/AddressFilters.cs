@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Net;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 
@@ -9,11 +8,13 @@ namespace Praetor.Agent.Configuration.Build;
 internal static class AddressFilters
 {
     /// <summary>The outcome of a stage; null when there is no such filter or its arguments are wrong.</summary>
+    /// <exception cref="FormatException">A flag, type, network or RFC is unknown.</exception>
     public static object? Apply(string filter, IReadOnlyList<string> arguments, object input) =>
         (filter, arguments, input) switch
         {
-            ("include", [var by, var value], IReadOnlyList<InterfaceAddress> all) => Matching(all, by, value, true),
-            ("exclude", [var by, var value], IReadOnlyList<InterfaceAddress> all) => Matching(all, by, value, false),
+            ("include", [var by, var value], IReadOnlyList<InterfaceAddress> all) => Included(all, by, value),
+            ("exclude", [var by, var value], IReadOnlyList<InterfaceAddress> all)
+                when Matcher(by, value) is { } matches => all.Where(one => !matches(one)).ToList(),
             ("sort", [var by], IReadOnlyList<InterfaceAddress> all) => Sorted(all, by),
             ("unique", [var by], IReadOnlyList<InterfaceAddress> all) => Unique(all, by),
             ("limit", [var count], IReadOnlyList<InterfaceAddress> all) when TryCount(count, out var limit) =>
@@ -36,14 +37,14 @@ internal static class AddressFilters
             ? [.. all.Skip(offset < 0 ? all.Count + offset : offset)]
             : null;
 
-    private static IReadOnlyList<InterfaceAddress>? Matching(
-        IReadOnlyList<InterfaceAddress> all,
-        string by,
-        string value,
-        bool wanted
-    ) => Matcher(by, value) is { } matches ? [.. all.Where(one => matches(one) == wanted)] : null;
+    /// <summary>Of several networks or RFCs, the addresses of the first come first, as in Consul.</summary>
+    private static List<InterfaceAddress>? Included(IReadOnlyList<InterfaceAddress> all, string by, string value) =>
+        Alternatives(by, value) is { } alternatives ? [.. alternatives.SelectMany(isIn => all.Where(isIn)).Distinct()]
+        : Matcher(by, value) is { } matches ? [.. all.Where(matches)]
+        : null;
 
-    /// <summary>The test of <c>include</c> and <c>exclude</c>; null if a selector or value is unknown, which must not look like "no match".</summary>
+    /// <summary>The test of <c>include</c> and <c>exclude</c>; null if the selector is unknown or its value wrong, which must not look like "no match".</summary>
+    /// <exception cref="FormatException">A flag, type, network or RFC is unknown.</exception>
     public static Func<InterfaceAddress, bool>? Matcher(string by, string value) =>
         by.ToLowerInvariant() switch
         {
@@ -51,34 +52,34 @@ internal static class AddressFilters
             "address" when GoPattern.TryRead(value, out var address, out _) => one =>
                 address.IsMatch(one.Address.ToString()),
             "size" when TryCount(value.TrimStart('/'), out var bits) => one => one.PrefixLength == bits,
-            "flags" or "flag" when Each(value, OfFlag) is { } flags => one => flags.All(has => has(one)),
-            "type" when Each(value, OfType) is { } types => one => types.Any(isOf => isOf(one)),
-            "network" when Each(value, OfNetwork) is { } networks => one => networks.Any(isIn => isIn(one)),
-            "rfc" or "rfcs" when Each(value, OfRfc) is { } rfcs => one => rfcs.Any(isIn => isIn(one)),
-            _ => null,
+            "flags" or "flag" => AddressFlags.Matcher(Words(value)),
+            "type" => AnyOf(Each(value, "type", OfType)),
+            _ => Alternatives(by, value) is { } alternatives ? AnyOf(alternatives) : null,
         };
 
-    /// <summary>The tests of the words between bars; null if one of them has none.</summary>
-    private static List<Func<InterfaceAddress, bool>>? Each(
-        string value,
-        Func<string, Func<InterfaceAddress, bool>?> testOf
-    )
-    {
-        var words = value.ToLowerInvariant().Split('|', StringSplitOptions.TrimEntries);
-        var tests = words.Select(testOf).OfType<Func<InterfaceAddress, bool>>().ToList();
-        return tests.Count == words.Length ? tests : null;
-    }
-
-    private static Func<InterfaceAddress, bool>? OfFlag(string flag) =>
-        flag switch
+    private static List<Func<InterfaceAddress, bool>>? Alternatives(string by, string value) =>
+        by.ToLowerInvariant() switch
         {
-            "up" => static one => one.IsUp,
-            "loopback" => static one => one.IsLoopback,
-            "forwardable" => static one => AddressBlocks.IsForwardable(one.Address),
-            "global unicast" => static one => !IPAddress.IsLoopback(one.Address) && !IsLinkLocal(one.Address),
-            "link-local unicast" => static one => IsLinkLocal(one.Address),
+            "network" => Each(value, "network", OfNetwork),
+            "rfc" or "rfcs" => Each(value, "RFC", OfRfc),
             _ => null,
         };
+
+    private static Func<InterfaceAddress, bool> AnyOf(List<Func<InterfaceAddress, bool>> tests) =>
+        one => tests.Exists(matches => matches(one));
+
+    /// <summary>The tests of the words between bars.</summary>
+    private static List<Func<InterfaceAddress, bool>> Each(
+        string value,
+        string kind,
+        Func<string, Func<InterfaceAddress, bool>?> testOf
+    ) =>
+        [
+            .. Words(value)
+                .Select(word => testOf(word) ?? throw new FormatException($"unsupported {kind} {GoQuote.Quote(word)}")),
+        ];
+
+    private static string[] Words(string value) => value.ToLowerInvariant().Split('|', StringSplitOptions.TrimEntries);
 
     private static Func<InterfaceAddress, bool>? OfType(string type) =>
         type switch
@@ -95,9 +96,6 @@ internal static class AddressFilters
 
     private static Func<InterfaceAddress, bool>? OfRfc(string number) =>
         AddressBlocks.OfRfc(number) is { } blocks ? one => blocks.Any(block => block.Contains(one.Address)) : null;
-
-    private static bool IsLinkLocal(IPAddress address) =>
-        address.IsIPv6LinkLocal || address.GetAddressBytes() is [169, 254, _, _];
 
     private static IReadOnlyList<InterfaceAddress>? Sorted(IReadOnlyList<InterfaceAddress> all, string by)
     {
