@@ -158,6 +158,7 @@ internal sealed partial class CoreLoop
         foreach (var snapshot in _effects.Adopted)
         {
             // A rename and a sync of its folder. The log's loop and the apply loop both rely on it, so neither can do it.
+            // A failure ends the node, also on a full disk: the core has replaced its log already, and cannot go back.
             snapshot.Publish();
         }
 

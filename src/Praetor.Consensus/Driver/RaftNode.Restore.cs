@@ -17,8 +17,11 @@ public sealed partial class RaftNode
     /// </summary>
     /// <param name="upload">The state, complete and checked: a state machine that cannot read it ends its process.</param>
     /// <param name="savedAt">The index at which the state was saved: the log continues behind it.</param>
-    /// <remarks>There is no way to give up: the state may be on some servers already.</remarks>
-    /// <exception cref="StorageException">The disk fails; nothing has changed.</exception>
+    /// <remarks>
+    /// There is no way to give up: the state may be on some servers already. If the disk fails when the adopted snapshot gets its name, the node
+    /// ends and the result is <see cref="GroupStatus.Stopped"/>. The next start finds the old state, or the new one if only the sync has failed.
+    /// </remarks>
+    /// <exception cref="StorageException">The disk fails before the core has adopted the state; nothing has changed.</exception>
     public async ValueTask<GroupStatus> RestoreAsync(StateUpload upload, LogIndex savedAt)
     {
         var request = new PendingRestore(savedAt);
