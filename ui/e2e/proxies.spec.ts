@@ -12,9 +12,11 @@ for (const [address, action] of [
     estate,
   }) => {
     const other = urlOf(estate.agent('server-1'));
-    await page.route(/maintenance|deregister/, async (route) =>
-      route.fulfill({ response: await route.fetch({ url: route.request().url().replace(estate.url, other) }) }),
-    );
+    await page.route(/maintenance|deregister/, async (route) => {
+      const request = route.request();
+      const headers = { ...request.headers(), 'x-forwarded-host': new URL(estate.url).host };
+      await route.fulfill({ response: await route.fetch({ url: request.url().replace(estate.url, other), headers }) });
+    });
     await page.goto(`dc1/${address}`);
     await button(page, action).click();
     await submit(page).click();
