@@ -77,10 +77,9 @@ public sealed class RecordedStepsTests
     {
         var machine = ConsulLogTests.Machine(_store);
         // The pruning replaces the roots on condition that they are those of index 21.
-        var roots = ConsulLog
-            .Rows("raft-log-secondary.jsonl")
-            .Select(ConsulLog.EntryOf)
-            .Single(it => it.Index.Value == 15);
+        var earlier = ConsulLog.Rows("raft-log-secondary.jsonl").Select(ConsulLog.EntryOf).ToList();
+        var roots = earlier.Single(it => it.Index.Value == 15);
+        machine.ApplyAlone(earlier[0]);
         machine.ApplyAlone(roots with { Index = new LogIndex(21) });
 
         Assert.All(
