@@ -20,16 +20,20 @@ internal static class DefinitionMembers
             _ => node.Entries,
         };
 
-    /// <summary>A file may have any number of checks under either name; the API takes one under <c>check</c>.</summary>
+    /// <summary>
+    /// A file may have any number of checks under either name, and those under <c>checks</c> are numbered first. The API takes one under
+    /// <c>check</c>, and numbers that first.
+    /// </summary>
     private static IEnumerable<ObjectEntry> OfService(ObjectNode service)
     {
-        if (ItemsOf(service.Find("check")).Count <= 1 && service.Find("checks") is not ObjectNode)
+        if (ItemsOf(service.Find("check")).Count <= 1 && service.Find("checks") is null)
         {
             return service.Entries;
         }
 
         var byIsCheck = service.Entries.ToLookup(static entry => IsNamed(entry, "check") || IsNamed(entry, "checks"));
-        var checks = new ListNode(default, [.. byIsCheck[true].SelectMany(static entry => ItemsOf(entry.Value))]);
+        var inOrder = byIsCheck[true].OrderBy(static entry => IsNamed(entry, "check"));
+        var checks = new ListNode(default, [.. inOrder.SelectMany(static entry => ItemsOf(entry.Value))]);
         return [.. byIsCheck[false], new("checks", default, checks)];
     }
 

@@ -31,8 +31,7 @@ public sealed class ServiceFileTests : IDisposable
             """
             {"name":"web","id":"web1","port":80,"enabletagoverride":true,"meta":{"my_key":"v"},
             "taggedaddresses":{"lan_v4":{"address":"10.0.0.1","port":1}},
-            "check":{"deregistercriticalserviceafter":"1m","args":["a","b"],"interval":"1s"},
-            "checks":[{"tlsskipverify":false}]}
+            "checks":[{"tlsskipverify":false},{"deregistercriticalserviceafter":"1m","args":["a","b"],"interval":"1s"}]}
             """
         );
 
