@@ -9,6 +9,6 @@ public enum EntrySource
     /// <summary>A client of the API; kept on disk.</summary>
     Api,
 
-    /// <summary>Only the catalog has it; the entry stands for its removal.</summary>
+    /// <summary>Only the catalog has it; the entry records that it must be deregistered.</summary>
     Catalog,
 }

@@ -57,7 +57,7 @@ internal sealed class RequestForwarding(
             var error => Forwarded(error),
         };
 
-        // A follower that is cut off on the server port alone learns of no successor, and gossip finds no fault.
+        // A follower that has lost only the server port learns of no new leader, and gossip finds no fault.
         string? WhyLost() =>
             raft.View switch
             {

@@ -11,7 +11,7 @@ namespace Praetor.Agent.Configuration.Report;
 
 /// <summary>
 /// The configuration in effect, as <c>DebugConfig</c> of <c>/v1/agent/self</c>: all names of Consul 1.16.4, with the values in its forms.
-/// A dot in a name stands for an object within an object.
+/// A dot in a name separates the keys of nested objects.
 /// </summary>
 public sealed partial class DebugConfig
 {
