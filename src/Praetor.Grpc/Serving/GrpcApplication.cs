@@ -42,7 +42,8 @@ internal sealed partial class GrpcApplication(
         metrics.Called();
         var client = context.Connection.RemoteIpAddress ?? IPAddress.None;
         var path = context.Request.Path.Value ?? "";
-        if (!shares.TryOpen(client))
+        var calls = context.Features.GetRequiredFeature<ConnectionCalls>();
+        if (!calls.TryBegin())
         {
             End(context, TooMany);
             return;
@@ -65,7 +66,7 @@ internal sealed partial class GrpcApplication(
         }
         finally
         {
-            shares.Close(client);
+            calls.End();
         }
     }
 

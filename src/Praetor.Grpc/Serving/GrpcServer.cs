@@ -25,7 +25,7 @@ public sealed class GrpcServer(
 ) : IDisposable
 {
     private readonly GrpcMetrics _metrics = new("server", meters);
-    private readonly ServerPortListener _connections = new();
+    private readonly ServerPortListener _connections = new(shares);
 
     // Guards the fields below.
     private readonly Lock _gate = new();

@@ -1,13 +1,16 @@
+using System.Buffers;
 using System.Globalization;
 using System.IO.Pipelines;
 using System.Net;
 using System.Threading.Channels;
 using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Connections.Features;
+using Praetor.Rpc.Port;
 
 namespace Praetor.Grpc.Serving;
 
 /// <summary>A listener for Kestrel without a socket: what it accepts are connections that the server port has accepted.</summary>
-internal sealed class ServerPortListener : IConnectionListenerFactory, IConnectionListener
+internal sealed class ServerPortListener(StreamShares shares) : IConnectionListenerFactory, IConnectionListener
 {
     /// <summary>The address in Kestrel's options that selects this listener instead of a socket.</summary>
     public static readonly EndPoint ListenAddress = new HandedEndPoint();
@@ -23,7 +26,8 @@ internal sealed class ServerPortListener : IConnectionListenerFactory, IConnecti
     {
         var id = Interlocked.Increment(ref _count).ToString(CultureInfo.InvariantCulture);
         await using var paced = new BackPressureStream(stream);
-        var connection = new HandedConnection(id, paced) { RemoteEndPoint = new IPEndPoint(client, 0) };
+        using var calls = new ConnectionCalls(shares, client);
+        var connection = new HandedConnection(id, paced, calls) { RemoteEndPoint = new IPEndPoint(client, 0) };
         await _handed.Writer.WriteAsync(connection, stopping);
         await using var stop = stopping.Register(connection.Abort);
         await connection.Ended;
@@ -51,7 +55,7 @@ internal sealed class ServerPortListener : IConnectionListenerFactory, IConnecti
     }
 
     /// <summary>A connection as Kestrel sees it. The stream stays its owner's.</summary>
-    private sealed class HandedConnection : DefaultConnectionContext
+    private sealed class HandedConnection : DefaultConnectionContext, IMemoryPoolFeature
     {
         private static readonly StreamPipeReaderOptions Reading = new(leaveOpen: true);
         private static readonly StreamPipeWriterOptions Writing = new(leaveOpen: true);
@@ -64,12 +68,17 @@ internal sealed class ServerPortListener : IConnectionListenerFactory, IConnecti
         private readonly CancellationTokenSource _closed = new();
 #pragma warning restore CA2213
 
-        public HandedConnection(string id, Stream stream)
+        public HandedConnection(string id, Stream stream, ConnectionCalls calls)
             : base(id)
         {
             ConnectionClosed = _closed.Token;
             Transport = new Duplex(PipeReader.Create(stream, Reading), PipeWriter.Create(stream, Writing));
+            MemoryPool = calls;
+            Features.Set<IMemoryPoolFeature>(this);
+            Features.Set(calls);
         }
+
+        public MemoryPool<byte> MemoryPool { get; }
 
         public Task Ended => _ended.Task;
 

@@ -160,7 +160,8 @@ internal sealed class EchoServer : Echo.EchoBase, IGrpcService, IServerLink, IAs
         CancellationToken cancellationToken
     ) => ValueTask.FromResult<RpcResult<TReply>>(RpcError.Of("100 % of ä\n"));
 
-    private Stream Connect()
+    /// <summary>A new connection, for a test that writes frames itself.</summary>
+    public Stream Connect()
     {
         var (up, down) = (new Pipe(), new Pipe());
         _served = _server.ServeAsync(new PipeEnd(up.Reader, down.Writer), IPAddress.Loopback, Limit);

@@ -1,5 +1,6 @@
 using System.Net;
 using Praetor.Grpc.Serving;
+using Praetor.Rpc.Port;
 using Xunit;
 
 namespace Praetor.Grpc.Tests.Serving;
@@ -12,7 +13,7 @@ public sealed class ServerPortListenerTests
     [Fact]
     public async Task Connection_disposed_right_after_an_abort_still_reports_that_it_closed()
     {
-        await using var connections = new ServerPortListener();
+        await using var connections = new ServerPortListener(new StreamShares(memoryBytes: 0));
         for (var i = 0; i < 200; i++)
         {
             var served = connections.ServeAsync(Stream.Null, IPAddress.Loopback, CancellationToken.None);
