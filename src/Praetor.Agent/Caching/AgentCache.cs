@@ -283,10 +283,7 @@ public sealed class AgentCache(
     /// <summary>Notes the size of an entry's new reply, and drops replies until all fit.</summary>
     private void Measure<TReply>(CacheKey key, CacheEntry entry, WireCodec<TReply> codec, TReply reply)
     {
-        var encoded = new ArrayBufferWriter<byte>();
-        var writer = new MsgPackWriter(encoded);
-        codec.Write(ref writer, reply);
-        var bytes = key.Request.Length + encoded.WrittenCount;
+        var bytes = key.Request.Length + codec.LengthOf(reply);
         lock (_gate)
         {
             if (_entries.GetValueOrDefault(key) != entry)

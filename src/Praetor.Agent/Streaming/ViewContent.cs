@@ -81,7 +81,7 @@ internal sealed class ViewContent
             growth -= instances.Remove(key, out var old) ? old.Bytes : 0;
             if (!isGone)
             {
-                growth += (instances[key] = new Measured(instance, WireRecords.Encode(instance).Length)).Bytes;
+                growth += (instances[key] = new Measured(instance, WireRecords.LengthOf(instance))).Bytes;
             }
         }
 

@@ -115,13 +115,13 @@ internal sealed class Responder(
         ValueTask<Found> finding,
         CancellationToken cancellationToken
     ) =>
-        new AliasFinder(zones, _finder, recursors, query.HasEdns, random.Next()).FindAsync(
-            finding,
-            question,
-            DnsName.ToLower(query.Name),
-            query.Type,
-            cancellationToken
-        );
+        new AliasFinder(
+            zones,
+            new Finder(new AliasLink(link), zones, metrics),
+            recursors,
+            query.HasEdns,
+            random.Next()
+        ).FindAsync(finding, question, DnsName.ToLower(query.Name), query.Type, cancellationToken);
 
     private async ValueTask<Found> FindOwnerAsync(
         ValueTask<Found> finding,

@@ -22,6 +22,15 @@ public static class WireRecords
         record.WriteMsgPack(ref writer);
     }
 
+    /// <summary>How many bytes the record has when it is encoded.</summary>
+    public static long LengthOf<T>(T record)
+        where T : IWireRecord<T>
+    {
+        var counter = new ByteCounter();
+        Encode(record, counter);
+        return counter.Count;
+    }
+
     /// <summary>Reads a record that takes up all of the bytes.</summary>
     /// <exception cref="WireFormatException">The bytes are no such record, or something follows it.</exception>
     public static T Decode<T>(ReadOnlySpan<byte> bytes)

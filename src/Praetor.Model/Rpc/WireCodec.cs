@@ -10,6 +10,15 @@ public sealed class WireCodec<T>(MsgPackWrite<T> write, MsgPackRead<T> read)
 {
     public void Write(ref MsgPackWriter writer, T value) => write(ref writer, value);
 
+    /// <summary>How many bytes the value has when it is written.</summary>
+    public long LengthOf(T value)
+    {
+        var counter = new ByteCounter();
+        var writer = new MsgPackWriter(counter);
+        write(ref writer, value);
+        return counter.Count;
+    }
+
     /// <summary>Reads one value and moves the reader past it.</summary>
     /// <exception cref="WireFormatException">The bytes are no such value.</exception>
     public T Read(ref MsgPackReader reader) => read(ref reader);

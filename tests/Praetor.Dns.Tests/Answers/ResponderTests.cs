@@ -193,9 +193,15 @@ public sealed class ResponderTests
         );
     }
 
-    /// <summary>Bug: one question became 3,600 queries of the catalog.</summary>
-    [Fact]
-    public void Instances_that_are_aliases_of_each_other_cost_a_bounded_number_of_queries()
+    /// <summary>Bug: one question became 3,600 queries of the catalog; later 33 queries, however long their replies were.</summary>
+    [Theory]
+    [InlineData(0, 17, 34)]
+    [InlineData(20_000, 2, 2)]
+    public void Instances_that_are_aliases_of_each_other_cost_a_bounded_number_of_queries(
+        int tagLength,
+        int queriesMin,
+        int queriesMax
+    )
     {
         string[] tags = [.. Enumerable.Range(0, 16).Select(static number => $"t{number}")];
         foreach (var tag in tags)
@@ -203,7 +209,7 @@ public sealed class ResponderTests
             var service = new NodeService
             {
                 Service = "web",
-                Tags = tags,
+                Tags = [.. tags, new string('x', tagLength)],
                 Address = $"{tag}.web.service.consul",
             };
             _catalog.Add(_catalog.AddNode(tag, "10.1.0.1"), service);
@@ -211,7 +217,7 @@ public sealed class ResponderTests
 
         Ask("web.service.consul", RecordType.A);
 
-        Assert.InRange(_catalog.Requests.Count, 17, 34);
+        Assert.InRange(_catalog.Requests.Count, queriesMin, queriesMax);
     }
 
     [Theory]
