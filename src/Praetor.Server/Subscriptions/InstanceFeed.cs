@@ -29,15 +29,6 @@ internal readonly record struct FeedSubject
 /// </summary>
 internal sealed class InstanceFeed(FeedSubject subject)
 {
-    /// <summary>
-    /// How far a subscriber may be behind, in <see cref="FeedEntry.Weight"/>: 4,096 small entries, which are some seconds of changes at full
-    /// speed. A slower one must subscribe again, and gets a snapshot, which is smaller than the entries that it missed.
-    /// </summary>
-    public const long BehindMax = 4096 * FeedEntry.WeightMin;
-
-    // The cursors are looked at each time so much was appended, and not for each entry: there may be thousands.
-    private const long InspectionWeight = BehindMax / 16;
-
     private volatile FeedEntry _newest = FeedEntry.NewFirst();
 
     public FeedSubject Subject => subject;
@@ -51,33 +42,36 @@ internal sealed class InstanceFeed(FeedSubject subject)
     /// <summary>A cached snapshot of the instances, shared by subscribers that arrive within 10 s; null if there are none that are new enough.</summary>
     public FeedSnapshot? Snapshot { get; set; }
 
-    /// <param name="index">The log entry's index.</param>
-    /// <param name="version">The first version of the state that has the changes.</param>
-    /// <param name="changes">None after the state was replaced, when the list ends.</param>
-    public void Append(ulong index, StateVersion version, IReadOnlyList<InstanceChange> changes)
+    public void Append(FeedEntry entry)
     {
         var last = _newest;
-        _newest = new FeedEntry(last.Weight + FeedEntry.WeightOf(changes), index, version, changes);
-        if (_newest.Weight / InspectionWeight != last.Weight / InspectionWeight)
+        _newest = entry;
+        last.Follow(entry);
+    }
+
+    /// <summary>Frees the entries below a <see cref="FeedEntry.Weight"/>, by dropping the subscribers and the snapshot that lack them.</summary>
+    public void DropBefore(long weight)
+    {
+        foreach (var cursor in Cursors)
         {
-            // The feed does this, because a subscriber that reads nothing does not run. One large entry alone drops none.
-            foreach (var cursor in Cursors)
-            {
-                cursor.DropIfBefore(last.Weight - BehindMax);
-            }
+            cursor.DropIfBefore(weight);
         }
 
-        last.Follow(_newest);
+        if (Snapshot?.Position.IsBefore(weight) is true)
+        {
+            Snapshot = null;
+        }
     }
 }
 
 /// <summary>
 /// The place of one subscriber in a feed. It must be the subscriber's only reference to an entry, since each entry keeps all later ones in
-/// memory. From any thread.
+/// memory, and to a snapshot, which keeps records that the state has replaced. From any thread.
 /// </summary>
 internal sealed class FeedCursor(InstanceFeed feed)
 {
     private FeedEntry? _position = feed.Newest;
+    private IEnumerator<CheckServiceNode>? _instances;
 
     public InstanceFeed Feed => feed;
 
@@ -88,11 +82,38 @@ internal sealed class FeedCursor(InstanceFeed feed)
     public bool TryMoveTo(FeedEntry entry) =>
         Position is { } from && Interlocked.CompareExchange(ref _position, entry, from) == from;
 
+    /// <summary>Moves it to the first instance of a snapshot, unless it was dropped.</summary>
+    public void MoveTo(FeedSnapshot snapshot)
+    {
+        _instances = snapshot.Instances.GetEnumerator();
+        if (!TryMoveTo(snapshot.Position))
+        {
+            _instances = null;
+        }
+    }
+
+    /// <summary>The next instance of the snapshot; null at its end, and after the cursor was dropped.</summary>
+    public CheckServiceNode? TakeInstance()
+    {
+        if (Volatile.Read(ref _instances) is { } instances && instances.MoveNext())
+        {
+            return instances.Current;
+        }
+
+        _instances = null;
+        return null;
+    }
+
     public void DropIfBefore(long weight)
     {
-        if (Position is { } position && position.Weight < weight)
+        // In this order, so that a subscriber that finds no more instances also finds that it was dropped.
+        if (
+            Position is { } position
+            && position.IsBefore(weight)
+            && Interlocked.CompareExchange(ref _position, null, position) == position
+        )
         {
-            Interlocked.CompareExchange(ref _position, null, position);
+            Volatile.Write(ref _instances, null);
         }
     }
 }
@@ -112,23 +133,17 @@ internal sealed record FeedSnapshot(
 );
 
 /// <summary>What one log entry did to the instances of a subject.</summary>
-/// <param name="weight">That of the feed's entries up to this one, in sum.</param>
+/// <param name="weight">The sum of <see cref="FeedWeight"/> over all feeds, up to and including this log entry.</param>
 /// <param name="index">The log entry's index.</param>
 /// <param name="version">The first version of the state that has the changes.</param>
 /// <param name="changes">The changes; none after the state was replaced, when the list ends.</param>
 internal sealed class FeedEntry(long weight, ulong index, StateVersion version, IReadOnlyList<InstanceChange> changes)
 {
-    /// <summary>What an entry weighs beside its checks, in references of 8 bytes.</summary>
-    public const long WeightMin = 256;
-
     private readonly TaskCompletionSource<FeedEntry> _next = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private long _nextWeight = long.MaxValue;
 
     /// <summary>Makes the beginning of a new feed. It has no changes, and no subscriber can resume at it.</summary>
     public static FeedEntry NewFirst() => new(0, 0, default, []);
-
-    /// <summary>Each change has a list of its instance's checks of its own, however small the write was.</summary>
-    public static long WeightOf(IReadOnlyList<InstanceChange> changes) =>
-        WeightMin + changes.Sum(static change => 1L + (change.Instance.Checks?.Count ?? 0));
 
     public long Weight => weight;
 
@@ -141,5 +156,12 @@ internal sealed class FeedEntry(long weight, ulong index, StateVersion version, 
     /// <summary>Completes with the next entry, when there is one.</summary>
     public Task<FeedEntry> Next => _next.Task;
 
-    public void Follow(FeedEntry next) => _next.SetResult(next);
+    /// <summary>Whether it has a next entry, and that one is below a weight.</summary>
+    public bool IsBefore(long limit) => _nextWeight < limit;
+
+    public void Follow(FeedEntry next)
+    {
+        _nextWeight = next.Weight;
+        _next.SetResult(next);
+    }
 }

@@ -14,12 +14,20 @@ namespace Praetor.Server.Subscriptions;
 /// </remarks>
 internal sealed class InstanceFeeds(TimeProvider time) : IRecordObserver<CheckServiceNode>
 {
+    // How far a subscriber may be behind, in the weight of what all feeds got since the first entry that it lacks. So it also bounds the memory of
+    // all feeds together. It is some 20,000 usual changes, or seconds at full speed. A slower subscriber must subscribe again.
+    private const long BehindMax = 128 * 1024 * 1024;
+
+    // The cursors are looked at each time so much was appended, and not for each entry: there may be a hundred thousand.
+    private const long InspectionWeight = BehindMax / 16;
+
     // As in Consul. A client that subscribes again within this time may get an older snapshot and the events since then.
     private static readonly TimeSpan SnapshotAgeMax = TimeSpan.FromSeconds(10);
 
-    // Guards _feeds and what the feeds hold.
+    // Guards the two fields below, and what the feeds hold.
     private readonly Lock _gate = new();
     private readonly Dictionary<FeedSubject, InstanceFeed> _feeds = [];
+    private long _weight;
     private volatile bool _isObserving;
 
     public bool IsObserving => _isObserving;
@@ -89,16 +97,22 @@ internal sealed class InstanceFeeds(TimeProvider time) : IRecordObserver<CheckSe
         lock (_gate)
         {
             var concerned = new List<(InstanceFeed Feed, List<InstanceChange> Changes)>();
-            foreach (var (before, after) in changes)
+            var followed = new List<RecordWrite<CheckServiceNode>>();
+            foreach (var write in changes)
             {
-                Sort(before, after, static instance => instance.Service?.Service, isConnect: false, concerned);
-                Sort(before, after, static instance => instance.Service?.ProxiedName, isConnect: true, concerned);
+                var isOwn = Sort(write, static it => it.Service?.Service, isConnect: false, concerned);
+                var isProxied = Sort(write, static it => it.Service?.ProxiedName, isConnect: true, concerned);
+                if (isOwn || isProxied)
+                {
+                    followed.Add(write);
+                }
             }
 
+            AddWeightLocked(FeedWeight.Of(followed));
             foreach (var (feed, its) in concerned)
             {
-                feed.Append(index, version, its);
-                if (feed.Snapshot is { } snapshot && !IsRecent(snapshot, feed))
+                feed.Append(new FeedEntry(_weight, index, version, its));
+                if (feed.Snapshot is { } snapshot && !IsRecent(snapshot))
                 {
                     // It keeps all entries since then in memory.
                     feed.Snapshot = null;
@@ -113,7 +127,7 @@ internal sealed class InstanceFeeds(TimeProvider time) : IRecordObserver<CheckSe
         {
             foreach (var feed in _feeds.Values)
             {
-                feed.Append(0, default, []);
+                feed.Append(new FeedEntry(_weight, 0, default, []));
             }
 
             _feeds.Clear();
@@ -121,15 +135,29 @@ internal sealed class InstanceFeeds(TimeProvider time) : IRecordObserver<CheckSe
         }
     }
 
-    /// <summary>Adds the change to the feeds of the subject that the instance belonged to and of the one it belongs to now.</summary>
-    private void Sort(
-        CheckServiceNode? before,
-        CheckServiceNode? after,
+    /// <summary>The feeds drop a subscriber, because one that reads nothing does not run. One large log entry alone drops none.</summary>
+    private void AddWeightLocked(long weight)
+    {
+        if ((_weight + weight) / InspectionWeight != _weight / InspectionWeight)
+        {
+            foreach (var feed in _feeds.Values)
+            {
+                feed.DropBefore(_weight - BehindMax);
+            }
+        }
+
+        _weight += weight;
+    }
+
+    /// <summary>Adds the change to the feeds of the subject that the instance belonged to and of the one it belongs to now; false if there is none.</summary>
+    private bool Sort(
+        RecordWrite<CheckServiceNode> write,
         Func<CheckServiceNode, string?> nameOf,
         bool isConnect,
         List<(InstanceFeed Feed, List<InstanceChange> Changes)> concerned
     )
     {
+        var (before, after) = write;
         var old = before is null ? null : FeedOf(before, nameOf(before), isConnect);
         var present = after is null ? null : FeedOf(after, nameOf(after), isConnect);
         if (old is not null && old != present)
@@ -142,6 +170,8 @@ internal sealed class InstanceFeeds(TimeProvider time) : IRecordObserver<CheckSe
         {
             Add(present, new InstanceChange(after!, IsGone: false));
         }
+
+        return old is not null || present is not null;
 
         void Add(InstanceFeed feed, InstanceChange change)
         {
@@ -162,7 +192,4 @@ internal sealed class InstanceFeeds(TimeProvider time) : IRecordObserver<CheckSe
             : _feeds.GetValueOrDefault(new FeedSubject(isConnect, instance.Service?.PeerName ?? "", name));
 
     private bool IsRecent(FeedSnapshot snapshot) => time.GetElapsedTime(snapshot.MadeAt) < SnapshotAgeMax;
-
-    private bool IsRecent(FeedSnapshot snapshot, InstanceFeed feed) =>
-        IsRecent(snapshot) && feed.Newest.Weight - snapshot.Position.Weight < InstanceFeed.BehindMax;
 }

@@ -5,7 +5,6 @@ using Praetor.Acl.Tokens;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Loops;
 using Praetor.Links;
-using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
 using Praetor.Server.Requests;
@@ -100,21 +99,28 @@ internal sealed partial class ServiceSubscriptions(
             yield break;
         }
 
-        var (index, version, instances) = Begin(cursor, request);
-        LogSubscribed(logger, request.Topic, request.Key, request.Index, continues: instances is null);
-        if (instances is not null)
+        var (index, version, continues) = Begin(cursor, request);
+        LogSubscribed(logger, request.Topic, request.Key, request.Index, continues);
+        if (!continues)
         {
             if (request.Index > 0)
             {
                 yield return new SnapshotBegin();
             }
 
-            foreach (var instance in rights.Readable(instances, CatalogRights.CanRead))
+            while (cursor.TakeInstance() is { } instance)
             {
-                yield return new InstancesChanged(index, [new InstanceChange(instance, IsGone: false)]);
+                if (rights.CanRead(instance))
+                {
+                    yield return new InstancesChanged(index, [new InstanceChange(instance, IsGone: false)]);
+                }
             }
 
-            yield return new SnapshotEnd(index);
+            // A dropped subscriber lacks some of the instances.
+            if (cursor.Position is not null)
+            {
+                yield return new SnapshotEnd(index);
+            }
         }
 
         using var watch = tokens.Watch(request.Token, rights);
@@ -134,22 +140,19 @@ internal sealed partial class ServiceSubscriptions(
         yield return new SubscriptionEnd(stopping.IsCancellationRequested ? ShuttingDown : CallStatus.MustReset);
     }
 
-    /// <summary>Puts the cursor where the subscriber's changes begin. No instances if it has the newest entry already, and needs no snapshot.</summary>
-    private (ulong Index, StateVersion Version, IReadOnlyList<CheckServiceNode>? Instances) Begin(
-        FeedCursor cursor,
-        SubscribeRequest request
-    )
+    /// <summary>Puts the cursor where the subscriber's changes begin. It continues if it has the newest entry already, and needs no snapshot.</summary>
+    private (ulong Index, StateVersion Version, bool Continues) Begin(FeedCursor cursor, SubscribeRequest request)
     {
         var newest = cursor.Feed.Newest;
         if (request.Index > 0 && request.Index == newest.Index)
         {
             cursor.TryMoveTo(newest);
-            return (newest.Index, newest.Version, null);
+            return (newest.Index, newest.Version, true);
         }
 
         var snapshot = feeds.SnapshotOf(cursor.Feed, store);
-        cursor.TryMoveTo(snapshot.Position);
-        return (snapshot.Index, snapshot.Version, snapshot.Instances);
+        cursor.MoveTo(snapshot);
+        return (snapshot.Index, snapshot.Version, false);
     }
 
     /// <summary>

@@ -1,5 +1,4 @@
 using Praetor.Model.Catalog;
-using Praetor.Model.Subscriptions;
 using Praetor.Server.Subscriptions;
 using Xunit;
 
@@ -7,34 +6,80 @@ namespace Praetor.Server.Tests.Subscriptions;
 
 public sealed class InstanceFeedTests
 {
+    private static readonly NodeService Web = new() { Service = "web" };
+
+    private readonly InstanceFeeds _feeds = new(TimeProvider.System);
+
     /// <summary>Bug: a subscriber that read nothing kept every later change in memory, 370 KB for each write of 110 bytes.</summary>
-    [Theory]
-    [InlineData(0, 4000, 4400)]
-    [InlineData(48_000, 20, 25)]
-    [InlineData(2_000_000, 1, 2)]
-    public async Task Feed_drops_a_stalled_subscriber_by_the_size_of_what_it_missed_and_keeps_a_current_one(
-        int checks,
-        int keptFor,
-        int droppedAfter
-    )
+    [Fact]
+    public async Task Feed_drops_a_stalled_subscriber_by_the_checks_that_it_missed_and_keeps_a_current_one()
     {
-        var feeds = new InstanceFeeds(TimeProvider.System);
-        var subject = new FeedSubject(isConnect: false, "", "web");
-        var (stalled, current) = (feeds.Enter(subject), feeds.Enter(subject));
-        InstanceChange[] changes = [new(new CheckServiceNode { Checks = new HealthCheck[checks] }, IsGone: false)];
+        var (stalled, current) = (Enter("web"), Enter("web"));
+        var instance = new CheckServiceNode { Service = Web, Checks = new HealthCheck[48_000] };
 
-        await AppendAsync(keptFor);
+        await ChangeAsync(current, instance, instance, count: 340);
         Assert.NotNull(stalled.Position);
-        await AppendAsync(droppedAfter - keptFor);
+        await ChangeAsync(current, instance, instance, count: 40);
         Assert.Null(stalled.Position);
+    }
 
-        async Task AppendAsync(int count)
+    /// <summary>Bug: changes were counted whatever their size, and for each feed alone.</summary>
+    [Fact]
+    public async Task Replaced_records_of_all_feeds_count_but_an_idle_subscriber_stays()
+    {
+        var (stalled, idle, current) = (Enter("db"), Enter("cache"), Enter("web"));
+        _feeds.Changed(1, default, [new(null, new CheckServiceNode { Service = new() { Service = "db" } })]);
+        var large = new CheckServiceNode { Service = Web with { Tags = [new string('x', 1 << 20)] } };
+
+        await ChangeAsync(current, large, large with { Checks = [] }, count: 20);
+        Assert.NotNull(stalled.Position);
+        await ChangeAsync(current, large, large with { Service = Web }, count: 10);
+        Assert.Null(stalled.Position);
+        Assert.NotNull(idle.Position);
+    }
+
+    [Fact]
+    public void One_large_log_entry_drops_no_subscriber()
+    {
+        var cursor = Enter("web");
+
+        _feeds.Changed(1, default, [new(Huge(), null)]);
+        _feeds.Changed(2, default, [new(Huge(), null)]);
+
+        Assert.NotNull(cursor.Position);
+    }
+
+    [Fact]
+    public async Task Subscriber_that_stalls_in_a_snapshot_loses_it()
+    {
+        var (stalled, current) = (Enter("web"), Enter("web"));
+        stalled.Feed.Snapshot = new FeedSnapshot(
+            1,
+            [new(), new()],
+            default,
+            stalled.Feed.Newest,
+            TimeProvider.System.GetTimestamp()
+        );
+        stalled.MoveTo(stalled.Feed.Snapshot);
+        Assert.NotNull(stalled.TakeInstance());
+
+        await ChangeAsync(current, Huge(), new CheckServiceNode { Service = Web }, count: 3);
+
+        Assert.Null(stalled.TakeInstance());
+        Assert.Null(stalled.Position);
+        Assert.Null(stalled.Feed.Snapshot);
+    }
+
+    private static CheckServiceNode Huge() => new() { Service = Web with { Tags = [new string('x', 9 << 20)] } };
+
+    private FeedCursor Enter(string service) => _feeds.Enter(new FeedSubject(isConnect: false, "", service));
+
+    private async Task ChangeAsync(FeedCursor current, CheckServiceNode before, CheckServiceNode after, int count)
+    {
+        for (var entry = 0; entry < count; entry++)
         {
-            for (var entry = 0; entry < count; entry++)
-            {
-                current.Feed.Append(1, default, changes);
-                Assert.True(current.TryMoveTo(await current.Position!.Next));
-            }
+            _feeds.Changed(1, default, [new(before, after)]);
+            Assert.True(current.TryMoveTo(await current.Position!.Next));
         }
     }
 }
