@@ -14,7 +14,7 @@ namespace Praetor.Foundation.Backups;
 /// <param name="time">The clock.</param>
 public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource source, TimeProvider time)
 {
-    // A store that stalls in the middle of a body is noticed only by this. Enough for 10 GB, written and read at 6 MB/s.
+    // For a store that is very slow without stalling. Enough for 10 GB, written and read at 6 MB/s.
     private static readonly TimeSpan AttemptMax = TimeSpan.FromHours(1);
 
     // For deleting a backup that is not verified, which may delay the stop of a server.
@@ -47,7 +47,7 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
         }
     }
 
-    /// <summary>Takes one backup now, beside any other job; null if that has failed, which the source is told.</summary>
+    /// <summary>Takes one backup now, beside any other job; null if that has failed, after a warning to the source.</summary>
     public Task<GoodBackup?> TryBackUpAsync(CancellationToken cancellationToken) =>
         TryBackUpAsync(abandonedBefore: time.GetUtcNow() - AttemptMax, cancellationToken);
 
@@ -142,7 +142,13 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
     private async Task VerifyAsync(string name, CancellationToken cancellationToken) =>
         await store.ReadAsync(
             name,
-            archive => SnapshotArchive.ReadAsync(archive, Stream.Null, long.MaxValue, cancellationToken),
+            archive =>
+                SnapshotArchive.ReadAsync(
+                    new StallLimitedStream(archive, time),
+                    Stream.Null,
+                    long.MaxValue,
+                    cancellationToken
+                ),
             cancellationToken
         );
 
