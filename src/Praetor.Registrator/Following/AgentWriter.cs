@@ -16,31 +16,36 @@ internal sealed class AgentWriter(AgentApi agent, TimeProvider time, Action<stri
     // Each refusal leaves an error in the agent's log, and most last until an operator acts.
     private static readonly Backoff Repeats = new(TimeSpan.FromSeconds(2), TimeSpan.FromMinutes(1));
 
-    // Of the last round's changes, those that the agent has refused.
-    private Dictionary<ServiceChange, Refusal> _refused = [];
+    // Of the last round's changes, those that the agent has refused, and all registrations: the agent accepts some that it does not keep as they
+    // were sent, such as a check with a TTL of zero.
+    private Dictionary<ServiceChange, Attempt> _attempts = [];
 
-    /// <summary>Sends the changes in their order; one that the agent answers with an error gets a line in the notes, and is repeated after a pause.</summary>
+    /// <summary>Sends the changes in their order; one that is refused or has no effect gets a line in the notes, and is repeated after a pause.</summary>
     /// <returns>Whether the agent has accepted all removals.</returns>
     /// <exception cref="ApiException">The agent does not answer.</exception>
     public async Task<bool> ApplyAsync(List<ServiceChange> changes, List<string> notes, CancellationToken stopping)
     {
-        Dictionary<ServiceChange, Refusal> refused = [];
+        Dictionary<ServiceChange, Attempt> attempts = [];
         foreach (var change in changes)
         {
-            var last = _refused.GetValueOrDefault(change);
+            var last = _attempts.GetValueOrDefault(change);
             if (last is not null && time.GetElapsedTime(last.At) < Repeats.After(last.Count))
             {
-                refused[change] = last;
+                attempts[change] = last;
+                continue;
             }
-            else if (await FaultOfAsync(change, stopping) is { } fault)
+
+            var fault = await FaultOfAsync(change, stopping);
+            if (fault is not null || change is ServiceChange.Register)
             {
-                refused[change] = new Refusal(fault, (last?.Count ?? 0) + 1, time.GetTimestamp());
+                var note = fault ?? (last is { IsAccepted: true } ? NotKept(change) : null);
+                attempts[change] = new Attempt(fault is null, note, (last?.Count ?? 0) + 1, time.GetTimestamp());
             }
         }
 
-        _refused = refused;
-        notes.AddRange(refused.Values.Select(static it => it.Note));
-        return !refused.Keys.Any(static it => it is ServiceChange.Deregister);
+        _attempts = attempts;
+        notes.AddRange(attempts.Values.Select(static it => it.Note).OfType<string>());
+        return !attempts.Keys.Any(static it => it is ServiceChange.Deregister);
     }
 
     /// <summary>Runs one request within the time limit.</summary>
@@ -99,5 +104,8 @@ internal sealed class AgentWriter(AgentApi agent, TimeProvider time, Action<stri
         }
     }
 
-    private sealed record Refusal(string Note, int Count, long At);
+    private static string NotKept(ServiceChange change) =>
+        $"register failed: {change.Container} {change.Id}: the agent does not keep the service or its check as they were sent";
+
+    private sealed record Attempt(bool IsAccepted, string? Note, int Count, long At);
 }

@@ -1,6 +1,6 @@
 namespace Praetor.Registrator.Services;
 
-/// <summary>The flags that decide which services containers have. An empty text stands for a flag that is not given.</summary>
+/// <summary>The flags that decide which services containers have. A flag that is not given is an empty text.</summary>
 internal sealed record ServiceOptions
 {
     /// <summary><c>-ip</c>: the address for published ports.</summary>

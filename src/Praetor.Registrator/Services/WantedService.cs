@@ -15,7 +15,7 @@ internal sealed record WantedService
 
     public required IReadOnlyList<string> Tags { get; init; }
 
-    /// <summary>With the <see cref="ServiceMark"/>, which also stands for the check.</summary>
+    /// <summary>With the <see cref="ServiceMark"/>, which has a digest of the check.</summary>
     public required SortedDictionary<string, string> Meta { get; init; }
 
     public required ServiceCheck? Check { get; init; }

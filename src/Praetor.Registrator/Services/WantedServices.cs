@@ -12,7 +12,7 @@ internal sealed class WantedServices
     private readonly Machine _machine;
     private readonly string _hostAddress;
 
-    /// <param name="now">The time as <see cref="KnownContainers.Observe"/> is told it.</param>
+    /// <param name="now">The time on the clock that <see cref="KnownContainers.Observe"/> uses.</param>
     public WantedServices(KnownContainers containers, ServiceOptions options, Machine machine, TimeSpan now)
     {
         (_containers, _options, _machine) = (containers, options, machine);
