@@ -11,8 +11,7 @@ namespace Praetor.Cli.Acl;
 /// <summary>The entries of the command table below <c>acl</c>.</summary>
 internal static class AclCommands
 {
-    /// <param name="group">Makes the entry of a group from its name, synopsis and description.</param>
-    public static IEnumerable<CommandEntry> All(Func<string, string, string, CommandEntry> group) =>
+    public static IEnumerable<CommandEntry> All(GroupEntry group) =>
         [
             group("acl", "Manages access control", "Manages tokens, policies, roles and auth methods."),
             group("acl auth-method", "Manages auth methods", "Creates, shows, changes and deletes auth methods."),

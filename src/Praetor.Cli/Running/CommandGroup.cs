@@ -1,5 +1,8 @@
 namespace Praetor.Cli.Running;
 
+/// <summary>Makes the entry of a <see cref="CommandGroup"/> in the table that is being built.</summary>
+internal delegate CommandEntry GroupEntry(string name, string synopsis, string description);
+
 /// <summary>A command that only has subcommands, such as <c>kv</c>. By itself it lists them.</summary>
 internal sealed class CommandGroup(string name, string description, Func<CommandTable> table) : ICommand
 {

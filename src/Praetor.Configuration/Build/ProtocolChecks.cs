@@ -10,7 +10,10 @@ internal static class ProtocolChecks
 {
     private const int RaftMultiplierMax = 10;
 
-    public static IEnumerable<ConfigProblem> All(AgentConfig config)
+    public static IEnumerable<ConfigProblem> All(AgentConfig config) =>
+        [.. OfProtocols(config), .. OfSizesAndModes(config), .. OfDns(config)];
+
+    private static IEnumerable<ConfigProblem> OfProtocols(AgentConfig config)
     {
         var multiplier = config.Performance.RaftMultiplier;
         if (multiplier is < 1 or > RaftMultiplierMax)
@@ -36,7 +39,10 @@ internal static class ProtocolChecks
                 "protocol"
             );
         }
+    }
 
+    private static IEnumerable<ConfigProblem> OfSizesAndModes(AgentConfig config)
+    {
         if (config.Checks.OutputMaxSize < 1)
         {
             yield return new(
@@ -81,7 +87,10 @@ internal static class ProtocolChecks
         {
             yield return new($"invalid syslog facility: {config.Logging.SyslogFacility}", "syslog_facility");
         }
+    }
 
+    private static IEnumerable<ConfigProblem> OfDns(AgentConfig config)
+    {
         foreach (
             var (key, limit) in new[]
             {

@@ -82,14 +82,9 @@ internal sealed class PoolMetrics : IDisposable
             "s",
             "How long the pool's loop was busy; its rate is the loop's utilization"
         );
-        _rounds = _meter.CreateHistogram<double>(
-            "memberlist.gossip",
-            "s",
-            "How long a round of probes and gossip took"
-        );
-        _snapshotWrites = _meter.CreateHistogram<double>(
+        _rounds = Duration("memberlist.gossip", "How long a round of probes and gossip took");
+        _snapshotWrites = Duration(
             "serf.snapshot.appendLine",
-            "s",
             "How long it took to append lines to the gossip snapshot"
         );
         _memberChanges = new SortedList<MemberChange, Counter<long>>
@@ -100,9 +95,8 @@ internal sealed class PoolMetrics : IDisposable
             [MemberChange.Updated] = Count("serf.member.update", "{member}", "Members that changed their tags"),
         };
         Protocol = new ProtocolMetrics(_meter, _network);
-        _compactions = _meter.CreateHistogram<double>(
+        _compactions = Duration(
             "serf.snapshot.compact",
-            "s",
             "How long it took to rewrite the gossip snapshot without outdated lines"
         );
         _userEvents = Count("serf.events", "{event}", "Events that were fired in the pool");
@@ -197,6 +191,9 @@ internal sealed class PoolMetrics : IDisposable
 
     private Counter<long> Count(string name, string unit, string description) =>
         _meter.CreateCounter<long>(name, unit, description);
+
+    private Histogram<double> Duration(string name, string description) =>
+        _meter.CreateHistogram<double>(name, "s", description);
 
     private Counter<long>? EventsNamed(string name)
     {

@@ -37,6 +37,7 @@ public sealed class ProcessMetrics : IDisposable
         _meter = meters.Create(meterName);
         AddProcess();
         AddRuntime();
+        AddHeap();
     }
 
     public void Dispose() => _meter.Dispose();
@@ -105,6 +106,10 @@ public sealed class ProcessMetrics : IDisposable
             "Threads of the process",
             static () => OnLinux(KernelFile.Entries("/proc/self/task").Length)
         );
+    }
+
+    private void AddHeap()
+    {
         Level(
             "go_memstats_alloc_bytes",
             "Bytes of objects",

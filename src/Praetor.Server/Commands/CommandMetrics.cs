@@ -7,6 +7,46 @@ namespace Praetor.Server.Commands;
 /// <summary>Measures how long the state machine takes for an entry of the log, by type. Called by the apply loop only.</summary>
 internal sealed class CommandMetrics
 {
+    private static readonly (string Name, string What, MessageType[] Types)[] Series =
+    [
+        ("fsm.register", "registrations", [MessageType.Register]),
+        ("fsm.deregister", "deregistrations", [MessageType.Deregister]),
+        ("fsm.kvs", "writes of keys", [MessageType.Kvs]),
+        ("fsm.session", "sessions", [MessageType.Session]),
+        ("fsm.tombstone", "the removal of tombstones", [MessageType.Tombstone]),
+        ("fsm.coordinate.batch-update", "a batch of coordinates", [MessageType.CoordinateBatchUpdate]),
+        ("fsm.prepared-query", "prepared queries", [MessageType.PreparedQuery]),
+        ("fsm.txn", "transactions", [MessageType.Txn]),
+        ("fsm.autopilot", "the configuration of autopilot", [MessageType.Autopilot]),
+        ("fsm.system_metadata", "facts about the servers", [MessageType.SystemMetadata]),
+        ("fsm.intention", "intentions", [MessageType.Intention]),
+        ("fsm.ca", "the certificate authority", [MessageType.ConnectCA]),
+        ("fsm.ca.leaf", "the numbers of certificates", [MessageType.ConnectCALeaf]),
+        ("fsm.config_entry", "configuration entries", [MessageType.ConfigEntry]),
+        ("fsm.acl", "legacy ACLs", [MessageType.LegacyAcl]),
+        (
+            "fsm.acl.token",
+            "ACL tokens",
+            [MessageType.AclBootstrap, MessageType.AclTokenSet, MessageType.AclTokenDelete]
+        ),
+        ("fsm.acl.policy", "ACL policies", [MessageType.AclPolicySet, MessageType.AclPolicyDelete]),
+        ("fsm.acl.role", "ACL roles", [MessageType.AclRoleSet, MessageType.AclRoleDelete]),
+        ("fsm.acl.bindingrule", "ACL binding rules", [MessageType.AclBindingRuleSet, MessageType.AclBindingRuleDelete]),
+        ("fsm.acl.authmethod", "ACL auth methods", [MessageType.AclAuthMethodSet, MessageType.AclAuthMethodDelete]),
+        (
+            "fsm.peering",
+            "peerings",
+            [
+                MessageType.PeeringWrite,
+                MessageType.PeeringDelete,
+                MessageType.PeeringTerminateByID,
+                MessageType.PeeringTrustBundleWrite,
+                MessageType.PeeringTrustBundleDelete,
+                MessageType.PeeringSecretsWrite,
+            ]
+        ),
+    ];
+
     private readonly Histogram<double>[] _durations = new Histogram<double>[byte.MaxValue + 1];
     private readonly TimeProvider _time;
     private readonly Histogram<double> _persisted;
@@ -21,60 +61,18 @@ internal sealed class CommandMetrics
             "How long it took to write the state to a snapshot"
         );
         Array.Fill(_durations, Create("praetor.fsm.other", "entries of another type"));
-        Add("fsm.register", "registrations", MessageType.Register);
-        Add("fsm.deregister", "deregistrations", MessageType.Deregister);
-        Add("fsm.kvs", "writes of keys", MessageType.Kvs);
-        Add("fsm.session", "sessions", MessageType.Session);
-        Add("fsm.tombstone", "the removal of tombstones", MessageType.Tombstone);
-        Add("fsm.coordinate.batch-update", "a batch of coordinates", MessageType.CoordinateBatchUpdate);
-        Add("fsm.prepared-query", "prepared queries", MessageType.PreparedQuery);
-        Add("fsm.txn", "transactions", MessageType.Txn);
-        Add("fsm.autopilot", "the configuration of autopilot", MessageType.Autopilot);
-        Add("fsm.system_metadata", "facts about the servers", MessageType.SystemMetadata);
-        Add("fsm.intention", "intentions", MessageType.Intention);
-        Add("fsm.ca", "the certificate authority", MessageType.ConnectCA);
-        Add("fsm.ca.leaf", "the numbers of certificates", MessageType.ConnectCALeaf);
-        Add("fsm.config_entry", "configuration entries", MessageType.ConfigEntry);
-        Add($"fsm.federation_state.{datacenter}", "federation states", MessageType.FederationState);
-        Add("fsm.acl", "legacy ACLs", MessageType.LegacyAcl);
-        Add(
-            "fsm.acl.token",
-            "ACL tokens",
-            MessageType.AclBootstrap,
-            MessageType.AclTokenSet,
-            MessageType.AclTokenDelete
+        _durations[(byte)MessageType.FederationState] = Create(
+            $"fsm.federation_state.{datacenter}",
+            "federation states"
         );
-        Add("fsm.acl.policy", "ACL policies", MessageType.AclPolicySet, MessageType.AclPolicyDelete);
-        Add("fsm.acl.role", "ACL roles", MessageType.AclRoleSet, MessageType.AclRoleDelete);
-        Add(
-            "fsm.acl.bindingrule",
-            "ACL binding rules",
-            MessageType.AclBindingRuleSet,
-            MessageType.AclBindingRuleDelete
-        );
-        Add("fsm.acl.authmethod", "ACL auth methods", MessageType.AclAuthMethodSet, MessageType.AclAuthMethodDelete);
-        Add(
-            "fsm.peering",
-            "peerings",
-            MessageType.PeeringWrite,
-            MessageType.PeeringDelete,
-            MessageType.PeeringTerminateByID,
-            MessageType.PeeringTrustBundleWrite,
-            MessageType.PeeringTrustBundleDelete,
-            MessageType.PeeringSecretsWrite
-        );
+        foreach (var (name, what, types) in Series)
+        {
+            var duration = Create(name, what);
+            Array.ForEach(types, type => _durations[(byte)type] = duration);
+        }
 
         Histogram<double> Create(string name, string what) =>
             meter.CreateHistogram<double>(name, "s", $"How long the state machine took for {what}");
-
-        void Add(string name, string what, params ReadOnlySpan<MessageType> types)
-        {
-            var duration = Create(name, what);
-            foreach (var type in types)
-            {
-                _durations[(byte)type] = duration;
-            }
-        }
     }
 
     /// <summary>Measures the time until it is disposed.</summary>

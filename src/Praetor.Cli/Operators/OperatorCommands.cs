@@ -1,0 +1,47 @@
+using Praetor.Cli.Running;
+
+namespace Praetor.Cli.Operators;
+
+/// <summary>The entries of the command table below <c>operator</c>.</summary>
+internal static class OperatorCommands
+{
+    public static IEnumerable<CommandEntry> All(GroupEntry group) =>
+        [
+            group(
+                "operator",
+                "Manages the servers",
+                "Manages the servers: their Raft group, autopilot and usage counts."
+            ),
+            group(
+                "operator autopilot",
+                "Manages autopilot",
+                "Shows and changes the configuration of autopilot, and shows the health of the servers."
+            ),
+            new(
+                "operator autopilot get-config",
+                "Shows the configuration of autopilot",
+                () => new AutopilotGetConfigCommand()
+            ),
+            new(
+                "operator autopilot set-config",
+                "Changes the configuration of autopilot",
+                () => new AutopilotSetConfigCommand()
+            ),
+            new("operator autopilot state", "Shows the health of the servers", () => new AutopilotStateCommand()),
+            group(
+                "operator raft",
+                "Manages the Raft group",
+                "Shows and changes which servers are in the Raft group, and which one leads."
+            ),
+            new("operator raft list-peers", "Lists the servers of the Raft group", () => new RaftListPeersCommand()),
+            new("operator raft remove-peer", "Removes a server from the Raft group", () => new RaftRemovePeerCommand()),
+            new(
+                "operator raft transfer-leader",
+                "Transfers the leadership to another server",
+                () => new RaftTransferLeaderCommand()
+            ),
+            new("operator state-hash", "Compares the state of the servers", () => new StateHashCommand()),
+            group("operator usage", "Counts services and nodes", "Counts services, instances and nodes."),
+            new("operator usage instances", "Counts services, instances and nodes", () => new UsageInstancesCommand()),
+        ];
+}

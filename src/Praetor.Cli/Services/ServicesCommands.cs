@@ -1,0 +1,24 @@
+using Praetor.Cli.Running;
+
+namespace Praetor.Cli.Services;
+
+/// <summary>The entries of the command table below <c>services</c>.</summary>
+internal static class ServicesCommands
+{
+    public static IEnumerable<CommandEntry> All(GroupEntry group) =>
+        [
+            group(
+                "services",
+                "Registers services with an agent",
+                "Registers services with an agent, and removes them."
+            ),
+            new("services deregister", "Removes services", () => new ServicesDeregisterCommand()),
+            new("services export", "Exports a service to peers", () => new ServicesExportCommand()),
+            new(
+                "services exported-services",
+                "Lists the services that peers may use",
+                () => new ServicesExportedCommand()
+            ),
+            new("services register", "Registers services", () => new ServicesRegisterCommand()),
+        ];
+}
