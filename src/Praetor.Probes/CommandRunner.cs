@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.Diagnostics;
 using Praetor.Agent.RemoteExecution;
 using Praetor.Foundation.Processes;
+using Praetor.Foundation.Storage;
 using Praetor.Model.RemoteExecution;
 
 namespace Praetor.Probes;
@@ -35,12 +36,7 @@ public sealed class CommandRunner : ICommandRunner
         try
         {
             var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-            if (!OperatingSystem.IsWindows())
-            {
-                options.UnixCreateMode = OwnerOnly;
-            }
-
-            await using (var stream = new FileStream(file, options))
+            await using (var stream = new FileStream(file, options.WithMode(OwnerOnly)))
             {
                 await stream.WriteAsync(script, cancellationToken);
             }

@@ -1,4 +1,5 @@
 using Praetor.Cli.Running;
+using Praetor.Foundation.Storage;
 
 namespace Praetor.Cli.Snapshots;
 
@@ -38,12 +39,10 @@ internal sealed class SnapshotDecodeCommand : ArchiveReadingCommand
             Share = FileShare.ReadWrite | FileShare.Delete,
             Options = FileOptions.DeleteOnClose,
         };
-        if (!OperatingSystem.IsWindows())
-        {
-            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        }
-
-        await using var copy = new FileStream(Path.Combine(Path.GetTempPath(), Path.GetRandomFileName()), options);
+        await using var copy = new FileStream(
+            Path.Combine(Path.GetTempPath(), Path.GetRandomFileName()),
+            options.WithMode(FileModes.Private)
+        );
         await context.Input.CopyToAsync(copy, cancellationToken);
         await copy.FlushAsync(cancellationToken);
         return await PrintAsync(context, copy.Name, cancellationToken);

@@ -4,6 +4,7 @@ using Praetor.Cli.Running;
 using Praetor.Client;
 using Praetor.Foundation.Archives;
 using Praetor.Foundation.Flags;
+using Praetor.Foundation.Storage;
 
 namespace Praetor.Cli.Snapshots;
 
@@ -140,11 +141,6 @@ internal sealed class SnapshotSaveCommand : AgentAskingCommand
     private static FileStream Create(string path)
     {
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows())
-        {
-            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        }
-
-        return new FileStream(path, options);
+        return new FileStream(path, options.WithMode(FileModes.Private));
     }
 }

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Praetor.Foundation.Storage;
 
 namespace Praetor.Cli.Tls;
 
@@ -35,12 +36,7 @@ internal sealed record CertificateFiles(string Certificate, string Key)
     private static void WriteNew(string path, string pem, UnixFileMode mode)
     {
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows())
-        {
-            options.UnixCreateMode = mode;
-        }
-
-        using var writer = new StreamWriter(path, options);
+        using var writer = new StreamWriter(path, options.WithMode(mode));
         writer.Write(pem + "\n");
     }
 }

@@ -31,29 +31,17 @@ public readonly partial record struct FileOwner(uint? User, uint? Group)
 
     /// <summary>Makes this the owner of a file.</summary>
     /// <exception cref="IOException">The process may not do that.</exception>
-    public void Give(string path)
-    {
-        if (
-            this != default
-            && !OperatingSystem.IsWindows()
-            && ChangeOwner(path, User ?? Unchanged, Group ?? Unchanged) != 0
-        )
-        {
-            throw new IOException($"chown {path}: {Marshal.GetLastPInvokeErrorMessage()}");
-        }
-    }
+    public void Give(string path) => Give($"chown {path}", (user, group) => ChangeOwner(path, user, group));
 
     /// <summary>The same for an open file, whose name another user may have given to a link since.</summary>
     /// <exception cref="IOException">The process may not do that.</exception>
-    public void Give(SafeFileHandle file)
+    public void Give(SafeFileHandle file) => Give("chown", (user, group) => ChangeOwner(file, user, group));
+
+    private void Give(string operation, Func<uint, uint, int> changeOwner)
     {
-        if (
-            this != default
-            && !OperatingSystem.IsWindows()
-            && ChangeOwner(file, User ?? Unchanged, Group ?? Unchanged) != 0
-        )
+        if (this != default && !OperatingSystem.IsWindows() && changeOwner(User ?? Unchanged, Group ?? Unchanged) != 0)
         {
-            throw new IOException($"chown: {Marshal.GetLastPInvokeErrorMessage()}");
+            throw new IOException($"{operation}: {Marshal.GetLastPInvokeErrorMessage()}");
         }
     }
 

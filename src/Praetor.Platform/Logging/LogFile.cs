@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Praetor.Foundation.Storage;
 
 namespace Praetor.Platform.Logging;
 
@@ -90,12 +91,7 @@ public sealed class LogFile : IDisposable
                 // Programs that rotate logs rename and truncate the file while it is written.
                 Share = FileShare.ReadWrite | FileShare.Delete,
             };
-            if (!OperatingSystem.IsWindows())
-            {
-                options.UnixCreateMode = _settings.Mode;
-            }
-
-            return new FileStream(_current, options);
+            return new FileStream(_current, options.WithMode(_settings.Mode));
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

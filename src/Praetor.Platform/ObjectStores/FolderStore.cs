@@ -81,12 +81,7 @@ internal sealed class FolderStore(string folder) : IBackupStore
     private FileStream CreatePrivately(string name)
     {
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows())
-        {
-            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        }
-
-        return new FileStream(Path.Combine(folder, name), options);
+        return new FileStream(Path.Combine(folder, name), options.WithMode(FileModes.Private));
     }
 
     /// <summary>Gives every failure of the file system the type that the seam promises.</summary>

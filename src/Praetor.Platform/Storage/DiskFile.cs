@@ -135,12 +135,7 @@ internal static class PrivateFile
             Share = share,
             BufferSize = 0,
         };
-        if (!OperatingSystem.IsWindows() && mode != FileMode.Open)
-        {
-            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        }
-
-        return new FileStream(fullPath, options);
+        return new FileStream(fullPath, options.WithMode(FileModes.Private));
     }
 }
 

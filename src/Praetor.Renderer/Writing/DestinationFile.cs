@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Praetor.Client;
+using Praetor.Foundation.Storage;
 using Praetor.Platform.Files;
 using Praetor.Platform.Storage;
 using Praetor.Renderer.Settings;
@@ -13,8 +14,7 @@ namespace Praetor.Renderer.Writing;
 /// </summary>
 internal sealed class DestinationFile(TemplateSettings settings)
 {
-    private const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-    private const UnixFileMode DefaultMode = Private | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
+    private const UnixFileMode DefaultMode = FileModes.Private | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
     private const UnixFileMode FolderMode =
         DefaultMode | UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
@@ -46,12 +46,7 @@ internal sealed class DestinationFile(TemplateSettings settings)
             Share = FileShare.ReadWrite,
             BufferSize = 0,
         };
-        if (!OperatingSystem.IsWindows())
-        {
-            options.UnixCreateMode = Private;
-        }
-
-        return new FileStream(path, options);
+        return new FileStream(path, options.WithMode(FileModes.Private));
     }
 
     /// <summary>The present content; null if there is no file.</summary>
