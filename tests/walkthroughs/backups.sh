@@ -38,7 +38,7 @@ done
 eventually "three backups are kept" count 3 '^s3://backups/dc1/consul-' list
 follow s2 'kv get consul-snapshot'
 eventually "they are encrypted" output '[Ee]ncryption: AES256' s3 "/dc1/$(list | awk 'END { sub(".*/", "", $1); print $1 }')" -I
-eventually "a follower reports their age" output 'praetor.backup.age' at s2 curl -s localhost:8500/v1/agent/metrics
+eventually "a follower reports their age" output 'praetor.backup.age","Value":(0\.0*)?[1-9]' at s2 curl -s localhost:8500/v1/agent/metrics
 
 ip netns exec "$prefix-bridge" tc qdisc add dev store root tbf rate 4mbit burst 32k latency 1s
 eventually "an upload is under way" output UploadId s3 '?uploads='

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using Praetor.Cli.Running;
 using Praetor.Client;
 using Praetor.Client.Locks;
@@ -95,12 +96,9 @@ internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, Backu
 
     private async Task<string> WorkAsync(ExclusiveLock held, int failuresMax, CancellationToken ended)
     {
-        var last = (await client.Kv.GetAsync(GoodBackup.Key, new ReadOptions(), ended)).Value;
+        var last = await LastBackupAsync(ended);
         using var over = CancellationTokenSource.CreateLinkedTokenSource(ended);
-        var (working, lost) = (
-            Job.RunAsync(GoodBackup.FromJson(last?.Value ?? default), failuresMax, over.Token),
-            held.WaitUntilLostAsync(over.Token)
-        );
+        var (working, lost) = (Job.RunAsync(last, failuresMax, over.Token), held.WaitUntilLostAsync(over.Token));
         var first = await Task.WhenAny(working, lost);
         over.Cancel();
         await Task.WhenAll(working, lost).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -108,6 +106,21 @@ internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, Backu
         return first == lost
             ? "Lost leadership"
             : "Gave up leadership after too many failures, so that another snapshot agent can try";
+    }
+
+    /// <summary>A token that was made for Consul's snapshot agent may not read the key. A backup is then due at once.</summary>
+    private async Task<GoodBackup?> LastBackupAsync(CancellationToken ended)
+    {
+        try
+        {
+            var entry = (await client.Kv.GetAsync(GoodBackup.Key, new ReadOptions(), ended)).Value;
+            return GoodBackup.FromJson(entry?.Value ?? default);
+        }
+        catch (ApiException refusal) when (refusal.Status == HttpStatusCode.Forbidden)
+        {
+            Warn($"The time of the last backup is not known, because the token may not read {GoodBackup.Key}");
+            return null;
+        }
     }
 
     private static async Task AskAsync(Task request)

@@ -65,7 +65,7 @@ internal sealed class SnapshotRestoreCommand : AgentAskingCommand
         var place = _s3.Access.At(address[..^name.Length]);
         try
         {
-            return (name.Length == 0 ? "name a backup; `snapshot list` shows them" : place.Fault()) is { } fault
+            return (name.Length == 0 ? "name a backup" : place.Fault()) is { } fault
                 ? throw new IOException(fault)
                 : await context
                     .BackupStoreOf(place)
@@ -73,7 +73,8 @@ internal sealed class SnapshotRestoreCommand : AgentAskingCommand
         }
         catch (IOException failure)
         {
-            return Fail(context, $"Error opening snapshot file: {address}: {failure.Message}");
+            var advice = BackupName.TimeOf(name) is null ? "; `snapshot list` shows the addresses of backups" : "";
+            return Fail(context, $"Error opening snapshot file: {address}: {failure.Message.TrimEnd('.')}{advice}");
         }
     }
 

@@ -88,7 +88,7 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
             {
                 cancellationToken.ThrowIfCancellationRequested();
                 source.Warn(
-                    $"{effect}: {plan.Place}: {(late.IsCancellationRequested ? "no end within an hour" : failure.Message)}"
+                    $"{effect}: {plan.Place}: {(late.IsCancellationRequested ? "no end within an hour" : failure.Message.TrimEnd('.'))}"
                 );
                 return false;
             }

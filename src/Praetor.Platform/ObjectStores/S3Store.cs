@@ -125,7 +125,8 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
         }
         catch (Exception failure) when (IsOfSdk(failure) && !cancellationToken.IsCancellationRequested)
         {
-            throw new IOException($"S3: {failure.GetBaseException().Message}", failure);
+            var host = place.EndpointUrl()?.Authority ?? $"AWS in {Region}";
+            throw new IOException($"S3 at {host}: {failure.GetBaseException().Message}", failure);
         }
     }
 
