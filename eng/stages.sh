@@ -97,7 +97,8 @@ stage_console() {
 
 # Each agent has a network namespace, which takes root.
 stage_walkthroughs() {
-  eng/setup.sh native clients other-tools s3
+  eng/setup.sh native go clients other-tools s3
+  partner
   published
   if ! ip netns add praetor-probe 2>/dev/null; then
     echo "left out: this machine permits no network namespaces"
