@@ -29,8 +29,4 @@ public sealed class ApiException : Exception
             status,
             string.Create(CultureInfo.InvariantCulture, $"Unexpected response code: {(int)status} ({body.Trim()})")
         );
-
-    /// <summary>A write whose answer sends the client to another address. Nothing was changed.</summary>
-    internal static ApiException Redirected(HttpStatusCode status, string target) =>
-        Unexpected(status, $"redirected to {target}; writes are not repeated there, and nothing was changed");
 }

@@ -33,6 +33,12 @@ public sealed record ClientSettings
     /// <summary>How the headers of token and index begin. Vault and Nomad have the same kind of API, with their own names here.</summary>
     public string HeaderPrefix { get; init; } = "X-Consul-";
 
+    /// <summary>
+    /// Whether any request follows one redirect to any host, as Vault's client does: a standby names the active node. Otherwise only reads
+    /// follow redirects, and only at the same server. None leads from https to http.
+    /// </summary>
+    public bool FollowsStandby { get; init; }
+
     /// <summary>Further headers of every request.</summary>
     public IReadOnlyList<(string Name, string Value)> Headers { get; init; } = [];
 

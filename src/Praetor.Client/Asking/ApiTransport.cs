@@ -14,12 +14,7 @@ public sealed class ApiTransport : IDisposable
     private readonly ClientSettings _settings;
     private readonly AgentAddress _address;
     private readonly string _token;
-
-    // Follows redirects, as Consul's client does.
-    private readonly HttpClient _reads;
-
-    // Does not: a server redirects "a/../b" to "b", where the write would change another key.
-    private readonly HttpClient _writes;
+    private readonly HttpClient _http;
 
     /// <param name="handler">Stands in for the network in tests; null for the network.</param>
     /// <exception cref="ApiException">The settings name a scheme or a file that is not there.</exception>
@@ -29,17 +24,14 @@ public sealed class ApiTransport : IDisposable
         // In this order, which decides what is complained about first.
         _address = AgentAddress.Parse(settings.Address, settings.UseTls);
         _token = Token(settings);
-        var tls = handler is null && _address.Scheme == "https" ? TlsOptions.Of(settings.Tls) : TlsClient.Default;
+        var mayUseTls = _address.Scheme == "https" || settings.FollowsStandby;
+        var tls = handler is null && mayUseTls ? TlsOptions.Of(settings.Tls) : TlsClient.Default;
         // Requests end when they are answered: blocking queries take minutes.
-        _reads = new HttpClient(handler ?? Network(tls, followsRedirects: true)) { Timeout = Timeout.InfiniteTimeSpan };
-        _writes = new HttpClient(handler ?? Network(tls, followsRedirects: false))
-        {
-            Timeout = Timeout.InfiniteTimeSpan,
-        };
+        _http = new HttpClient(handler ?? Network(tls)) { Timeout = Timeout.InfiniteTimeSpan };
     }
 
     /// <summary>Sends a request and reads the whole answer, whatever its status.</summary>
-    /// <exception cref="ApiException">There is no answer, or a write was redirected.</exception>
+    /// <exception cref="ApiException">There is no answer, or a redirect that <see cref="Redirects"/> refuses.</exception>
     public Task<ApiAnswer> SendAsync(ApiRequest request, CancellationToken cancellationToken) =>
         SendAsync(request, null, cancellationToken);
 
@@ -54,42 +46,22 @@ public sealed class ApiTransport : IDisposable
             .WithAny("ns", _settings.Namespace)
             .WithAny("partition", _settings.Partition);
         var url = $"{_address.Scheme}://{_address.Authority}{_address.PathPrefix}{request.Target()}";
-        using var message = Message(request, url);
+        var completion = destination is null
+            ? HttpCompletionOption.ResponseContentRead
+            : HttpCompletionOption.ResponseHeadersRead;
         try
         {
-            var http = request.Method == HttpMethod.Get ? _reads : _writes;
-            using var response = await http.SendAsync(
-                message,
-                destination is null
-                    ? HttpCompletionOption.ResponseContentRead
-                    : HttpCompletionOption.ResponseHeadersRead,
-                cancellationToken
-            );
-            if (request.Method != HttpMethod.Get && response.Headers.Location is { } target)
+            for (var (uri, followed) = (UriOf(url), 0); ; followed++)
             {
-                throw ApiException.Redirected(response.StatusCode, target.OriginalString);
-            }
+                using var message = Message(request, uri);
+                using var response = await _http.SendAsync(message, completion, cancellationToken);
+                if (Redirects.Next(request.Method, uri, response, followed, _settings.FollowsStandby) is not { } next)
+                {
+                    return await AnswerOfAsync(response, destination, cancellationToken);
+                }
 
-            var isStreamed = destination is not null && response.StatusCode == HttpStatusCode.OK;
-            if (isStreamed)
-            {
-                await response.Content.CopyToAsync(destination!, cancellationToken); // Not null: checked above.
+                uri = next;
             }
-
-            return new ApiAnswer(
-                response.StatusCode,
-                HeaderOf(response, "Index"),
-                isStreamed ? [] : await response.Content.ReadAsByteArrayAsync(cancellationToken)
-            )
-            {
-                LastContact = uint.TryParse(
-                    HeaderOf(response, "LastContact"),
-                    CultureInfo.InvariantCulture,
-                    out var age
-                )
-                    ? TimeSpan.FromMilliseconds(age)
-                    : TimeSpan.Zero,
-            };
         }
         catch (HttpRequestException failure)
         {
@@ -98,24 +70,43 @@ public sealed class ApiTransport : IDisposable
     }
 
     /// <inheritdoc/>
-    public void Dispose()
+    public void Dispose() => _http.Dispose();
+
+    // Keys are any bytes, and "a//b" or "a/../b" are keys too: the path must go out as it is.
+    private static Uri UriOf(string url) =>
+        Uri.TryCreate(url, new UriCreationOptions { DangerousDisablePathAndQueryCanonicalization = true }, out var uri)
+            ? uri
+            : throw new ApiException($"parse \"{url}\": invalid address");
+
+    private async Task<ApiAnswer> AnswerOfAsync(
+        HttpResponseMessage response,
+        Stream? destination,
+        CancellationToken cancellationToken
+    )
     {
-        _reads.Dispose();
-        _writes.Dispose();
+        var isStreamed = destination is not null && response.StatusCode == HttpStatusCode.OK;
+        if (isStreamed)
+        {
+            await response.Content.CopyToAsync(destination!, cancellationToken); // Not null: checked above.
+        }
+
+        return new ApiAnswer(
+            response.StatusCode,
+            HeaderOf(response, "Index"),
+            isStreamed ? [] : await response.Content.ReadAsByteArrayAsync(cancellationToken)
+        )
+        {
+            LastContact = uint.TryParse(HeaderOf(response, "LastContact"), CultureInfo.InvariantCulture, out var age)
+                ? TimeSpan.FromMilliseconds(age)
+                : TimeSpan.Zero,
+        };
     }
 
     private string? HeaderOf(HttpResponseMessage response, string name) =>
         response.Headers.TryGetValues(_settings.HeaderPrefix + name, out var values) ? values.First() : null;
 
-    private HttpRequestMessage Message(ApiRequest request, string url)
+    private HttpRequestMessage Message(ApiRequest request, Uri uri)
     {
-        // Keys are any bytes, and "a//b" or "a/../b" are keys too: the path must go out as it is.
-        var options = new UriCreationOptions { DangerousDisablePathAndQueryCanonicalization = true };
-        if (!Uri.TryCreate(url, options, out var uri))
-        {
-            throw new ApiException($"parse \"{url}\": invalid address");
-        }
-
         var message = new HttpRequestMessage(request.Method, uri);
         if (request.Body is { } body)
         {
@@ -126,7 +117,7 @@ public sealed class ApiTransport : IDisposable
             message.Content = new StreamContent(stream);
         }
 
-        if (_address.Scheme == "https" && _settings.Tls.ServerName.Length > 0)
+        if (uri.Scheme == "https" && _settings.Tls.ServerName.Length > 0)
         {
             // The framework expects the certificate to be for the host that is asked for, whatever TargetHost says.
             message.Headers.Host = _settings.Tls.ServerName;
@@ -151,10 +142,11 @@ public sealed class ApiTransport : IDisposable
         return message;
     }
 
-    private SocketsHttpHandler Network(TlsClient tls, bool followsRedirects)
+    private SocketsHttpHandler Network(TlsClient tls)
     {
         var handler = tls.Handler();
-        handler.AllowAutoRedirect = followsRedirects;
+        // The framework would send the token to any host.
+        handler.AllowAutoRedirect = false;
         handler.UseCookies = false;
         // Go asks no proxy for what is on this machine, and most agents are.
         handler.UseProxy = _address.SocketPath is null && !IsLocal(_address.Authority);

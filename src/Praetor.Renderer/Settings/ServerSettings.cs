@@ -30,6 +30,7 @@ internal static class ServerSettings
         return Of("vault", values, new ClientSettings()) with
         {
             HeaderPrefix = "X-Vault-",
+            FollowsStandby = true,
             Headers = [.. headers.Where(static header => header.Value.Length > 0)],
         };
     }

@@ -2,13 +2,14 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Praetor.Client;
+using Praetor.Client.Asking;
 using Xunit;
 
 namespace Praetor.Cli.Tests.Connecting;
 
 /// <summary>
 /// Bug: <c>kv delete -recurse x/..</c> emptied the whole store, because the client repeated the DELETE at the cleaned path
-/// that the server redirected it to. Redirects are followed below the handler that other tests replace, so a socket answers.
+/// that the server redirected it to. The framework can follow redirects below the handler that other tests replace, so a socket answers.
 /// </summary>
 public sealed class RedirectTests : IDisposable
 {
@@ -56,6 +57,50 @@ public sealed class RedirectTests : IDisposable
         Assert.Equal(["GET /v1/kv/x//b?keys= HTTP/1.1", "GET /v1/kv/b HTTP/1.1"], _requests);
     }
 
+    /// <summary>Bug: a read carried its token to any host, and a write to a standby of Vault failed.</summary>
+    [Theory]
+    [InlineData("GET", "http://a:1", "http://a:1/b", false, 2)]
+    [InlineData("GET", "http://a:1", "https://a:2/b", false, 2)]
+    [InlineData("GET", "http://a:1", "http://a:2/b", false, 1)]
+    [InlineData("GET", "https://a:1", "https://c:1/b", false, 1)]
+    [InlineData("GET", "http://a:1", "//c:1/b", false, 1)]
+    [InlineData("GET", "https://a:1", "http://a:1/b", false, 1)]
+    [InlineData("GET", "http://a:1", "ftp://a:1/b", false, 1)]
+    [InlineData("GET", "http://a:1", "/again", false, 11)]
+    [InlineData("GET", "https://a:1", "https://c:2/b", true, 2)]
+    [InlineData("PUT", "https://a:1", "https://c:2/b", true, 2)]
+    [InlineData("PUT", "https://a:1", "http://c:2/b", true, 1)]
+    [InlineData("GET", "https://a:1", "https://c:2/again", true, 2)]
+    public async Task A_token_follows_only_the_redirects_that_its_server_needs(
+        string method,
+        string address,
+        string location,
+        bool followsStandby,
+        int requests
+    )
+    {
+        using var server = new RedirectingServer(location);
+        using var transport = new ApiTransport(
+            new ClientSettings
+            {
+                Address = address,
+                Token = "token",
+                FollowsStandby = followsStandby,
+            },
+            server
+        );
+
+        var failure = await Record.ExceptionAsync(() =>
+            transport.SendAsync(
+                new ApiRequest(new HttpMethod(method), "/a") { Body = "body"u8.ToArray() },
+                TestContext.Current.CancellationToken
+            )
+        );
+
+        Assert.Equal(Enumerable.Repeat($"{method} token body", requests), server.Requests);
+        Assert.Equal(server.HasAnswered ? null : HttpStatusCode.TemporaryRedirect, ((ApiException?)failure)?.Status);
+    }
+
     /// <summary>Redirects every path but that of key b, which is an empty list.</summary>
     private async Task AnswerAsync(CancellationToken cancellationToken)
     {
@@ -77,6 +122,28 @@ public sealed class RedirectTests : IDisposable
         catch (Exception closed) when (_isOver && closed is (SocketException or InvalidOperationException))
         {
             // The test has closed the listener, while this waited for a connection or before.
+        }
+    }
+
+    /// <summary>Redirects every path but /b to one location.</summary>
+    private sealed class RedirectingServer(string location) : HttpMessageHandler
+    {
+        public List<string> Requests { get; } = [];
+
+        public bool HasAnswered { get; private set; }
+
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request,
+            CancellationToken cancellationToken
+        )
+        {
+            var body = await request.Content!.ReadAsStringAsync(cancellationToken);
+            Requests.Add($"{request.Method} {request.Headers.GetValues("X-Consul-Token").Single()} {body}");
+            HasAnswered = request.RequestUri!.AbsolutePath == "/b";
+            return new HttpResponseMessage(HasAnswered ? HttpStatusCode.OK : HttpStatusCode.TemporaryRedirect)
+            {
+                Headers = { Location = new Uri(location, UriKind.RelativeOrAbsolute) },
+            };
         }
     }
 }

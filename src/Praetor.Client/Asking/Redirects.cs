@@ -1,0 +1,41 @@
+namespace Praetor.Client.Asking;
+
+/// <summary>Decides whether a request is repeated, with its token, at the address that its answer names. Pure.</summary>
+internal static class Redirects
+{
+    // As in Go's HTTP client.
+    private const int FollowedMax = 10;
+
+    /// <summary>Where to repeat the request; null if the answer is no redirect.</summary>
+    /// <param name="followed">How many redirects have led to this request.</param>
+    /// <param name="followsStandby">See <see cref="ClientSettings.FollowsStandby"/>.</param>
+    /// <exception cref="ApiException">The redirect must not be followed.</exception>
+    public static Uri? Next(HttpMethod method, Uri from, HttpResponseMessage answer, int followed, bool followsStandby)
+    {
+        if (
+            (int)answer.StatusCode is not (301 or 302 or 303 or 307 or 308)
+            || answer.Headers.Location is not { } location
+        )
+        {
+            return null;
+        }
+
+        var fault =
+            !Uri.TryCreate(from, location, out var to) || to.Scheme is not ("http" or "https")
+                ? "that is no address of HTTP"
+            : from.Scheme == "https" && to.Scheme == "http" ? "a request with TLS is not repeated without TLS"
+            : followed >= (followsStandby ? 1 : FollowedMax) ? "too many redirects"
+            : followsStandby ? null
+            // A server redirects "a/../b" to "b", where the write would change another key.
+            : method != HttpMethod.Get ? "writes are not repeated there, and nothing was changed"
+            : !IsSameServer(from, to) ? "requests are not repeated at another server, which would get the token"
+            : null;
+        return fault is null
+            ? to
+            : throw ApiException.Unexpected(answer.StatusCode, $"redirected to {location.OriginalString}; {fault}");
+    }
+
+    // A proxy before the agent may redirect from http to https, which has another port.
+    private static bool IsSameServer(Uri from, Uri to) =>
+        to.Host == from.Host && (to.Port == from.Port || to.Scheme != from.Scheme);
+}
