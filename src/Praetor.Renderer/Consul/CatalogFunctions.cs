@@ -162,7 +162,7 @@ internal static class CatalogFunctions
             : base(
                 NameOf("catalog.node", text["name"] + text.Scope),
                 ServerKind.Consul,
-                Prefix + text["name"],
+                Prefix + RequestPaths.OfName(text["name"]),
                 NodeOf
             ) => (_isOwn, Parameters) = (text["name"].Length == 0, text.Parameters);
 

@@ -51,7 +51,7 @@ internal static class MeshFunctions
         new(
             $"connect.caleaf({service})",
             ServerKind.Consul,
-            $"/v1/agent/connect/ca/leaf/{RequestPaths.Of(service)}",
+            $"/v1/agent/connect/ca/leaf/{RequestPaths.OfName(service)}",
             static json => Record(ConsulTypes.Leaf, json)
         )
         {

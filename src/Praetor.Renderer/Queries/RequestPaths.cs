@@ -10,9 +10,12 @@ internal static class RequestPaths
     /// <summary>The escaped name, with its slashes.</summary>
     /// <exception cref="TemplateException">It has the segment <c>..</c>, for which a server redirects the request, with its token, to another path.</exception>
     public static string Of(string name) =>
-        name.Split('/').Contains("..")
-            ? throw new TemplateException(
-                $"{GoQuote.Quote(name)} has the segment \"..\", which would lead to another path"
-            )
-            : GoUrl.Path(GoString.ToBytes(name));
+        name.Split('/').Contains("..") ? throw Refusal(name, "..") : GoUrl.Path(GoString.ToBytes(name));
+
+    /// <summary>The escaped name of a node or a service. Unlike a key, it is no path, in which <c>.</c> would mean the folder.</summary>
+    /// <exception cref="TemplateException">It has the segment <c>.</c> or <c>..</c>.</exception>
+    public static string OfName(string name) => name.Split('/').Contains(".") ? throw Refusal(name, ".") : Of(name);
+
+    private static TemplateException Refusal(string name, string segment) =>
+        new($"{GoQuote.Quote(name)} has the segment \"{segment}\", which would lead to another path");
 }
