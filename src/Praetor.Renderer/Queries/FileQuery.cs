@@ -32,13 +32,7 @@ internal sealed class FileQuery(string path, string sandbox)
     {
         try
         {
-            await using var file = new FileStream(
-                CheckedPath(),
-                FileMode.Open,
-                FileAccess.Read,
-                FileShare.ReadWrite | FileShare.Delete,
-                bufferSize: 0
-            );
+            await using var file = NonBlockingFile.OpenRead(CheckedPath());
             if (sandbox.Length > 0 && FileLinks.PathOf(file.SafeFileHandle) is { } opened)
             {
                 // A part of the path may have become a link since it was compared.
@@ -46,7 +40,7 @@ internal sealed class FileQuery(string path, string sandbox)
             }
 
             var before = _seen;
-            _seen = (file.CanSeek ? file.Length : 0, File.GetLastWriteTimeUtc(file.SafeFileHandle));
+            _seen = (file.Length, File.GetLastWriteTimeUtc(file.SafeFileHandle));
             return new Reading(
                 _seen == before ? null : await BoundedBytes.ToEndAsync(file, cancellationToken),
                 index + 1,

@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Praetor.Client;
+using Praetor.Platform.Files;
 using Praetor.Renderer.Queries;
 using Praetor.Templates.Values;
 using static Praetor.Renderer.Queries.JsonRecords;
@@ -70,7 +71,7 @@ internal sealed class CertificateQuery(string path, JsonObject pairs, string des
     {
         try
         {
-            return File.Exists(destination) ? File.ReadAllText(destination) : "";
+            return File.Exists(destination) ? Encoding.UTF8.GetString(NonBlockingFile.ReadAll(destination)) : "";
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

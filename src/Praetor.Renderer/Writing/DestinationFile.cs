@@ -54,7 +54,7 @@ internal sealed class DestinationFile(TemplateSettings settings)
     {
         try
         {
-            return Target.Length == 0 ? null : File.ReadAllBytes(Target);
+            return Target.Length == 0 ? null : NonBlockingFile.ReadAll(Target);
         }
         catch (Exception missing) when (missing is FileNotFoundException or DirectoryNotFoundException)
         {

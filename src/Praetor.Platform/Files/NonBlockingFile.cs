@@ -1,0 +1,70 @@
+using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
+
+namespace Praetor.Platform.Files;
+
+/// <summary>Reads a path at which another user may put a named pipe or a device. .NET would wait in open(2) or read(2), where nothing cancels it.</summary>
+public static partial class NonBlockingFile
+{
+    private const int NoEntry = 2;
+    private const int AccessDenied = 13;
+    private const int NoFolder = 20;
+
+    // O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC.
+    private static readonly int Flags = OperatingSystem.IsMacOS() ? 0x4 | 0x20000 | 0x1000000 : 0x800 | 0x100 | 0x80000;
+
+    /// <summary>Opens a file without a buffer. A device that has positions, such as /dev/null, is opened too; a read that would wait fails.</summary>
+    /// <exception cref="IOException">It is a pipe or a terminal, or is missing (<see cref="FileNotFoundException"/>).</exception>
+    /// <exception cref="UnauthorizedAccessException">It may not be read, or is a folder.</exception>
+    /// <exception cref="ArgumentException">The path is empty or has a NUL.</exception>
+    public static FileStream OpenRead(string path)
+    {
+        var file = new FileStream(HandleOf(Path.GetFullPath(path)), FileAccess.Read, bufferSize: 0);
+        if (file.CanSeek && !File.GetAttributes(file.SafeFileHandle).HasFlag(FileAttributes.Directory))
+        {
+            return file;
+        }
+
+        using (file)
+        {
+            throw file.CanSeek
+                ? new UnauthorizedAccessException("is a directory")
+                : new IOException("not a regular file");
+        }
+    }
+
+    /// <summary>The content of a file, as long as it was when it was opened; a device has none.</summary>
+    /// <inheritdoc cref="OpenRead"/>
+    public static byte[] ReadAll(string path)
+    {
+        using var file = OpenRead(path);
+        var bytes = file.Length <= Array.MaxLength ? new byte[file.Length] : throw new IOException("file too large");
+        var count = file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
+        return count == bytes.Length ? bytes : bytes[..count];
+    }
+
+    private static SafeFileHandle HandleOf(string path)
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return File.OpenHandle(path, share: FileShare.ReadWrite | FileShare.Delete);
+        }
+
+        var descriptor = Open(path, Flags);
+        return descriptor != -1
+            ? new SafeFileHandle(descriptor, ownsHandle: true)
+            : throw FailureOf(Marshal.GetLastPInvokeError());
+    }
+
+    // The types that .NET has for these errors.
+    private static Exception FailureOf(int error) =>
+        error switch
+        {
+            NoEntry or NoFolder => new FileNotFoundException(Marshal.GetPInvokeErrorMessage(error)),
+            AccessDenied => new UnauthorizedAccessException(Marshal.GetPInvokeErrorMessage(error)),
+            _ => new IOException(Marshal.GetPInvokeErrorMessage(error), error),
+        };
+
+    [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int Open(string path, int flags);
+}
