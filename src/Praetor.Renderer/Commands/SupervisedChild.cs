@@ -9,6 +9,8 @@ namespace Praetor.Renderer.Commands;
 /// <summary>The program of exec mode. Only the render loop calls it. If a shell runs the program, signals go to the shell's descendants too.</summary>
 internal sealed class SupervisedChild(CommandSettings command, CommandStarter starter, TimeProvider time, ILogger log)
 {
+    private static readonly string[] NotificationSignals = ["SIGHUP", "SIGUSR1", "SIGUSR2"];
+
     private Process? _process;
 
     /// <summary>Completes when the present process has ended, with false if it exceeded its timeout; null before the start.</summary>
@@ -34,8 +36,21 @@ internal sealed class SupervisedChild(CommandSettings command, CommandStarter st
 
         cancellationToken.ThrowIfCancellationRequested();
         log.LogChildStarts(command);
-        _process = starter.Start(command);
+        _process = starter.Start(command.UsesShell && !OperatingSystem.IsWindows() ? WithTraps() : command);
         Ended = starter.EndsInTimeAsync(_process, command.Timeout, CancellationToken.None);
+    }
+
+    /// <summary>
+    /// The command line, after a trap for the signals that notify a program: they would end the shell that waits for it, and so this
+    /// process. A trap with a command, unlike an empty one, is not inherited by the program.
+    /// </summary>
+    private CommandSettings WithTraps()
+    {
+        var signals = NotificationSignals
+            .Select(SignalNames.NumberOf)
+            .Append(Settings.Get<int>("exec.reload_signal"))
+            .Except([0, Settings.Get<int>("exec.kill_signal")]);
+        return command with { Words = [$"trap : {string.Join(' ', signals)}; {command.Words[0]}"] };
     }
 
     /// <summary>Sends a signal by its number; false if the program does not run.</summary>
