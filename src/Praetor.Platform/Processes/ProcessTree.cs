@@ -10,6 +10,11 @@ public static partial class ProcessTree
 {
     private const int ForcedEnd = 9;
     private const int Terminate = 15;
+    private const int ResumeOnLinux = 18;
+    private const int SuspendOnLinux = 19;
+
+    // For all processes of a tree together. A process stops as soon as it is scheduled, unless it waits for a disk or a network file system.
+    private static readonly TimeSpan SuspendingMax = TimeSpan.FromSeconds(1);
 
     // Only a parent can wait for the end of a process; the others are polled.
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
@@ -19,7 +24,7 @@ public static partial class ProcessTree
     /// such request exists.
     /// </summary>
     /// <param name="id">The process. It must not have been waited for, or the number may be that of another one.</param>
-    public static void RequestEnd(int id) => Signal(TreeOf(id), Terminate);
+    public static void RequestEnd(int id) => SignalSuspended(id, Terminate);
 
     /// <summary>
     /// Asks a process and its descendants to end, and waits for all of them: a shell ends at once, while the command that it runs may need
@@ -32,8 +37,7 @@ public static partial class ProcessTree
     /// <param name="withDescendants">Whether they get the signal and are waited for. After the timeout they are killed in any case.</param>
     public static async Task EndAsync(Process process, TimeSpan timeout, int signal, bool withDescendants)
     {
-        var running = withDescendants ? TreeOf(process.Id) : [process.Id];
-        Signal(running, signal);
+        var running = withDescendants ? SignalSuspended(process.Id, signal) : Signal([process.Id], signal);
         using var slow = new CancellationTokenSource(timeout);
         while ((running.Count > 0 || !process.HasExited) && !slow.IsCancellationRequested)
         {
@@ -54,12 +58,47 @@ public static partial class ProcessTree
     public static void Signal(int id, int signal, bool withDescendants) =>
         Signal(withDescendants ? TreeOf(id) : [id], signal);
 
-    private static void Signal(List<int> ids, int signal)
+    /// <summary>
+    /// Signals a tree while it is suspended, and gives its processes. A running shell could start a command after its children were listed,
+    /// and that command would get no signal. A process group would need none of this, but .NET cannot start one.
+    /// </summary>
+    private static List<int> SignalSuspended(int root, int signal)
+    {
+        List<int> tree = [root];
+        if (!OperatingSystem.IsLinux())
+        {
+            return Signal(tree, signal);
+        }
+
+        var began = Stopwatch.GetTimestamp();
+        for (var at = 0; at < tree.Count; at++)
+        {
+            var id = tree[at];
+            if (Kill(id, SuspendOnLinux) == 0)
+            {
+                // A fork that has begun is completed first.
+                SpinWait.SpinUntil(() =>
+                    StateOf(id) is 'T' or 't' or 'Z' || Stopwatch.GetElapsedTime(began) > SuspendingMax
+                );
+            }
+
+            tree.AddRange(ChildrenOf(id));
+        }
+
+        Signal(tree, signal);
+        // Children first, so that no parent finds its child suspended.
+        Signal([.. Enumerable.Reverse(tree)], ResumeOnLinux);
+        return tree;
+    }
+
+    private static List<int> Signal(List<int> ids, int signal)
     {
         if (!OperatingSystem.IsWindows())
         {
             ids.ForEach(id => _ = Kill(id, signal));
         }
+
+        return ids;
     }
 
     // Read before a signal: the children of a process that has ended are no longer known as its own.
@@ -74,8 +113,11 @@ public static partial class ProcessTree
                 .Select(static child => int.Parse(child, CultureInfo.InvariantCulture)),
         ];
 
-    // The state follows the name, which is in parentheses. A zombie (Z) has ended and was not waited for yet.
-    private static bool HasEnded(int id) => KernelFile.Text($"/proc/{id}/stat").Split(')')[^1] is "" or [' ', 'Z', ..];
+    private static bool HasEnded(int id) => StateOf(id) == 'Z';
+
+    // The state follows the name, which is in parentheses. A zombie (Z) has ended and was not waited for yet; a missing process counts as one.
+    private static char StateOf(int id) =>
+        KernelFile.Text($"/proc/{id}/stat").Split(')')[^1] is [' ', var state, ..] ? state : 'Z';
 
     [LibraryImport("libc", EntryPoint = "kill")]
     private static partial int Kill(int id, int signal);

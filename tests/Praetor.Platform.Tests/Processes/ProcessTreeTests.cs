@@ -1,0 +1,34 @@
+using System.Diagnostics;
+using Praetor.Platform.Processes;
+using Xunit;
+
+namespace Praetor.Platform.Tests.Processes;
+
+public sealed class ProcessTreeTests
+{
+    /// <summary>
+    /// Bug: a command that the shell started after its children were listed got no signal. Here the shell starts commands all the time, and
+    /// each that is not ended prints a line in the end.
+    /// </summary>
+    [Fact]
+    public async Task Commands_that_a_shell_starts_while_it_is_ended_are_ended_too()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Read from /proc.");
+        var cancellationToken = TestContext.Current.CancellationToken;
+        const string Script =
+            "exec 3<&0; i=0; while [ $((i+=1)) -le 300 ]; do (read -r _ <&3; echo missed) & [ $i = 20 ] && echo busy; done; wait";
+        using var shell = Process.Start(
+            new ProcessStartInfo("/bin/sh", ["-c", Script])
+            {
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+            }
+        )!;
+        Assert.Equal("busy", await shell.StandardOutput.ReadLineAsync(cancellationToken));
+
+        await ProcessTree.EndAsync(shell, TimeSpan.FromMinutes(1));
+
+        shell.StandardInput.Close();
+        Assert.Equal("", await shell.StandardOutput.ReadToEndAsync(cancellationToken));
+    }
+}
