@@ -66,7 +66,7 @@ internal sealed class WriteSchedule(IReadOnlyList<TemplateSettings> templates)
         }
     }
 
-    /// <summary>Holds outputs again that could not be written, for a pause that grows. A newer output replaces them.</summary>
+    /// <summary>Holds outputs again whose write or validation has failed, for a pause that grows. A newer output replaces them.</summary>
     public void Retry(IEnumerable<TemplateOutput> unwritten, TimeSpan now)
     {
         foreach (var (template, text) in unwritten)

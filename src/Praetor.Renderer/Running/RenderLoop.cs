@@ -122,9 +122,9 @@ internal sealed class RenderLoop
 
         var due = _schedule.TakeDue(Now);
         var outcome = await _writer.WriteAsync(due);
-        _schedule.Confirm(due.Select(static it => it.Template).Except(outcome.Failed));
-        _schedule.Retry(outcome.Unwritten, Now);
-        _passes.MarkFailed(outcome.Failed);
+        _schedule.Confirm(due.Except(outcome.Failed).Select(static it => it.Template));
+        _schedule.Retry(outcome.Failed, Now);
+        _passes.MarkFailed(outcome.Failed.Select(static it => it.Template));
         if (_schedule.IsAllRendered && (!_isReady || outcome.HasChanges))
         {
             await AnnounceAsync(stopping);

@@ -9,13 +9,8 @@ namespace Praetor.Renderer.Writing;
 
 /// <summary>What became of the outputs that were due together.</summary>
 /// <param name="HasChanges">Whether a file has changed, or would have with <c>-dry</c>.</param>
-/// <param name="Failed">The templates whose files stay as they were because of an error that is not fatal.</param>
-/// <param name="Unwritten">The outputs of those among them that the file system has refused.</param>
-internal sealed record WriteOutcome(
-    bool HasChanges,
-    IReadOnlyList<TemplateSettings> Failed,
-    IReadOnlyList<TemplateOutput> Unwritten
-);
+/// <param name="Failed">The outputs whose files stay as they were, because a write or a validation has failed and that is not fatal.</param>
+internal sealed record WriteOutcome(bool HasChanges, IReadOnlyList<TemplateOutput> Failed);
 
 /// <summary>
 /// Brings outputs to the disk: 1. replaces the files that differ; 2. runs their validations, and puts back the files of those that fail;
@@ -28,7 +23,6 @@ internal sealed class OutputWriter(RendererFlags flags, CommandStarter starter, 
     {
         var faults = new List<(TemplateSettings Template, string Text)>();
         var changed = WriteAll(outputs, faults);
-        var unwritten = outputs.Where(it => faults.Exists(fault => fault.Template == it.Template)).ToList();
         foreach (var alike in changed.GroupBy(static it => it.Output.Template.Validation?.ToString()))
         {
             await (flags.IsDry ? Task.CompletedTask : ValidateAsync([.. alike], faults));
@@ -46,7 +40,7 @@ internal sealed class OutputWriter(RendererFlags flags, CommandStarter starter, 
             .. flags.IsDry ? [] : await RunCommandsAsync(accepted),
         ];
         return errors.Count == 0
-            ? new WriteOutcome(accepted.Count > 0, failed, unwritten)
+            ? new WriteOutcome(accepted.Count > 0, [.. outputs.Where(it => failed.Contains(it.Template))])
             : throw new RendererException(errors is [var only] ? only : MultiError.Format(errors));
     }
 
