@@ -118,21 +118,44 @@ internal sealed class TemplateLock(string text, Servers servers, ILogger log)
 
     private async Task WriteAnswersAsync(ExclusiveLock held, CancellationToken cancellationToken)
     {
-        for (var (written, isHeld) = (Array.Empty<byte>(), true); isHeld; )
+        var pace = new PublishPace();
+        while (true)
         {
-            var value = SharedAnswers.Encode(await _answers.Reader.ReadAsync(cancellationToken));
-            try
+            var answers = await _answers.Reader.ReadAsync(cancellationToken);
+            if (
+                (pace.Takes(answers) ? await WriteAsync(held, answers, pace, cancellationToken) : TimeSpan.Zero)
+                is not { } pause
+            )
             {
-                isHeld = value.AsSpan().SequenceEqual(written) || await held.WriteAsync(value, cancellationToken);
-            }
-            catch (ApiException tooLarge) when (tooLarge.Status == HttpStatusCode.RequestEntityTooLarge)
-            {
-                // Without answers each process asks for itself; with the old ones it would never see a change.
-                log.LogAnswersTooLarge(_key, value.Length);
-                isHeld = await held.WriteAsync(SharedAnswers.Encode([]), cancellationToken);
+                return;
             }
 
-            written = value;
+            await Task.Delay(pause, servers.Time, cancellationToken);
+        }
+    }
+
+    /// <summary>Gives the pause before the next write; null if the lock is lost.</summary>
+    private async Task<TimeSpan?> WriteAsync(
+        ExclusiveLock held,
+        (string, byte[])[] answers,
+        PublishPace pace,
+        CancellationToken cancellationToken
+    )
+    {
+        var began = servers.Time.GetTimestamp();
+        var value = SharedAnswers.Encode(answers);
+        var encoding = servers.Time.GetElapsedTime(began);
+        try
+        {
+            return await held.WriteAsync(value, cancellationToken) ? pace.AfterWrite(encoding) : null;
+        }
+        catch (ApiException tooLarge) when (tooLarge.Status == HttpStatusCode.RequestEntityTooLarge)
+        {
+            // Without answers each process asks for itself; with the old ones it would never see a change.
+            log.LogAnswersTooLarge(_key, value.Length);
+            return pace.IsRefused || await held.WriteAsync(SharedAnswers.Encode([]), cancellationToken)
+                ? pace.AfterRefusal()
+                : null;
         }
     }
 }
