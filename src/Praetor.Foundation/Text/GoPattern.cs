@@ -20,8 +20,8 @@ public sealed class GoPattern
     /// <summary>The name of each group, from group 1 on; empty for a group without one.</summary>
     public IReadOnlyList<string> GroupNames => _program.GroupNames;
 
-    /// <summary>What it cost to read, see <see cref="Re2Cursor.WorkMax"/>.</summary>
-    internal int Work => _program.Work;
+    /// <summary>What it cost to read, at most <see cref="Re2Cursor.WorkMax"/>. It holds about ten bytes of memory for each unit.</summary>
+    public int Work => _program.Work;
 
     /// <summary>The expression, or why it is none.</summary>
     public static bool TryRead(string text, [NotNullWhen(true)] out GoPattern? pattern, out string error)

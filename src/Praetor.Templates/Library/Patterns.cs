@@ -7,9 +7,10 @@ namespace Praetor.Templates.Library;
 /// <summary>Finding, replacing and splitting by regular expressions, as Go's regexp package: https://pkg.go.dev/regexp.</summary>
 internal static class Patterns
 {
+    private static readonly PatternCache Cache = new();
+
     /// <exception cref="TemplateException">The text is no expression.</exception>
-    public static GoPattern Read(string expression) =>
-        GoPattern.TryRead(expression, out var pattern, out var error) ? pattern : throw new TemplateException(error);
+    public static GoPattern Read(string expression) => Cache.Read(expression);
 
     public static bool IsFound(GoPattern pattern, string text, CancellationToken cancellationToken) =>
         pattern.IsMatch(text, new(long.MaxValue, cancellationToken));
