@@ -13,10 +13,6 @@ internal sealed class LockCommand : AgentAskingCommand
     // For an agent that hangs. After the TTL of the session the servers may free the lock themselves.
     private static readonly TimeSpan ReleaseMax = TimeSpan.FromSeconds(15);
 
-    // How long an attempt that has begun may take after the timeout or a signal: more than the 7 s for which servers hold a request during an
-    // election. Then the session is destroyed, which frees the lock if the attempt has taken it.
-    private static readonly TimeSpan AttemptMax = TimeSpan.FromSeconds(10);
-
     private readonly GoFlag<bool> _childExitCode;
     private readonly GoFlag<long> _limit;
     private readonly GoFlag<long> _monitorRetry;
@@ -121,11 +117,9 @@ internal sealed class LockCommand : AgentAskingCommand
             slow.CancelAfter(timeout.ToTimeout());
         }
 
-        using var hanging = new CancellationTokenSource(Timeout.InfiniteTimeSpan, context.Clock);
-        await using var armed = slow.Token.Register(() => hanging.CancelAfter(AttemptMax));
         try
         {
-            await taken.AcquireAsync(slow.Token, ended).WaitAsync(hanging.Token);
+            await taken.AcquireAsync(slow.Token, ended);
             return true;
         }
         catch (OperationCanceledException) when (slow.IsCancellationRequested || ended.IsCancellationRequested)

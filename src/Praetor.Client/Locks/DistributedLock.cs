@@ -16,6 +16,10 @@ public abstract class DistributedLock : IAsyncDisposable
     private static readonly TimeSpan RefusedPause = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MonitorPause = TimeSpan.FromSeconds(1);
 
+    // How long an attempt that has begun may take after the timeout or a cancellation: more than the 7 s for which servers hold a request during an
+    // election. Then the session is destroyed, which frees the lock if the attempt has taken it.
+    private static readonly TimeSpan AttemptMax = TimeSpan.FromSeconds(10);
+
     private readonly LockSettings _settings;
     private readonly TimeProvider _time;
     private LockSession? _session;
@@ -39,11 +43,18 @@ public abstract class DistributedLock : IAsyncDisposable
     /// <exception cref="OperationCanceledException">It was not taken in time. Dispose the lock all the same.</exception>
     public async Task AcquireAsync(CancellationToken timeout, CancellationToken cancellationToken)
     {
+        using var waiting = CancellationTokenSource.CreateLinkedTokenSource(timeout, cancellationToken);
+        using var hanging = new CancellationTokenSource(Timeout.InfiniteTimeSpan, _time);
+        await using var armed = waiting.Token.Register(() => hanging.CancelAfter(AttemptMax));
+        await CompeteAsync(waiting.Token, cancellationToken).WaitAsync(hanging.Token);
+    }
+
+    private async Task CompeteAsync(CancellationToken waiting, CancellationToken cancellationToken)
+    {
         _session = await LockSession.CreateAsync(Client, _settings, SessionBehavior, _time, cancellationToken);
         await EnterAsync(Holder);
-        using var waiting = CancellationTokenSource.CreateLinkedTokenSource(timeout, cancellationToken);
         var (index, refusals) = (0UL, 0);
-        for (var limit = cancellationToken; ; limit = waiting.Token)
+        for (var limit = cancellationToken; ; limit = waiting)
         {
             limit.ThrowIfCancellationRequested();
             var options = new ReadOptions { WaitIndex = index, WaitTime = WaitMax };

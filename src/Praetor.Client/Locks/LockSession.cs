@@ -6,6 +6,10 @@ namespace Praetor.Client.Locks;
 /// <summary>The session of a lock. It is renewed until it is disposed, and then destroyed.</summary>
 internal sealed class LockSession : IAsyncDisposable
 {
+    // A process that stops waits for this. An agent that works answers in milliseconds, and one that hangs must not use up the 10 s after
+    // which container engines kill the process.
+    private static readonly TimeSpan DestroyingMax = TimeSpan.FromSeconds(3);
+
     private readonly TimeSpan _ttl;
     private readonly ApiClient _client;
     private readonly TimeProvider _time;
@@ -74,7 +78,7 @@ internal sealed class LockSession : IAsyncDisposable
         _disposed.Dispose();
         try
         {
-            using var slow = new CancellationTokenSource(_ttl, _time);
+            using var slow = new CancellationTokenSource(DestroyingMax, _time);
             await _client.Sessions.DestroyAsync(Id, slow.Token);
         }
         catch (Exception failure) when (failure is ApiException or OperationCanceledException)

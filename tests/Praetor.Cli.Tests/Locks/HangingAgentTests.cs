@@ -1,5 +1,7 @@
 using System.Net;
 using Praetor.Cli.Tests.Running;
+using Praetor.Client;
+using Praetor.Client.Locks;
 using Praetor.TestKit.Clocks;
 using Xunit;
 
@@ -35,6 +37,26 @@ public sealed class HangingAgentTests
         Assert.Equal((1, "Shutdown triggered or timeout during lock acquisition\n"), (run.Exit, run.Error));
     }
 
+    /// <summary>Bug: a process that stopped waited for the session's whole TTL, and for ever during an acquiring write.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_stop_does_not_wait_for_the_TTL_of_the_session(bool givesLock)
+    {
+        var clock = new TimerClock();
+        using var agent = new HangingAgent { GivesLock = givesLock };
+        using var client = new ApiClient(new ClientSettings(), agent);
+        using var stopping = new CancellationTokenSource();
+        var held = new ExclusiveLock(client, "job", new LockSettings { SessionTtl = TimeSpan.FromDays(1) }, clock);
+        var acquiring = held.AcquireAsync(CancellationToken.None, stopping.Token);
+        await agent.Hanging.Task.WaitAsync(TestContext.Current.CancellationToken);
+
+        await stopping.CancelAsync();
+
+        await AdvanceUntilAsync(acquiring, clock);
+        await AdvanceUntilAsync(held.DisposeAsync().AsTask(), clock);
+    }
+
     private static async Task AdvanceUntilAsync(Task running, TimerClock clock)
     {
         while (!running.IsCompleted)
@@ -48,7 +70,7 @@ public sealed class HangingAgentTests
     /// <summary>Gives a session and a free lock, and then answers nothing.</summary>
     private sealed class HangingAgent : HttpMessageHandler
     {
-        private volatile bool _hangs;
+        public TaskCompletionSource Hanging { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
         /// <summary>False if the acquiring write hangs too.</summary>
         public bool GivesLock { get; init; } = true;
@@ -58,7 +80,7 @@ public sealed class HangingAgentTests
             CancellationToken cancellationToken
         )
         {
-            if (_hangs)
+            if (Hanging.Task.IsCompleted)
             {
                 await Task.Delay(Timeout.Infinite, cancellationToken);
             }
@@ -66,7 +88,7 @@ public sealed class HangingAgentTests
             var acquires = $"{request.RequestUri}".Contains("acquire=", StringComparison.Ordinal);
             if (acquires)
             {
-                _hangs = true;
+                Hanging.TrySetResult();
                 await Task.Delay(GivesLock ? 0 : Timeout.Infinite, cancellationToken);
             }
 
