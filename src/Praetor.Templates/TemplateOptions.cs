@@ -14,6 +14,12 @@ public sealed record TemplateOptions
 
     /// <summary>What <c>.name</c> gives for a map without that key.</summary>
     public MissingKey MissingKey { get; init; }
+
+    /// <summary>
+    /// How many pipelines and bodies an execution may run, each repetition counted; more are an error. It bounds the run time for a caller
+    /// that has no clock, with the same outcome on every machine. By default there is no limit.
+    /// </summary>
+    public long StepsMax { get; init; } = long.MaxValue;
 }
 
 /// <summary>The values of Go's option <c>missingkey</c>.</summary>

@@ -83,6 +83,7 @@ public sealed class AddressTests
     [InlineData("{{ GetPrivateIP) }}")]
     [InlineData("{{ | }}")]
     [InlineData("{{ }}")]
+    [InlineData("{{ range 2000 }}{{ range 2000 }}{{ end }}{{ end }}")]
     public void Invalid_address_template_is_refused(string template)
     {
         Assert.False(new AddressTemplates(Machine()).TryExpand(template, out _, out var error));

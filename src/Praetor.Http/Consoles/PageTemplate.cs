@@ -9,6 +9,9 @@ namespace Praetor.Http.Consoles;
 /// <summary>Executes the page of another console as a Go template over the settings, as Consul does with its own.</summary>
 internal static class PageTemplate
 {
+    // A page fills in a few settings, and each request for it executes it: these steps take some milliseconds.
+    private static readonly TemplateOptions Options = new() { StepsMax = 100_000 };
+
     // The default encoder escapes angle brackets, so no value can end a script element.
     private static readonly FunctionSet Functions = new FunctionSet().Add(
         "jsonEncode",
@@ -21,7 +24,7 @@ internal static class PageTemplate
         try
         {
             return text.Contains("{{", StringComparison.Ordinal)
-                ? Template.Parse(text, Functions).Execute(ValueOf(values), CancellationToken.None)
+                ? Template.Parse(text, Functions, Options).Execute(ValueOf(values), CancellationToken.None)
                 : null;
         }
         catch (TemplateException)

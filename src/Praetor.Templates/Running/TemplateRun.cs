@@ -18,6 +18,7 @@ public sealed partial class TemplateRun
     private StringBuilder _output = new();
     private string _name;
     private int _depth;
+    private long _steps;
 
     // The expression that was begun last. An error names it, as in Go.
     private Extent _at;
@@ -215,6 +216,11 @@ public sealed partial class TemplateRun
     private void Descend()
     {
         Cancellation.ThrowIfCancellationRequested();
+        if (++_steps > _template.Options.StepsMax)
+        {
+            throw new TemplateException($"exceeded maximum number of steps ({_template.Options.StepsMax})");
+        }
+
         if (++_depth > DepthMax)
         {
             throw new TemplateException($"exceeded maximum template depth ({DepthMax})");

@@ -16,6 +16,7 @@ public sealed class PageTemplateTests
     [InlineData("{{ message }}", null)]
     [InlineData("{{if .On}}", null)]
     [InlineData("{{end}}", null)]
+    [InlineData("{{range 1000}}{{range 1000}}{{end}}{{end}}", null)]
     public void A_page_is_rendered_or_found_to_be_no_template(string text, string? page) =>
         Assert.Equal(page, PageTemplate.Render(text, JsonNode.Parse(Values)!));
 
