@@ -77,9 +77,11 @@ def main():
             until("a change", lambda: os.stat(out).st_ino != before)
             delays.append((time.monotonic() - began) * 1000)
         print(f"a change on disk: median {statistics.median(delays):.0f} ms, longest {max(delays):.0f} ms")
-        with open(f"/proc/{renderer.pid}/status", encoding="utf-8") as status:
-            sizes = {line.split(":")[0]: int(line.split()[1]) // 1024 for line in status if line.startswith(("VmHWM", "VmRSS", "RssAnon"))}
-        print(f"memory: {sizes['VmRSS']} MiB resident, of which {sizes['RssAnon']} anonymous; {sizes['VmHWM']} MiB at most")
+        for when, pause in (("after the changes", 0), ("8 s later", 8)):
+            time.sleep(pause)
+            with open(f"/proc/{renderer.pid}/status", encoding="utf-8") as status:
+                sizes = {line.split(":")[0]: int(line.split()[1]) // 1024 for line in status if line.startswith(("VmHWM", "VmRSS", "RssAnon"))}
+            print(f"memory {when}: {sizes['VmRSS']} MiB resident, of which {sizes['RssAnon']} anonymous; {sizes['VmHWM']} MiB at most")
 
 
 if __name__ == "__main__":

@@ -1,9 +1,10 @@
 using Praetor.Cli.Running;
+using Praetor.Composition;
 using Praetor.Renderer;
 
 namespace Praetor.Commands;
 
-/// <summary><c>template</c>: gives the renderer the streams of the process.</summary>
+/// <summary><c>template</c>: gives the renderer the streams of the process, and returns memory when it is idle.</summary>
 internal sealed class TemplateCommand : ICommand
 {
     public string Help => RendererProgram.Help;
@@ -19,6 +20,16 @@ internal sealed class TemplateCommand : ICommand
         // Without the context's buffers: commands write to the same descriptors, and the order must be kept.
         using var output = Terminal.TryOpen(1, Console.IsOutputRedirected) ?? Console.OpenStandardOutput();
         using var error = Terminal.TryOpen(2, Console.IsErrorRedirected) ?? Console.OpenStandardError();
-        return await new RendererProgram(output, error, context.Clock).RunAsync(arguments, cancellationToken);
+        using var ended = new CancellationTokenSource();
+        var trimming = new MemoryTrim(context.Clock).RunAsync(ended.Token);
+        try
+        {
+            return await new RendererProgram(output, error, context.Clock).RunAsync(arguments, cancellationToken);
+        }
+        finally
+        {
+            ended.Cancel();
+            await trimming.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
     }
 }

@@ -1,8 +1,8 @@
 namespace Praetor.Composition;
 
 /// <summary>
-/// Returns memory to the operating system when the agent has become idle. The garbage collector runs only when memory is
-/// allocated: after a burst of requests an idle agent would keep what the burst took.
+/// Returns memory to the operating system when the agent or the renderer of templates has become idle. The garbage collector runs only
+/// when memory is allocated: after a burst of requests an idle process would keep what the burst took.
 /// </summary>
 internal sealed class MemoryTrim(TimeProvider time)
 {
