@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using System.Text.RegularExpressions;
 using Praetor.Foundation.Text;
 using Praetor.Templates;
@@ -33,35 +34,57 @@ internal static partial class ErrorText
         // Only the cause can show a value. A secret such as "1" would otherwise make the line's number unreadable.
         var causeAt = failure.Message.IndexOf(">: ", StringComparison.Ordinal) + 1;
         var texts = secrets.SelectMany(TextsOf).Where(static it => it.Length > 0).ToList();
-        var cause = texts
-            .SelectMany(static it => (string[])[it, GoQuote.Quote(it)[1..^1]])
-            .OrderByDescending(static it => it.Length)
-            .Aggregate(
-                failure.Message[causeAt..],
-                static (text, secret) => text.Replace(secret, "\0", StringComparison.Ordinal)
-            )
-            .Replace("\0", "[redacted]", StringComparison.Ordinal);
-        if (texts.Count > 0)
-        {
-            // A function may have made any value of a secret. What the expression itself says is none.
-            var expression = failure.Message[..causeAt];
-            cause = ShownValue()
-                .Replace(
-                    cause,
-                    it =>
-                        expression.Contains(it.Groups["value"].Value, StringComparison.Ordinal) ? it.Value
-                        : it.Value[0] == '"' ? "\"[redacted]\""
-                        : "[redacted]"
-                );
-        }
-
+        var (expression, cause) = (failure.Message[..causeAt], failure.Message[causeAt..]);
         var place = failure.Place is var (line, column, text)
             ? string.Create(
                 CultureInfo.InvariantCulture,
                 $"\n    {source}:{line}:{column}: {text[..Math.Min(text.Length, LineLengthMax)].Trim()}"
             )
             : "";
-        return $"{source}: {stage}: {failure.Message[..causeAt]}{cause}{place}";
+        return $"{source}: {stage}: {expression}{Redact(cause, SecretRanges(cause, expression, texts))}{place}";
+    }
+
+    /// <summary>Where the cause shows a secret as it is, which can be anywhere, or a value that a function may have made of one.</summary>
+    private static IEnumerable<Range> SecretRanges(string cause, string expression, List<string> secrets)
+    {
+        foreach (var secret in secrets.SelectMany(static it => (string[])[it, GoQuote.Quote(it)[1..^1]]))
+        {
+            for (var end = 0; cause.IndexOf(secret, end, StringComparison.Ordinal) is >= 0 and var at; )
+            {
+                end = at + secret.Length;
+                yield return at..end;
+            }
+        }
+
+        foreach (var value in ShownValue().Matches(cause).Select(static it => it.Groups["value"]))
+        {
+            // What the expression itself says is no secret.
+            if (secrets.Count > 0 && !expression.Contains(value.Value, StringComparison.Ordinal))
+            {
+                yield return value.Index..(value.Index + value.Length);
+            }
+        }
+    }
+
+    private static string Redact(string text, IEnumerable<Range> ranges)
+    {
+        var isHidden = new bool[text.Length];
+        foreach (var range in ranges)
+        {
+            isHidden.AsSpan(range).Fill(true);
+        }
+
+        var shown = new StringBuilder();
+        for (var at = 0; at < text.Length; at++)
+        {
+            shown.Append(
+                !isHidden[at] ? text.AsSpan(at, 1)
+                : at > 0 && isHidden[at - 1] ? ""
+                : "[redacted]"
+            );
+        }
+
+        return shown.ToString();
     }
 
     private static IEnumerable<string> TextsOf(object? value) =>

@@ -1,0 +1,21 @@
+using Praetor.Renderer.Passes;
+using Praetor.Templates;
+using Xunit;
+
+namespace Praetor.Renderer.Tests;
+
+public sealed class ErrorTextTests
+{
+    /// <summary>Bug: secrets were replaced first, which could remove the quotes or the words by which derived values were then found.</summary>
+    [Theory]
+    [InlineData("cannot parse hunter2 as \"int\"", "hunter2", "cannot parse [redacted] as \"int\"")]
+    [InlineData("parsing \"HUNTER2\": no", "hunter2", "parsing \"[redacted]\": no")]
+    [InlineData("parsing \"HUNTER2\": no", "\"", "parsing [redacted]: no")]
+    [InlineData("can't iterate over HUNTER2", "v", "can't iterate o[redacted]er [redacted]")]
+    [InlineData("parsing \"public\": no", "", "parsing \"public\": no")]
+    public void Cause_shows_neither_a_secret_nor_a_value_made_of_one(string cause, string secret, string shown) =>
+        Assert.Equal(
+            $"in: execute: at <f \"int\">: {shown}",
+            ErrorText.Of("in", "execute", new TemplateException($"at <f \"int\">: {cause}"), [secret])
+        );
+}
