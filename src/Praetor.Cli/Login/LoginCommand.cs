@@ -118,7 +118,7 @@ internal sealed class LoginCommand : AgentAskingCommand
                 var token = await login(client);
                 try
                 {
-                    TokenSink.Write(_sinkFile.Value, token.SecretID);
+                    TokenSink.Write(_sinkFile.Value, token.SecretID, context.SyncFile);
                     return ExitCodes.Success;
                 }
                 catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)

@@ -1,4 +1,5 @@
 using System.Text;
+using Microsoft.Win32.SafeHandles;
 
 namespace Praetor.Cli.Login;
 
@@ -6,9 +7,10 @@ namespace Praetor.Cli.Login;
 internal static class TokenSink
 {
     /// <summary>Creates missing folders too.</summary>
+    /// <param name="sync">See <see cref="Running.CommandContext.SyncFile"/>.</param>
     /// <exception cref="IOException">The file cannot be written.</exception>
     /// <exception cref="UnauthorizedAccessException">The folder does not permit it.</exception>
-    public static void Write(string path, string secret)
+    public static void Write(string path, string secret, Action<SafeFileHandle> sync)
     {
         RefuseSpecialFile(new FileInfo(path));
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
@@ -24,7 +26,8 @@ internal static class TokenSink
             using (var file = temporary.Open(options))
             {
                 file.Write(Encoding.UTF8.GetBytes(secret));
-                file.Flush(flushToDisk: true);
+                file.Flush();
+                sync(file.SafeFileHandle);
             }
 
             File.Move(temporary.FullName, path, overwrite: true);

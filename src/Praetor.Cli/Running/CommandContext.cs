@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Microsoft.Win32.SafeHandles;
 using Praetor.Cli.Output;
 using Praetor.Foundation.Aws;
 using Praetor.Foundation.Backups;
@@ -32,6 +33,9 @@ public sealed class CommandContext
 
     /// <summary>Asks a process and those that it has started to end, waits for all of them, and kills those that are left after the time.</summary>
     public required Func<Process, TimeSpan, Task> EndProcess { get; init; }
+
+    /// <summary>Makes a file durable, or fails with an <see cref="IOException"/>, which <see cref="FileStream.Flush(bool)"/> does not.</summary>
+    public required Action<SafeFileHandle> SyncFile { get; init; }
 
     /// <summary>Finds AWS credentials and signs a login with them; fails with an <see cref="IOException"/>.</summary>
     public required Func<AwsLoginOptions, CancellationToken, Task<string>> CreateAwsBearerToken { get; init; }

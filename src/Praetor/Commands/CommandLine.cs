@@ -2,6 +2,7 @@ using Praetor.Cli.Running;
 using Praetor.Platform.Login;
 using Praetor.Platform.ObjectStores;
 using Praetor.Platform.Processes;
+using Praetor.Platform.Storage;
 
 namespace Praetor.Commands;
 
@@ -37,6 +38,7 @@ internal static class CommandLine
             OnEndSignal = static ended => new EndSignals(ended),
             CreateAwsBearerToken = AwsBearerToken.CreateAsync,
             BackupStoreOf = BackupStores.Of,
+            SyncFile = DurableWrites.SyncFile,
             RequestProcessEnd = ProcessTree.RequestEnd,
             EndProcess = ProcessTree.EndAsync,
         };

@@ -24,6 +24,7 @@ public sealed class KvRawOutputTests
             Program = "/usr/bin/praetor",
             Clock = TimeProvider.System,
             OnEndSignal = static _ => Stream.Null,
+            SyncFile = static _ => { },
             BackupStoreOf = static _ => throw new IOException("no store"),
             CreateAwsBearerToken = static (_, _) => throw new IOException("no credentials"),
             RequestProcessEnd = static _ => { },

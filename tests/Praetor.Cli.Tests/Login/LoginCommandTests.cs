@@ -21,10 +21,15 @@ public sealed class LoginCommandTests
     }
 
     [Theory]
-    [InlineData("mkdir", true)]
-    [InlineData("mkfifo", true)]
-    [InlineData("touch", false)]
-    public async Task A_token_is_destroyed_if_its_sink_is_no_regular_file(string createSink, bool isDestroyed)
+    [InlineData("mkdir", false, true)]
+    [InlineData("mkfifo", false, true)]
+    [InlineData("touch", false, false)]
+    [InlineData("touch", true, true)]
+    public async Task A_token_is_destroyed_if_its_sink_is_no_regular_file_or_not_durable(
+        string createSink,
+        bool syncFails,
+        bool isDestroyed
+    )
     {
         var folder = Directory.CreateTempSubdirectory();
         await File.WriteAllTextAsync($"{folder}/jwt", "jwt", TestContext.Current.CancellationToken);
@@ -36,7 +41,8 @@ public sealed class LoginCommandTests
             [
                 new("POST /v1/acl/login", HttpStatusCode.OK, """{"SecretID":"new"}"""),
                 new("POST /v1/acl/logout", HttpStatusCode.OK, "true"),
-            ]
+            ],
+            syncFails: syncFails
         );
         folder.Delete(recursive: true);
 

@@ -19,7 +19,8 @@ internal sealed partial record CliRun(int Exit, string Output, string Error, Fak
         string input = "",
         HttpMessageHandler? network = null,
         TimeProvider? clock = null,
-        bool isErrorTerminal = false
+        bool isErrorTerminal = false,
+        bool syncFails = false
     )
     {
         using var output = new MemoryStream();
@@ -35,6 +36,13 @@ internal sealed partial record CliRun(int Exit, string Output, string Error, Fak
             Program = "/usr/bin/praetor",
             Clock = clock ?? TimeProvider.System,
             OnEndSignal = static _ => Stream.Null,
+            SyncFile = _ =>
+            {
+                if (syncFails)
+                {
+                    throw new IOException("fdatasync: Input/output error");
+                }
+            },
             BackupStoreOf = static _ => throw new IOException("no store"),
             CreateAwsBearerToken = static (_, _) => throw new IOException("no credentials"),
             RequestProcessEnd = static _ => { },
