@@ -92,6 +92,10 @@ internal sealed record Setting(string Key, SettingKind Kind, string Default, str
     public static UnixFileMode ModeOf(string text) =>
         (UnixFileMode)(Checked("ParseUint", text, GoNumber.ParseUnsigned(text, 8, out var bits), bits) & 0xfff);
 
+    /// <summary>The usual flag of a key: its words with dashes, without <c>enabled</c> and <c>command</c>.</summary>
+    public static string FlagOf(string key) =>
+        string.Join('-', key.Split('.', '_').Where(static word => word is not ("enabled" or "command")));
+
     private static T Checked<T>(string function, string text, GoNumberFault fault, T value) =>
         fault == GoNumberFault.None ? value : throw new FormatException(GoNumber.Describe(function, text, fault));
 }
