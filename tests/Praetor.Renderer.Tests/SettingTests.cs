@@ -12,7 +12,7 @@ public sealed class SettingTests
         Generated from src/Praetor.Renderer/Settings/SettingTable.cs; do not edit. To regenerate it:
         `PRAETOR_WRITE_DOCS=1 dotnet run --project tests/Praetor.Renderer.Tests`.
 
-        Files are HCL 1 or JSON; a dot in a key stands for a block. Later sources win: environment variables, `-config` from left to right, the text in
+        Files are HCL 1 or JSON; a dot in a key separates a block from its settings. Later sources win: environment variables, `-config` from left to right, the text in
         `CT_LOCAL_CONFIG`, flags. Templates and lists add up. The other variables of Consul's client apply too, and `VAULT_SKIP_VERIFY` and `NOMAD_SKIP_VERIFY`.
         A command of several words runs in a shell; one word and a list run directly.
 

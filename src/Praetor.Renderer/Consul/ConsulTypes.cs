@@ -174,7 +174,7 @@ internal static class ConsulTypes
     public static GoType Partitions { get; } =
         GoType.ListOf(Struct("*dependency.Partition", [.. Strings("Name Description")]));
 
-    /// <summary><c>maintenance</c> if one of the checks stands for that, otherwise their worst status; <c>passing</c> without checks.</summary>
+    /// <summary><c>maintenance</c> if one of the checks is a maintenance check, otherwise their worst status; <c>passing</c> without checks.</summary>
     public static string StatusOf(GoList checks)
     {
         var status = "passing";

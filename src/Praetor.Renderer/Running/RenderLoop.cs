@@ -177,7 +177,7 @@ internal sealed class RenderLoop
         }
         catch (SocketException failure)
         {
-            _log.LogSystemdNotTold(failure.Message);
+            _log.LogSystemdNotNotified(failure.Message);
         }
     }
 

@@ -98,7 +98,7 @@ internal static partial class RendererEvents
     [LoggerMessage(
         EventId = 21017,
         Level = LogLevel.Warning,
-        Message = "(runner) systemd was not told that the templates are rendered: {Reason}"
+        Message = "(runner) systemd was not notified that the templates are rendered: {Reason}"
     )]
-    public static partial void LogSystemdNotTold(this ILogger logger, string reason);
+    public static partial void LogSystemdNotNotified(this ILogger logger, string reason);
 }

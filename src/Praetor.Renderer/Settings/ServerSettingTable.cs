@@ -52,7 +52,12 @@ internal static class ServerSettingTable
                 Flags = "vault-addr",
                 Variables = "VAULT_ADDR",
             },
-            new("vault.enabled", SettingKind.Boolean, "", "Whether the token is looked after. An address turns it on."),
+            new(
+                "vault.enabled",
+                SettingKind.Boolean,
+                "",
+                "Whether the token is renewed, if renew_token allows it. An address turns it on."
+            ),
             new("vault.namespace", Text, "", "The namespace of all requests.") { Variables = "VAULT_NAMESPACE" },
             new("vault.token", Text, "", "The token; by default the content of ~/.vault-token.")
             {
@@ -78,7 +83,12 @@ internal static class ServerSettingTable
                 Flags = "vault-unwrap-token",
                 Variables = "VAULT_UNWRAP_TOKEN",
             },
-            new("vault.default_lease_duration", Duration, "5m", "Stands for the lease of a secret that has none.")
+            new(
+                "vault.default_lease_duration",
+                Duration,
+                "5m",
+                "The lease duration that is assumed for a secret without a lease."
+            )
             {
                 Flags = "vault-default-lease-duration",
             },

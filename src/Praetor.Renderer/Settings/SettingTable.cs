@@ -28,7 +28,7 @@ internal static class SettingTable
         new("right_delimiter", Text, "", "Ends an action, instead of the default."),
         new("error_on_missing_key", SettingKind.Boolean, "", "Makes a missing key of a map an error."),
         new("error_fatal", SettingKind.Boolean, "true", "Replaces template_error_fatal."),
-        new("function_denylist", List, "", "Functions that fail when they are called; * stands for any text.")
+        new("function_denylist", List, "", "Functions that fail when they are called; * matches any text.")
         {
             OldName = "function_blacklist",
         },
@@ -169,7 +169,12 @@ internal static class SettingTable
                     ? "The time within which the program must end; 0 for no limit."
                     : "Replaces command_timeout."
             ),
-            new("exec.splay", Duration, "", "The longest random pause before the program is told of a change.")
+            new(
+                "exec.splay",
+                Duration,
+                "",
+                "The longest random pause before the program is signalled or restarted after a change."
+            )
             {
                 HasNoEffect = !isSupervised,
             },
@@ -177,7 +182,7 @@ internal static class SettingTable
                 "exec.reload_signal",
                 Signal,
                 "",
-                "Tells the program of a change. Without this setting it is restarted; with an empty one nothing happens."
+                "The signal that the program gets after a change. Without this setting the program is restarted; with an empty one nothing happens."
             )
             {
                 HasNoEffect = !isSupervised,

@@ -5,7 +5,7 @@ using Praetor.Renderer.Queries;
 namespace Praetor.Renderer.Vault;
 
 /// <summary>Decides when a secret is renewed or read again. Pure: <c>chance</c> is a random number from 0 to 1.</summary>
-/// <param name="DefaultLease">Stands for the lease of a secret that has none.</param>
+/// <param name="DefaultLease">The lease duration that is assumed for a secret without a lease.</param>
 /// <param name="Threshold">The share of a lease after which a secret that cannot be renewed is read again.</param>
 internal sealed record LeaseTimes(TimeSpan DefaultLease, double Threshold)
 {
