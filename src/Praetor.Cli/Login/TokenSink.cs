@@ -1,5 +1,6 @@
 using System.Text;
 using Microsoft.Win32.SafeHandles;
+using Praetor.Foundation.Storage;
 
 namespace Praetor.Cli.Login;
 
@@ -14,16 +15,11 @@ internal static class TokenSink
     {
         RefuseSpecialFile(new FileInfo(path));
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows())
-        {
-            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        }
-
         var temporary = new FileInfo($"{path}.{Path.GetRandomFileName()}");
         temporary.Directory?.Create();
         try
         {
-            using (var file = temporary.Open(options))
+            using (var file = temporary.Open(options.WithMode(FileModes.Private)))
             {
                 file.Write(Encoding.UTF8.GetBytes(secret));
                 file.Flush();
