@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.Kv;
@@ -298,16 +299,16 @@ public sealed class SnapshotTests
     private static string Nested(ReadOnlySpan<byte> raw)
     {
         var reader = new MsgPackReader(raw);
-        var text = "";
+        var text = new StringBuilder();
         try
         {
             while (!reader.IsAtEnd)
             {
                 var isMap = reader.NextKind == MsgPackKind.Map;
-                text += Text(ref reader);
+                text.Append(Text(ref reader));
                 if (isMap && reader.IsAtEnd)
                 {
-                    return text;
+                    return text.ToString();
                 }
             }
         }
