@@ -1,10 +1,12 @@
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.State;
+using Praetor.State.Tables;
 
 namespace Praetor.Server.Subscriptions;
 
 /// <summary>An upper estimate, in bytes, of the memory that feeds hold for one log entry beside what the state holds.</summary>
+/// <remarks>It runs in the loop that applies the log. Instances share their node and its list of checks, so each of these is looked at once.</remarks>
 internal static class FeedWeight
 {
     // An entry with its task and its lists, and a change.
@@ -16,25 +18,26 @@ internal static class FeedWeight
     /// <param name="writes">Those of the log entry that some feed follows.</param>
     public static long Of(IReadOnlyList<RecordWrite<CheckServiceNode>> writes)
     {
-        // Instances share their node and its checks. A record counts once, and only if the state does not have it any more.
-        var seen = new HashSet<object>(ReferenceEqualityComparer.Instance);
-        var weight = 0L;
-        foreach (var (before, after) in writes)
-        {
-            seen.UnionWith(RecordsOf(after));
+        var before = SetOf(writes.SelectMany(static write => PartsOf(write.Before)));
+        var after = SetOf(writes.SelectMany(static write => PartsOf(write.After)));
+        var old = before.Where(part => !after.Contains(part)).SelectMany(RecordsOf).ToList();
+        var present = SetOf(after.Where(part => !before.Contains(part)).SelectMany(RecordsOf));
 
-            // Each change has a list of its instance's checks of its own, however small the write was.
-            weight += ChangeBytes + (sizeof(long) * (long)((after ?? before)?.Checks?.Count ?? 0));
-        }
-
-        var replaced = writes.SelectMany(static write => RecordsOf(write.Before)).Where(seen.Add);
-        return weight + (BytesPerEncodedByte * replaced.Sum(LengthOf));
+        // A new list of checks mostly has the records of the old one: then only its references count.
+        var replaced = old.Where(present.Add).Sum(LengthOf);
+        return ((long)ChangeBytes * writes.Count) + (sizeof(long) * (long)old.Count) + (BytesPerEncodedByte * replaced);
     }
 
-    private static IEnumerable<object> RecordsOf(CheckServiceNode? instance) =>
-        new object?[] { instance?.Node, instance?.Service }
-            .Concat(instance?.Checks ?? [])
-            .OfType<object>();
+    private static HashSet<object> SetOf(IEnumerable<object> items) => new(items, ReferenceEqualityComparer.Instance);
+
+    private static IEnumerable<object> PartsOf(CheckServiceNode? instance) =>
+        (
+            instance?.Checks is JoinedChecks joined
+                ? [instance.Node, instance.Service, joined.OfNode, joined.Own]
+                : new object?[] { instance?.Node, instance?.Service, instance?.Checks }
+        ).OfType<object>();
+
+    private static IEnumerable<object> RecordsOf(object part) => part as IEnumerable<object> ?? [part];
 
     private static long LengthOf(object record) =>
         record switch

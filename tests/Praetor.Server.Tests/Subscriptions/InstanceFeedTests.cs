@@ -1,5 +1,7 @@
 using Praetor.Model.Catalog;
 using Praetor.Server.Subscriptions;
+using Praetor.State;
+using Praetor.State.Tables;
 using Xunit;
 
 namespace Praetor.Server.Tests.Subscriptions;
@@ -15,11 +17,12 @@ public sealed class InstanceFeedTests
     public async Task Feed_drops_a_stalled_subscriber_by_the_checks_that_it_missed_and_keeps_a_current_one()
     {
         var (stalled, current) = (Enter("web"), Enter("web"));
-        var instance = new CheckServiceNode { Service = Web, Checks = new HealthCheck[48_000] };
+        var before = new CheckServiceNode { Service = Web, Checks = [.. Enumerable.Repeat(new HealthCheck(), 48_000)] };
+        var after = before with { Checks = [.. before.Checks] };
 
-        await ChangeAsync(current, instance, instance, count: 340);
+        await ChangeAsync(current, before, after, count: 340);
         Assert.NotNull(stalled.Position);
-        await ChangeAsync(current, instance, instance, count: 40);
+        await ChangeAsync(current, before, after, count: 40);
         Assert.Null(stalled.Position);
     }
 
@@ -36,6 +39,22 @@ public sealed class InstanceFeedTests
         await ChangeAsync(current, large, large with { Service = Web }, count: 10);
         Assert.Null(stalled.Position);
         Assert.NotNull(idle.Position);
+    }
+
+    /// <summary>Bug: the checks of a node were visited for each of its instances, which stopped the application of the log for a minute.</summary>
+    [Fact]
+    public void Checks_that_instances_share_count_once()
+    {
+        HealthCheck[] before = [.. Enumerable.Range(0, 1000).Select(static _ => new HealthCheck())];
+        HealthCheck[] after = [.. before];
+
+        var weight = FeedWeight.Of([
+            .. before.Select(_ => new RecordWrite<CheckServiceNode>(With(before), With(after))),
+        ]);
+
+        Assert.Equal(1000 * (512 + 8), weight);
+
+        static CheckServiceNode With(HealthCheck[] ofNode) => new() { Checks = new JoinedChecks(ofNode, []) };
     }
 
     [Fact]
