@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Praetor.Foundation.Wire;
 using Praetor.Grpc.Messages;
 using Praetor.Grpc.Serving;
 using Praetor.Links;
@@ -11,6 +12,10 @@ internal sealed class SubscriptionService(ISubscriptions source)
     : Protos.StateChangeSubscription.StateChangeSubscriptionBase,
         IGrpcService
 {
+    // What an agent reads of one message. After this status it subscribes again, and a snapshot has a message for each instance.
+    private const long BatchLengthMax = 64 * 1024 * 1024;
+
+    private static readonly Status TooLong = new(StatusCode.ResourceExhausted, "the changes of one write are too long");
     private static readonly WriteOptions Buffered = new(WriteFlags.BufferHint);
 
     public void AddTo(GrpcMethods methods)
@@ -50,11 +55,24 @@ internal sealed class SubscriptionService(ISubscriptions source)
                 return;
             }
 
+            if (events.Current is InstancesChanged { Changes.Count: > 1 } batch && IsTooLong(batch))
+            {
+                context.Status = TooLong;
+                return;
+            }
+
             await responseStream.WriteAsync(events.Current.ToMessage(), aborted);
             if (body.UnflushedBytes >= ReplyWriter.SliceLength)
             {
                 await body.FlushAsync(aborted);
             }
         }
+    }
+
+    /// <summary>Measured before the message is made: each instance repeats the checks of its node, so a short write can change gigabytes.</summary>
+    private static bool IsTooLong(InstancesChanged batch)
+    {
+        var length = 0L;
+        return batch.Changes.Any(change => (length += WireRecords.LengthOf(change.Instance)) > BatchLengthMax);
     }
 }

@@ -74,6 +74,15 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
         Assert.Equal(new SubscriptionEnd(CallStatus.MustReset), events[2]);
     }
 
+    /// <summary>Bug: the message was made before the budget refused it, so a transaction of 11 KB cost a gigabyte.</summary>
+    [Fact]
+    public async Task Batch_that_no_agent_would_read_is_not_encoded()
+    {
+        var end = Assert.IsType<SubscriptionEnd>(await Subscribe("huge").LastAsync(_stop.Token));
+
+        Assert.Equal(new CallStatus(CallCode.ResourceExhausted, "the changes of one write are too long"), end.Status);
+    }
+
     [Fact]
     public async Task Subscription_that_the_client_leaves_ends_at_the_server()
     {
@@ -196,6 +205,12 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
             Service = new NodeService { Service = request.Key },
         };
         yield return new InstancesChanged(7, [new InstanceChange(instance, IsGone: false)]);
+        if (request.Key == "huge")
+        {
+            var large = instance with { Checks = [new HealthCheck { Output = new string('x', 1 << 20) }] };
+            yield return new InstancesChanged(8, [.. Enumerable.Repeat(new InstanceChange(large, IsGone: false), 100)]);
+        }
+
         if (request.Key == "endless")
         {
             try
