@@ -21,7 +21,7 @@ internal delegate TReply StateQuery<TReply>(StateView view, WatchSet? watch, Aut
 /// </summary>
 /// <remarks>
 /// 1. Consistency: the mode decides whether this server may answer, and what it must confirm first.
-/// 2. The query runs on one version of the state and notes what it reads.
+/// 2. The query runs on one version of the state and notes what it reads; in its turn, if its caller reads much (<see cref="ReadTurns"/>).
 /// 3. If the index has not passed the client's: wait until one of the watched keys changes, the store is replaced, the wait time
 ///    is over, this server stops or the client disconnects. After a change, continue with 1.
 /// 4. A query that waited while a snapshot was restored is answered whatever its index is: that of the restored state may be far lower,
@@ -40,6 +40,7 @@ internal sealed partial class BlockingQuery(
 {
     // Guards random: Random is not thread-safe.
     private readonly Lock _randomLock = new();
+    private readonly ReadTurns _turns = new(Environment.ProcessorCount, time);
 
     /// <summary>Runs the query, and waits first if the options ask for a newer index.</summary>
     /// <param name="options">The consistency, the client's index and its wait time.</param>
@@ -56,8 +57,8 @@ internal sealed partial class BlockingQuery(
     {
         metrics.Asked();
         return options.MinQueryIndex > 0 ? WaitAndServeAsync(options, caller, query, cancellationToken)
-            : caller.IsStateConfirmed ? ValueTask.FromResult(Serve(options, caller.Rights, query, null))
-            : ServeAsync(options, caller.Rights, query, null, cancellationToken);
+            : caller.IsStateConfirmed ? ServeInTurnAsync(options, caller, query, null, cancellationToken)
+            : ServeAsync(options, caller, query, null, cancellationToken);
     }
 
     private async ValueTask<RpcResult<TReply>> WaitAndServeAsync<TReply>(
@@ -79,7 +80,7 @@ internal sealed partial class BlockingQuery(
             while (true)
             {
                 using var watch = new WatchSet();
-                var result = await ServeAsync(options, caller.Rights, query, watch, cancellationToken);
+                var result = await ServeAsync(options, caller, query, watch, cancellationToken);
                 if (!result.TryGet(out var reply, out _))
                 {
                     return End(QueryEnd.Failed, result);
@@ -95,7 +96,7 @@ internal sealed partial class BlockingQuery(
                 {
                     cancellationToken.ThrowIfCancellationRequested();
                     // Read again, and not kept while waiting: ten thousand waiting queries would hold ten thousand replies.
-                    var last = await ServeAsync(options, caller.Rights, query, null, cancellationToken);
+                    var last = await ServeAsync(options, caller, query, null, cancellationToken);
                     return End(stopping.IsCancellationRequested ? QueryEnd.ServerStopping : QueryEnd.TimedOut, last);
                 }
 
@@ -132,26 +133,19 @@ internal sealed partial class BlockingQuery(
 
     private ValueTask<RpcResult<TReply>> ServeAsync<TReply>(
         QueryOptions options,
-        Authorizer rights,
+        Caller caller,
         StateQuery<TReply> query,
         WatchSet? watch,
         CancellationToken cancellationToken
     )
-        where TReply : QueryMeta
-    {
-        if (options.RequireConsistent)
-        {
-            return ServeConsistentAsync(options, rights, query, watch, cancellationToken);
-        }
-
-        return ValueTask.FromResult(
-            options.AllowStale || raft.ServesNewest ? Serve(options, rights, query, watch) : RpcError.NoLeader
-        );
-    }
+        where TReply : QueryMeta =>
+        options.RequireConsistent
+            ? ServeConsistentAsync(options, caller, query, watch, cancellationToken)
+            : ServeInTurnAsync(options, caller, query, watch, cancellationToken);
 
     private async ValueTask<RpcResult<TReply>> ServeConsistentAsync<TReply>(
         QueryOptions options,
-        Authorizer rights,
+        Caller caller,
         StateQuery<TReply> query,
         WatchSet? watch,
         CancellationToken cancellationToken
@@ -164,8 +158,25 @@ internal sealed partial class BlockingQuery(
             confirmed = await raft.ReadIndexAsync(cancellationToken);
         }
 
-        return confirmed.IsConfirmed ? Serve(options, rights, query, watch) : RpcError.NoLeader;
+        return confirmed.IsConfirmed
+            ? await ServeInTurnAsync(options, caller, query, watch, cancellationToken)
+            : RpcError.NoLeader;
     }
+
+    private ValueTask<RpcResult<TReply>> ServeInTurnAsync<TReply>(
+        QueryOptions options,
+        Caller caller,
+        StateQuery<TReply> query,
+        WatchSet? watch,
+        CancellationToken cancellationToken
+    )
+        where TReply : QueryMeta =>
+        _turns.RunAsync(
+            caller,
+            (queries: this, options, caller.Rights, query, watch),
+            static it => it.queries.Serve(it.options, it.Rights, it.query, it.watch),
+            cancellationToken
+        );
 
     private RpcResult<TReply> Serve<TReply>(
         QueryOptions options,
@@ -175,6 +186,11 @@ internal sealed partial class BlockingQuery(
     )
         where TReply : QueryMeta
     {
+        if (!(options.RequireConsistent || options.AllowStale || raft.ServesNewest))
+        {
+            return RpcError.NoLeader;
+        }
+
         var reply = query(store.View(), watch, rights);
         return (TReply)(
             reply with
