@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """`BINARY template` with the programs that it serves: Debian's nginx by the guide, a real Vault over time, and the machine. Needs root.
 
-    programs.py BINARY [NAME ...]     nginx, lease, certificate, logins, machine, tls, staleness; by default all
+    programs.py BINARY [NAME ...]     nginx, lease, certificate, logins, machine, tls, staleness, and of public reports authority, embedded, key_apart,
+                                      key_only_apart, late_name, haproxy; by default all
 """
 import base64, contextlib, http.server, importlib.machinery, json, os, re, shutil, signal, socket, ssl, subprocess, sys, tempfile, threading, time, types, urllib.request
 
@@ -236,9 +237,80 @@ def staleness(bench, folder, stack):
             raise Wrong(f"with -max-stale={limit} the file is {folder.read('out.txt')}")
 
 
+def rendered_twice(bench, folder, stack, template):
+    """The file after a start, and after a restart."""
+    bench.load("vault")
+    texts = []
+    for _ in range(2):
+        if render(bench, folder, stack, template, "-once").wait(cases.TIMEOUT) != 0:
+            raise Wrong("-once failed")
+        texts.append(folder.read("out.txt"))
+    return texts
+
+
+def authority(bench, folder, stack):
+    """https://github.com/hashicorp/consul-template/issues/1607: a file with only the authority's certificate outlasts a restart."""
+    first, second = rendered_twice(bench, folder, stack, '{{ with pkiCert "pki/issue/web" "common_name=a.example.test" }}{{ .CA }}{{ end }}')
+    if "CERTIFICATE" not in first or second != first:
+        raise Wrong(f"after a restart the file is {second!r}")
+
+
+def embedded(bench, folder, stack):
+    """https://github.com/hashicorp/consul-template/pull/1591 , https://github.com/hashicorp/consul-template/issues/1597: a certificate
+    inside other text is found after a restart."""
+    first, second = rendered_twice(bench, folder, stack, '{{ with pkiCert "pki/issue/web" "common_name=a.example.test" }}CERT="{{ .Cert }}"\nKEY="{{ .Key }}"{{ end }}')
+    if second != first:
+        raise Wrong("a restart issued another certificate")
+
+
+def key_apart(bench, folder, stack):
+    """https://github.com/hashicorp/consul-template/issues/1612: the key that `writeToFile` has put apart outlasts a restart."""
+    first, second = rendered_twice(bench, folder, stack, '{{ with pkiCert "pki/issue/web" "common_name=a.example.test" }}{{ .Cert }}{{ .Key }}{{ .CA }}'
+                                                         '{{ .Key | writeToFile "key" "" "" "0400" }}{{ end }}')
+    if second != first:
+        raise Wrong("a restart changed the file")
+    ssl.create_default_context().load_cert_chain(folder / "out.txt", folder / "key")
+
+
+def key_only_apart(bench, folder, stack):
+    """https://github.com/hashicorp/consul-template/issues/1612 , https://github.com/hashicorp/vault/issues/16585: the destination has no key."""
+    rendered_twice(bench, folder, stack, '{{ with pkiCert "pki/issue/web" "common_name=a.example.test" }}{{ .Cert }}{{ .Key | writeToFile "key" "" "" "0400" }}{{ end }}')
+    if not folder.read("key"):
+        raise Wrong("a restart emptied the file of the key")
+    ssl.create_default_context().load_cert_chain(folder / "out.txt", folder / "key")
+
+
+def late_name(bench, folder, stack):
+    """https://github.com/hashicorp/consul-template/issues/1687: the name in a certificate comes from a query, which has no answer in the first pass."""
+    bench.load("vault")
+    folder.write("name", "a")
+    template = '{{ with pkiCert "pki/issue/web" (printf "common_name=%sb.example.test" (file "name")) }}{{ .Cert }}{{ end }}'
+    render(bench, folder, stack, template, "-once").wait(cases.TIMEOUT)
+    subject = subprocess.check_output(["openssl", "x509", "-noout", "-subject", "-in", folder / "out.txt"], text=True)
+    if "ab.example.test" not in subject:
+        raise Wrong(f"the certificate has the {subject}")
+
+
+def haproxy(bench, folder, stack):
+    """https://github.com/hashicorp/consul-template/issues/442: Debian's haproxy is reloaded with -sf, and the old processes end."""
+    stack.callback(end, bench.agent("live", folder))
+    folder.write("in.tpl", 'defaults\n mode http\n timeout client 5s\n timeout connect 5s\n timeout server 5s\n'
+                           'frontend f\n bind 127.0.0.1:8088\n http-request return status 200 content-type text/plain string {{ key "k" }}\n')
+    command = "/usr/sbin/haproxy -f out.txt -D -q -p pid -sf $(cat pid 2>/dev/null) && cat pid >> pids"
+    stack.callback(end, folder.start(bench.program + ["-consul-addr", cases.ADDRESSES["live"], "-template", f"in.tpl:out.txt:{command}"], "a"))
+    pids = lambda: (folder.read("pids") or "").split()
+    runs = lambda pid: subprocess.run(["grep", "-qs", "^State:.[^Z]", f"/proc/{pid}/status"]).returncode == 0
+    stack.callback(lambda: [os.kill(int(pid), signal.SIGKILL) for pid in pids() if runs(pid)])
+    for count in 1, 2, 3:
+        cases.send("live", {"http": "PUT /v1/kv/k", "body": f"v{count}"})
+        expect("one process, the newest", lambda: len(pids()) == count and list(filter(runs, pids())) == pids()[-1:])
+        if urllib.request.build_opener(urllib.request.ProxyHandler({})).open("http://127.0.0.1:8088").read().decode() != f"v{count}":
+            raise Wrong("haproxy has the old file")
+
+
 def main():
     cases.enter_namespaces()
-    tests = {test.__name__: test for test in (nginx, lease, certificate, logins, machine, tls, staleness)}
+    tests = {test.__name__: test for test in (nginx, lease, certificate, logins, machine, tls, staleness, authority, embedded, key_apart, key_only_apart, late_name, haproxy)}
     names, failed = sys.argv[2:] or list(tests), 0
     with tempfile.TemporaryDirectory(prefix="templates-") as root:
         bench = cases.Bench(os.path.abspath(sys.argv[1]), None, {"vault": shutil.which("vault")}, root)
