@@ -66,12 +66,11 @@ public sealed class FileDisk : IDisk
         }
     }
 
-    // FileShare.None is an exclusive flock(2), or a sharing mode on Windows, which the kernel drops with the process.
     private FileStream OpenLocked(string full)
     {
         try
         {
-            return PrivateFile.Open(full, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+            return LockedFile.Open(full);
         }
         catch (IOException failure) when (DiskFailure.IsHeldByAnother(failure))
         {
