@@ -22,6 +22,10 @@ internal sealed class TemplateQueries(QueryTable table)
     /// <summary>The names of the queries without whose answers the last execution's output is incomplete.</summary>
     public IReadOnlyCollection<string> Awaited => _awaited;
 
+    /// <summary>Those of them that have an answer which is not enough, such as an empty one for <c>safeLs</c>.</summary>
+    public IEnumerable<Query> AwaitedAgain =>
+        _used.Where(it => it.HasAnswer && _awaited.Contains(it.Query.Name)).Select(static it => it.Query);
+
     public void BeginExecution()
     {
         _used = [];

@@ -13,34 +13,47 @@ namespace Praetor.Renderer.Queries;
 /// <summary>Runs a <see cref="QueryFollower"/> for each query that lives, and sends new values to the render loop, which alone calls it.</summary>
 internal sealed class QueryTasks(Servers servers, Background background, ChannelWriter<RenderEvent> inbox, ILogger log)
 {
-    private readonly Dictionary<Query, CancellationTokenSource> _running = [];
+    // An agent takes 200 connections from one address by default. This leaves most of them to the commands and to other programs.
+    private const int FirstRequestsMax = 64;
+
+    private readonly Dictionary<Query, (CancellationTokenSource Stopping, Progress Progress)> _running = [];
+    private readonly AsyncSlots _firstRequests = new(FirstRequestsMax);
 
     /// <summary>Whether answers come with their bodies, which deduplication passes on.</summary>
     public bool KeepsBodies { get; init; }
 
+    /// <summary>
+    /// For <c>-once</c>: blocking queries take turns for their first requests, and wait for <see cref="Resume"/> after their first answers.
+    /// So their number is not limited by the connections that the agent takes.
+    /// </summary>
+    public bool AsksOnce { get; init; }
+
     public void Start(Query query)
     {
         log.LogQueryStarts(query);
-        var stopping = _running[query] = new CancellationTokenSource();
-        background.Run(query.Name, token => FollowAsync(query, token), stopping.Token);
+        var (stopping, progress) = _running[query] = (new CancellationTokenSource(), new Progress());
+        background.Run(query.Name, token => FollowAsync(query, progress, token), stopping.Token);
     }
+
+    /// <summary>Has a running query follow changes despite <see cref="AsksOnce"/>.</summary>
+    public void Resume(Query query) => _running[query].Progress.Resumed.TrySetResult();
 
     public void Stop(Query query)
     {
-        if (_running.Remove(query, out var stopping))
+        if (_running.Remove(query, out var task))
         {
             log.LogQueryStops(query);
-            stopping.Cancel();
-            stopping.Dispose();
+            task.Stopping.Cancel();
+            task.Stopping.Dispose();
         }
     }
 
     public void StopAll() => _running.Keys.ToList().ForEach(Stop);
 
-    private async Task FollowAsync(Query query, CancellationToken stopping)
+    private async Task FollowAsync(Query query, Progress progress, CancellationToken stopping)
     {
         var (backoff, retriesMax) = RetryOf(query.Server);
-        var (failures, progress) = (0, new Progress());
+        var failures = 0;
         async ValueTask<RpcResult<ulong>> AskAsync(ulong index, CancellationToken cancellationToken)
         {
             try
@@ -81,7 +94,11 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
     {
         await Task.Delay(progress.Pause, servers.Time, cancellationToken);
         progress.Pause = TimeSpan.Zero;
-        var reading = await query.ReadAsync(servers, index, cancellationToken);
+        var reading = await (
+            AsksOnce && query is BlockingQuery
+                ? ReadInTurnAsync(query, index, progress, cancellationToken)
+                : query.ReadAsync(servers, index, cancellationToken)
+        );
         if (
             reading.Body is { } body
             && SHA256.HashData(body) is var digest
@@ -104,6 +121,35 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
         return query.NeedsValue && !progress.HasAnswered && index > 0 && servers.Settings.Truth("err_on_failed_lookup")
             ? throw new RendererException("lookup error")
             : reading.Index;
+    }
+
+    private async Task<Reading> ReadInTurnAsync(
+        Query query,
+        ulong index,
+        Progress progress,
+        CancellationToken cancellationToken
+    )
+    {
+        if (progress.HasAnswered)
+        {
+            await progress.Resumed.Task.WaitAsync(cancellationToken);
+        }
+
+        if (index > 0)
+        {
+            // It blocks, and would keep the others from their turns.
+            return await query.ReadAsync(servers, index, cancellationToken);
+        }
+
+        await _firstRequests.AcquireAsync(cancellationToken);
+        try
+        {
+            return await query.ReadAsync(servers, index, cancellationToken);
+        }
+        finally
+        {
+            _firstRequests.Release();
+        }
     }
 
     private (Backoff Backoff, long RetriesMax) RetryOf(ServerKind server)
@@ -130,5 +176,8 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
         public TimeSpan Pause { get; set; }
 
         public bool HasAnswered { get; set; }
+
+        /// <summary>The only member that the render loop uses.</summary>
+        public TaskCompletionSource Resumed { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
     }
 }

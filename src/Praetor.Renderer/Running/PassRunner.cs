@@ -120,7 +120,11 @@ internal sealed class PassRunner(RenderSetup setup, WriteSchedule schedule, Quer
         var (started, stopped) = setup.Queries.Settle(setup.Templates.SelectMany(static it => it.Queries.Used));
         stopped.ForEach(tasks.Stop);
         started.ForEach(tasks.Start);
-        if (setup.Queries.Count > QueriesWithoutWarning && !_hasWarned)
+        if (tasks.AsksOnce)
+        {
+            setup.Templates.SelectMany(static it => it.Queries.AwaitedAgain).ToList().ForEach(tasks.Resume);
+        }
+        else if (setup.Queries.Count > QueriesWithoutWarning && !_hasWarned)
         {
             _hasWarned = true;
             log.LogManyQueries(setup.Queries.Count);

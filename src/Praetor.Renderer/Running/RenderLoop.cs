@@ -42,7 +42,11 @@ internal sealed class RenderLoop
             log,
             (_, unexpected) => _inbox.Writer.TryComplete(new RendererException(unexpected.Message))
         );
-        _tasks = new QueryTasks(servers, _background, _inbox.Writer, log) { KeepsBodies = Deduplicates };
+        _tasks = new QueryTasks(servers, _background, _inbox.Writer, log)
+        {
+            KeepsBodies = Deduplicates,
+            AsksOnce = setup.Flags.IsOnce,
+        };
         _schedule = new WriteSchedule([.. setup.Templates.Select(static it => it.Settings)]);
         _passes = new PassRunner(setup, _schedule, _tasks, log);
         _writer = new OutputWriter(setup.Flags, starter, setup.StandardOutput, log);
