@@ -40,6 +40,11 @@ internal sealed class RenderSetup
                 .ToList()
                 .ForEach(it => log.LogSettingIgnored(it.Key));
         }
+
+        if (Templates.Count == 0 && Child is null)
+        {
+            log.LogNoTemplate();
+        }
     }
 
     public RendererFlags Flags { get; }

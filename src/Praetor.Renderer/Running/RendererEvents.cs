@@ -101,4 +101,11 @@ internal static partial class RendererEvents
         Message = "(runner) systemd was not notified that the templates are rendered: {Reason}"
     )]
     public static partial void LogSystemdNotNotified(this ILogger logger, string reason);
+
+    [LoggerMessage(
+        EventId = 21018,
+        Level = LogLevel.Warning,
+        Message = "(cli) there is no template to render: give -template, or -config with a template block"
+    )]
+    public static partial void LogNoTemplate(this ILogger logger);
 }
