@@ -69,6 +69,24 @@ public sealed class LiveQueryTests
     }
 
     [Fact]
+    public void Query_that_needs_final_arguments_starts_after_earlier_answers_and_then_stays()
+    {
+        (List<Query> Started, List<Query> Stopped) PassAfter(string earlier)
+        {
+            _template.BeginExecution();
+            _template.Ask(Named(earlier));
+            _template.AskWithFinalArguments(Named("certificate"));
+            _template.EndExecution();
+            return _table.Settle(_template.Used);
+        }
+
+        _table.Accept(Assert.Single(PassAfter("a").Started), "name", body: null);
+
+        Assert.Equal("certificate", Assert.Single(PassAfter("a").Started).Name);
+        Assert.Equal("a", Assert.Single(PassAfter("b").Stopped).Name);
+    }
+
+    [Fact]
     public void Notice_comes_once_for_each_wait_of_five_seconds()
     {
         var notices = new WaitNotices();

@@ -56,7 +56,7 @@ internal sealed class RendererFunctions
         HealthFunctions.AddTo(functions, queries);
         CatalogFunctions.AddTo(functions, queries);
         MeshFunctions.AddTo(functions, queries);
-        VaultFunctions.AddTo(functions, queries, template.Destination);
+        VaultFunctions.AddTo(functions, queries, new CertificateFunction(queries, template.Destination));
         new NomadFunctions(queries, _nomadNamespace).AddTo(functions);
         functions.Add(
             "file",

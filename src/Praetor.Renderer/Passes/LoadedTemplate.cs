@@ -32,6 +32,10 @@ internal sealed class LoadedTemplate(TemplateSettings settings, QueryTable table
             Queries.EndExecution();
             return Queries.Awaited.Count == 0 ? text : null;
         }
+        catch (RepeatExecutionException)
+        {
+            return Execute(timeout, time, cancellationToken);
+        }
         catch (TemplateException failure)
         {
             var secrets = Queries.Used.Where(static it => it.Query.IsSecret).Select(static it => it.Value);

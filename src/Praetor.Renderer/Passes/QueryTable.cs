@@ -26,6 +26,8 @@ internal sealed class QueryTable
     /// <summary>Whether every query has had an answer.</summary>
     public bool IsAnswered => _byName.Values.All(static it => it.HasAnswer);
 
+    public bool Has(string name) => _byName.ContainsKey(name);
+
     /// <summary>The live query of that name, which is the given one if there was none.</summary>
     public LiveQuery Use(Query query) =>
         _byName.GetValueOrDefault(query.Name) ?? (_byName[query.Name] = new LiveQuery(query));

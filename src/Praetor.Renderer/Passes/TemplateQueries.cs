@@ -66,6 +66,21 @@ internal sealed class TemplateQueries(QueryTable table)
     /// <summary>The same for a query whose value is a list of that type; the placeholder is an empty one.</summary>
     public GoList AskForList(Query query, GoType type) => Ask(query) as GoList ?? new GoList(type, []);
 
+    /// <summary>
+    /// Like <see cref="Ask"/>, for a query that must not start with placeholders in its arguments: it starts only in an execution that has
+    /// had all answers so far.
+    /// </summary>
+    public object? AskWithFinalArguments(Query query)
+    {
+        if (_awaited.Count == 0 || table.Has(query.Name))
+        {
+            return Ask(query);
+        }
+
+        WaitFor(query);
+        return null;
+    }
+
     /// <summary>Makes the output incomplete, although the query has an answer.</summary>
     public void WaitFor(Query query) => _awaited.Add(query.Name);
 

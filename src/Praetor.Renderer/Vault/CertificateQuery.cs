@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -11,15 +9,11 @@ using static Praetor.Renderer.Queries.JsonRecords;
 
 namespace Praetor.Renderer.Vault;
 
-/// <summary>
-/// The certificate of <c>pkiCert</c>: at first the one in the template's destination, if that is young enough, so that a restart issues none.
-/// Its body is PEM text.
-/// </summary>
+/// <summary>The certificate of <c>pkiCert</c>, which is replaced before it ends. Its body is PEM text.</summary>
+/// <param name="name">See <see cref="Query"/>.</param>
 /// <param name="path">Where Vault issues it.</param>
 /// <param name="pairs">The request.</param>
-/// <param name="destination">The template's file.</param>
-internal sealed class CertificateQuery(string path, JsonObject pairs, string destination)
-    : Query($"vault.pki({path}->{destination})", ServerKind.Vault)
+internal sealed class CertificateQuery(string name, string path, JsonObject pairs) : Query(name, ServerKind.Vault)
 {
     private static readonly GoType Parts = Struct(
         "dependency.PemEncoded",
@@ -28,15 +22,19 @@ internal sealed class CertificateQuery(string path, JsonObject pairs, string des
     private static readonly GoType Result = Parts with { Fields = [.. Parts.Fields, new GoField("Data", GoType.Any)] };
 
     private string? _pem;
+    private bool _isIssued;
+
+    /// <summary>A file whose certificate is the first answer if it is young enough, so that a restart issues none. Empty for none.</summary>
+    public required string Source { get; init; }
 
     public override async Task<Reading> ReadAsync(Servers servers, ulong index, CancellationToken cancellationToken)
     {
         TimeSpan RestOf(string pem) =>
-            CertificatesOf(pem) is [var leaf, ..]
+            PemBundle.Of(pem).Certificates is [var leaf, ..]
                 ? servers.Vault.Times.UntilReplacement(leaf.NotBefore, leaf.NotAfter, servers.Time.GetUtcNow())
                 : TimeSpan.Zero;
 
-        _pem ??= WrittenText();
+        _pem ??= WrittenText() is var text && PemBundle.Of(text).IsIssuedTo((string?)pairs["common_name"]) ? text : "";
         if (RestOf(_pem) <= TimeSpan.Zero)
         {
             var issued = Parse(
@@ -44,25 +42,27 @@ internal sealed class CertificateQuery(string path, JsonObject pairs, string des
                 PemOf
             );
             _pem =
-                CertificatesOf(issued).Count > 0
+                PemBundle.Of(issued).Certificates.Count > 0
                     ? issued
                     : throw new ApiException($"/v1/{path} returned no certificate");
+            _isIssued = true;
         }
 
         return new Reading(Encoding.UTF8.GetBytes(_pem), index + 1, LeaseTimes.Bounded(RestOf(_pem)));
     }
 
+    /// <summary>A part that the file lacks is null; one that Vault has not given, as the key of a signed request, is empty.</summary>
     public override object? Decode(byte[] body)
     {
-        var pem = Encoding.UTF8.GetString(body);
-        var certificates = CertificatesOf(pem).ConvertAll(static it => it.Pem);
-        var chain = certificates.Skip(1).Distinct().ToList();
+        var bundle = PemBundle.Of(Encoding.UTF8.GetString(body));
+        var chain = bundle.Certificates.Skip(1).Select(static it => it.Pem).ToList();
+        var absent = _isIssued ? "" : null;
         object?[] parts =
         [
-            certificates[0],
-            BlocksOf(pem, "PRIVATE KEY").FirstOrDefault(""),
-            chain.FirstOrDefault(""),
-            GoValues.ListOf(chain),
+            bundle.Certificates[0].Pem,
+            bundle.Key ?? absent,
+            chain.FirstOrDefault() ?? absent,
+            _isIssued || chain.Count > 0 ? GoValues.ListOf(chain) : null,
         ];
         return new GoStruct(Result, [.. parts, new GoStruct(Parts, parts)]);
     }
@@ -71,11 +71,11 @@ internal sealed class CertificateQuery(string path, JsonObject pairs, string des
     {
         try
         {
-            return File.Exists(destination) ? Encoding.UTF8.GetString(NonBlockingFile.ReadAll(destination)) : "";
+            return File.Exists(Source) ? Encoding.UTF8.GetString(NonBlockingFile.ReadAll(Source)) : "";
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            throw new ApiException(FileFailure.Opening(destination, failure), failure);
+            throw new ApiException(FileFailure.Opening(Source, failure), failure);
         }
     }
 
@@ -90,61 +90,5 @@ internal sealed class CertificateQuery(string path, JsonObject pairs, string des
             .. fields.At("ca_chain").Items(),
         ];
         return string.Join('\n', blocks.Select(JsonRecords.Text));
-    }
-
-    /// <summary>The certificates of a text, those of authorities last; none if one cannot be read.</summary>
-    private static List<(
-        string Pem,
-        DateTimeOffset NotBefore,
-        DateTimeOffset NotAfter,
-        bool IsAuthority
-    )> CertificatesOf(string pem)
-    {
-        try
-        {
-            return
-            [
-                .. BlocksOf(pem, "CERTIFICATE")
-                    .Select(static block =>
-                    {
-                        using var certificate = X509Certificate2.CreateFromPem(block);
-                        var isAuthority = certificate
-                            .Extensions.OfType<X509BasicConstraintsExtension>()
-                            .Any(static it => it.CertificateAuthority);
-                        return (
-                            block,
-                            new DateTimeOffset(certificate.NotBefore),
-                            new DateTimeOffset(certificate.NotAfter),
-                            isAuthority
-                        );
-                    })
-                    .OrderBy(static it => it.isAuthority),
-            ];
-        }
-        catch (CryptographicException)
-        {
-            // A damaged file is replaced like an old one.
-            return [];
-        }
-    }
-
-    /// <summary>The blocks whose labels end so, each with its label and a final newline, and without the indentation that a template gave it.</summary>
-    private static List<string> BlocksOf(ReadOnlySpan<char> pem, string label)
-    {
-        var blocks = new List<string>();
-        for (; PemEncoding.TryFind(pem, out var block); pem = pem[block.Location.End..])
-        {
-            if (pem[block.Label].EndsWith(label, StringComparison.Ordinal))
-            {
-                blocks.Add(
-                    PemEncoding.WriteString(
-                        pem[block.Label],
-                        Convert.FromBase64String(pem[block.Base64Data].ToString())
-                    ) + "\n"
-                );
-            }
-        }
-
-        return blocks;
     }
 }

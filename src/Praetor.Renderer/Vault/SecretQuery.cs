@@ -56,6 +56,10 @@ internal sealed class SecretQuery : Query
         : base(pairs is null ? $"vault.read({path})" : $"vault.write({path} -> {DigestOf(pairs)})", ServerKind.Vault) =>
         (_path, _pairs, IsSecret) = (path, pairs, true);
 
+    /// <summary>Replaces the pairs in the name of a query: the name is logged, and the pairs may be secret.</summary>
+    public static string DigestOf(JsonObject pairs) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(pairs.ToJsonString())), 0, 8);
+
     /// <summary>A path of a key-value store of version 2, with the folder after its mount unless it has one of the store's folders there.</summary>
     public static string VersionedPath(string path, string mount, string folder)
     {
@@ -96,10 +100,6 @@ internal sealed class SecretQuery : Query
     }
 
     public override object? Decode(byte[] body) => Parse(body, static json => RecordOf(Secret, json));
-
-    // The name is logged, and the pairs may be secret.
-    private static string DigestOf(JsonObject pairs) =>
-        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(pairs.ToJsonString())), 0, 8);
 
     /// <summary>The new lease; zero if Vault refuses. Without an answer it throws, and the secret is fetched anew when Vault is back.</summary>
     private static async Task<TimeSpan> RenewAsync(VaultAccess vault, Lease lease, CancellationToken cancellationToken)

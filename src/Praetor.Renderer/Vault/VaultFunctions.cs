@@ -12,8 +12,7 @@ namespace Praetor.Renderer.Vault;
 /// <summary>The functions that read Vault's secrets and have it issue certificates.</summary>
 internal static class VaultFunctions
 {
-    /// <param name="destination">The template's file, in which <c>pkiCert</c> looks for its certificate.</param>
-    public static FunctionSet AddTo(FunctionSet functions, TemplateQueries queries, string destination) =>
+    public static FunctionSet AddTo(FunctionSet functions, TemplateQueries queries, CertificateFunction certificates) =>
         functions
             .Add(
                 "secret",
@@ -35,12 +34,7 @@ internal static class VaultFunctions
                 "pkiCert",
                 (string[] all) =>
                     all is [{ Length: > 0 } path, .. var pairs]
-                        ? queries.Ask(
-                            new CertificateQuery(PathOf("vault.pki", path), PairsOf(pairs), destination)
-                            {
-                                IsSecret = true,
-                            }
-                        )
+                        ? certificates.Call(PathOf("vault.pki", path), PairsOf(pairs))
                         : null
             );
 

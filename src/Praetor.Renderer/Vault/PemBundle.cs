@@ -1,0 +1,78 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using System.Text.RegularExpressions;
+
+namespace Praetor.Renderer.Vault;
+
+/// <summary>The certificates and the private key that a text holds anywhere, each as PEM with a final newline and no indentation. Pure.</summary>
+/// <param name="Certificates">Each once, those of authorities last; none if one cannot be read.</param>
+/// <param name="Key">Null if there is none.</param>
+internal sealed partial record PemBundle(IReadOnlyList<PemBundle.Certificate> Certificates, string? Key)
+{
+    public static PemBundle Of(string text)
+    {
+        try
+        {
+            return new PemBundle(
+                [.. BlocksOf(text, "CERTIFICATE").Distinct().Select(Read).OrderBy(static it => it.IsAuthority)],
+                BlocksOf(text, "PRIVATE KEY").FirstOrDefault()
+            );
+        }
+        catch (CryptographicException)
+        {
+            // A damaged file is replaced like an old one.
+            return new PemBundle([], Key: null);
+        }
+    }
+
+    /// <summary>Whether it has one certificate beside those of authorities, with this common name. Among several, the key could be another's.</summary>
+    /// <param name="commonName">Null for any.</param>
+    public bool IsIssuedTo(string? commonName) =>
+        Certificates.Where(static it => !it.IsAuthority).ToList() is [var leaf]
+        && leaf.CommonName.Equals(commonName ?? leaf.CommonName, StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>The blocks whose labels end so. PemEncoding finds only those between white space, and none in quotes or in JSON.</summary>
+    private static IEnumerable<string> BlocksOf(string text, string label)
+    {
+        foreach (Match match in Block().Matches(text.Replace("\\n", "\n", StringComparison.Ordinal)))
+        {
+            var pem = match.Value;
+            if (PemEncoding.TryFind(pem, out var block) && pem[block.Label].EndsWith(label, StringComparison.Ordinal))
+            {
+                yield return PemEncoding.WriteString(pem[block.Label], Convert.FromBase64String(pem[block.Base64Data]))
+                    + "\n";
+            }
+        }
+    }
+
+    [GeneratedRegex("-----BEGIN [A-Z ]+-----[^-]+-----END [A-Z ]+-----")]
+    private static partial Regex Block();
+
+    private static Certificate Read(string pem)
+    {
+        using var certificate = X509Certificate2.CreateFromPem(pem);
+        return new Certificate
+        {
+            Pem = pem,
+            CommonName = certificate.GetNameInfo(X509NameType.SimpleName, forIssuer: false),
+            NotBefore = new DateTimeOffset(certificate.NotBefore),
+            NotAfter = new DateTimeOffset(certificate.NotAfter),
+            IsAuthority = certificate
+                .Extensions.OfType<X509BasicConstraintsExtension>()
+                .Any(static it => it.CertificateAuthority),
+        };
+    }
+
+    internal sealed record Certificate
+    {
+        public required string Pem { get; init; }
+
+        public required string CommonName { get; init; }
+
+        public required DateTimeOffset NotBefore { get; init; }
+
+        public required DateTimeOffset NotAfter { get; init; }
+
+        public required bool IsAuthority { get; init; }
+    }
+}
