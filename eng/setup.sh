@@ -57,7 +57,9 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     ;;
   template-partners)
     need nginx nginx-light
+    need haproxy haproxy
     need openssl openssl
+    need strace strace
     programs+=(vault nomad)
     ;;
   packages) need rpmbuild rpm ;;

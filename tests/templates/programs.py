@@ -1,8 +1,7 @@
 #!/usr/bin/env python3
-"""`BINARY template` with the programs that it serves: Debian's nginx by the guide, a real Vault over time, and the machine. Needs root.
+"""`BINARY template` with the programs that it serves: Debian's nginx by the guide, haproxy, a real Vault over time, and the machine. Needs root.
 
-    programs.py BINARY [NAME ...]     nginx, lease, certificate, logins, machine, tls, staleness, and of public reports authority, embedded, key_apart,
-                                      key_only_apart, late_name, haproxy; by default all
+    programs.py BINARY [NAME ...]     the tests that `main` lists; by default all
 """
 import base64, contextlib, http.server, importlib.machinery, json, os, re, shutil, signal, socket, ssl, subprocess, sys, tempfile, threading, time, types, urllib.request
 
@@ -40,7 +39,7 @@ def serve(port, answer, headers=lambda request: {}):
 
 
 def nginx(bench, folder, stack):
-    """Follows the guide. Then, under steady requests, an instance is added, one is stopped, and the agent is restarted."""
+    """Follows the guide. Then, under steady requests, an instance is added, one is stopped, the agent is restarted, and at last nginx too."""
     for path in ("/etc/nginx/conf.d", "/etc/nginx/sites-enabled", "/run", "/var/log/nginx", "/var/lib/nginx"):
         subprocess.run(["mount", "-t", "tmpfs", "none", path], check=True)
     os.symlink(bench.binary, folder / "praetor")
@@ -59,7 +58,8 @@ def nginx(bench, folder, stack):
     agent = start_agent()
     instances = {port: serve(port, lambda _, port=port: str(port)) for port in (9001, 9002, 9003, 9004)}
     stack.callback(subprocess.run, ["/usr/sbin/nginx", "-s", "stop"], stderr=subprocess.DEVNULL)
-    run("nginx -g 'error_log /var/log/nginx/notices.log notice;'")
+    start_nginx = lambda: run("nginx -g 'error_log /var/log/nginx/notices.log notice;'")
+    start_nginx()
     with open(f"{HERE}/../../docs/howto/render-templates.md", encoding="utf-8") as page:
         for language, text in re.findall(r"^```(\w+)\n(.*?)^```", page.read(), re.S | re.M):
             if language != "sh":
@@ -85,18 +85,28 @@ def nginx(bench, folder, stack):
     def follows(ports, count):
         since = len(answers)
         expect(f"nginx spreads over {ports}", lambda: len(answers) >= since + 30 and set(answers[-30:]) == set(map(str, ports)))
-        reloads = lambda: open("/var/log/nginx/notices.log", encoding="utf-8").read().count(": reconfiguring")
         expect(f"{count} reloads", lambda: reloads() == count)
+
+    def reloads():
+        return open("/var/log/nginx/notices.log", encoding="utf-8").read().count(": reconfiguring")
+
+    def change(command):
+        """The guide waits 200 ms. The bound leaves room for a busy machine."""
+        before = reloads()
+        run(command)
+        began = time.monotonic()
+        expect("nginx is reloaded", lambda: reloads() > before, 4)
+        print(f"nginx was reloaded {time.monotonic() - began:.2f} s after the change", flush=True)
 
     expect("nginx listens", lambda: "failed" not in ask())
     threading.Thread(target=load, daemon=True).start()
     stack.callback(stopping.set)
     follows([9001, 9002, 9003], 1)
-    run("praetor services register -name web -id web-9004 -port 9004 -address 127.0.0.1")
+    change("praetor services register -name web -id web-9004 -port 9004 -address 127.0.0.1")
     follows([9001, 9002, 9003, 9004], 2)
     instances[9001].shutdown()
     instances[9001].server_close()
-    run("praetor services deregister -id web-9001")
+    change("praetor services deregister -id web-9001")
     follows([9002, 9003, 9004], 3)
     end(agent)
     expect("the renderer retries", lambda: "retry attempt 2" in folder.read(".a.err"))
@@ -106,6 +116,15 @@ def nginx(bench, folder, stack):
     follows([9003, 9004], 4)
     if failed := [text for text in answers if "failed" in text]:
         raise Wrong(f"{len(failed)} requests failed: {failed[0]}")
+
+    run("nginx -s stop")
+    expect("nginx ends", lambda: not os.path.exists("/run/nginx.pid"))
+    run("praetor services deregister -id web-9003")
+    expect("the reload fails", lambda: "nginx.pid" in folder.read(".a.err"))
+    start_nginx()
+    follows([9004], 4)
+    run("praetor services register -name web -id web-9003 -port 9003 -address 127.0.0.1")
+    follows([9003, 9004], 5)
 
 
 def vault(line, body=None, token="root-for-tests", **headers):
@@ -237,58 +256,74 @@ def staleness(bench, folder, stack):
             raise Wrong(f"with -max-stale={limit} the file is {folder.read('out.txt')}")
 
 
-def rendered_twice(bench, folder, stack, template):
-    """The file after a start, and after a restart."""
+def syncs(bench, folder, stack):
+    """The new file is synced before it has its name, and its folder before the command runs. After a failed sync no command runs."""
+
+    def traced(*options):
+        folder.write("out.txt", "old")
+        command = ["strace", "-fy", "-o", "calls", *options, *bench.program, "-once", "-template", "in.tpl:out.txt:touch ran"]
+        stack.callback(end, process := folder.start(command, "a"))
+        return process.wait(cases.TIMEOUT)
+
+    folder.write("in.tpl", "new")
+    for call, text in (("fdatasync", "old"), ("fsync", "new")):
+        seen = traced("-e", f"trace={call}", "-e", f"inject={call}:error=EIO"), folder.read("out.txt"), folder.read("ran")
+        if seen != (14, text, None):
+            raise Wrong(f"after a failed {call} the exit code, the file and the command's file are {seen}")
+    order = r'fdatasync\(\d+<@DIR@/\.praetor-.*rename.*/out\.txt".*fsync\(\d+<@DIR@>.*execve.*touch'
+    if traced("-e", "trace=fdatasync,fsync,/^rename,execve") != 0 or not re.search(order, folder.read("calls"), re.S):
+        raise Wrong(f"the calls are {folder.read('calls')}")
+
+
+def certificate_parts(bench, folder, stack):
+    """What a restart does with a destination that has some parts of a certificate. The numbers are reports at
+    https://github.com/hashicorp/consul-template/issues/NUMBER."""
     bench.load("vault")
-    texts = []
-    for _ in range(2):
-        if render(bench, folder, stack, template, "-once").wait(cases.TIMEOUT) != 0:
-            raise Wrong("-once failed")
-        texts.append(folder.read("out.txt"))
-    return texts
+    apart = lambda part: '{{ %s | writeToFile "apart" "" "" "0600" }}' % part
+    for body, is_kept, text_apart in (
+        ("{{ .Cert }}", True, ""),
+        ("{{ .CA }}", True, ""),  # 1607
+        ('CERT="{{ .Cert }}"\nKEY="{{ .Key }}"', True, ""),  # 1597
+        ("{{ .Cert }}{{ .Key }}{{ .CA }}" + apart(".Key"), True, "PRIVATE KEY"),  # 1612
+        ("{{ .Cert }}" + apart(".Key"), False, "PRIVATE KEY"),  # 1612
+        ("{{ .Cert }}" + apart(".Data.Key"), False, "PRIVATE KEY"),
+        ("{{ .Cert }}" + apart("toJSON ."), False, "PRIVATE KEY"),
+        ("{{ .Cert }}{{ .Key }}" + apart(".CA"), False, "CERTIFICATE"),
+        ("{{ .Cert }}{{ .Key }}" + apart('join "" .CAChain'), False, "CERTIFICATE"),
+    ):
+        own, texts = Folder(folder.path), []
+        for _ in range(2):
+            code = render(bench, own, stack, '{{ with pkiCert "pki/issue/web" "common_name=a.example.test" }}' + body + "{{ end }}", "-once").wait(cases.TIMEOUT)
+            texts.append(own.read("out.txt"))
+            if code != 0 or "CERTIFICATE" not in texts[-1] or text_apart not in (own.read("apart") or ""):
+                raise Wrong(f"{body}: the files are {texts} and {own.read('apart')!r}; {own.read('.a.err')}")
+        if (texts[0] == texts[1]) != is_kept:
+            raise Wrong(f"{body}: a restart {'changed' if is_kept else 'kept'} the file")
+        if "Key |" in body:
+            ssl.create_default_context().load_cert_chain(own / "out.txt", own / "apart")  # fails unless the key is the certificate's
 
 
-def authority(bench, folder, stack):
-    """https://github.com/hashicorp/consul-template/issues/1607: a file with only the authority's certificate outlasts a restart."""
-    first, second = rendered_twice(bench, folder, stack, '{{ with pkiCert "pki/issue/web" "common_name=a.example.test" }}{{ .CA }}{{ end }}')
-    if "CERTIFICATE" not in first or second != first:
-        raise Wrong(f"after a restart the file is {second!r}")
-
-
-def embedded(bench, folder, stack):
-    """https://github.com/hashicorp/consul-template/pull/1591 , https://github.com/hashicorp/consul-template/issues/1597: a certificate
-    inside other text is found after a restart."""
-    first, second = rendered_twice(bench, folder, stack, '{{ with pkiCert "pki/issue/web" "common_name=a.example.test" }}CERT="{{ .Cert }}"\nKEY="{{ .Key }}"{{ end }}')
-    if second != first:
-        raise Wrong("a restart issued another certificate")
-
-
-def key_apart(bench, folder, stack):
-    """https://github.com/hashicorp/consul-template/issues/1612: the key that `writeToFile` has put apart outlasts a restart."""
-    first, second = rendered_twice(bench, folder, stack, '{{ with pkiCert "pki/issue/web" "common_name=a.example.test" }}{{ .Cert }}{{ .Key }}{{ .CA }}'
-                                                         '{{ .Key | writeToFile "key" "" "" "0400" }}{{ end }}')
-    if second != first:
-        raise Wrong("a restart changed the file")
-    ssl.create_default_context().load_cert_chain(folder / "out.txt", folder / "key")
-
-
-def key_only_apart(bench, folder, stack):
-    """https://github.com/hashicorp/consul-template/issues/1612 , https://github.com/hashicorp/vault/issues/16585: the destination has no key."""
-    rendered_twice(bench, folder, stack, '{{ with pkiCert "pki/issue/web" "common_name=a.example.test" }}{{ .Cert }}{{ .Key | writeToFile "key" "" "" "0400" }}{{ end }}')
-    if not folder.read("key"):
-        raise Wrong("a restart emptied the file of the key")
-    ssl.create_default_context().load_cert_chain(folder / "out.txt", folder / "key")
-
-
-def late_name(bench, folder, stack):
-    """https://github.com/hashicorp/consul-template/issues/1687: the name in a certificate comes from a query, which has no answer in the first pass."""
+def certificate_names(bench, folder, stack):
+    """https://github.com/hashicorp/consul-template/issues/1687: the names come from queries, which have no answers in the first pass.
+    One changes while the process runs, and one between two processes."""
     bench.load("vault")
+    template = '{{ with pkiCert "pki/issue/web" (printf "common_name=%sx.example.test" (file "name")) (printf "alt_names=%sx.example.test" (file "other")) }}{{ .Cert }}{{ end }}'
+    shown = lambda: subprocess.run(["openssl", "x509", "-noout", "-text", "-in", folder / "out.txt"], capture_output=True, text=True).stdout
+    issued = lambda: len(vault("GET /v1/pki/certs?list=true")["data"]["keys"])
+    before = issued()
     folder.write("name", "a")
-    template = '{{ with pkiCert "pki/issue/web" (printf "common_name=%sb.example.test" (file "name")) }}{{ .Cert }}{{ end }}'
-    render(bench, folder, stack, template, "-once").wait(cases.TIMEOUT)
-    subject = subprocess.check_output(["openssl", "x509", "-noout", "-subject", "-in", folder / "out.txt"], text=True)
-    if "ab.example.test" not in subject:
-        raise Wrong(f"the certificate has the {subject}")
+    folder.write("other", "b")
+    process = render(bench, folder, stack, template)
+    expect("the first names", lambda: "DNS:ax." in shown() and "DNS:bx." in shown())
+    folder.write("other", "c")
+    expect("the changed alternative name", lambda: "DNS:cx." in shown())
+    end(process)
+    for name in "a", "d":
+        folder.write("name", name)
+        if render(bench, folder, stack, template, "-once").wait(cases.TIMEOUT) != 0 or f"DNS:{name}x." not in shown():
+            raise Wrong(f"after a restart with the name {name} the certificate is {shown()}")
+    if issued() - before != 3:
+        raise Wrong(f"Vault has issued {issued() - before} certificates for three sets of names")
 
 
 def haproxy(bench, folder, stack):
@@ -310,7 +345,7 @@ def haproxy(bench, folder, stack):
 
 def main():
     cases.enter_namespaces()
-    tests = {test.__name__: test for test in (nginx, lease, certificate, logins, machine, tls, staleness, authority, embedded, key_apart, key_only_apart, late_name, haproxy)}
+    tests = {test.__name__: test for test in (nginx, haproxy, lease, certificate, certificate_parts, certificate_names, logins, machine, syncs, tls, staleness)}
     names, failed = sys.argv[2:] or list(tests), 0
     with tempfile.TemporaryDirectory(prefix="templates-") as root:
         bench = cases.Bench(os.path.abspath(sys.argv[1]), None, {"vault": shutil.which("vault")}, root)
