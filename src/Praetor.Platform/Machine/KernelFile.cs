@@ -18,9 +18,18 @@ internal static class KernelFile
         }
     }
 
-    /// <summary>The paths of what is in a folder; none on a system without it.</summary>
-    public static string[] Entries(string folder) =>
-        OperatingSystem.IsLinux() && Directory.Exists(folder) ? Directory.GetFileSystemEntries(folder) : [];
+    /// <summary>The paths of what is in a folder; none if it cannot be read, as after the end of its process.</summary>
+    public static string[] Entries(string folder)
+    {
+        try
+        {
+            return OperatingSystem.IsLinux() ? Directory.GetFileSystemEntries(folder) : [];
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            return [];
+        }
+    }
 
     /// <summary>The values of lines such as <c>MemTotal: 24 kB</c> or <c>ID="debian"</c>, by name.</summary>
     public static SortedList<string, string> Fields(string text, char separator)

@@ -104,12 +104,14 @@ public static partial class ProcessTree
     // Read before a signal: the children of a process that has ended are no longer known as its own.
     private static List<int> TreeOf(int id) => [id, .. ChildrenOf(id).SelectMany(TreeOf)];
 
-    // Linux only; elsewhere there is no such file, and just the process itself is asked.
+    // Each thread lists the children that it has started. Linux only; elsewhere there are no such files, and just the process itself is asked.
     private static List<int> ChildrenOf(int id) =>
         [
             .. KernelFile
-                .Text($"/proc/{id}/task/{id}/children")
-                .Split(' ', StringSplitOptions.RemoveEmptyEntries)
+                .Entries($"/proc/{id}/task")
+                .SelectMany(static thread =>
+                    KernelFile.Text($"{thread}/children").Split(' ', StringSplitOptions.RemoveEmptyEntries)
+                )
                 .Select(static child => int.Parse(child, CultureInfo.InvariantCulture)),
         ];
 
