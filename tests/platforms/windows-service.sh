@@ -27,6 +27,9 @@ HCL
 cp "$1" "$WINEPREFIX/drive_c/praetor.exe"
 wine sc.exe create Idle binPath= 'C:\idle.exe'
 wine sc.exe create Consul binPath= "C:\\praetor.exe agent -config-file=Z:$folder/agent.hcl"
+wine sc.exe create Broken binPath= 'C:\praetor.exe agent -config-file=C:\missing.hcl'
+wine sc.exe start Broken || true
+expect "an agent that fails is reported as failed" 'WIN32_EXIT_CODE +: 1067' wine sc.exe query Broken
 expect "the start" "started successfully" wine net.exe start Consul
 expect "a service that runs" 'Consul\\" is healthy' get health/state/passing
 expect "a service that is stopped" 'Idle\\" is stopped' get health/state/critical
@@ -36,5 +39,6 @@ expect "a write" true put kv/key kept
 wine sc.exe stop Consul
 expect "the agent leaves its pool" '^leave' cat data/serf/local.snapshot
 expect "the agent ends" "Failed to connect" get status/leader
+expect "a requested stop is no failure" 'WIN32_EXIT_CODE +: 0 ' wine sc.exe query Consul
 expect "a second start" "started successfully" wine net.exe start Consul
 expect "the data after it" kept get 'kv/key?raw'

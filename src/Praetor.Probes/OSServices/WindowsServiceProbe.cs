@@ -1,4 +1,6 @@
-using System.Runtime.InteropServices;
+using System.ComponentModel;
+using System.Runtime.Versioning;
+using System.ServiceProcess;
 using Praetor.Agent.Checks;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
@@ -6,83 +8,39 @@ using Praetor.Model.Catalog;
 namespace Praetor.Probes.OSServices;
 
 /// <summary>Asks the service control manager of Windows whether a service runs. Needs no rights of an administrator.</summary>
-/// <remarks>https://learn.microsoft.com/windows/win32/api/winsvc/ns-winsvc-service_status</remarks>
-internal sealed partial class WindowsServiceProbe : ICheckProbe
+[SupportedOSPlatform("windows")]
+internal sealed class WindowsServiceProbe : ICheckProbe
 {
-    // The numbers of winsvc.h and winerror.h.
-    private const int ConnectAccess = 1;
-    private const int QueryStatusAccess = 4;
-    private const int Stopped = 1;
-    private const int Running = 4;
-    private const int Paused = 7;
+    // ERROR_SERVICE_DOES_NOT_EXIST of winerror.h.
     private const int DoesNotExist = 1060;
 
     /// <inheritdoc/>
     public CheckKind Kind => CheckKind.OSService;
 
     /// <inheritdoc/>
-    public ValueTask<ProbeResult> ProbeAsync(ProbeRequest request, CancellationToken cancellationToken)
+    public ValueTask<ProbeResult> ProbeAsync(ProbeRequest request, CancellationToken cancellationToken) =>
+        ValueTask.FromResult(Query(request.Type.OSService));
+
+    private static ProbeResult Query(string name)
     {
-        var name = request.Type.OSService;
-        var manager = OpenManager(machine: 0, database: 0, ConnectAccess);
-        if (manager == 0)
+        try
         {
-            return ValueTask.FromResult(LastFailure(name));
+            using var service = new ServiceController(name);
+            return service.Status switch
+            {
+                ServiceControllerStatus.Running => InitSystem.Running(name),
+                ServiceControllerStatus.Stopped => InitSystem.NotRunning(HealthStatus.Critical, name, "stopped"),
+                ServiceControllerStatus.Paused => InitSystem.NotRunning(HealthStatus.Critical, name, "paused"),
+                _ => InitSystem.NotRunning(HealthStatus.Warning, name, "changing its state"),
+            };
         }
-
-        var result = Query(manager, name);
-        _ = Close(manager);
-        return ValueTask.FromResult(result);
-    }
-
-    private static ProbeResult Query(nint manager, string name)
-    {
-        var service = OpenService(manager, name, QueryStatusAccess);
-        if (service == 0)
+        catch (Exception failure) when (failure is InvalidOperationException or Win32Exception)
         {
-            return LastFailure(name);
+            var cause = failure.GetBaseException();
+            var reason = cause is Win32Exception { NativeErrorCode: DoesNotExist }
+                ? "does not exist"
+                : $"cannot be queried: {cause.Message}";
+            return new ProbeResult(HealthStatus.Critical, $"Service {GoQuote.Quote(name)} {reason}");
         }
-
-        var result = QueryStatus(service, out var status) != 0 ? ResultOf(name, status.State) : LastFailure(name);
-        _ = Close(service);
-        return result;
     }
-
-    private static ProbeResult ResultOf(string name, int state) =>
-        state switch
-        {
-            Running => InitSystem.Running(name),
-            Stopped => InitSystem.NotRunning(HealthStatus.Critical, name, "stopped"),
-            Paused => InitSystem.NotRunning(HealthStatus.Critical, name, "paused"),
-            _ => InitSystem.NotRunning(HealthStatus.Warning, name, "changing its state"),
-        };
-
-    private static ProbeResult LastFailure(string name)
-    {
-        var error = Marshal.GetLastPInvokeError();
-        var reason =
-            error == DoesNotExist ? "does not exist" : $"cannot be queried: {Marshal.GetPInvokeErrorMessage(error)}";
-        return new ProbeResult(HealthStatus.Critical, $"Service {GoQuote.Quote(name)} {reason}");
-    }
-
-    [LibraryImport("advapi32", EntryPoint = "OpenSCManagerW", SetLastError = true)]
-    private static partial nint OpenManager(nint machine, nint database, int access);
-
-    [LibraryImport(
-        "advapi32",
-        EntryPoint = "OpenServiceW",
-        SetLastError = true,
-        StringMarshalling = StringMarshalling.Utf16
-    )]
-    private static partial nint OpenService(nint manager, string name, int access);
-
-    [LibraryImport("advapi32", EntryPoint = "QueryServiceStatus", SetLastError = true)]
-    private static partial int QueryStatus(nint service, out Status status);
-
-    [LibraryImport("advapi32", EntryPoint = "CloseServiceHandle")]
-    private static partial int Close(nint handle);
-
-    // SERVICE_STATUS. The tail is room for what is not read.
-    [StructLayout(LayoutKind.Sequential, Size = 28)]
-    private readonly record struct Status(int Type, int State);
 }

@@ -1,7 +1,7 @@
 using System.Net.Sockets;
 using System.Threading.Channels;
+using Microsoft.Extensions.Hosting.Systemd;
 using Praetor.Foundation.Loops;
-using Praetor.Platform.Processes;
 using Praetor.Renderer.Commands;
 using Praetor.Renderer.Passes;
 using Praetor.Renderer.Queries;
@@ -176,7 +176,7 @@ internal sealed class RenderLoop
             if (!_isReady)
             {
                 _isReady = true;
-                SystemdNotification.Ready();
+                new SystemdNotifier().Notify(ServiceState.Ready);
             }
         }
         catch (SocketException failure)

@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using Microsoft.Extensions.Hosting.Systemd;
 using Microsoft.Extensions.Logging;
 using Praetor.Agent;
 using Praetor.Agent.Caching;
@@ -375,7 +376,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         try
         {
             // As Consul does. Consul never sends it when there is nothing to join, and systemd then ends the agent.
-            SystemdNotification.Ready();
+            new SystemdNotifier().Notify(ServiceState.Ready);
         }
         catch (SocketException failure)
         {
