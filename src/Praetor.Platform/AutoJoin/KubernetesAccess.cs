@@ -1,8 +1,10 @@
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.Json;
+using k8s;
+using k8s.KubeConfigModels;
 using Praetor.Certificates.Connections;
 using Praetor.Certificates.Trust;
+using YamlDotNet.Core;
 
 namespace Praetor.Platform.AutoJoin;
 
@@ -24,15 +26,17 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
         {
             return file.Length > 0 ? OfFile(file) : OfPod(environment);
         }
-        catch (JsonException notJson)
+        catch (YamlException malformed)
         {
-            throw new AutoJoinException(
-                $"discover-k8s: {file} must be JSON, as written by kubectl config view --raw --flatten -o json",
-                notJson
-            );
+            // The parser's message may quote a secret.
+            throw new AutoJoinException($"discover-k8s: {file} is malformed in line {malformed.Start.Line}");
         }
         catch (Exception failure)
-            when (failure is UnauthorizedAccessException or CryptographicException or FormatException
+            when (failure
+                    is UnauthorizedAccessException
+                        or CryptographicException
+                        or FormatException
+                        or ArgumentException
                 || failure is IOException and not AutoJoinException
             )
         {
@@ -58,36 +62,40 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
         return new KubernetesAccess(server, tls, File.ReadAllText(AccountFolder + "/token").Trim());
     }
 
+    /// <summary>The library only parses the file: its own configuration would decide which certificates are trusted, and run programs.</summary>
     private static KubernetesAccess OfFile(string file)
     {
-        using var document = JsonDocument.Parse(File.ReadAllBytes(file));
-        var root = document.RootElement;
-        var context = Named(root, "contexts", root.TextAt("current-context")).At("context");
-        var cluster = Named(root, "clusters", context.TextAt("cluster")).At("cluster");
-        var user = Named(root, "users", context.TextAt("user")).At("user");
-        if (!Uri.TryCreate(cluster.TextAt("server"), UriKind.Absolute, out var server))
+        using var stream = new MemoryStream(File.ReadAllBytes(file));
+        // An empty file gives null, and so does an empty item of a list.
+        var config = KubernetesClientConfiguration.LoadKubeConfig(stream) ?? new K8SConfiguration();
+        var context = config.Contexts?.FirstOrDefault(it => it?.Name == config.CurrentContext)?.ContextDetails;
+        var cluster = config.Clusters?.FirstOrDefault(it => it?.Name == context?.Cluster)?.ClusterEndpoint;
+        var user =
+            config.Users?.FirstOrDefault(it => it?.Name == context?.User)?.UserCredentials ?? new UserCredentials();
+        if (cluster is null || !Uri.TryCreate(cluster.Server, UriKind.Absolute, out var server))
         {
             throw new AutoJoinException($"discover-k8s: {file} names no server for its current context");
         }
 
-        var authority = Decode(cluster, "certificate-authority-data");
-        var certificate = Decode(user, "client-certificate-data");
+        var authority = PemOf(cluster.CertificateAuthorityData, cluster.CertificateAuthority);
+        var certificate = PemOf(user.ClientCertificateData, user.ClientCertificate);
         var tls = new TlsClient
         {
-            Trust = authority.Length > 0 ? TrustOf(authority) : CertificateTrust.Machine,
-            Certificate =
-                certificate.Length > 0 ? OwnCertificate.FromPem(certificate, Decode(user, "client-key-data")) : null,
+            Trust = authority is null ? CertificateTrust.Machine : TrustOf(authority),
+            Certificate = certificate is null
+                ? null
+                : OwnCertificate.FromPem(certificate, PemOf(user.ClientKeyData, user.ClientKey) ?? ""),
         };
-        return new KubernetesAccess(server, tls, user.TextAt("token"));
+        return new KubernetesAccess(server, tls, user.Token ?? "");
+
+        // A relative path starts at the folder of the kubeconfig.
+        string? PemOf(string? base64, string? path) =>
+            base64 is { Length: > 0 } ? Encoding.ASCII.GetString(Convert.FromBase64String(base64))
+            : path is { Length: > 0 } ? File.ReadAllText(Path.Combine(Path.GetDirectoryName(file) ?? "", path))
+            : null;
     }
 
     private static CertificateTrust TrustOf(string pem) =>
         CertificateTrust.FromPem(pem)
         ?? throw new CryptographicException("the cluster's CA has no certificate in PEM form");
-
-    private static JsonElement Named(JsonElement root, string list, string name) =>
-        root.ItemsAt(list).FirstOrDefault(it => it.TextAt("name") == name);
-
-    private static string Decode(JsonElement element, string name) =>
-        Encoding.ASCII.GetString(Convert.FromBase64String(element.TextAt(name)));
 }

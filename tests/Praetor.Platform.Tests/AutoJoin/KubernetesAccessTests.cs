@@ -1,0 +1,94 @@
+using System.Text;
+using Praetor.Certificates.Trust;
+using Praetor.Platform.AutoJoin;
+using Praetor.TestKit.Network;
+using Xunit;
+
+namespace Praetor.Platform.Tests.AutoJoin;
+
+/// <summary>What is taken from a kubeconfig.</summary>
+public sealed class KubernetesAccessTests : IDisposable
+{
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("praetor-kubeconfig-");
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Yaml_gives_the_current_context_with_certificates_in_it_or_beside_it(bool isEmbedded)
+    {
+        using var authority = TestAuthority.Root();
+        var (certificate, key) = authority.Issue("agent");
+        string Member(string name, string pem)
+        {
+            File.WriteAllText(Path.Combine(_folder.FullName, name), pem);
+            return isEmbedded
+                ? $"{name}-data: {Convert.ToBase64String(Encoding.ASCII.GetBytes(pem))}"
+                : $"{name}: {name}";
+        }
+
+        var access = Find(
+            $$"""
+            apiVersion: v1
+            kind: Config
+            preferences: {}
+            current-context: c
+            contexts:
+            - name: other
+              context: {cluster: other, user: other}
+            - name: c
+              context: {cluster: k, user: u}
+            clusters:
+            - name: other
+              cluster: {server: "https://other"}
+            - name: k
+              cluster:
+                server: https://api:6443
+                {{Member("certificate-authority", authority.Pem)}}
+                extensions:
+                - name: cluster_info
+                  extension: {provider: minikube}
+            users:
+            - name: other
+              user:
+                exec:
+                  command: aws
+                  args: [eks, get-token]
+                  env: null
+                  interactiveMode: IfAvailable
+                  provideClusterInfo: false
+            - name: u
+              user:
+                token: T
+                {{Member("client-certificate", certificate)}}
+                {{Member("client-key", key)}}
+            """
+        );
+
+        Assert.Equal((new Uri("https://api:6443"), "T"), (access.Server, access.Token));
+        Assert.NotNull(access.Tls.Trust);
+        Assert.NotSame(CertificateTrust.Machine, access.Tls.Trust);
+        Assert.NotNull(access.Tls.Certificate);
+    }
+
+    [Theory]
+    [InlineData("", "names no server for its current context")]
+    [InlineData("contexts: [null]\nclusters: [null]\nusers: null", "names no server for its current context")]
+    [InlineData("kind: Config\nusers: secret", "is malformed in line 2")]
+    [InlineData("clusters:\n- cluster: {insecure-skip-tls-verify: secret}", "is malformed in line 2")]
+    [InlineData("users: [{name: u", "is malformed in line 2")]
+    public void Unusable_file_is_refused_without_quoting_it(string text, string reason)
+    {
+        var refused = Assert.Throws<AutoJoinException>(() => Find(text));
+
+        Assert.EndsWith($"config {reason}", refused.Message, StringComparison.Ordinal);
+    }
+
+    public void Dispose() => _folder.Delete(recursive: true);
+
+    private KubernetesAccess Find(string text)
+    {
+        var file = Path.Combine(_folder.FullName, "config");
+        File.WriteAllText(file, text);
+        return KubernetesAccess.Find(JoinQuery.Parse("provider=k8s"), _ => file);
+    }
+}
