@@ -1,3 +1,4 @@
+using Amazon;
 using Amazon.Runtime;
 using Amazon.Runtime.CredentialManagement;
 using Amazon.Util;
@@ -15,12 +16,30 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
     // As for other calls of a provider; the SDK gives up on an absent metadata service after about half of it.
     private static readonly TimeSpan SearchTimeMax = TimeSpan.FromSeconds(30);
 
+    // The SDK reads ~/.aws for its own settings. After a line that it refuses, such as `[default] # mine`, all its clients fail until the process
+    // ends, so it is then told to look elsewhere. Profiles are read by AwsProfiles. Every user of the SDK makes a source before a client.
+    static AwsCredentialSource()
+    {
+        try
+        {
+            _ = new SharedCredentialsFile();
+        }
+        catch (Exception unusable) when (unusable is InvalidDataException or IOException or UnauthorizedAccessException)
+        {
+            AWSConfigs.AWSProfilesLocation = "/dev/null/credentials";
+        }
+    }
+
     /// <exception cref="AutoJoinException">There are none.</exception>
     public async Task<AwsCredentials> FindAsync(CancellationToken cancellationToken)
     {
         if (Variable("AWS_ACCESS_KEY_ID") is { } id)
         {
-            return new(id, Variable("AWS_SECRET_ACCESS_KEY") ?? "", Variable("AWS_SESSION_TOKEN") ?? "");
+            return Variable("AWS_SECRET_ACCESS_KEY") is { } secret
+                ? new(id, secret, Variable("AWS_SESSION_TOKEN") ?? "")
+                : throw new AutoJoinException(
+                    "no AWS credentials: AWS_ACCESS_KEY_ID is set without AWS_SECRET_ACCESS_KEY"
+                );
         }
 
         using var slow = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -35,13 +54,27 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
         catch (Exception failure) when (failure is not OperationCanceledException)
         {
             // The SDK has no common type for its failures, and none of them may end the agent.
-            throw new AutoJoinException($"no AWS credentials: {ReasonOf(failure)}");
+            throw new AutoJoinException($"no AWS credentials: {ReasonOf(failure, "STS")}");
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
             throw new AutoJoinException("no AWS credentials: their source did not answer in time");
         }
     }
+
+    /// <summary>Describes a failure of the SDK without a secret.</summary>
+    /// <param name="service">Whom the SDK has asked.</param>
+    public static string ReasonOf(Exception failure, string service) =>
+        failure.GetBaseException() switch
+        {
+            // The file has changed since the SDK first read it. The SDK quotes the line, which may have a secret.
+            InvalidDataException malformed when malformed.Message.StartsWith("Line ", StringComparison.Ordinal) =>
+                "a file in ~/.aws has a line that the SDK for .NET does not read; write each setting as `name = value`",
+            _ when failure is AmazonServiceException { ErrorCode.Length: > 0 } refusal =>
+                $"{service} answers {refusal.ErrorCode}: {refusal.Message}",
+            var cause when cause == failure => cause.Message,
+            var cause => $"{failure.Message}: {cause.Message}",
+        };
 
     private static async Task<AWSCredentials> MachineAsync()
     {
@@ -61,18 +94,6 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
             throw new AutoJoinException($"{url}: credentials of containers and machines are fetched only over HTTP");
         }
     }
-
-    private static string ReasonOf(Exception failure) =>
-        failure.GetBaseException() switch
-        {
-            // The SDK reads ~/.aws for its own settings too, and quotes the line, which may have a secret.
-            InvalidDataException malformed when malformed.Message.StartsWith("Line ", StringComparison.Ordinal) =>
-                "a file in ~/.aws has a line that the SDK for .NET does not read; write each setting as `name = value`",
-            _ when failure is AmazonServiceException { ErrorCode.Length: > 0 } refusal =>
-                $"STS answers {refusal.ErrorCode}: {refusal.Message}",
-            var cause when cause == failure => cause.Message,
-            var cause => $"{failure.Message}: {cause.Message}",
-        };
 
     private AssumeRoleWithWebIdentityCredentials? WebIdentity() =>
         Variable("AWS_WEB_IDENTITY_TOKEN_FILE") is { } file

@@ -1,7 +1,16 @@
+using Amazon.Runtime;
+
 namespace Praetor.Platform.AutoJoin;
 
 /// <summary>What requests to AWS are signed with.</summary>
 /// <param name="KeyId">The name of the key.</param>
 /// <param name="Secret">The key.</param>
 /// <param name="SessionToken">Sent along for keys that expire; empty for others.</param>
-internal sealed record AwsCredentials(string KeyId, string Secret, string SessionToken);
+internal sealed record AwsCredentials(string KeyId, string Secret, string SessionToken)
+{
+    /// <summary>The same keys, for a client of the SDK.</summary>
+    public AWSCredentials ForSdk() =>
+        string.IsNullOrEmpty(SessionToken)
+            ? new BasicAWSCredentials(KeyId, Secret)
+            : new SessionAWSCredentials(KeyId, Secret, SessionToken);
+}

@@ -1,5 +1,7 @@
 using System.Text;
-using System.Xml;
+using Amazon;
+using Amazon.EC2;
+using Amazon.EC2.Model;
 
 namespace Praetor.Platform.AutoJoin;
 
@@ -16,37 +18,85 @@ internal sealed class AwsInstances(CloudApi api, AutoJoinSeams seams) : IJoinPro
             throw new AutoJoinException($"discover-aws: this version does not support service={service}");
         }
 
-        var address = AddressOf(query.Value("addr_type"));
+        var addressOf = AddressOf(query.Value("addr_type"));
         var region =
             query.Value("region") is { Length: > 0 } given ? given
             : seams.Environment("AWS_REGION") is { Length: > 0 } set ? set
             : await RegionOfMachineAsync(cancellationToken);
-        var host = query.Value("endpoint") is { Length: > 0 } endpoint ? endpoint : $"ec2.{region}.amazonaws.com";
         var source = new AwsCredentialSource(new AwsTokenService(seams.Network, region), seams.Environment);
         var credentials = query.Value("access_key_id") is { Length: > 0 } id
             ? new AwsCredentials(id, query.Required("secret_access_key"), "")
             : await source.FindAsync(cancellationToken);
-        var signature = new AwsSignature(credentials, region, "ec2");
-        var parameters = new SortedList<string, string>(StringComparer.Ordinal)
+        try
         {
-            ["Action"] = "DescribeInstances",
-            ["Filter.1.Name"] = "tag:" + query.Required("tag_key"),
-            ["Filter.1.Value.1"] = query.Required("tag_value"),
-            ["Filter.2.Name"] = "instance-state-name",
-            ["Filter.2.Value.1"] = "running",
-            ["Version"] = "2016-11-15",
+            using var ec2 = new AmazonEC2Client(credentials.ForSdk(), ConfigOf(region, query.Value("endpoint")));
+            return await ListAsync(ec2, query, addressOf, cancellationToken);
+        }
+        catch (Exception failure) when (failure is not (OperationCanceledException or AutoJoinException))
+        {
+            // The SDK has no common type for its failures, and none of them may end the agent.
+            throw new AutoJoinException(
+                $"discover-aws: {CloudApi.Beginning(AwsCredentialSource.ReasonOf(failure, "EC2"))}"
+            );
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            throw new AutoJoinException($"discover-aws: no answer within {CloudApi.AnswerTimeMax.TotalSeconds} s");
+        }
+    }
+
+    private static async Task<List<string>> ListAsync(
+        AmazonEC2Client ec2,
+        JoinQuery query,
+        Func<Instance, string?> addressOf,
+        CancellationToken cancellationToken
+    )
+    {
+        var request = new DescribeInstancesRequest
+        {
+            Filters =
+            [
+                new("tag:" + query.Required("tag_key"), [query.Required("tag_value")]),
+                new("instance-state-name", ["running"]),
+            ],
         };
         var found = new List<string>();
         var pages = new PageLimit();
         do
         {
             pages.Next();
-            using var request = signature.Get(host, parameters, seams.Time.GetUtcNow());
-            var next = Read(await api.SendAsync(request, cancellationToken), address, found);
-            parameters["NextToken"] = next;
-        } while (parameters["NextToken"].Length > 0);
+            using var slow = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+            slow.CancelAfter(CloudApi.AnswerTimeMax);
+            var page = await ec2.DescribeInstancesAsync(request, slow.Token);
+            found.AddRange(
+                from reservation in page.Reservations ?? []
+                from instance in reservation.Instances ?? []
+                let address = addressOf(instance)
+                where !string.IsNullOrEmpty(address)
+                select address
+            );
+            request.NextToken = page.NextToken;
+        } while (!string.IsNullOrEmpty(request.NextToken));
 
         return found;
+    }
+
+    private AmazonEC2Config ConfigOf(string region, string host)
+    {
+        var config = new AmazonEC2Config
+        {
+            RegionEndpoint = RegionEndpoint.GetBySystemName(region),
+            AuthenticationRegion = region,
+            HttpClientFactory = new AwsConnections(seams.Network, CloudApi.AnswerBytesMax),
+            // retry_join repeats the whole search.
+            MaxErrorRetry = 0,
+        };
+        if (host.Length > 0)
+        {
+            config.ServiceURL = $"https://{host}";
+        }
+
+        return config;
     }
 
     /// <summary>The SDK can ask for it only by blocking a thread.</summary>
@@ -60,58 +110,16 @@ internal sealed class AwsInstances(CloudApi api, AutoJoinSeams seams) : IJoinPro
         return Encoding.UTF8.GetString(await api.SendAsync(request, cancellationToken));
     }
 
-    /// <summary>The place of an instance's address in the answer: the names of the elements below the instance.</summary>
-    private static string AddressOf(string type) =>
+    private static Func<Instance, string?> AddressOf(string type) =>
         type switch
         {
-            "" or "private_v4" => "/privateIpAddress",
-            "public_v4" => "/ipAddress",
-            "public_v6" => "/networkInterfaceSet/item/ipv6AddressesSet/item/ipv6Address",
+            "" or "private_v4" => static instance => instance.PrivateIpAddress,
+            "public_v4" => static instance => instance.PublicIpAddress,
+            "public_v6" => static instance =>
+                instance
+                    .NetworkInterfaces?.SelectMany(static it => it.Ipv6Addresses ?? [])
+                    .FirstOrDefault()
+                    ?.Ipv6Address,
             _ => throw new AutoJoinException($"discover-aws: invalid addr_type: {type}"),
         };
-
-    /// <summary>Adds the first such address of each instance; answers the token of the next page, or an empty text.</summary>
-    private static string Read(byte[] answer, string address, List<string> found)
-    {
-        const string Instance = "/reservationSet/item/instancesSet/item";
-        var (next, path, hasAddress) = ("", new Stack<string>(), false);
-        using var xml = XmlReader.Create(new MemoryStream(answer));
-        try
-        {
-            while (xml.Read())
-            {
-                if (xml.NodeType == XmlNodeType.Text)
-                {
-                    var place = "/" + string.Join('/', path.Reverse().Skip(1));
-                    if (place == "/nextToken")
-                    {
-                        next = xml.Value;
-                    }
-                    else if (place == Instance + "/instanceId")
-                    {
-                        hasAddress = false;
-                    }
-                    else if (place == Instance + address && !hasAddress)
-                    {
-                        hasAddress = true;
-                        found.Add(xml.Value);
-                    }
-                }
-                else if (xml.NodeType == XmlNodeType.Element && !xml.IsEmptyElement)
-                {
-                    path.Push(xml.LocalName);
-                }
-                else if (xml.NodeType == XmlNodeType.EndElement)
-                {
-                    path.Pop();
-                }
-            }
-
-            return next;
-        }
-        catch (XmlException malformed)
-        {
-            throw new AutoJoinException($"discover-aws: {malformed.Message}", malformed);
-        }
-    }
 }

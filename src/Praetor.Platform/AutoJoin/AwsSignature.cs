@@ -12,22 +12,6 @@ namespace Praetor.Platform.AutoJoin;
 /// <param name="service">The service, as in its host name.</param>
 internal sealed class AwsSignature(AwsCredentials credentials, string region, string service) : AWS4Signer
 {
-    /// <summary>Makes a signed request.</summary>
-    /// <param name="host">The host of the service.</param>
-    /// <param name="parameters">The query.</param>
-    /// <param name="now">The time, which the service compares with its own.</param>
-    public HttpRequestMessage Get(string host, SortedList<string, string> parameters, DateTimeOffset now)
-    {
-        var url = new Uri($"https://{host}/?{CanonicalizeQueryParameters(parameters)}");
-        var request = new HttpRequestMessage(HttpMethod.Get, url);
-        foreach (var (name, value) in HeadersOf(new WebCall(url), now))
-        {
-            request.Headers.TryAddWithoutValidation(name, value);
-        }
-
-        return request;
-    }
-
     /// <summary>Makes a signed request with a form as its body. The signature covers the given headers too.</summary>
     public WebCall Post(Uri url, string form, IEnumerable<(string Name, string Value)> headers, DateTimeOffset now)
     {
@@ -40,7 +24,7 @@ internal sealed class AwsSignature(AwsCredentials credentials, string region, st
     }
 
     /// <summary>The headers of the request, and those that sign it. Its query must be in the canonical form.</summary>
-    private List<(string Name, string Value)> HeadersOf(WebCall request, DateTimeOffset now)
+    public List<(string Name, string Value)> HeadersOf(WebCall request, DateTimeOffset now)
     {
         var given = request.Headers.ToDictionary();
         if (credentials.SessionToken.Length > 0)

@@ -10,6 +10,9 @@ namespace Praetor.Platform.AutoJoin;
 /// <param name="endpoint">The URL of STS; null for that of the region.</param>
 internal sealed class AwsTokenService(HttpMessageInvoker network, string region, Uri? endpoint = null)
 {
+    // An answer has a few kilobytes.
+    private const int AnswerBytesMax = 1 << 20;
+
     public async Task<AWSCredentials> AssumeAsync(
         AssumeRoleWithWebIdentityCredentials identity,
         CancellationToken cancellationToken
@@ -55,7 +58,7 @@ internal sealed class AwsTokenService(HttpMessageInvoker network, string region,
         {
             RegionEndpoint = RegionEndpoint.GetBySystemName(region),
             AuthenticationRegion = region,
-            HttpClientFactory = new Connections(network),
+            HttpClientFactory = new AwsConnections(network, AnswerBytesMax),
             // retry_join repeats the whole search, and login reports the failure.
             MaxErrorRetry = 0,
         };
@@ -65,28 +68,5 @@ internal sealed class AwsTokenService(HttpMessageInvoker network, string region,
         }
 
         return new AmazonSecurityTokenServiceClient(caller, config);
-    }
-
-    private sealed class Connections(HttpMessageInvoker network) : HttpClientFactory
-    {
-        public override HttpClient CreateHttpClient(IClientConfig clientConfig) => new(new Forwarder(network));
-
-        public override bool UseSDKHttpClientCaching(IClientConfig clientConfig) => false;
-    }
-
-    private sealed class Forwarder(HttpMessageInvoker network) : HttpMessageHandler
-    {
-        // An answer has a few kilobytes.
-        private const int AnswerBytesMax = 1 << 20;
-
-        protected override async Task<HttpResponseMessage> SendAsync(
-            HttpRequestMessage request,
-            CancellationToken cancellationToken
-        )
-        {
-            var answer = await network.SendAsync(request, cancellationToken);
-            await answer.Content.LoadIntoBufferAsync(AnswerBytesMax, cancellationToken);
-            return answer;
-        }
     }
 }

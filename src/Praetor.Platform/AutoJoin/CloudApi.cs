@@ -9,9 +9,9 @@ namespace Praetor.Platform.AutoJoin;
 internal sealed class CloudApi(HttpMessageInvoker network)
 {
     // A page of a thousand machines, with all their attributes, stays below.
-    private const int AnswerBytesMax = 32 << 20;
+    public const int AnswerBytesMax = 32 << 20;
     private const int ErrorLengthMax = 300;
-    private static readonly TimeSpan AnswerTimeMax = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan AnswerTimeMax = TimeSpan.FromSeconds(30);
 
     /// <summary>The body of an answer.</summary>
     /// <exception cref="AutoJoinException">There is no answer, or it is an error.</exception>
@@ -27,7 +27,9 @@ internal sealed class CloudApi(HttpMessageInvoker network)
             var body = await answer.Content.ReadAsByteArrayAsync(slow.Token);
             return answer.StatusCode == HttpStatusCode.OK
                 ? body
-                : throw new AutoJoinException($"{target} answers {(int)answer.StatusCode}: {Beginning(body)}");
+                : throw new AutoJoinException(
+                    $"{target} answers {(int)answer.StatusCode}: {Beginning(Encoding.UTF8.GetString(body))}"
+                );
         }
         catch (HttpRequestException failure)
         {
@@ -55,9 +57,7 @@ internal sealed class CloudApi(HttpMessageInvoker network)
         }
     }
 
-    private static string Beginning(byte[] body)
-    {
-        var text = Encoding.UTF8.GetString(body.AsSpan(0, Math.Min(body.Length, ErrorLengthMax)));
-        return text.ReplaceLineEndings(" ").Trim();
-    }
+    /// <summary>The start of a provider's error text, for one line of the log.</summary>
+    public static string Beginning(string text) =>
+        text[..Math.Min(text.Length, ErrorLengthMax)].ReplaceLineEndings(" ").Trim();
 }

@@ -138,13 +138,11 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
     {
         using var network = new HttpMessageInvoker(handler, disposeHandler: false);
         var search = new AwsCredentialSource(new AwsTokenService(network, Region), Environment.GetEnvironmentVariable);
-        var (id, secret, token) =
+        var keys =
             place.AccessKeyId.Length > 0
                 ? new AwsCredentials(place.AccessKeyId, place.SecretAccessKey, "")
                 : await search.FindAsync(cancellationToken);
-        return string.IsNullOrEmpty(token)
-            ? new BasicAWSCredentials(id, secret)
-            : new SessionAWSCredentials(id, secret, token);
+        return keys.ForSdk();
     }
 
     private AmazonS3Config ConfigOf(HttpMessageHandler handler)

@@ -36,8 +36,19 @@ public sealed class AwsCredentialSourceTests : IDisposable
     public async Task A_profile_gives_the_keys_unless_the_environment_has_some(string name, string value, string id)
     {
         _environment[name] = value;
+        _environment["AWS_SECRET_ACCESS_KEY"] = "hush";
 
         Assert.Equal(id, await SignerAsync());
+    }
+
+    [Fact]
+    public async Task A_key_in_the_environment_needs_its_secret()
+    {
+        _environment["AWS_ACCESS_KEY_ID"] = "SET";
+
+        var refused = await Assert.ThrowsAsync<AutoJoinException>(SignerAsync);
+
+        Assert.EndsWith("without AWS_SECRET_ACCESS_KEY", refused.Message, StringComparison.Ordinal);
     }
 
     [Fact]

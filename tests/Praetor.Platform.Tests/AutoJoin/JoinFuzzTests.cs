@@ -35,7 +35,6 @@ public sealed class JoinFuzzTests : IDisposable
 
     /// <summary>The first byte says which provider answers, so that the bytes of a failure say all.</summary>
     [Fact]
-    [FuzzTarget(typeof(AwsInstances))]
     [FuzzTarget(typeof(AzureInterfaces))]
     [FuzzTarget(typeof(GoogleInstances))]
     [FuzzTarget(typeof(KubernetesPods))]
@@ -50,13 +49,6 @@ public sealed class JoinFuzzTests : IDisposable
         );
         (string Entry, string Answer)[] providers =
         [
-            (
-                "provider=aws region=r tag_key=a tag_value=b access_key_id=AK secret_access_key=SK",
-                """
-                <R><reservationSet><item><instancesSet><item><instanceId>i</instanceId><privateIpAddress>10.0.0.1</privateIpAddress>
-                </item></instancesSet></item></reservationSet><nextToken></nextToken></R>
-                """
-            ),
             (
                 "provider=azure subscription_id=s tenant_id=t client_id=c secret_access_key=k tag_name=a tag_value=b",
                 """

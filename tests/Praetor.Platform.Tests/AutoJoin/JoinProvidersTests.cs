@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json;
+using Praetor.Foundation.Network;
 using Praetor.Platform.AutoJoin;
 using Xunit;
 
@@ -27,7 +28,7 @@ public sealed class JoinProvidersTests : IDisposable
                     )
                 )}</reservationSet>{next}</DescribeInstancesResponse>
                 """.Trim();
-        const string Url = "https://ec2.eu-west-1.amazonaws.com/?Action=DescribeInstances";
+        const string Url = "https://ec2.eu-west-1.amazonaws.com/ Action=DescribeInstances";
         using var cloud = new RecordedCloud(
             new Dictionary<string, string>
             {
@@ -45,11 +46,56 @@ public sealed class JoinProvidersTests : IDisposable
         );
 
         Assert.Equal(["10.0.0.1", "10.0.0.2", "10.0.0.3"], found);
-        Assert.StartsWith(
-            "AWS4-HMAC-SHA256 Credential=AK/19700101/eu-west-1/ec2/aws4_request, SignedHeaders=host;x-amz-date, Signature=",
-            cloud.Authorizations[0],
-            StringComparison.Ordinal
+        Assert.Matches(
+            @"^AWS4-HMAC-SHA256 Credential=AK/\d{8}/eu-west-1/ec2/aws4_request, SignedHeaders=\S*host;\S*x-amz-date\S*, Signature=",
+            cloud.Authorizations[0]
         );
+    }
+
+    [Theory]
+    [InlineData("public_v4", "203.0.113.1")]
+    [InlineData("public_v6", "2001:db8::1")]
+    public async Task Aws_at_another_endpoint_skips_instances_without_the_kind_of_address(string type, string address)
+    {
+        const string Page = """
+            <DescribeInstancesResponse><reservationSet><item><instancesSet>
+            <item><privateIpAddress>10.0.0.1</privateIpAddress></item>
+            <item><ipAddress>203.0.113.1</ipAddress><networkInterfaceSet><item><status>in-use</status></item><item><ipv6AddressesSet>
+            <item><ipv6Address>2001:db8::1</ipv6Address></item><item><ipv6Address>2001:db8::2</ipv6Address></item>
+            </ipv6AddressesSet></item></networkInterfaceSet></item>
+            </instancesSet></item></reservationSet></DescribeInstancesResponse>
+            """;
+        using var cloud = new RecordedCloud(new Dictionary<string, string> { ["https://ec2.test/"] = Page });
+
+        var found = await FindAsync(
+            cloud,
+            $"provider=aws region=eu-west-1 endpoint=ec2.test addr_type={type} tag_key=a tag_value=b access_key_id=AK secret_access_key=SK"
+        );
+
+        Assert.Equal([address], found);
+        Assert.Contains("/eu-west-1/ec2/", cloud.Authorizations[0], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("https://other/", "", "discover-aws: ")]
+    [InlineData("https://ec2.", "<R><reservationSet><item>", "discover-aws: ")]
+    [InlineData("https://ec2.", "<R><nextToken>again</nextToken></R>", "discover: the answer has more than 100 pages")]
+    public async Task Aws_answer_that_is_an_error_or_broken_or_endless_fails_the_search(
+        string url,
+        string answer,
+        string start
+    )
+    {
+        using var cloud = new RecordedCloud(new Dictionary<string, string> { [url] = answer });
+
+        var refused = await Assert.ThrowsAsync<AutoJoinException>(() =>
+            FindAsync(
+                cloud,
+                "provider=aws region=eu-west-1 tag_key=a tag_value=b access_key_id=AK secret_access_key=SK"
+            )
+        );
+
+        Assert.StartsWith(start, refused.Message, StringComparison.Ordinal);
     }
 
     /// <summary>The vector get-vanilla of AWS's signature test suite.</summary>
@@ -57,15 +103,14 @@ public sealed class JoinProvidersTests : IDisposable
     public void Aws_requests_are_signed_as_documented()
     {
         var credentials = new AwsCredentials("AKIDEXAMPLE", "wJalrXUtnFEMI/K7MDENG+bPxRfiCYEXAMPLEKEY", "");
-        using var request = new AwsSignature(credentials, "us-east-1", "service").Get(
-            "example.amazonaws.com",
-            [],
+        var headers = new AwsSignature(credentials, "us-east-1", "service").HeadersOf(
+            new WebCall(new Uri("https://example.amazonaws.com/")),
             new DateTimeOffset(2015, 8, 30, 12, 36, 0, TimeSpan.Zero)
         );
 
         Assert.EndsWith(
             "Signature=5fa00fa31553b73ebf1942676e86291e8372ff2a2260956d9b8aae1d763fbf31",
-            string.Concat(request.Headers.GetValues("Authorization")),
+            headers.ToDictionary()["Authorization"],
             StringComparison.Ordinal
         );
     }
