@@ -164,17 +164,20 @@ public sealed class SnapshotArchiveTests
 
     [Fact]
     [FuzzTarget(typeof(SnapshotArchive))]
-    public void Broken_compression_is_refused() => Fuzz([Real], static archive => archive);
+    public async Task Broken_compression_is_refused() => Fuzz([Gzip(await ShortTarAsync())], static archive => archive);
 
     /// <summary>The layers below the compression, whose checksum lets nothing through that is broken.</summary>
     [Fact]
     [FuzzTarget(typeof(SnapshotArchive))]
-    public async Task Broken_archive_is_read_whole_or_refused()
+    public async Task Broken_archive_is_read_whole_or_refused() => Fuzz([await ShortTarAsync()], Gzip);
+
+    /// <summary>Consul's archive with only the beginning of its state: 100,000 rounds over the whole one take minutes.</summary>
+    private static async Task<byte[]> ShortTarAsync()
     {
         var members = await MembersAsync(Real);
         members[1] = members[1] with { Content = members[1].Content[..2000] };
         members[2] = members[2] with { Content = SumsOf(members[0], members[1]) };
-        Fuzz([await TarAsync(members)], Gzip);
+        return await TarAsync(members);
     }
 
     private static byte[] SumsOf(params Member[] members) =>
