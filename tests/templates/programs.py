@@ -273,6 +273,10 @@ def syncs(bench, folder, stack):
     order = r'fdatasync\(\d+<@DIR@/\.praetor-.*rename.*/out\.txt".*fsync\(\d+<@DIR@>.*execve.*touch'
     if traced("-e", "trace=fdatasync,fsync,/^rename,execve") != 0 or not re.search(order, folder.read("calls"), re.S):
         raise Wrong(f"the calls are {folder.read('calls')}")
+    # The first sync of each thread fails.
+    failing = ["strace", "-fo", "calls", "-e", "trace=fsync", "-e", "inject=fsync:error=EIO:when=1"]
+    stack.callback(end, folder.start([*failing, *bench.program, "-template-error-fatal=false", "-template", "in.tpl:new.txt:touch later"], "b"))
+    expect("the command runs after the write is repeated", lambda: folder.read("later") is not None)
 
 
 def certificate_parts(bench, folder, stack):

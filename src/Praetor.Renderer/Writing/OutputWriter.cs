@@ -18,6 +18,9 @@ internal sealed record WriteOutcome(bool HasChanges, IReadOnlyList<TemplateOutpu
 /// </summary>
 internal sealed class OutputWriter(RendererFlags flags, CommandStarter starter, Stream standardOutput, ILogger log)
 {
+    // The templates whose last replacement has failed. If only the sync of the folder failed, the file is new, but its command has not run.
+    private readonly HashSet<TemplateSettings> _unfinished = [];
+
     /// <exception cref="RendererException">A command has failed, or a template whose errors are fatal. All other work is done first.</exception>
     public async Task<WriteOutcome> WriteAsync(IReadOnlyList<TemplateOutput> outputs)
     {
@@ -76,7 +79,7 @@ internal sealed class OutputWriter(RendererFlags flags, CommandStarter starter, 
     private DestinationFile? Write(TemplateSettings template, string text)
     {
         var (file, content, path) = (new DestinationFile(template), GoString.ToBytes(text), template.Destination);
-        if (file.Holds(content))
+        if (!_unfinished.Contains(template) && file.Holds(content))
         {
             return null;
         }
@@ -93,7 +96,9 @@ internal sealed class OutputWriter(RendererFlags flags, CommandStarter starter, 
         }
         else
         {
+            _unfinished.Add(template);
             file.Replace(content);
+            _unfinished.Remove(template);
         }
 
         return file;
