@@ -161,12 +161,9 @@ internal sealed class Queries(SerfCore core, BroadcastQueue queue)
         }
 
         var tags = core.Members.Find(core.Options.Name)?.Tags ?? core.Options.Tags;
-        foreach (var filter in query.Filters ?? [])
+        if (!QueryFilter.AllFit(query.Filters ?? [], core.Options.Name, tags))
         {
-            if (!QueryFilter.Fits(filter, core.Options.Name, tags))
-            {
-                return true;
-            }
+            return true;
         }
 
         // A timeout from the wire may not fit a TimeSpan; nothing in this process waits for it.

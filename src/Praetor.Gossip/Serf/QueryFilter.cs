@@ -54,6 +54,11 @@ internal static class QueryFilter
         return output.WrittenSpan.ToArray();
     }
 
+    /// <summary>Whether all filters of a query match a member. None does if those for tags are longer in sum than a valid query.</summary>
+    public static bool AllFit(IReadOnlyList<byte[]> filters, string name, IReadOnlyDictionary<string, string> tags) =>
+        filters.Sum(static filter => filter is [Tag, ..] ? filter.Length : 0) <= ExpressionLengthMax
+        && filters.All(filter => Fits(filter, name, tags));
+
     /// <summary>Whether a filter matches a member; a malformed filter matches none.</summary>
     public static bool Fits(ReadOnlySpan<byte> filter, string name, IReadOnlyDictionary<string, string> tags)
     {
