@@ -33,7 +33,7 @@ internal sealed partial class ServerParts
     public RequestPath CreateRequestPath(AclReplication aclReplication)
     {
         var methods = new MethodTable(Metrics.Methods);
-        var callers = new CallerRights(Tokens, _store);
+        var callers = new CallerRights(Tokens, _store, _turns);
         AddStoreMethods(methods);
         AddDiscoveryMethods(methods);
         AddClusterMethods(methods);
@@ -82,7 +82,9 @@ internal sealed partial class ServerParts
             _seams.Time,
             Logger<QueryFailover>()
         );
-        new QueryExecutionHandlers(_queries, Tokens, new QueryLookup(_settings, NewRandom()), failover).AddTo(methods);
+        new QueryExecutionHandlers(_queries, _turns, Tokens, new QueryLookup(_settings, NewRandom()), failover).AddTo(
+            methods
+        );
     }
 
     private void AddClusterMethods(MethodTable methods)

@@ -38,6 +38,7 @@ internal sealed partial class ServerParts
     private readonly Proposals _proposals;
     private readonly RequestForwarding _forwarding;
     private readonly Jitter _jitter;
+    private readonly CallTurns _turns;
     private readonly BlockingQuery _queries;
     private readonly AclObjects _acl;
     private readonly ProgressReader _progress;
@@ -62,6 +63,7 @@ internal sealed partial class ServerParts
         FollowerReads = CreateFollowerReads();
         UnappliedAcls = new UnappliedChanges(Raft, settings);
         Tokens = CreateTokenResolver();
+        _turns = new CallTurns(Environment.ProcessorCount, seams.Time);
         _queries = CreateQueries();
         _jitter = new Jitter(NewRandom());
         _acl = new AclObjects(_proposals, _store, settings, seams);
@@ -136,7 +138,17 @@ internal sealed partial class ServerParts
     }
 
     private BlockingQuery CreateQueries() =>
-        new(_store, Raft, _settings, _seams.Time, NewRandom(), Logger<BlockingQuery>(), Metrics.Queries, _leaving);
+        new(
+            _store,
+            Raft,
+            _turns,
+            _settings,
+            _seams.Time,
+            NewRandom(),
+            Logger<BlockingQuery>(),
+            Metrics.Queries,
+            _leaving
+        );
 
     private AutopilotDuty CreateAutopilot() =>
         new(Raft, _local, _seams.Lan, _store, _progress, Metrics.Leadership, _seams.Time, Logger<AutopilotDuty>());

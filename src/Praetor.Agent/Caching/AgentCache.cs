@@ -7,7 +7,6 @@ using Praetor.Configuration;
 using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
-using Praetor.Foundation.Wire;
 using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Chains;

@@ -11,6 +11,7 @@ namespace Praetor.Server.PreparedQueries;
 /// <summary>Executes prepared queries: <c>PreparedQuery.Execute</c>, <c>ExecuteRemote</c> and <c>Explain</c>.</summary>
 internal sealed class QueryExecutionHandlers(
     BlockingQuery queries,
+    CallTurns turns,
     TokenResolver tokens,
     QueryLookup lookup,
     QueryFailover failover
@@ -51,18 +52,29 @@ internal sealed class QueryExecutionHandlers(
             return error;
         }
 
-        var found = lookup.NearestFirst(state, lookup.Execute(state, query, request.Connect, rights), query, request);
-        var reply = Limited(found, request.Limit) with
+        // In a turn of its own, because a consistent read has waited since the call got its turn.
+        return await turns.RunAsync(caller, query, ExecuteFoundAsync, cancellationToken);
+
+        async ValueTask<PreparedQueryExecuteResponse> ExecuteFoundAsync(PreparedQuery stored)
         {
-            Index = Math.Max(found.Index, meta.Index),
-            KnownLeader = meta.KnownLeader,
-            LastContact = meta.LastContact,
-            ConsistencyLevel = meta.ConsistencyLevel,
-            ResultsFilteredByAcls = found.ResultsFilteredByAcls && !caller.Rights.IsAnonymous,
-        };
-        return reply.Nodes is { Count: > 0 }
-            ? reply
-            : await failover.RunAsync(reply, query, request, caller.Token, ExecuteForPeer, cancellationToken);
+            var found = lookup.NearestFirst(
+                state,
+                lookup.Execute(state, stored, request.Connect, rights),
+                stored,
+                request
+            );
+            var reply = Limited(found, request.Limit) with
+            {
+                Index = Math.Max(found.Index, meta.Index),
+                KnownLeader = meta.KnownLeader,
+                LastContact = meta.LastContact,
+                ConsistencyLevel = meta.ConsistencyLevel,
+                ResultsFilteredByAcls = found.ResultsFilteredByAcls && !caller.Rights.IsAnonymous,
+            };
+            return reply.Nodes is { Count: > 0 }
+                ? reply
+                : await failover.RunAsync(reply, stored, request, caller.Token, ExecuteForPeer, cancellationToken);
+        }
 
         PreparedQueryExecuteResponse ExecuteForPeer(PreparedQuery imported) =>
             Limited(lookup.Execute(state, imported, request.Connect, rights), request.Limit);

@@ -6,11 +6,14 @@ using Praetor.Model.PreparedQueries;
 
 namespace Praetor.Server.PreparedQueries;
 
-/// <summary>Checks a prepared query before it goes into the log. The error texts are Consul's.</summary>
+/// <summary>Checks a prepared query before it goes into the log. The error texts are Consul's, but for the limit of targets.</summary>
 internal static class QueryRules
 {
     /// <summary>What stands in place of a token's secret for those who may not see it.</summary>
     public const string HiddenToken = AclToken.HiddenSecret;
+
+    // An execution looks the service up for each target, and a session is enough to store a query. No estate fails over to so many.
+    private const int TargetsMax = 64;
 
     /// <summary>Why a definition is refused; null if it is not.</summary>
     public static string? FaultOf(PreparedQuery query) =>
@@ -28,6 +31,7 @@ internal static class QueryRules
         : service.Failover.NearestN < 0 ? $"Bad NearestN '{service.Failover.NearestN}', must be >= 0"
         : service.Failover is { Targets.Count: > 0 } and ({ NearestN: > 0 } or { Datacenters.Count: > 0 })
             ? "Targets cannot be populated with NearestN or Datacenters"
+        : service.Failover.Targets?.Count > TargetsMax ? $"Failover cannot have more than {TargetsMax} Targets"
         : FaultOfMeta(service.NodeMeta) ?? FaultOfMeta(service.ServiceMeta);
 
     private static string? FaultOfMeta(IReadOnlyDictionary<string, string>? meta) =>

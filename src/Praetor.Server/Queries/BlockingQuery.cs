@@ -21,7 +21,7 @@ internal delegate TReply StateQuery<TReply>(StateView view, WatchSet? watch, Aut
 /// </summary>
 /// <remarks>
 /// 1. Consistency: the mode decides whether this server may answer, and what it must confirm first.
-/// 2. The query runs on one version of the state and notes what it reads; in its turn, if its caller reads much (<see cref="ReadTurns"/>).
+/// 2. The query runs on one version of the state and notes what it reads. After a wait it needs a new turn (<see cref="CallTurns"/>).
 /// 3. If the index has not passed the client's: wait until one of the watched keys changes, the store is replaced, the wait time
 ///    is over, this server stops or the client disconnects. After a change, continue with 1.
 /// 4. A query that waited while a snapshot was restored is answered whatever its index is: that of the restored state may be far lower,
@@ -30,6 +30,7 @@ internal delegate TReply StateQuery<TReply>(StateView view, WatchSet? watch, Aut
 internal sealed partial class BlockingQuery(
     StateStore store,
     RaftNode raft,
+    CallTurns turns,
     ServerSettings settings,
     TimeProvider time,
     Random random,
@@ -40,7 +41,6 @@ internal sealed partial class BlockingQuery(
 {
     // Guards random: Random is not thread-safe.
     private readonly Lock _randomLock = new();
-    private readonly ReadTurns _turns = new(Environment.ProcessorCount, time);
 
     /// <summary>Runs the query, and waits first if the options ask for a newer index.</summary>
     /// <param name="options">The consistency, the client's index and its wait time.</param>
@@ -57,8 +57,9 @@ internal sealed partial class BlockingQuery(
     {
         metrics.Asked();
         return options.MinQueryIndex > 0 ? WaitAndServeAsync(options, caller, query, cancellationToken)
-            : caller.IsStateConfirmed ? ServeInTurnAsync(options, caller, query, null, cancellationToken)
-            : ServeAsync(options, caller, query, null, cancellationToken);
+            : options.RequireConsistent && !caller.IsStateConfirmed
+                ? ServeConsistentAsync(options, caller, query, null, cancellationToken)
+            : ValueTask.FromResult(Serve(options, caller.Rights, query, null));
     }
 
     private async ValueTask<RpcResult<TReply>> WaitAndServeAsync<TReply>(
@@ -171,10 +172,10 @@ internal sealed partial class BlockingQuery(
         CancellationToken cancellationToken
     )
         where TReply : QueryMeta =>
-        _turns.RunAsync(
+        turns.RunAsync(
             caller,
             (queries: this, options, caller.Rights, query, watch),
-            static it => it.queries.Serve(it.options, it.Rights, it.query, it.watch),
+            static it => ValueTask.FromResult(it.queries.Serve(it.options, it.Rights, it.query, it.watch)),
             cancellationToken
         );
 

@@ -39,6 +39,12 @@ public sealed class QueryRulesTests
                 WithFailover(new QueryFailoverOptions { NearestN = 1, Targets = [QueryFailoverTarget.Empty] })
             },
             {
+                "Failover cannot have more than 64 Targets",
+                WithFailover(
+                    new QueryFailoverOptions { Targets = [.. Enumerable.Repeat(QueryFailoverTarget.Empty, 65)] }
+                )
+            },
+            {
                 "Couldn't load metadata pair ('', 'v'): Key cannot be blank",
                 Good with
                 {

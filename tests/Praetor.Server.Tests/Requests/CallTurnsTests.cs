@@ -1,20 +1,20 @@
 using Praetor.Acl.Authorizer;
-using Praetor.Server.Queries;
+using Praetor.Acl.Rules;
 using Praetor.Server.Requests;
 using Praetor.TestKit.Clocks;
 using Xunit;
 
-namespace Praetor.Server.Tests.Queries;
+namespace Praetor.Server.Tests.Requests;
 
 /// <summary>Bug: 3,000 waiting queries without a token took nine seconds after each write, and the cluster lost its leader.</summary>
-public sealed class ReadTurnsTests
+public sealed class CallTurnsTests
 {
     private static readonly Caller Stranger = new("Internal.NodeDump", "", Authorizer.DenyAll, IsStateConfirmed: false);
 
     private readonly TimerClock _clock = new();
-    private readonly ReadTurns _turns;
+    private readonly CallTurns _turns;
 
-    public ReadTurnsTests() => _turns = new ReadTurns(processors: 2, _clock);
+    public CallTurnsTests() => _turns = new CallTurns(processors: 2, _clock);
 
     [Fact]
     public async Task Reads_that_have_used_their_share_run_one_at_a_time_and_others_do_not_wait()
@@ -36,6 +36,35 @@ public sealed class ReadTurnsTests
         await Task.WhenAll(slow, queued);
     }
 
+    /// <summary>Bug: each of 3,000 tokens from logins stayed within its own share.</summary>
+    [Fact]
+    public async Task Busy_method_makes_a_new_token_take_turns_but_not_behind_a_busy_token()
+    {
+        await ReadAsync(Stranger, () => _clock.Advance(TimeSpan.FromSeconds(1)));
+        using var mayEnd = new ManualResetEventSlim();
+        var slow = ReadAsync(Stranger, () => mayEnd.Wait(TimeSpan.FromMinutes(1)));
+
+        // Two tokens may share an account, but not so many.
+        var others = "abcd".Select(id =>
+            Stranger with
+            {
+                Rights = new(new RuleSet([], allowsByDefault: false), $"{id}"),
+            }
+        );
+        var thread = Environment.CurrentManagedThreadId;
+        var (isCalling, ranAtOnce) = (true, false);
+        var reads = others
+            .Select(it => ReadAsync(it, () => ranAtOnce |= isCalling && Environment.CurrentManagedThreadId == thread))
+            .ToList();
+        isCalling = false;
+        await Task.WhenAny(reads);
+
+        Assert.False(ranAtOnce);
+        Assert.False(slow.IsCompleted);
+        mayEnd.Set();
+        await Task.WhenAll([slow, .. reads]);
+    }
+
     [Fact]
     public void Reads_within_their_share_never_wait()
     {
@@ -54,7 +83,7 @@ public sealed class ReadTurnsTests
                 static it =>
                 {
                     it();
-                    return true;
+                    return ValueTask.FromResult(true);
                 },
                 TestContext.Current.CancellationToken
             )

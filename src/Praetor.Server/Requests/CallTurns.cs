@@ -1,0 +1,115 @@
+using Praetor.Foundation.Loops;
+
+namespace Praetor.Server.Requests;
+
+/// <summary>
+/// Lets the calls of a method take turns while they use much of the processors. A read collects its records before rights are applied, and one
+/// write can wake thousands of reads: without turns they would fill the thread pool, and Raft would miss its heartbeats. From any thread.
+/// </summary>
+/// <remarks>
+/// The time is charged to the method, and to the token for that method. A token that is busy itself has a queue apart, so that it does not
+/// delay the other callers of the method. The method's account bounds the sum, since logins give any number of tokens.
+/// </remarks>
+/// <param name="processors">How many the process may use.</param>
+/// <param name="time">The clock.</param>
+internal sealed class CallTurns(int processors, TimeProvider time)
+{
+    // An account may use a quarter of the processors without turns. That is less than the turns give, so that calls stay in turns while they queue.
+    private const int ShareDivisor = 4;
+
+    // Of each kind. Accounts are found by a hash, so that the memory is fixed.
+    private const int Accounts = 4096;
+
+    // How far an account may be ahead of its share: far below a timeout of Raft. The debt is limited, so that turns end soon after a burst.
+    private static readonly TimeSpan DebtFree = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan DebtMax = TimeSpan.FromSeconds(1);
+
+    private readonly AsyncSlots _ofBusyTokens = new(Math.Max(1, processors / 2));
+    private readonly AsyncSlots _ofBusyMethods = new(Math.Max(1, processors / 2));
+    private readonly long _began = time.GetTimestamp();
+
+    // When the debt of each account is paid. Without a lock: a lost update forgives one call.
+    private readonly TimeSpan[] _tokens = new TimeSpan[Accounts];
+    private readonly TimeSpan[] _methods = new TimeSpan[Accounts];
+
+    private TimeSpan Now => time.GetElapsedTime(_began);
+
+    /// <summary>Begins work: at once, or in its turn. A caller that may do everything never waits, since it has other ways to stop a server.</summary>
+    /// <param name="work">Gets the arguments. The turn and the charge end when it first waits.</param>
+    /// <exception cref="OperationCanceledException">The client has disconnected.</exception>
+    public ValueTask<TResult> RunAsync<TArguments, TResult>(
+        Caller caller,
+        TArguments arguments,
+        Func<TArguments, ValueTask<TResult>> work,
+        CancellationToken cancellationToken
+    )
+    {
+        if (caller.Rights.AllowsEverything)
+        {
+            return work(arguments);
+        }
+
+        var method = caller.Method.GetHashCode(StringComparison.Ordinal);
+        var account = new Account(
+            HashCode.Combine(caller.Rights.AccessorId, method) & (Accounts - 1),
+            method & (Accounts - 1)
+        );
+        var limit = Now + DebtFree;
+        return _tokens[account.Token] > limit
+                ? RunInTurnAsync(_ofBusyTokens, account, arguments, work, cancellationToken)
+            : _methods[account.Method] > limit
+                ? RunInTurnAsync(_ofBusyMethods, account, arguments, work, cancellationToken)
+            : RunChargedAsync(account, arguments, work);
+    }
+
+    private async ValueTask<TResult> RunInTurnAsync<TArguments, TResult>(
+        AsyncSlots turns,
+        Account account,
+        TArguments arguments,
+        Func<TArguments, ValueTask<TResult>> work,
+        CancellationToken cancellationToken
+    )
+    {
+        Task<TResult> begun;
+        await turns.AcquireAsync(cancellationToken);
+        try
+        {
+            // Behind the work that waits for a thread.
+            await Task.Yield();
+            begun = RunChargedAsync(account, arguments, work).AsTask();
+        }
+        finally
+        {
+            turns.Release();
+        }
+
+        return await begun;
+    }
+
+    private ValueTask<TResult> RunChargedAsync<TArguments, TResult>(
+        Account account,
+        TArguments arguments,
+        Func<TArguments, ValueTask<TResult>> work
+    )
+    {
+        var began = Now;
+        try
+        {
+            return work(arguments);
+        }
+        finally
+        {
+            var took = Now - began;
+            Charge(ref _tokens[account.Token], began, took);
+            Charge(ref _methods[account.Method], began, took);
+        }
+    }
+
+    private void Charge(ref TimeSpan paidAt, TimeSpan began, TimeSpan took)
+    {
+        var debt = Math.Max(0, (paidAt - began).Ticks) + (took.Ticks * ShareDivisor / processors);
+        paidAt = began + TimeSpan.FromTicks(Math.Min(debt, (took + DebtMax).Ticks));
+    }
+
+    private readonly record struct Account(int Token, int Method);
+}
