@@ -19,6 +19,7 @@ public sealed partial class PureCores
         "src/Praetor.Gossip/Swim/",
         "src/Praetor.Registrator/Containers/",
         "src/Praetor.Registrator/Services/",
+        "src/Praetor.Mesh/",
         "src/Praetor.State/",
     ];
 
