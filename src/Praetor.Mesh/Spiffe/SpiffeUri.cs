@@ -1,0 +1,101 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Globalization;
+using System.Text;
+using Praetor.Foundation;
+
+namespace Praetor.Mesh.Spiffe;
+
+/// <summary>
+/// Reads and writes the URIs of <see cref="SpiffeId"/>. Not through <see cref="Uri"/>, which would turn <c>svc/x/../admin</c> into
+/// <c>svc/admin</c>.
+/// </summary>
+public static class SpiffeUri
+{
+    private const string Scheme = "spiffe:";
+
+    /// <summary>The URI of an ID. Names are escaped as Go escapes a path, and a slash in a name is escaped too.</summary>
+    public static string Of(SpiffeId id)
+    {
+        string[] partition = id.Partition == SpiffeId.Default ? [] : ["ap", id.Partition];
+        string[] path = id switch
+        {
+            ServiceSpiffeId it => [.. partition, "ns", it.Namespace, "dc", it.Datacenter, "svc", it.Service],
+            AgentSpiffeId it => [.. partition, "agent", "client", "dc", it.Datacenter, "id", it.Node],
+            ServerSpiffeId it => ["agent", "server", "dc", it.Datacenter],
+            MeshGatewaySpiffeId it => [.. partition, "gateway", "mesh", "dc", it.Datacenter],
+            AuthoritySpiffeId => [],
+            _ => throw new InvariantException($"Unknown kind of SPIFFE ID {id.GetType().Name}."),
+        };
+        return $"{Scheme}//{id.Host}{string.Concat(path.Select(static part => "/" + Escape(part)))}";
+    }
+
+    /// <summary>Reads a URI. Escapes are decoded after the path is split. One with a user, a query or a fragment is refused.</summary>
+    /// <param name="uri">The text, which may come from anyone.</param>
+    /// <param name="id">The identity. Its trust domain, datacenter, namespace and partition are not checked.</param>
+    /// <param name="fault">Why it is no SPIFFE ID, in Consul's words.</param>
+    public static bool TryParse(
+        string uri,
+        [NotNullWhen(true)] out SpiffeId? id,
+        [NotNullWhen(false)] out string? fault
+    )
+    {
+        if (!uri.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase))
+        {
+            (id, fault) = (null, "SPIFFE ID must have 'spiffe' scheme");
+            return false;
+        }
+
+        id =
+            uri[Scheme.Length..].Split('/') is ["", "", var host, .. var path]
+            && !uri.Any(static c => c is '?' or '#' || char.IsControl(c))
+            && !host.AsSpan().ContainsAny('@', '%', ' ')
+            && path.All(IsSegment)
+                ? IdOf(host, [.. path.Select(Uri.UnescapeDataString)])
+                : null;
+        fault = id is null ? $"SPIFFE ID is not in the expected format: {uri}" : null;
+        return id is not null;
+    }
+
+    private static SpiffeId? IdOf(string host, string[] path) =>
+        path switch
+        {
+            [] when host.IndexOf('.', StringComparison.Ordinal) > 0 => new AuthoritySpiffeId(host),
+            ["agent", "server", "dc", var datacenter] => new ServerSpiffeId(host, datacenter),
+            ["ap", var partition, .. var rest] => PartitionedIdOf(host, rest) is { } id
+                ? id with
+                {
+                    Partition = partition,
+                }
+                : null,
+            _ => PartitionedIdOf(host, path),
+        };
+
+    private static SpiffeId? PartitionedIdOf(string host, string[] path) =>
+        path switch
+        {
+            ["ns", var space, "dc", var datacenter, "svc", var name] => new ServiceSpiffeId(host, datacenter, name)
+            {
+                Namespace = space,
+            },
+            ["agent", "client", "dc", var datacenter, "id", var node] => new AgentSpiffeId(host, datacenter, node),
+            ["gateway", "mesh", "dc", var datacenter] => new MeshGatewaySpiffeId(host, datacenter),
+            _ => null,
+        };
+
+    private static bool IsSegment(string part) =>
+        part.Length > 0
+        && part.Split('%')
+            .Skip(1)
+            .All(static rest => rest is [var high, var low, ..] && char.IsAsciiHexDigit(high) && char.IsAsciiHexDigit(low));
+
+    private static string Escape(string part) =>
+        string.Concat(
+            Encoding
+                .UTF8.GetBytes(part)
+                .Select(static value =>
+                    char.IsAsciiLetterOrDigit((char)value) || "-_.~$&+,:;=@".Contains((char)value, StringComparison.Ordinal)
+                        ? ((char)value).ToString()
+                        : "%" + value.ToString("X2", CultureInfo.InvariantCulture)
+                )
+        );
+}
