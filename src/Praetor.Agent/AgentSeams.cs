@@ -5,6 +5,7 @@ using Praetor.Agent.Membership;
 using Praetor.Agent.RemoteExecution;
 using Praetor.Agent.Telemetry;
 using Praetor.Foundation.Ids;
+using Praetor.Foundation.Signing;
 using Praetor.Foundation.Storage;
 using Praetor.Links;
 
@@ -33,6 +34,9 @@ public sealed record AgentSeams
 
     /// <summary>Runs the commands of <c>consul exec</c>.</summary>
     public required ICommandRunner Commands { get; init; }
+
+    /// <summary>Makes the keys and signing requests of leaves.</summary>
+    public required ICertificateIssuer Certificates { get; init; }
 
     public required TimeProvider Time { get; init; }
 

@@ -6,6 +6,7 @@ using Praetor.Agent.Caching;
 using Praetor.Agent.Checks;
 using Praetor.Agent.Coordinates;
 using Praetor.Agent.Events;
+using Praetor.Agent.Leaves;
 using Praetor.Agent.Local;
 using Praetor.Agent.Loops;
 using Praetor.Agent.Membership;
@@ -67,6 +68,7 @@ public sealed class LocalAgent
         );
         var jitter = new Jitter(new Random(seams.Random.Next()));
         Cache = CreateCache(seams, jitter);
+        Leaves = CreateLeafCache(config, seams, jitter);
         _aliases = CreateAliasChecks(config, seams, jitter);
         _antiEntropy = CreateAntiEntropyLoop(config, seams);
         _proxies = new ProxyConfigLoop(
@@ -117,6 +119,9 @@ public sealed class LocalAgent
 
     /// <summary>Replies of the servers, for clients that do not mind if they are a little old.</summary>
     public AgentCache Cache { get; }
+
+    /// <summary>The certificates of services in the mesh, with their keys.</summary>
+    public LeafCache Leaves { get; }
 
     /// <summary>The services and checks that are registered with this agent.</summary>
     public LocalState Local { get; } = new();
@@ -178,6 +183,7 @@ public sealed class LocalAgent
         background.Run("registrar", Registrar.RunAsync, stopping);
         background.Run("agent-tokens", TokenStore.RunAsync, stopping);
         background.Run("agent-cache", Cache.RunAsync, stopping);
+        background.Run("leaves", Leaves.RunAsync, stopping);
         background.Run("checks", _runner.RunAsync, stopping);
         background.Run("proxy-config", _proxies.RunAsync, stopping);
         background.Run("alias-checks", _aliases.RunAsync, stopping);
@@ -219,8 +225,21 @@ public sealed class LocalAgent
     /// </summary>
     public void ServerJoined() => _antiEntropy.CompareSoon();
 
-    /// <summary>Completes all waits for events, because the agent is about to stop.</summary>
-    public void EndWaits() => Events.EndWaits();
+    /// <summary>Completes all waits for events and leaves, because the agent is about to stop.</summary>
+    public void EndWaits()
+    {
+        Events.EndWaits();
+        Leaves.EndWaits();
+    }
+
+    private LeafCache CreateLeafCache(AgentConfig config, AgentSeams seams, Jitter jitter) =>
+        new(
+            new LeafSource(seams.Server, seams.Certificates, config.Node.Datacenter, seams.Time, jitter),
+            seams.Tokens,
+            seams.Time,
+            jitter,
+            Logger<LeafCache>()
+        );
 
     private AgentCache CreateCache(AgentSeams seams, Jitter jitter) =>
         new(

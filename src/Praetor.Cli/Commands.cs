@@ -2,6 +2,7 @@ using Praetor.Cli.Acl;
 using Praetor.Cli.Agents;
 using Praetor.Cli.Catalog;
 using Praetor.Cli.ConfigEntries;
+using Praetor.Cli.Connect;
 using Praetor.Cli.Debugging;
 using Praetor.Cli.Exec;
 using Praetor.Cli.Kv;
@@ -32,6 +33,7 @@ public static class Commands
             .. AclCommands.All(Group),
             .. CatalogCommands.All(Group),
             .. ConfigCommands.All(Group),
+            .. ConnectCommands.All(Group),
             .. KvCommands.All(Group),
             .. OperatorCommands.All(Group),
             .. ServicesCommands.All(Group),

@@ -3,6 +3,7 @@ using Praetor.Client.Agents;
 using Praetor.Client.Asking;
 using Praetor.Client.Catalog;
 using Praetor.Client.ConfigEntries;
+using Praetor.Client.Connect;
 using Praetor.Client.Coordinates;
 using Praetor.Client.Events;
 using Praetor.Client.Health;
@@ -35,6 +36,7 @@ public sealed class ApiClient : IDisposable
         Catalog = new CatalogApi(_transport);
         ConfigEntries = new ConfigEntryApi(_transport);
         Agent = new AgentApi(_transport);
+        CertificateAuthority = new CertificateAuthorityApi(_transport);
         Debug = new DebugApi(_transport);
         Sessions = new SessionApi(_transport);
         Login = new LoginApi(_transport);
@@ -72,6 +74,8 @@ public sealed class ApiClient : IDisposable
 
     /// <summary>Tokens from auth methods.</summary>
     public LoginApi Login { get; }
+
+    public CertificateAuthorityApi CertificateAuthority { get; }
 
     public SessionApi Sessions { get; }
 

@@ -1,5 +1,7 @@
 using Praetor.Configuration.Build;
+using Praetor.Configuration.Definitions;
 using Praetor.Configuration.Keys;
+using Praetor.Model.Mesh;
 
 namespace Praetor.Configuration;
 
@@ -12,6 +14,9 @@ public sealed record ConnectConfig
     /// <summary>Whether the mesh is on.</summary>
     public required bool Enabled { get; init; }
 
+    /// <summary>The configuration of the certificate authority, which counts only while the servers have stored none.</summary>
+    public required CAConfiguration Authority { get; init; }
+
     /// <summary>Whether configuration entries are merged into the agent's proxies and gateways.</summary>
     public required bool MergesServiceConfig { get; init; }
 
@@ -22,6 +27,7 @@ public sealed record ConnectConfig
         new()
         {
             Enabled = read.Get(ConnectKeys.Enabled),
+            Authority = AuthorityConversion.Of(read.Get(ConnectKeys.CaProvider), read.Get(ConnectKeys.CaConfig)),
             MergesServiceConfig = read.Get(ConnectKeys.EnableCentralServiceConfig),
             MeshGatewayWanFederation = read.Get(ConnectKeys.MeshGatewayWanFederation),
         };

@@ -7,6 +7,7 @@ using Praetor.Foundation.Backups;
 using Praetor.Foundation.Ids;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
+using Praetor.Foundation.Signing;
 using Praetor.Foundation.Storage;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
@@ -213,6 +214,9 @@ public sealed record ServerSeams
 
     /// <summary>Reaches the identity providers of auth methods.</summary>
     public required IWebClient Web { get; init; }
+
+    /// <summary>Makes the keys and certificates of the mesh's authority.</summary>
+    public required ICertificateIssuer Certificates { get; init; }
 
     /// <summary>The place of <see cref="ServerSettings.Backups"/>; null without them.</summary>
     public IBackupStore? BackupStore { get; init; }

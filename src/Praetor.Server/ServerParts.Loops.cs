@@ -64,6 +64,7 @@ internal sealed partial class ServerParts
         new ServerFactWriter(_store, _proposals, _directory, _settings, _seams.Ids, Logger<ServerFactWriter>()).AddTo(
             tasks
         );
+        _authority.AddTo(tasks, _jitter);
         entries.AddTo(tasks);
         new TombstoneReaper(_store, _proposals, _settings, metrics, Logger<TombstoneReaper>()).AddTo(tasks);
         // The last one with rounds: its first round can take many proposals, one after another.

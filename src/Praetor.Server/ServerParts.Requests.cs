@@ -71,7 +71,7 @@ internal sealed partial class ServerParts
         new DumpHandlers(_queries).AddTo(methods);
         new OverviewHandlers(_store, _seams.Time).AddTo(methods);
         new DiscoveryChainHandlers(_queries, _store, _settings).AddTo(methods);
-        new CARootHandlers(_queries).AddTo(methods);
+        _authority.AddTo(methods, _queries);
         new CoordinateHandlers(_coordinates, _queries, _store, _seams.Servers).AddTo(methods);
         new PreparedQueryHandlers(_proposals, _queries, _store, _seams.Ids).AddTo(methods);
         var failover = new QueryFailover(

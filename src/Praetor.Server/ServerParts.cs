@@ -5,6 +5,7 @@ using Praetor.Consensus.Driver;
 using Praetor.Foundation.Loops;
 using Praetor.Server.Acl.Objects;
 using Praetor.Server.Acl.Resolution;
+using Praetor.Server.Authority;
 using Praetor.Server.Autopilot;
 using Praetor.Server.Catalog;
 using Praetor.Server.Commands;
@@ -41,6 +42,7 @@ internal sealed partial class ServerParts
     private readonly CallTurns _turns;
     private readonly BlockingQuery _queries;
     private readonly AclObjects _acl;
+    private readonly CertificateAuthority _authority;
     private readonly ProgressReader _progress;
     private readonly AutopilotDuty _autopilot;
 
@@ -67,6 +69,13 @@ internal sealed partial class ServerParts
         _queries = CreateQueries();
         _jitter = new Jitter(NewRandom());
         _acl = new AclObjects(_proposals, _store, settings, seams);
+        _authority = new CertificateAuthority(
+            _store,
+            _proposals,
+            new PrimaryLink(_forwarding, settings),
+            settings,
+            seams
+        );
         _progress = new ProgressReader(Raft, _local, _directory, seams.Remote, settings, seams.Time);
         _autopilot = CreateAutopilot();
         LeaderTasks = new LeaderTasks(seams.Threads, seams.Time);

@@ -2,6 +2,7 @@ using Praetor.Acl.Tokens;
 using Praetor.Foundation.Backups;
 using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Requests;
@@ -71,6 +72,12 @@ public sealed record ServerSettings
 
     /// <summary>The pause between two comparisons of the servers' logs; null for no comparisons.</summary>
     public TimeSpan? LogVerificationInterval { get; init; }
+
+    /// <summary>The configuration of the certificate authority that the first leader stores; null if the mesh is turned off.</summary>
+    public CAConfiguration? Authority { get; init; }
+
+    /// <summary>The DNS domain of the agents, which is part of the names in the certificates of servers.</summary>
+    public string Domain { get; init; } = "consul";
 
     /// <summary>The backups that the leader takes; null for none.</summary>
     public BackupPlan? Backups { get; init; }

@@ -8,6 +8,7 @@ using Praetor.Configuration;
 using Praetor.TestKit.Configuration;
 using Praetor.TestKit.Gossip;
 using Praetor.TestKit.Ids;
+using Praetor.TestKit.Signing;
 using Praetor.TestKit.Simulation;
 using Praetor.TestKit.Tokens;
 using Xunit;
@@ -124,6 +125,7 @@ public sealed class ReloadTests
                         Disk = null,
                         Probes = [new ScriptedProbe(_world)],
                         Commands = new FakeCommand(),
+                        Certificates = new SimulatedIssuer(),
                         Time = _world,
                         Random = _world.Random,
                         Ids = new SeededIdSource(_world.Random),

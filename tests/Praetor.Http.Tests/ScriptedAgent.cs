@@ -24,6 +24,7 @@ using Praetor.Model.Snapshots;
 using Praetor.TestKit.Clocks;
 using Praetor.TestKit.Gossip;
 using Praetor.TestKit.Ids;
+using Praetor.TestKit.Signing;
 using Praetor.TestKit.Tokens;
 using Xunit;
 
@@ -60,6 +61,7 @@ internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposab
                 Disk = null,
                 Probes = [],
                 Commands = new NoCommands(),
+                Certificates = new SimulatedIssuer(),
                 Pools = _pools,
                 Time = TimeProvider.System,
                 Random = new Random(1),

@@ -47,7 +47,7 @@ public sealed class AgentAuthority(X509Certificate2 certificate) : IDisposable
 
         if (options.Uri is { } uri)
         {
-            request.CertificateExtensions.Add(UriAsName(uri));
+            request.CertificateExtensions.Add(new AlternativeNames { Uris = [uri] }.ToExtension(isCritical: false));
         }
 
         var generator = X509SignatureGenerator.CreateForECDsa(key);
@@ -159,18 +159,6 @@ public sealed class AgentAuthority(X509Certificate2 certificate) : IDisposable
         }
 
         return new X509Extension("2.5.29.30", writer.Encode(), critical: true);
-    }
-
-    /// <summary>The subject's alternative name. The framework's builder would add a slash to the URI.</summary>
-    private static X509Extension UriAsName(string uri)
-    {
-        var writer = new AsnWriter(AsnEncodingRules.DER);
-        using (writer.PushSequence())
-        {
-            WriteGeneralName(writer, NameKind.Uri, uri);
-        }
-
-        return new X509Extension("2.5.29.17", writer.Encode(), critical: false);
     }
 
     private static void WriteGeneralName(AsnWriter writer, NameKind kind, string name) =>

@@ -33,7 +33,7 @@ public static class KeyPair
     }
 
     /// <summary>All three forms begin with a version. The type of the second field tells them apart.</summary>
-    private static string LabelOf(byte[] key)
+    internal static string LabelOf(byte[] key)
     {
         try
         {

@@ -5,6 +5,9 @@ namespace Praetor.Certificates.Pem;
 /// <summary>Finds certificates and keys in a PEM text (RFC 7468). Text between blocks, and blocks that are not base64, are skipped.</summary>
 internal static class PemBlocks
 {
+    /// <summary>Consul's error for a text without the block that is needed.</summary>
+    public const string Missing = "no PEM-encoded data found";
+
     /// <summary>The content of each certificate's block, in the order of the text.</summary>
     public static IEnumerable<byte[]> Certificates(string pem) => Find(pem, static label => label == "CERTIFICATE");
 

@@ -64,6 +64,13 @@ internal static class ConfigWarnings
             yield return "the service mesh does not work yet: a cluster that uses proxies, intentions, peering or certificates from its servers cannot move to Praetor";
         }
 
+        if (
+            config.Node.Server && config.Connect is { Enabled: true, Authority.Provider: not "consul" and var provider }
+        )
+        {
+            yield return $"connect.ca_provider: Praetor has only the provider \"consul\", and signs no certificates with {GoQuote.Quote(provider)}";
+        }
+
         if (config.AutoEncrypt.AllowTls && !config.Tls.Rpc.VerifiesIncoming)
         {
             yield return "if auto_encrypt.allow_tls is turned on, tls.internal_rpc.verify_incoming should be enabled (either explicitly or via tls.defaults.verify_incoming). It is necessary to turn it off during a migration to TLS, but it should definitely be turned on afterwards.";

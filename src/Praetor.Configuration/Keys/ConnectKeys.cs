@@ -9,16 +9,26 @@ internal static class ConnectKeys
 {
     private static readonly KeyGroup Keys = new();
 
-    public static readonly ConfigKey<bool> Enabled = Keys.Bool("connect.enabled", true, "Whether the mesh is on.");
+    public static readonly ConfigKey<bool> Enabled = Keys.Bool(
+            "connect.enabled",
+            true,
+            "Whether the mesh is on, and the leader keeps a certificate authority."
+        )
+        .HasEffect();
 
     public static readonly ConfigKey<string> CaProvider = Keys.Text(
-        "connect.ca_provider",
-        "consul",
-        "The certificate authority: consul, vault or aws-pca."
-    );
+            "connect.ca_provider",
+            "consul",
+            "The provider of the certificate authority, until one is stored. Only consul works yet; vault and aws-pca do not."
+        )
+        .HasEffect();
 
-    public static readonly ConfigKey<ObjectNode> CaConfig = Keys.Opaque("connect.ca_config", "What the signer needs.")
-        .Secret();
+    public static readonly ConfigKey<ObjectNode> CaConfig = Keys.Opaque(
+            "connect.ca_config",
+            "The settings of that provider, until some are stored."
+        )
+        .Secret()
+        .HasEffect();
 
     public static readonly ConfigKey<bool> MeshGatewayWanFederation = Keys.Bool(
             "connect.enable_mesh_gateway_wan_federation",

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Praetor.Foundation.Hcl;
 
 namespace Praetor.Foundation.Decoding;
@@ -30,4 +31,23 @@ public static class UntypedValue
 
         return map;
     }
+
+    /// <summary>The reverse of <see cref="Map"/>, for <see cref="WeakDecoder"/>. The members keep their order.</summary>
+    public static ObjectNode ObjectOf(IEnumerable<KeyValuePair<string, object?>> map) =>
+        new(default, [.. map.Select(static pair => new ObjectEntry(pair.Key, default, NodeOf(pair.Value)))]);
+
+    private static ValueNode NodeOf(object? value) =>
+        value switch
+        {
+            string text => new TextNode(default, text),
+            bool truth => new TruthNode(default, truth),
+            long or ulong or double => new NumberNode(
+                default,
+                Convert.ToDouble(value, CultureInfo.InvariantCulture),
+                value as long?
+            ),
+            IReadOnlyDictionary<string, object?> map => ObjectOf(map),
+            IReadOnlyList<object?> list => new ListNode(default, [.. list.Select(NodeOf)]),
+            _ => new NullNode(default),
+        };
 }

@@ -14,11 +14,14 @@ public sealed class TokenBucket(double perSecond, int burst, TimeProvider time)
     private long _filled = time.GetTimestamp();
 
     /// <summary>Whether the event may happen now; it then counts.</summary>
-    public bool TryTake()
+    public bool TryTake() => TryReserve(TimeSpan.Zero) is not null;
+
+    /// <summary>How long the event must wait; it then counts. Null if that is longer than the given time.</summary>
+    public TimeSpan? TryReserve(TimeSpan waitMax)
     {
         if (!_isLimited)
         {
-            return true;
+            return TimeSpan.Zero;
         }
 
         lock (_gate)
@@ -26,13 +29,14 @@ public sealed class TokenBucket(double perSecond, int burst, TimeProvider time)
             var now = time.GetTimestamp();
             _tokens = Math.Min(burst, _tokens + (time.GetElapsedTime(_filled, now).TotalSeconds * perSecond));
             _filled = now;
-            if (_tokens < 1)
+            var seconds = _tokens >= 1 ? 0 : (1 - _tokens) / perSecond;
+            if (seconds > waitMax.TotalSeconds)
             {
-                return false;
+                return null;
             }
 
             _tokens--;
-            return true;
+            return TimeSpan.FromSeconds(seconds);
         }
     }
 }

@@ -13,6 +13,9 @@ public sealed class Jitter(Random random)
     /// <summary>The pause, less up to a third.</summary>
     public TimeSpan TakeFrom(TimeSpan pause) => pause * (1 - (NextShare() / 3));
 
+    /// <summary>Any time between zero and the given one.</summary>
+    public TimeSpan Within(TimeSpan max) => max * NextShare();
+
     private double NextShare()
     {
         lock (_gate)

@@ -90,6 +90,8 @@ public static class HttpApi
             new GossipEndpoints(agent).Routes,
             new DiscoveryChainEndpoints(settings, agent).Routes,
             new CARootEndpoints(agent).Routes,
+            new CAConfigurationEndpoints(settings, agent).Routes,
+            new LeafEndpoints(agent).Routes,
             new ConsoleEndpoints(agent).Routes,
             new MetricsProxyEndpoints(settings, agent).Routes,
         ];

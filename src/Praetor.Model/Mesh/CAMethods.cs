@@ -12,4 +12,26 @@ public static class CAMethods
         DCSpecificRequest,
         IndexedCARoots
     >("ConnectCA.Roots");
+
+    /// <summary>Signs a leaf for a service, an agent, a server or a mesh gateway.</summary>
+    public static readonly RpcMethod<CASignRequest, IssuedCert> Sign = Family.Add<CASignRequest, IssuedCert>(
+        "ConnectCA.Sign"
+    );
+
+    /// <summary>Signs the intermediate of a secondary datacenter, and answers it in PEM.</summary>
+    public static readonly RpcMethod<CASignRequest, string> SignIntermediate = Family.Add<CASignRequest, string>(
+        "ConnectCA.SignIntermediate",
+        WireCodecs.Text
+    );
+
+    /// <summary>The configuration of the certificate authority.</summary>
+    public static readonly RpcMethod<DCSpecificRequest, CAConfiguration> ConfigurationGet = Family.Add<
+        DCSpecificRequest,
+        CAConfiguration
+    >("ConnectCA.ConfigurationGet");
+
+    /// <summary>Replaces the configuration, which may rotate the root.</summary>
+    public static readonly RpcMethod<CARequest, EmptyReply> ConfigurationSet = Family.Add<CARequest, EmptyReply>(
+        "ConnectCA.ConfigurationSet"
+    );
 }

@@ -36,8 +36,9 @@ public sealed record RpcError(RpcErrorKind Kind, string Text)
         {
             WellKnownErrors.NoLeader => RpcErrorKind.NoLeader,
             WellKnownErrors.NoDatacenterPath or WellKnownErrors.DatacenterUnreachable => RpcErrorKind.Unavailable,
-            WellKnownErrors.QueryNotFound or WellKnownErrors.NoCertificateAuthority => RpcErrorKind.NotFound,
-            WellKnownErrors.RateLimited or WellKnownErrors.LeaderRateLimited => RpcErrorKind.RateLimited,
+            WellKnownErrors.QueryNotFound => RpcErrorKind.NotFound,
+            WellKnownErrors.RateLimited or WellKnownErrors.LeaderRateLimited or WellKnownErrors.SigningRateLimited =>
+                RpcErrorKind.RateLimited,
             _ when text.StartsWith(WellKnownErrors.PermissionDenied, StringComparison.Ordinal) =>
                 RpcErrorKind.PermissionDenied,
             _ when text.Contains(WellKnownErrors.AclNotFound, StringComparison.Ordinal) =>

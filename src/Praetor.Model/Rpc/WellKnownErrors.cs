@@ -45,8 +45,21 @@ public static class WellKnownErrors
     /// <summary>A secondary datacenter that does not replicate tokens has no local ones, and so no auth methods.</summary>
     public const string LoginNeedsReplication = "Token replication is required for auth methods to function";
 
-    /// <summary>The state has no root certificates of the mesh. The text is ours: a leader of Consul creates them.</summary>
-    public const string NoCertificateAuthority = "No certificate authority: Praetor cannot create one yet";
+    /// <summary>The server's configuration turns the mesh off.</summary>
+    public const string MeshDisabled = "Connect must be enabled in order to use this endpoint";
+
+    /// <summary>The datacenter has no active root yet.</summary>
+    public const string CANotInitialized = "CA has not finished initializing";
+
+    /// <summary>The configuration or the roots of the certificate authority have changed since they were read.</summary>
+    public const string CAConfigurationChanged = "ModifyIndex did not match existing";
+
+    /// <summary>A new configuration of the certificate authority has another <c>State</c>.</summary>
+    public const string CAStateReadOnly =
+        "Provider State is read-only. It must be omitted or identical to the current value";
+
+    /// <summary>The leader signs as many leaves as it may. Consul's agents compare this text.</summary>
+    public const string SigningRateLimited = "Rate limit reached, try again later";
 
     /// <summary>Segments are asked for, which the community edition does not have.</summary>
     public const string SegmentsNotSupported = "Network segments are not supported in this version of Consul";

@@ -76,6 +76,20 @@ internal sealed class Proposals(RaftNode raft)
             cancellationToken
         );
 
+    /// <summary>Proposes a command of the certificate authority that answers a number which no certificate has had.</summary>
+    public ValueTask<RpcResult<ulong>> ProposeNumberAsync<TCommand>(
+        MessageType type,
+        TCommand command,
+        CancellationToken cancellationToken
+    )
+        where TCommand : IWireRecord<TCommand> =>
+        ProposeAsync(
+            type,
+            Command.Encode(type, command),
+            static result => result is CommandResult.Serial serial ? serial.Value : throw Unexpected(result),
+            cancellationToken
+        );
+
     private static EmptyReply NothingOf(ApplyResult? result) =>
         result is CommandResult.Applied ? Nothing : throw Unexpected(result);
 

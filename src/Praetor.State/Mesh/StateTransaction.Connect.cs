@@ -87,12 +87,13 @@ public sealed partial class StateTransaction
         RemoveRecord(Schema.CAProviderStates, Keys.Of(id), IndexTable.CAProviderStates);
 
     /// <summary>
-    /// Gives out the next serial number of a certificate. The first one is the index of its entry, because certificates from before the
-    /// numbers were counted had the indexes of theirs.
+    /// Gives out the next serial number of a certificate. The count begins at the index of the provider's last change, because certificates
+    /// from before the numbers were counted had such indexes.
     /// </summary>
     public ulong TakeCertificateSerial()
     {
-        var next = (IndexTable.Find(_store, IndexTable.CASerial) ?? Index - 1) + 1;
+        var next =
+            (IndexTable.Find(_store, IndexTable.CASerial) ?? IndexTable.Max(_store, IndexTable.CAProviderStates)) + 1;
         IndexTable.Set(_store, IndexTable.CASerial, next);
         return next;
     }

@@ -1,3 +1,5 @@
+using Praetor.Mesh.Spiffe;
+using Praetor.Model.Encoded;
 using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
 using Praetor.State.Tables;
@@ -18,12 +20,23 @@ public sealed partial class StateView
         var roots = ListOf(Schema.CARoots.Prefix(_view, [])).ConvertAll(static root => root.Value);
         return new IndexedCARoots
         {
-            Index = IndexTable.Max(_view, IndexTable.CARoots),
+            Index = Math.Max(IndexTable.Max(_view, IndexTable.CARoots), CAConfiguration?.ModifyIndex ?? 0),
             ActiveRootID = roots.Find(static root => root.Active)?.ID ?? "",
-            TrustDomain = ClusterId is { } cluster ? $"{cluster}.consul" : "",
+            TrustDomain = ClusterId is { } cluster ? SpiffeId.TrustDomainOf(cluster) : "",
             Roots = roots,
         };
     }
+
+    /// <summary>The roots as they are stored, and the index of their last change.</summary>
+    public (IReadOnlyList<StoredRecord<CARoot>> Roots, ulong Index) StoredCARoots() =>
+        (ListOf(Schema.CARoots.Prefix(_view, [])), IndexTable.Max(_view, IndexTable.CARoots));
+
+    /// <summary>The configuration of the certificate authority, with its secrets; null if there is none.</summary>
+    public CAConfiguration? CAConfiguration => Schema.CAConfiguration.Find(_view, [])?.Value;
+
+    /// <summary>The records of the built-in certificate authority, with their keys.</summary>
+    public IReadOnlyList<CAProviderState> CAProviderStates =>
+        ListOf(Schema.CAProviderStates.Prefix(_view, [])).ConvertAll(static state => state.Value);
 
     /// <summary>The virtual addresses of one of our own services; null if it has none.</summary>
     public ServiceVirtualIP? VirtualIPs(WatchSet? watch, string service)

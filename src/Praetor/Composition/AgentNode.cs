@@ -405,6 +405,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
             Probes = CheckProbes.All(TimeProvider.System, () => CheckTls.Of(_config, certificates)),
             OpenFilesMax = OpenFileLimit.Current,
             Commands = new CommandRunner(),
+            Certificates = new X509Issuer(),
             Time = TimeProvider.System,
             Random = new Random(),
             Ids = _ids,

@@ -25,6 +25,7 @@ using Praetor.Platform.Loops;
 using Praetor.Platform.Network;
 using Praetor.Platform.ObjectStores;
 using Praetor.Platform.Storage;
+using Praetor.Platform.Tls;
 using Praetor.Rpc.Pool;
 using Praetor.Rpc.Port;
 using Praetor.Server;
@@ -189,6 +190,7 @@ internal sealed class ServerRole : IAgentRole
             Threads = new DedicatedThreads(),
             Servers = () => ServerCoordinates.Of(pools),
             Web = new SocketWebClient(TimeProvider.System),
+            Certificates = new X509Issuer(),
             BackupStore = config.Backups is { } plan ? BackupStores.Of(plan.Place) : null,
             Remote = _outgoing.Connections,
             RemoteSubscriptions = _outgoing.Grpc,
@@ -242,6 +244,8 @@ internal sealed class ServerRole : IAgentRole
             PrimaryDatacenter = config.Node.PrimaryDatacenter,
             Acl = config.Acl.Settings,
             BootstrapEntries = config.BootstrapEntries,
+            Authority = config.Connect.Enabled ? config.Connect.Authority : null,
+            Domain = config.Node.Domain,
             BootstrapExpect = config.Node.BootstrapExpect,
             Autopilot = new AutopilotConfig
             {

@@ -14,6 +14,7 @@ using Praetor.Model.Services;
 using Praetor.TestKit.Configuration;
 using Praetor.TestKit.Gossip;
 using Praetor.TestKit.Ids;
+using Praetor.TestKit.Signing;
 using Praetor.TestKit.Simulation;
 using Praetor.TestKit.Tokens;
 using Xunit;
@@ -163,6 +164,7 @@ public sealed class CatalogBeforeAnswerTests
                         Disk = null,
                         Probes = [new ScriptedProbe(_world)],
                         Commands = new FakeCommand(),
+                        Certificates = new SimulatedIssuer(),
                         Time = _world,
                         Random = _world.Random,
                         Ids = new SeededIdSource(_world.Random),

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
 using Praetor.EndToEnd.Processes;
 
@@ -31,6 +32,12 @@ internal sealed partial class RowSubjects(AgentProcess agent, string node)
             "$run" => Run,
             "$node" => node,
             "$jwt" => _jwt,
+            "$csr" => SigningRequest(null),
+            // The trust domain is checked after the rights, and is replaced for an agent.
+            "$csrservice" => SigningRequest("ns/default/dc/dc1/svc/billing"),
+            "$csragent" => SigningRequest("agent/client/dc/dc1/id/ext"),
+            "$csrgateway" => SigningRequest("gateway/mesh/dc/dc1"),
+            "$csrserver" => SigningRequest("agent/server/dc/dc1"),
 
             "$service" => await NamedAsync(
                 "PUT /v1/agent/service/register",
@@ -66,6 +73,20 @@ internal sealed partial class RowSubjects(AgentProcess agent, string node)
     private async Task<string> IdAsync(string call, string body) => (await agent.ManageAsync(call, body))["ID"];
 
     private static string NewName() => $"x{Guid.NewGuid():N}";
+
+    private static string SigningRequest(string? path)
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest("CN=test", key, HashAlgorithmName.SHA256);
+        if (path is not null)
+        {
+            var names = new SubjectAlternativeNameBuilder();
+            names.AddUri(new Uri($"spiffe://other.consul/{path}"));
+            request.CertificateExtensions.Add(names.Build());
+        }
+
+        return request.CreateSigningRequestPem().ReplaceLineEndings("\\n");
+    }
 
     private static string JwtConfig()
     {

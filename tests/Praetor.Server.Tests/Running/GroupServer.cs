@@ -15,6 +15,7 @@ using Praetor.Platform.Ids;
 using Praetor.Platform.Loops;
 using Praetor.TestKit.Gossip;
 using Praetor.TestKit.Network;
+using Praetor.TestKit.Signing;
 using Xunit;
 
 namespace Praetor.Server.Tests.Running;
@@ -114,6 +115,7 @@ internal sealed class GroupServer : IAsyncDisposable
                 Servers = static () => [],
                 Remote = group,
                 Web = new SimulatedWeb(),
+                Certificates = new SimulatedIssuer(),
                 RemoteSubscriptions = new UnreachableServers(),
                 RaftDialer = group,
                 SnapshotDialer = group,

@@ -13,6 +13,7 @@ using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 using Praetor.Platform.Ids;
 using Praetor.Platform.Loops;
+using Praetor.Platform.Tls;
 using Praetor.Server.Coordinates;
 using Praetor.Server.Requests;
 using Praetor.TestKit.Gossip;
@@ -74,6 +75,7 @@ internal sealed class RunningServer : IAsyncDisposable
                 Servers = servers,
                 Remote = remote ?? new UnreachableServers(),
                 Web = Web,
+                Certificates = new X509Issuer(),
                 RemoteSubscriptions = new UnreachableServers(),
                 SnapshotDialer = new UnreachableServers(),
                 Loggers = loggers ?? NullLoggerFactory.Instance,
@@ -229,7 +231,7 @@ internal sealed class RunningServer : IAsyncDisposable
     }
 
     /// <summary>The leader registers its own node last in its first round. After that, only the test changes the state.</summary>
-    private async Task AwaitFirstRoundAsync()
+    public async Task AwaitFirstRoundAsync()
     {
         using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(1));
         for (var nodes = new IndexedNodes(); nodes.Nodes is not [_, ..]; )

@@ -4,6 +4,7 @@ using Praetor.Server;
 using Praetor.TestKit.Consensus;
 using Praetor.TestKit.Metrics;
 using Praetor.TestKit.Pools;
+using Praetor.TestKit.Signing;
 using Praetor.TestKit.Simulation;
 
 namespace Praetor.Simulation.Servers;
@@ -38,6 +39,9 @@ internal sealed class ServerWorld
 
     /// <summary>A server that answers no call and keeps its connections open; null if none does.</summary>
     public ServerSlot? Hanging { get; set; }
+
+    /// <summary>One for all servers, so that no two make the same key.</summary>
+    public SimulatedIssuer Issuer { get; } = new();
 
     public PoolWorld Pools { get; }
 

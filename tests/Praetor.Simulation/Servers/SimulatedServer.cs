@@ -79,6 +79,7 @@ internal sealed class SimulatedServer
                 RaftDialer = new SimulatedDialer(_port, world),
                 SnapshotDialer = new SimulatedDialer(_port, world),
                 Web = new SimulatedWeb(),
+                Certificates = world.Issuer,
                 RemoteSubscriptions = new SimulatedDialer(_port, world),
                 Loggers = Log,
                 Meters = world.Measurements,

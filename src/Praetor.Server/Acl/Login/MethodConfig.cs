@@ -1,6 +1,4 @@
-using System.Globalization;
 using Praetor.Foundation.Decoding;
-using Praetor.Foundation.Hcl;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Acl;
 
@@ -14,7 +12,7 @@ internal static class MethodConfig
         where T : IWireRecord<T>, IShapedRecord
     {
         var given = method.Config ?? WireMap<object?>.Empty;
-        var config = WeakDecoder.Read<T>(ObjectOf(given), out var errors);
+        var config = WeakDecoder.Read<T>(UntypedValue.ObjectOf(given), out var errors);
         // The decoder accepts underscores in keys. A server of Consul in the same cluster could not use such an auth method.
         var unknown = given
             .Keys.Where(static key => key.Contains('_', StringComparison.Ordinal) || T.Shape.Find(key) is null)
@@ -28,22 +26,4 @@ internal static class MethodConfig
             ? throw new AuthMethodException($"error decoding config: {text}")
             : config;
     }
-
-    private static ObjectNode ObjectOf(IReadOnlyDictionary<string, object?> map) =>
-        new(default, [.. map.Select(static pair => new ObjectEntry(pair.Key, default, NodeOf(pair.Value)))]);
-
-    private static ValueNode NodeOf(object? value) =>
-        value switch
-        {
-            string text => new TextNode(default, text),
-            bool truth => new TruthNode(default, truth),
-            long or ulong or double => new NumberNode(
-                default,
-                Convert.ToDouble(value, CultureInfo.InvariantCulture),
-                value as long?
-            ),
-            IReadOnlyDictionary<string, object?> map => ObjectOf(map),
-            IReadOnlyList<object?> list => new ListNode(default, [.. list.Select(NodeOf)]),
-            _ => new NullNode(default),
-        };
 }

@@ -1,0 +1,50 @@
+using Praetor.Model.Mesh;
+
+namespace Praetor.Agent.Leaves;
+
+/// <summary>A leaf with its key, and what decides when it is replaced. Pure: the random times are chosen when it is made.</summary>
+internal sealed record Leaf
+{
+    public required IssuedCert Certificate { get; init; }
+
+    /// <summary>The ID of the key that has signed it.</summary>
+    public required string AuthorityKeyId { get; init; }
+
+    /// <summary>The index of the roots that were known when it was requested. These may be older than the leaf, and then say nothing about it.</summary>
+    public required ulong RootsIndex { get; init; }
+
+    public required DateTimeOffset Fetched { get; init; }
+
+    /// <summary>When it is replaced because of its age.</summary>
+    public required DateTimeOffset RenewAt { get; init; }
+
+    /// <summary>How long after a rotation it is replaced for a caller that waits, so that not all agents ask at once.</summary>
+    public required TimeSpan RotationDelay { get; init; }
+
+    /// <summary>How often in a row replacing it has failed.</summary>
+    public int Failures { get; init; }
+
+    /// <summary>It is not replaced before this time, unless it has expired.</summary>
+    public required DateTimeOffset KeptUntil { get; init; }
+
+    public DateTimeOffset Expires => Certificate.ValidBefore.ToDateTimeOffset();
+
+    /// <summary>When it is to be replaced, for a caller that waits for the next leaf or one that wants a leaf now.</summary>
+    public DateTimeOffset DueAt(KnownRoots roots, bool isWaiting)
+    {
+        var isRotated = roots.Index != RootsIndex && roots.SigningKeyId != AuthorityKeyId;
+        var rotation = !isRotated ? DateTimeOffset.MaxValue : roots.Since + (isWaiting ? RotationDelay : TimeSpan.Zero);
+        return Earlier(Later(Earlier(RenewAt, rotation), KeptUntil), Expires);
+    }
+
+    private static DateTimeOffset Earlier(DateTimeOffset one, DateTimeOffset other) => one < other ? one : other;
+
+    private static DateTimeOffset Later(DateTimeOffset one, DateTimeOffset other) => one > other ? one : other;
+}
+
+/// <summary>What the agent knows of the roots of its datacenter.</summary>
+/// <param name="Index">The index of the reply.</param>
+/// <param name="TrustDomain">The host of the SPIFFE IDs that the servers sign.</param>
+/// <param name="SigningKeyId">The ID of the key that signs new leaves.</param>
+/// <param name="Since">When the agent learned of this key.</param>
+internal sealed record KnownRoots(ulong Index, string TrustDomain, string SigningKeyId, DateTimeOffset Since);

@@ -1,0 +1,334 @@
+using Microsoft.Extensions.Logging;
+using Praetor.Acl.Authorizer;
+using Praetor.Acl.Tokens;
+using Praetor.Agent.Caching;
+using Praetor.Agent.Loops;
+using Praetor.Foundation.Loops;
+using Praetor.Foundation.Wire;
+using Praetor.Links;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Agent.Leaves;
+
+/// <summary>
+/// The leaves of services with their keys, in memory only. All callers for a service share its leaf, and each needs <c>service:write</c> on
+/// every request. A leaf is renewed by the request that finds it due, so one that no caller asks or waits for costs nothing. From the first
+/// request on, one blocking query follows the roots.
+/// </summary>
+public sealed partial class LeafCache
+{
+    // As many as the agent's cache has replies, of some 4 KiB each. At the limit the leaf that was not used for longest is dropped.
+    private const int EntriesMax = 8000;
+
+    // A leaf holds its name several times, and a caller may choose any. Four times what DNS allows.
+    private const int ServiceLengthMax = 1024;
+
+    private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(10);
+    private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(30));
+
+    private readonly LeafSource _source;
+    private readonly TokenResolver _tokens;
+    private readonly TimeProvider _time;
+    private readonly QueryFollower _follower;
+    private readonly ChildTasks _following;
+    private readonly ILogger _logger;
+
+    // Guards the fields below, and the entries.
+    private readonly Lock _gate = new();
+    private readonly Dictionary<string, LeafEntry> _entries = new(StringComparer.Ordinal);
+    private volatile KnownRoots? _roots;
+    private bool _endsWaits;
+
+    internal LeafCache(
+        LeafSource source,
+        TokenResolver tokens,
+        TimeProvider time,
+        Jitter jitter,
+        ILogger<LeafCache> logger
+    )
+    {
+        (_source, _tokens, _time, _logger) = (source, tokens, time, logger);
+        _follower = new QueryFollower(Retries, jitter, time) { RestartsAfterError = true };
+        _following = new ChildTasks(logger);
+    }
+
+    /// <summary>Follows the roots, once a leaf was asked for, until stopping.</summary>
+    public Task RunAsync(CancellationToken stopping) => _following.RunAsync(stopping);
+
+    /// <summary>The leaf of a service. If the caller has it already: the next one, or the same when the wait is over.</summary>
+    public async ValueTask<CachedReply<IssuedCert>> ReadAsync(LeafQuery query, CancellationToken cancellationToken)
+    {
+        if (!(await _tokens.ResolveAsync(query.Token, cancellationToken)).TryGet(out var rights, out var refusal))
+        {
+            return new(refusal, Age: null);
+        }
+
+        if (
+            (rights.Require(AclResource.Service, AclAccess.Write, query.Service) ?? FaultOf(query.Service)) is { } fault
+        )
+        {
+            return new(fault, Age: null);
+        }
+
+        using var watch = _tokens.Watch(query.Token, rights);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(watch.Changed, cancellationToken);
+        var entry = Enter(query.Service);
+        try
+        {
+            var reply = await ReadAsync(entry, query, ended.Token);
+            if (await _tokens.StillHasAsync(query.Token, rights, cancellationToken))
+            {
+                return reply;
+            }
+        }
+        catch (OperationCanceledException)
+            when (watch.Changed.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
+        {
+            // The token has changed meanwhile; the request begins again with its new rights.
+        }
+        finally
+        {
+            Leave(query.Service, entry);
+        }
+
+        return await ReadAsync(query with { Index = 0 }, cancellationToken);
+    }
+
+    /// <summary>Answers all callers that wait, because the agent is about to stop.</summary>
+    public void EndWaits()
+    {
+        lock (_gate)
+        {
+            _endsWaits = true;
+            WakeAllLocked();
+        }
+    }
+
+    private static RpcError? FaultOf(string service) =>
+        service.Length switch
+        {
+            0 => RpcError.Invalid("URI must be either service, agent, server, or kind"),
+            > ServiceLengthMax => RpcError.Invalid("the name of the service is longer than 1024 characters"),
+            _ => null,
+        };
+
+    private async ValueTask<CachedReply<IssuedCert>> ReadAsync(
+        LeafEntry entry,
+        LeafQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        var wait = query.Wait.ToTimeSpan() is var asked && asked > TimeSpan.Zero && asked < WaitMax ? asked : WaitMax;
+        var began = _time.GetTimestamp();
+        var known = entry.Leaf?.Certificate;
+        var isWaiting = known is not null && query.Index >= known.ModifyIndex;
+        while (true)
+        {
+            if (!(await CurrentAsync(entry, query, isWaiting, cancellationToken)).TryGet(out var leaf, out var error))
+            {
+                return new(error, Age: null);
+            }
+
+            // Not only by the index: servers that were set up anew count from 1 again.
+            var isKnown = ReferenceEquals(leaf.Certificate, known);
+            if (!isWaiting || !isKnown)
+            {
+                var age = TimeSpan.FromTicks(Math.Max(0, (_time.GetUtcNow() - leaf.Fetched).Ticks));
+                return new(leaf.Certificate, isKnown ? age : null);
+            }
+
+            if (!await WaitAsync(entry, leaf, wait - _time.GetElapsedTime(began), cancellationToken))
+            {
+                return new(leaf.Certificate, Age: null);
+            }
+        }
+    }
+
+    /// <summary>The entry's leaf, after replacing it if it is due. One that is still valid stays in use if that fails.</summary>
+    private async ValueTask<RpcResult<Leaf>> CurrentAsync(
+        LeafEntry entry,
+        LeafQuery query,
+        bool isWaiting,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!(_roots ?? await FetchRootsAsync(0, cancellationToken)).TryGet(out var roots, out var noRoots))
+        {
+            return noRoots;
+        }
+
+        await entry.Signing.AcquireAsync(cancellationToken);
+        try
+        {
+            var old = entry.Leaf;
+            if (old is not null && _time.GetUtcNow() < old.DueAt(roots, isWaiting))
+            {
+                return old;
+            }
+
+            if (!(await _source.SignAsync(query, roots, cancellationToken)).TryGet(out var leaf, out var error))
+            {
+                if (old is null || old.Expires <= _time.GetUtcNow() || error.Kind == RpcErrorKind.PermissionDenied)
+                {
+                    return error;
+                }
+
+                LogNotRenewed(_logger, query.Service, old.Certificate.ValidBefore, error.Text);
+                leaf = _source.AfterFailure(old, error);
+            }
+
+            lock (_gate)
+            {
+                entry.Leaf = leaf;
+                entry.Wake();
+            }
+
+            return leaf;
+        }
+        finally
+        {
+            entry.Signing.Release();
+        }
+    }
+
+    /// <summary>Waits until the leaf is due or has changed, or the roots have. False if the caller's time is over.</summary>
+    private async ValueTask<bool> WaitAsync(
+        LeafEntry entry,
+        Leaf leaf,
+        TimeSpan rest,
+        CancellationToken cancellationToken
+    )
+    {
+        var signal = Waiting.NewSignal();
+        TimeSpan untilDue;
+        lock (_gate)
+        {
+            if (_endsWaits || rest <= TimeSpan.Zero)
+            {
+                return false;
+            }
+
+            untilDue =
+                ReferenceEquals(entry.Leaf, leaf) && _roots is { } roots
+                    ? leaf.DueAt(roots, isWaiting: true) - _time.GetUtcNow()
+                    : TimeSpan.Zero;
+            entry.Waiters.Add(signal);
+        }
+
+        try
+        {
+            await Waiting.ForAsync(signal, untilDue < rest ? untilDue : rest, _time, cancellationToken);
+            return true;
+        }
+        finally
+        {
+            lock (_gate)
+            {
+                entry.Waiters.Remove(signal);
+            }
+        }
+    }
+
+    private async ValueTask<RpcResult<KnownRoots>> FetchRootsAsync(ulong index, CancellationToken cancellationToken)
+    {
+        if (!(await _source.RootsAsync(index, cancellationToken)).TryGet(out var reply, out var error))
+        {
+            return error;
+        }
+
+        // A server of Consul answers so while it sets up its authority.
+        if (reply.Roots?.FirstOrDefault(static root => root.Active) is not { SigningKeyID: var key })
+        {
+            return RpcError.Invalid(WellKnownErrors.CANotInitialized);
+        }
+
+        lock (_gate)
+        {
+            var before = _roots;
+            var roots = new KnownRoots(
+                reply.Index,
+                reply.TrustDomain,
+                key,
+                before?.SigningKeyId == key ? before.Since : _time.GetUtcNow()
+            );
+            _roots = roots;
+            if (before is null)
+            {
+                _following.Begin(stopping => _follower.RunAsync(FollowAsync, stopping));
+            }
+            else if (before != roots)
+            {
+                WakeAllLocked();
+            }
+
+            return roots;
+        }
+    }
+
+    private async ValueTask<RpcResult<ulong>> FollowAsync(ulong index, CancellationToken stopping)
+    {
+        lock (_gate)
+        {
+            foreach (var (service, entry) in _entries)
+            {
+                if (entry.Users == 0 && _time.GetElapsedTime(entry.LastUse) > CacheEntry.UnusedMax)
+                {
+                    _entries.Remove(service);
+                }
+            }
+        }
+
+        return (await FetchRootsAsync(index, stopping)).TryGet(out var roots, out var error) ? roots.Index : error;
+    }
+
+    private void WakeAllLocked()
+    {
+        foreach (var entry in _entries.Values)
+        {
+            entry.Wake();
+        }
+    }
+
+    private LeafEntry Enter(string service)
+    {
+        lock (_gate)
+        {
+            if (!_entries.TryGetValue(service, out var entry))
+            {
+                // Entries in use stay; the limit of connections bounds them.
+                if (
+                    _entries.Count >= EntriesMax
+                    && _entries.MinBy(static it => (it.Value.Users, it.Value.LastUse)) is { Value.Users: 0 } oldest
+                )
+                {
+                    _entries.Remove(oldest.Key);
+                }
+
+                _entries[service] = entry = new LeafEntry();
+            }
+
+            entry.Users++;
+            return entry;
+        }
+    }
+
+    private void Leave(string service, LeafEntry entry)
+    {
+        lock (_gate)
+        {
+            entry.LastUse = _time.GetTimestamp();
+            if (--entry.Users == 0 && entry.Leaf is null)
+            {
+                _entries.Remove(service);
+            }
+        }
+    }
+
+    [LoggerMessage(
+        EventId = 11551,
+        Level = LogLevel.Warning,
+        Message = "could not renew a leaf certificate, the old one stays in use: service={Service} expires={Expires} error={Error}"
+    )]
+    private static partial void LogNotRenewed(ILogger logger, string service, GoTime expires, string error);
+}

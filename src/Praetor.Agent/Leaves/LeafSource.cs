@@ -1,0 +1,102 @@
+using System.Security.Cryptography;
+using Praetor.Foundation.Loops;
+using Praetor.Foundation.Signing;
+using Praetor.Foundation.Text;
+using Praetor.Links;
+using Praetor.Mesh.Spiffe;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Agent.Leaves;
+
+/// <summary>Asks the servers of the agent's datacenter for roots and leaves, and chooses the random times of each leaf.</summary>
+internal sealed class LeafSource(
+    IServerLink link,
+    ICertificateIssuer issuer,
+    string datacenter,
+    TimeProvider time,
+    Jitter jitter
+)
+{
+    private static readonly GoDuration RootsWaitMax = GoDuration.FromSeconds(600);
+
+    // As in Consul: at the default rate the leader signs 1,500 leaves in this time.
+    private static readonly TimeSpan Spread = TimeSpan.FromSeconds(30);
+
+    private static readonly Backoff Retries = new(TimeSpan.FromSeconds(2), TimeSpan.FromMinutes(1));
+
+    /// <summary>The roots, once their index has passed the given one or after ten minutes. They are public, so no token is sent.</summary>
+    public ValueTask<RpcResult<IndexedCARoots>> RootsAsync(ulong index, CancellationToken cancellationToken) =>
+        link.CallAsync(
+            CAMethods.Roots,
+            new DCSpecificRequest
+            {
+                Datacenter = datacenter,
+                MinQueryIndex = index,
+                MaxQueryTime = RootsWaitMax,
+            },
+            cancellationToken
+        );
+
+    /// <summary>Makes a key, which is P-256 whatever the authority has, and has it signed with the caller's token.</summary>
+    public async ValueTask<RpcResult<Leaf>> SignAsync(
+        LeafQuery query,
+        KnownRoots roots,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var key = issuer.NewKey("ec", 256);
+            var names = new SubjectNames
+            {
+                Uris = [new ServiceSpiffeId(roots.TrustDomain, datacenter, query.Service).ToString()],
+            };
+            var request = new CASignRequest
+            {
+                Datacenter = datacenter,
+                Token = query.Token,
+                CSR = issuer.NewRequest(key, names),
+            };
+            return (await link.CallAsync(CAMethods.Sign, request, cancellationToken)).TryGet(
+                out var signed,
+                out var error
+            )
+                ? LeafOf(signed with { PrivateKeyPEM = key }, roots)
+                : error;
+        }
+        catch (CryptographicException unusable)
+        {
+            return RpcError.Invalid($"error requesting a leaf certificate: {unusable.Message}");
+        }
+    }
+
+    /// <summary>The leaf that stays in use after a failed renewal, with the time of the next attempt.</summary>
+    public Leaf AfterFailure(Leaf leaf, RpcError error)
+    {
+        var failures = leaf.Failures + 1;
+        // A leader at its limit is helped only if the agents come back at times that differ much.
+        var pause =
+            Retries.After(failures, jitter)
+            + (error.Kind == RpcErrorKind.RateLimited ? jitter.Within(Spread) : TimeSpan.Zero);
+        return leaf with { Failures = failures, KeptUntil = time.GetUtcNow() + pause };
+    }
+
+    private Leaf LeafOf(IssuedCert certificate, KnownRoots roots)
+    {
+        var (start, now) = (certificate.ValidAfter.ToDateTimeOffset(), time.GetUtcNow());
+        // Between 60 % and 90 % of its life.
+        var renewal = start + jitter.TakeFrom((certificate.ValidBefore.ToDateTimeOffset() - start) * 0.9);
+        return new Leaf
+        {
+            Certificate = certificate,
+            AuthorityKeyId = issuer.FactsOf(certificate.CertPEM).AuthorityKeyId,
+            RootsIndex = roots.Index,
+            Fetched = now,
+            RenewAt = renewal,
+            RotationDelay = jitter.Within(Spread),
+            // If this agent's clock is far ahead, each new leaf is due at once.
+            KeptUntil = renewal > now ? default : now + Spread,
+        };
+    }
+}

@@ -1,0 +1,65 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Praetor.Certificates.Pem;
+using Praetor.Certificates.Trust;
+
+namespace Praetor.Certificates.Issuing;
+
+/// <summary>The extensions of the mesh's certificates, which are those of Consul's built-in authority.</summary>
+public static class MeshCertificates
+{
+    /// <summary>The constraints of an authority. One that signs only leaves has the path length 0.</summary>
+    public static IEnumerable<X509Extension> ForAuthority(bool signsOnlyLeaves) =>
+        [
+            new X509KeyUsageExtension(
+                X509KeyUsageFlags.DigitalSignature | X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign,
+                critical: true
+            ),
+            new X509BasicConstraintsExtension(true, signsOnlyLeaves, 0, critical: true),
+        ];
+
+    /// <summary>The constraints of a leaf, which is both client and server.</summary>
+    public static IEnumerable<X509Extension> ForLeaf() =>
+        [
+            new X509KeyUsageExtension(
+                X509KeyUsageFlags.DigitalSignature
+                    | X509KeyUsageFlags.KeyEncipherment
+                    | X509KeyUsageFlags.DataEncipherment
+                    | X509KeyUsageFlags.KeyAgreement,
+                critical: true
+            ),
+            new X509EnhancedKeyUsageExtension([CertificatePurpose.Client, CertificatePurpose.Server], critical: false),
+            new X509BasicConstraintsExtension(false, false, 0, critical: true),
+        ];
+
+    /// <summary>The ID of a key: the whole SHA-256 of its SubjectPublicKeyInfo.</summary>
+    public static byte[] KeyIdOf(PublicKey key) => SHA256.HashData(key.ExportSubjectPublicKeyInfo());
+
+    /// <summary>The ID that a certificate gives its key, or else the computed one.</summary>
+    public static byte[] KeyIdOf(X509Certificate2 certificate) =>
+        certificate
+            .Extensions.OfType<X509SubjectKeyIdentifierExtension>()
+            .FirstOrDefault()
+            ?.SubjectKeyIdentifierBytes.ToArray()
+        ?? KeyIdOf(certificate.PublicKey);
+
+    /// <summary>The first certificate of a PEM text.</summary>
+    /// <exception cref="CryptographicException">There is none, or it is malformed.</exception>
+    public static X509Certificate2 FromPem(string pem) =>
+        X509CertificateLoader.LoadCertificate(
+            PemBlocks.Certificates(pem).FirstOrDefault() ?? throw new CryptographicException(PemBlocks.Missing)
+        );
+
+    /// <summary>A signing request with all extensions that it asks for, which must never be signed as they are.</summary>
+    /// <exception cref="CryptographicException">The first block is no request, or it is malformed.</exception>
+    public static CertificateRequest RequestFromPem(string pem) =>
+        !PemEncoding.TryFind(pem, out var block) ? throw new CryptographicException(PemBlocks.Missing)
+        : pem[block.Label] != "CERTIFICATE REQUEST"
+            ? throw new CryptographicException("first PEM-block should be CERTIFICATE REQUEST type")
+        : CertificateRequest.LoadSigningRequest(
+            Convert.FromBase64String(pem[block.Base64Data]),
+            HashAlgorithmName.SHA256,
+            CertificateRequestLoadOptions.SkipSignatureValidation
+                | CertificateRequestLoadOptions.UnsafeLoadCertificateExtensions
+        );
+}

@@ -1,0 +1,75 @@
+using Praetor.Cli.Running;
+using Praetor.Client;
+using Praetor.Foundation.Flags;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Json;
+using Praetor.Model.Mesh;
+
+namespace Praetor.Cli.Connect;
+
+/// <summary>Replaces the configuration of the certificate authority: <c>connect ca set-config</c>.</summary>
+internal sealed class CASetConfigCommand : AgentAskingCommand
+{
+    private readonly GoFlag<string> _file;
+    private readonly GoFlag<bool> _force;
+
+    public CASetConfigCommand()
+        : base(HttpFlagKinds.Server)
+    {
+        _file = Flags.AddString("config-file", "", "The file with the whole new configuration, as JSON.");
+        _force = Flags.AddBool(
+            "force-without-cross-signing",
+            false,
+            "Rotate the root although the old one does not sign the new one. Connections fail until every proxy has the new root."
+        );
+    }
+
+    protected override string Usage => "consul connect ca set-config [options]";
+
+    protected override string Description =>
+        "Replaces the configuration of the mesh's certificate authority. Another key, type of key or root rotates the root.";
+
+    protected override async Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        if (_file.Value.Length == 0)
+        {
+            return Fail(context, "The -config-file flag is required");
+        }
+
+        CAConfiguration configuration;
+        try
+        {
+            configuration = GoJson.Decode<CAConfiguration>(
+                await File.ReadAllBytesAsync(_file.Value, cancellationToken)
+            );
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            return Fail(context, $"Error reading config file: {FileFailure.Opening(_file.Value, failure)}");
+        }
+        catch (JsonFormatException bad)
+        {
+            return Fail(context, $"Error parsing config file: {bad.Message}");
+        }
+
+        return await AskAsync(
+            context,
+            "Error setting CA configuration",
+            async client =>
+            {
+                // Only the flag counts: a file from get-config has the value of the last change, which must not force this one.
+                var forced = configuration with
+                {
+                    ForceWithoutCrossSigning = _force.Value,
+                };
+                await client.CertificateAuthority.SetConfigurationAsync(forced, cancellationToken);
+                context.Output.WriteLine("Configuration updated!");
+                return ExitCodes.Success;
+            }
+        );
+    }
+}

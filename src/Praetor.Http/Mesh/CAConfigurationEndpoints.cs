@@ -1,0 +1,66 @@
+using Microsoft.AspNetCore.Http;
+using Praetor.Acl.Authorizer;
+using Praetor.Http.Agent;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Requests;
+using Praetor.Http.Routing;
+using Praetor.Http.Serving;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Http.Mesh;
+
+/// <summary>The configuration of the mesh's certificate authority: <c>/v1/connect/ca/configuration</c>.</summary>
+internal sealed class CAConfigurationEndpoints(ApiSettings settings, ApiAgent agent)
+{
+    public IEnumerable<Route> Routes =>
+        [
+            new Route(
+                "/v1/connect/ca/configuration",
+                ["GET", "PUT"],
+                LargeBodies.Guard(agent, AnswerAsync, AclAccess.Write, AclResource.Operator)
+            ),
+        ];
+
+    private ValueTask AnswerAsync(ApiExchange exchange) =>
+        HttpMethods.IsPut(exchange.Method) ? SetAsync(exchange) : GetAsync(exchange);
+
+    private async ValueTask GetAsync(ApiExchange exchange)
+    {
+        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
+        {
+            await exchange.AnswerBadRequestAsync(refusal);
+            return;
+        }
+
+        var request = options.ApplyTo(new DCSpecificRequest { Datacenter = options.Datacenter });
+        var result = await agent.Server.CallAsync(CAMethods.ConfigurationGet, request, exchange.Aborted);
+        await (
+            result.TryGet(out var configuration, out var error)
+                ? exchange.AnswerJsonAsync(configuration)
+                : exchange.AnswerErrorAsync(error)
+        );
+    }
+
+    private async ValueTask SetAsync(ApiExchange exchange)
+    {
+        if (await AgentRequests.DecodeBodyAsync<CAConfiguration>(exchange, settings) is not { } configuration)
+        {
+            return;
+        }
+
+        var request = new CARequest
+        {
+            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Token = exchange.Token,
+            Config = new(configuration),
+        };
+        var error = (await agent.Server.CallAsync(CAMethods.ConfigurationSet, request, exchange.Aborted)).Error;
+        await (
+            error is null ? exchange.AnswerAsync(StatusCodes.Status200OK)
+            : error.Text.EndsWith(WellKnownErrors.CAStateReadOnly, StringComparison.Ordinal)
+                ? exchange.AnswerBadRequestAsync(WellKnownErrors.CAStateReadOnly)
+            : exchange.AnswerErrorAsync(error)
+        );
+    }
+}

@@ -1,0 +1,40 @@
+using System.Globalization;
+using Praetor.Agent.Leaves;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Requests;
+using Praetor.Http.Routing;
+
+namespace Praetor.Http.Mesh;
+
+/// <summary>The leaf of a service with its key: <c>/v1/agent/connect/ca/leaf/</c>. It is always one of the agent's own datacenter.</summary>
+internal sealed class LeafEndpoints(ApiAgent agent)
+{
+    public IEnumerable<Route> Routes => [new Route("/v1/agent/connect/ca/leaf/", ["GET"], LeafAsync)];
+
+    private async ValueTask LeafAsync(ApiExchange exchange)
+    {
+        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
+        {
+            await exchange.AnswerBadRequestAsync(refusal);
+            return;
+        }
+
+        var query = new LeafQuery
+        {
+            Service = exchange.PathRestText(),
+            Token = options.Token,
+            Index = options.MinIndex,
+            Wait = options.WaitMax,
+        };
+        var reply = await agent.Agent.Leaves.ReadAsync(query, exchange.Aborted);
+        if (!reply.Result.TryGet(out var leaf, out var error))
+        {
+            await exchange.AnswerErrorAsync(error);
+            return;
+        }
+
+        MetaHeaders.SetCache(exchange.Headers, reply);
+        exchange.Headers["X-Consul-Index"] = leaf.ModifyIndex.ToString(CultureInfo.InvariantCulture);
+        await exchange.AnswerJsonAsync(leaf);
+    }
+}

@@ -1,0 +1,184 @@
+using System.Buffers.Binary;
+using System.Numerics;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Praetor.Certificates.Issuing;
+using Praetor.Certificates.Trust;
+using Praetor.Foundation.Signing;
+using Praetor.Foundation.Text;
+
+namespace Praetor.Platform.Tls;
+
+/// <summary>Real keys and X.509 certificates, by the system's cryptography.</summary>
+public sealed class X509Issuer : ICertificateIssuer
+{
+    /// <inheritdoc/>
+    public string NewKey(string type, int bits) => SigningKey.NewPem(type, bits);
+
+    /// <inheritdoc/>
+    public SubjectKey PublicKeyOf(string privateKey)
+    {
+        using var key = SigningKey.FromPem(privateKey);
+        return KeyOf(key.Public);
+    }
+
+    /// <inheritdoc/>
+    public string NewRequest(string privateKey, SubjectNames names)
+    {
+        using var key = SigningKey.FromPem(privateKey);
+        var request = new CertificateRequest(SubjectOf(names), key.Public, HashAlgorithmName.SHA256);
+        request.CertificateExtensions.Add(ExtensionOf(names));
+        return request.CreateSigningRequestPem(key.Generator) + "\n";
+    }
+
+    /// <inheritdoc/>
+    public SigningRequest RequestOf(string request)
+    {
+        var loaded = MeshCertificates.RequestFromPem(request);
+        return new SigningRequest(KeyOf(loaded.PublicKey), NamesIn(loaded.CertificateExtensions));
+    }
+
+    /// <inheritdoc/>
+    public CertificateFacts FactsOf(string certificate)
+    {
+        using var loaded = MeshCertificates.FromPem(certificate);
+        var serial = new BigInteger(loaded.SerialNumberBytes.Span, isUnsigned: true, isBigEndian: true);
+        var issuer = loaded.Extensions.OfType<X509AuthorityKeyIdentifierExtension>().FirstOrDefault()?.KeyIdentifier;
+        return new CertificateFacts
+        {
+            Fingerprint = ColonHex.Of(loaded.GetCertHash()),
+            Key = KeyOf(loaded.PublicKey),
+            KeyId = ColonHex.Of(MeshCertificates.KeyIdOf(loaded)),
+            AuthorityKeyId = ColonHex.Of(issuer.GetValueOrDefault().Span),
+            IsAuthority = loaded.Extensions.Any(static it =>
+                it is X509BasicConstraintsExtension { CertificateAuthority: true }
+            ),
+            Names = NamesIn(loaded.Extensions),
+            Terms = new CertificateTerms(
+                (ulong)(serial & ulong.MaxValue),
+                loaded.NotBefore.ToUniversalTime(),
+                loaded.NotAfter.ToUniversalTime()
+            ),
+        };
+    }
+
+    /// <inheritdoc/>
+    public string Sign(CertificatePlan plan, Signer signer)
+    {
+        using var key = SigningKey.FromPem(signer.PrivateKey);
+        var subject = PublicKey.CreateFromSubjectPublicKeyInfo(Convert.FromBase64String(plan.Key.Encoded), out _);
+        var digest = plan.Role == CertificateRole.Root ? key.Digest : HashAlgorithmName.SHA256;
+        IEnumerable<X509Extension> extensions =
+        [
+            .. plan.Role == CertificateRole.Leaf
+                ? MeshCertificates.ForLeaf()
+                : MeshCertificates.ForAuthority(signsOnlyLeaves: plan.Role == CertificateRole.Intermediate),
+            new X509SubjectKeyIdentifierExtension(MeshCertificates.KeyIdOf(subject), critical: false),
+            ExtensionOf(plan.Names),
+        ];
+        return Issue(new(SubjectOf(plan.Names), subject, digest), extensions, plan.Terms, key, signer.Certificate);
+    }
+
+    /// <inheritdoc/>
+    public string CrossSign(string root, CertificateTerms terms, Signer signer)
+    {
+        using var key = SigningKey.FromPem(signer.PrivateKey);
+        using var loaded = MeshCertificates.FromPem(root);
+        var extensions = loaded.Extensions.Where(static it => it is not X509AuthorityKeyIdentifierExtension);
+        return Issue(new(loaded.SubjectName, loaded.PublicKey, key.Digest), extensions, terms, key, signer.Certificate);
+    }
+
+    /// <inheritdoc/>
+    public string? FaultOfChain(string certificate, string root, DateTimeOffset now)
+    {
+        using var loaded = MeshCertificates.FromPem(certificate);
+        var trust = CertificateTrust.FromPem(root) ?? throw new CryptographicException("the root is no certificate");
+        return trust.FaultOf(loaded, [], CertificatePurpose.Server, host: null, now);
+    }
+
+    private static string Issue(
+        CertificateRequest request,
+        IEnumerable<X509Extension> extensions,
+        CertificateTerms terms,
+        SigningKey key,
+        string? issuerPem
+    )
+    {
+        if (terms.NotAfter < terms.NotBefore)
+        {
+            throw new CryptographicException("the certificate would end before it begins");
+        }
+
+        using var issuer = issuerPem is null ? null : MeshCertificates.FromPem(issuerPem);
+        var issuerKey = issuer is null ? MeshCertificates.KeyIdOf(request.PublicKey) : MeshCertificates.KeyIdOf(issuer);
+        foreach (var extension in extensions)
+        {
+            request.CertificateExtensions.Add(extension);
+        }
+
+        request.CertificateExtensions.Add(
+            X509AuthorityKeyIdentifierExtension.CreateFromSubjectKeyIdentifier(issuerKey)
+        );
+        var serial = new byte[sizeof(ulong)];
+        BinaryPrimitives.WriteUInt64BigEndian(serial, terms.Serial);
+        // Not the overload that takes the issuer's certificate: it refuses a key of another type, and a leaf that outlives its issuer.
+        using var signed = request.Create(
+            issuer?.SubjectName ?? request.SubjectName,
+            key.Generator,
+            terms.NotBefore,
+            terms.NotAfter,
+            serial
+        );
+        return signed.ExportCertificatePem() + "\n";
+    }
+
+    private static SubjectKey KeyOf(PublicKey key)
+    {
+        using var algorithm =
+            key.GetECDsaPublicKey()
+            ?? (AsymmetricAlgorithm?)key.GetRSAPublicKey()
+            ?? throw new CryptographicException("the public key is neither ECDSA nor RSA");
+        // Counted, because a modulus of 2,041 bits has 256 bytes too.
+        var bits = algorithm is RSA rsa
+            ? (int)
+                new BigInteger(rsa.ExportParameters(false).Modulus, isUnsigned: true, isBigEndian: true).GetBitLength()
+            : algorithm.KeySize;
+        return new SubjectKey(
+            Convert.ToBase64String(key.ExportSubjectPublicKeyInfo()),
+            algorithm is RSA ? "rsa" : "ec",
+            bits
+        );
+    }
+
+    private static X500DistinguishedName SubjectOf(SubjectNames names)
+    {
+        var subject = new X500DistinguishedNameBuilder();
+        if (names.CommonName.Length > 0)
+        {
+            subject.AddCommonName(names.CommonName);
+        }
+
+        return subject.Build();
+    }
+
+    // RFC 5280, section 4.2.1.6: critical where the subject is empty.
+    private static X509Extension ExtensionOf(SubjectNames names) =>
+        new AlternativeNames
+        {
+            Dns = names.Dns,
+            Addresses = names.Addresses,
+            Uris = names.Uris,
+        }.ToExtension(isCritical: names.CommonName.Length == 0);
+
+    private static SubjectNames NamesIn(IEnumerable<X509Extension> extensions)
+    {
+        var names = AlternativeNames.In(extensions);
+        return new SubjectNames
+        {
+            Dns = names.Dns,
+            Addresses = names.Addresses,
+            Uris = names.Uris,
+            Emails = names.Emails,
+        };
+    }
+}

@@ -1,0 +1,206 @@
+using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Loops;
+using Praetor.Foundation.Text;
+using Praetor.Mesh.Authority;
+using Praetor.Model.Encoded;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+using static Praetor.Server.Authority.AuthorityException;
+
+namespace Praetor.Server.Authority;
+
+/// <summary>
+/// All changes of the certificate authority, one at a time. Each reads the state anew and proposes only what differs, so a leader continues
+/// what an earlier one began, whether that was Praetor or Consul, and a restored state needs nothing special.
+/// </summary>
+internal sealed partial class AuthorityChanges(
+    AuthorityStore store,
+    PrimaryAuthority primary,
+    SecondaryAuthority secondary,
+    ServerSettings settings,
+    ServerSeams seams,
+    ILogger<AuthorityChanges> logger
+)
+{
+    private readonly AsyncSlots _turn = new(1);
+
+    /// <summary>Gives the primary datacenter a root if it has none. Answers the index of the roots.</summary>
+    public ValueTask<RpcResult<ulong>> SettlePrimaryAsync(CAConfiguration first, CancellationToken cancellationToken) =>
+        ChangeAsync(
+            first,
+            async (state, stored) =>
+            {
+                if (state.Active is null)
+                {
+                    await primary.ActivateAsync(state, stored, cancellationToken);
+                }
+                else if (state.Signer is null)
+                {
+                    // Another root would cut off every proxy at once, so that is left to an operator.
+                    throw new AuthorityException(
+                        ProviderSettings.Of(stored).Error
+                            ?? RpcError.Invalid(
+                                $"the state has no key for the active root ({state.Active.ID}); set a configuration with ForceWithoutCrossSigning to replace it"
+                            )
+                    );
+                }
+            },
+            cancellationToken
+        );
+
+    /// <summary>Gives a secondary datacenter a current intermediate under the active one of these roots.</summary>
+    public ValueTask<RpcResult<ulong>> SettleSecondaryAsync(
+        CAConfiguration first,
+        IndexedCARoots roots,
+        CancellationToken cancellationToken
+    ) =>
+        ChangeAsync(
+            first,
+            (state, stored) =>
+                secondary.IsCurrent(state, roots)
+                    ? ValueTask.CompletedTask
+                    : secondary.RenewAsync(state, stored, roots, cancellationToken),
+            cancellationToken
+        );
+
+    /// <summary>Replaces the configuration. Other settings of key or root are a rotation, or in a secondary datacenter a new intermediate.</summary>
+    public ValueTask<RpcResult<ulong>> ConfigureAsync(CAConfiguration given, CancellationToken cancellationToken) =>
+        ChangeAsync(
+            given,
+            (state, stored) => ConfigureAsync(state, stored, given, cancellationToken),
+            cancellationToken
+        );
+
+    private async ValueTask ConfigureAsync(
+        AuthorityState state,
+        CAConfiguration stored,
+        CAConfiguration given,
+        CancellationToken cancellationToken
+    )
+    {
+        if (given.ModifyIndex != 0 && given.ModifyIndex != stored.ModifyIndex)
+        {
+            throw new AuthorityException(WellKnownErrors.CAConfigurationChanged);
+        }
+
+        if (given.State is { Count: > 0 } && !IsSame(stored, stored with { State = given.State }))
+        {
+            throw new AuthorityException(WellKnownErrors.CAStateReadOnly);
+        }
+
+        var provider = ValueOf(ProviderSettings.Of(given));
+        var wanted = given with
+        {
+            ClusterID = stored.ClusterID,
+            State = null,
+            CreateIndex = 0,
+            ModifyIndex = stored.ModifyIndex,
+        };
+        if (state is { Signer: not null, Settings: { } current } && IdOf(current) == IdOf(provider))
+        {
+            if (!IsSame(stored, wanted))
+            {
+                await store.SetAsync(wanted, cancellationToken);
+            }
+        }
+        else if (settings.IsPrimary)
+        {
+            await primary.ActivateAsync(state, wanted, cancellationToken);
+        }
+        else
+        {
+            var roots = await secondary.PrimaryRootsAsync(0, cancellationToken);
+            await secondary.RenewAsync(state, wanted, roots, cancellationToken);
+        }
+    }
+
+    private string IdOf(CAProviderConfig provider) => ProviderSettings.StateIdOf(provider, settings.IsPrimary);
+
+    private static bool IsSame(CAConfiguration one, CAConfiguration other) =>
+        new StoredRecord<CAConfiguration>(one).SameContent(new(other));
+
+    /// <param name="first">Stored before the change if the state has no configuration.</param>
+    /// <param name="change">Gets the state and its configuration.</param>
+    /// <param name="cancellationToken">May end the change after any step.</param>
+    private async ValueTask<RpcResult<ulong>> ChangeAsync(
+        CAConfiguration first,
+        Func<AuthorityState, CAConfiguration, ValueTask> change,
+        CancellationToken cancellationToken
+    )
+    {
+        await _turn.AcquireAsync(cancellationToken);
+        try
+        {
+            return await CatchAsync(async () =>
+            {
+                var before = store.Read();
+                if (before.Configuration is null)
+                {
+                    await store.SetAsync(FirstOf(first), cancellationToken);
+                    before = store.Read();
+                }
+
+                // Without one, a snapshot was restored meanwhile.
+                await change(
+                    before,
+                    before.Configuration ?? throw new AuthorityException(WellKnownErrors.CANotInitialized)
+                );
+                var after = store.Read();
+                if (
+                    after.Active is { } active
+                    && (active.ID, active.SigningKeyID) != (before.Active?.ID, before.Active?.SigningKeyID)
+                )
+                {
+                    LogSigningKey(logger, active.ID, active.SigningKeyID);
+                }
+
+                await RemoveUnusedAsync(after, cancellationToken);
+                return after.RootsIndex;
+            });
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    /// <summary>A configuration that cannot work is not stored, so that repairing the agent's file is enough.</summary>
+    private CAConfiguration FirstOf(CAConfiguration given)
+    {
+        ValueOf(ProviderSettings.Of(given));
+        var cluster = given.ClusterID.Length > 0 ? NameCase.Lower(given.ClusterID) : seams.Ids.NewUuid();
+        return new CAConfiguration
+        {
+            ClusterID = settings.IsPrimary ? cluster : "",
+            Provider = given.Provider,
+            Config = given.Config,
+        };
+    }
+
+    /// <summary>Deletes the keys of earlier providers, and the roots whose leaves have all expired.</summary>
+    private async ValueTask RemoveUnusedAsync(AuthorityState state, CancellationToken cancellationToken)
+    {
+        if (state is not { Signer: not null, Provider.ID: var used, Settings: { } provider })
+        {
+            return;
+        }
+
+        foreach (var unused in state.Providers.Where(it => it.ID != used))
+        {
+            await store.DeleteProviderAsync(unused.ID, cancellationToken);
+        }
+
+        var kept = RootList.Pruned(state.Roots, provider.LeafCertTTL.ToTimeSpan(), seams.Time.GetUtcNow());
+        if (kept.Count < state.Roots.Count)
+        {
+            await store.SetAsync(state, kept, configuration: null, cancellationToken);
+        }
+    }
+
+    [LoggerMessage(
+        EventId = 5501,
+        Level = LogLevel.Information,
+        Message = "the certificate authority signs with a new certificate: root={Root} signing_key_id={KeyId}"
+    )]
+    private static partial void LogSigningKey(ILogger logger, string root, string keyId);
+}

@@ -1,0 +1,113 @@
+using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Logging;
+using Praetor.Foundation.Loops;
+using Praetor.Links;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+using Praetor.Server.Leadership;
+using Praetor.State;
+using Praetor.State.Watches;
+
+namespace Praetor.Server.Authority;
+
+/// <summary>
+/// The leader's task that keeps the certificate authority able to sign. In the primary datacenter it runs when roots or configuration change
+/// and once an hour; in a secondary one when the primary's roots change and once a minute.
+/// </summary>
+internal sealed partial class AuthorityDuty(
+    AuthorityChanges changes,
+    SecondaryAuthority secondary,
+    StateStore store,
+    ServerSettings settings,
+    Jitter jitter,
+    TimeProvider time,
+    ILogger<AuthorityDuty> logger
+)
+{
+    // As in Consul. It only decides how late an unused root is removed.
+    private static readonly TimeSpan Interval = TimeSpan.FromHours(1);
+
+    // Those of replication: a secondary datacenter cannot sign before it has reached the primary one.
+    private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(8));
+
+    // The first failure of a secondary datacenter often says only that the WAN pool is not joined yet, which must not hide the next cause.
+    private readonly RateLimitedLog _failures = new(time, TimeSpan.FromMinutes(5), burst: 2);
+    private bool _hasHadRound;
+
+    public void AddTo(LeaderTasks tasks)
+    {
+        if (settings.Authority is not { } first)
+        {
+            return;
+        }
+
+        if (settings.IsPrimary)
+        {
+            tasks.AddRounds(term => FirstRoundAsync(first, term), reset: () => _hasHadRound = false);
+        }
+
+        var follower = new QueryFollower(Retries, jitter, time) { RestartsAfterError = true };
+        tasks.Add("ca", term => follower.RunAsync((index, ended) => RunOnceAsync(first, index, ended), term));
+    }
+
+    /// <summary>As in Consul, the root exists before the leader registers the members, which clients wait for. The loop reports errors.</summary>
+    private async ValueTask FirstRoundAsync(CAConfiguration first, CancellationToken term)
+    {
+        if (!_hasHadRound)
+        {
+            _hasHadRound = true;
+            await changes.SettlePrimaryAsync(first, term);
+        }
+    }
+
+    private async ValueTask<RpcResult<ulong>> RunOnceAsync(CAConfiguration first, ulong index, CancellationToken term)
+    {
+        var result = await (
+            settings.IsPrimary ? SettleAndWaitAsync(first, term) : FollowPrimaryAsync(first, index, term)
+        );
+        if (result.Error is { } error && _failures.IsDue(out _))
+        {
+            LogFailed(logger, error.Text);
+        }
+
+        return result;
+    }
+
+    private async ValueTask<RpcResult<ulong>> SettleAndWaitAsync(CAConfiguration first, CancellationToken term)
+    {
+        // Before the comparison, so that no change is missed.
+        using var watch = new WatchSet();
+        store.View().CARoots(watch);
+        var result = await changes.SettlePrimaryAsync(first, term);
+        if (result.Error is null)
+        {
+            using var due = new CancellationTokenSource(Interval, time);
+            using var ended = CancellationTokenSource.CreateLinkedTokenSource(due.Token, term);
+            await watch.WaitAsync(ended.Token);
+        }
+
+        return result;
+    }
+
+    private async ValueTask<RpcResult<ulong>> FollowPrimaryAsync(
+        CAConfiguration first,
+        ulong index,
+        CancellationToken term
+    )
+    {
+        var answer = await AuthorityException.CatchAsync(() => secondary.PrimaryRootsAsync(index, term));
+        if (!answer.TryGet(out var roots, out var error))
+        {
+            return error;
+        }
+
+        return (await changes.SettleSecondaryAsync(first, roots, term)).Error is { } failed ? failed : roots.Index;
+    }
+
+    [LoggerMessage(
+        EventId = 5502,
+        Level = LogLevel.Warning,
+        Message = "could not set up or renew the certificate authority of the mesh, will retry: error={Error}"
+    )]
+    private static partial void LogFailed(ILogger logger, string error);
+}

@@ -1,0 +1,62 @@
+using Praetor.Foundation.Signing;
+using Praetor.Mesh.Authority;
+using Praetor.Mesh.Spiffe;
+using Praetor.Model.Encoded;
+using Praetor.Model.Mesh;
+using Praetor.State;
+
+namespace Praetor.Server.Authority;
+
+/// <summary>What one version of the state says about the certificate authority. No server keeps more of it in memory.</summary>
+internal sealed class AuthorityState
+{
+    public AuthorityState(StateView view, bool isPrimary)
+    {
+        Configuration = view.CAConfiguration;
+        (Roots, RootsIndex) = view.StoredCARoots();
+        Providers = view.CAProviderStates;
+        Active = Roots.Select(static root => root.Value).FirstOrDefault(static root => root.Active);
+        Settings = Configuration is { } stored && ProviderSettings.Of(stored).TryGet(out var read, out _) ? read : null;
+        Provider = (Settings is null ? [] : ProviderSettings.StateIdsOf(Settings, isPrimary))
+            .Select(id => Providers.FirstOrDefault(provider => provider.ID == id))
+            .FirstOrDefault(static provider => provider is not null);
+        Signer = SignerOf(Provider, Active, isPrimary);
+    }
+
+    /// <summary>Null until a leader has stored one.</summary>
+    public CAConfiguration? Configuration { get; }
+
+    /// <summary>Null unless the configuration is a valid one of the built-in provider.</summary>
+    public CAProviderConfig? Settings { get; }
+
+    public IReadOnlyList<StoredRecord<CARoot>> Roots { get; }
+
+    /// <summary>The index of the last change of the roots, which is the condition of the next.</summary>
+    public ulong RootsIndex { get; }
+
+    public CARoot? Active { get; }
+
+    /// <summary>All records of the built-in provider, also those that a failed change has left.</summary>
+    public IReadOnlyList<CAProviderState> Providers { get; }
+
+    /// <summary>The record that belongs to the configuration.</summary>
+    public CAProviderState? Provider { get; }
+
+    /// <summary>The key and certificate that sign in this datacenter; null unless the active root publishes that certificate.</summary>
+    public Signer? Signer { get; }
+
+    public string TrustDomain => SpiffeId.TrustDomainOf(Configuration?.ClusterID ?? "");
+
+    private static Signer? SignerOf(CAProviderState? provider, CARoot? active, bool isPrimary)
+    {
+        if (provider is not { PrivateKey.Length: > 0 } || active is null)
+        {
+            return null;
+        }
+
+        var (own, published) = isPrimary
+            ? (provider.RootCert, active.RootCert)
+            : (provider.IntermediateCert, active.IntermediateCerts is [.., var newest] ? newest : null);
+        return own.Trim() == published?.Trim() ? new Signer(provider.PrivateKey, own) : null;
+    }
+}

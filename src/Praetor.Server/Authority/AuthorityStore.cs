@@ -1,0 +1,75 @@
+using Praetor.Foundation.Signing;
+using Praetor.Model.Encoded;
+using Praetor.Model.Mesh;
+using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
+using Praetor.Server.Commands;
+using Praetor.State;
+using static Praetor.Server.Authority.AuthorityException;
+
+namespace Praetor.Server.Authority;
+
+/// <summary>Reads the certificate authority's state, and proposes its log entries as Consul writes them.</summary>
+/// <remarks>A proposal that fails, or whose condition does not hold, throws <see cref="AuthorityException"/>.</remarks>
+internal sealed class AuthorityStore(StateStore store, Proposals proposals, ServerSettings settings, TimeProvider time)
+{
+    // A new certificate is valid also for machines whose clock is behind by this much. As in Consul.
+    private static readonly TimeSpan ClockSkewMax = TimeSpan.FromMinutes(1);
+
+    public AuthorityState Read() => new(store.View(), settings.IsPrimary);
+
+    /// <summary>Writes the configuration, if its <see cref="CAConfiguration.ModifyIndex"/> is 0 or the stored one.</summary>
+    public ValueTask SetAsync(CAConfiguration configuration, CancellationToken cancellationToken) =>
+        ProposeAsync(new CARequest { Op = "set-config", Config = new(configuration) }, cancellationToken);
+
+    /// <summary>Replaces the roots, and the configuration if one is given, unless they have changed since they were read.</summary>
+    public ValueTask SetAsync(
+        AuthorityState read,
+        IReadOnlyList<StoredRecord<CARoot>> roots,
+        CAConfiguration? configuration,
+        CancellationToken cancellationToken
+    ) =>
+        ProposeAsync(
+            new CARequest
+            {
+                Op = configuration is null ? "set-roots" : "set-roots-config",
+                Index = read.RootsIndex,
+                Roots = roots,
+                Config = configuration is null ? null : new(configuration),
+            },
+            cancellationToken
+        );
+
+    public ValueTask SetAsync(CAProviderState provider, CancellationToken cancellationToken) =>
+        ProposeAsync(new CARequest { Op = "set-provider-state", ProviderState = new(provider) }, cancellationToken);
+
+    public ValueTask DeleteProviderAsync(string id, CancellationToken cancellationToken) =>
+        ProposeAsync(
+            new CARequest { Op = "delete-provider-state", ProviderState = new(new CAProviderState { ID = id }) },
+            cancellationToken
+        );
+
+    /// <summary>Takes the next serial number, for a certificate that is valid from a minute ago.</summary>
+    public async ValueTask<CertificateTerms> NewTermsAsync(TimeSpan lifetime, CancellationToken cancellationToken)
+    {
+        var request = new CARequest { Op = "increment-provider-serial" };
+        var serial = ValueOf(await proposals.ProposeNumberAsync(MessageType.ConnectCA, request, cancellationToken));
+        var start = DateTimeOffset.FromUnixTimeSeconds((time.GetUtcNow() - ClockSkewMax).ToUnixTimeSeconds());
+        return new CertificateTerms(serial, start, start.AddSeconds(Math.Floor(lifetime.TotalSeconds)));
+    }
+
+    /// <summary>An index that is higher than that of every earlier leaf.</summary>
+    public async ValueTask<ulong> NewLeafIndexAsync(CancellationToken cancellationToken)
+    {
+        var request = new CALeafRequest { Op = "increment-index", Datacenter = settings.Datacenter };
+        return ValueOf(await proposals.ProposeNumberAsync(MessageType.ConnectCALeaf, request, cancellationToken));
+    }
+
+    private async ValueTask ProposeAsync(CARequest request, CancellationToken cancellationToken)
+    {
+        if (!ValueOf(await proposals.ProposeConditionalAsync(MessageType.ConnectCA, request, cancellationToken)))
+        {
+            throw new AuthorityException(WellKnownErrors.CAConfigurationChanged);
+        }
+    }
+}

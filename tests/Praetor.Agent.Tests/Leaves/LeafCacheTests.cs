@@ -1,0 +1,166 @@
+using Microsoft.Extensions.Logging.Abstractions;
+using Praetor.Agent.Leaves;
+using Praetor.Foundation.Loops;
+using Praetor.Foundation.Signing;
+using Praetor.Foundation.Wire;
+using Praetor.Links;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+using Praetor.TestKit.Signing;
+using Praetor.TestKit.Simulation;
+using Praetor.TestKit.Tokens;
+using Xunit;
+
+namespace Praetor.Agent.Tests.Leaves;
+
+/// <summary>When the agent has a leaf signed, in simulated time. The test is the servers, whose leaves live for 100 minutes.</summary>
+public sealed class LeafCacheTests : IServerLink
+{
+    private readonly SimWorld _world = new(1);
+    private readonly SimulatedIssuer _issuer = new();
+    private readonly LeafCache _cache;
+    private string _signingKey;
+    private ulong _rootsIndex = 1;
+    private ulong _signed;
+    private int _refused;
+    private RpcError? _refusal;
+
+    public LeafCacheTests()
+    {
+        var jitter = new Jitter(new Random(1));
+        _signingKey = _issuer.NewKey("ec", 256);
+        _cache = new LeafCache(
+            new LeafSource(this, _issuer, "dc1", _world, jitter),
+            OpenTokens.Resolver(this, _world),
+            _world,
+            jitter,
+            NullLogger<LeafCache>.Instance
+        );
+    }
+
+    [Fact]
+    public void Callers_who_come_together_share_one_leaf() =>
+        Run(async () =>
+        {
+            var (first, second) = (IndexAsync(), IndexAsync());
+            Assert.Equal((1UL, 1UL, 1UL), (await first, await second, await IndexAsync()));
+        });
+
+    [Fact]
+    public void Waiting_caller_gets_a_new_leaf_between_60_and_90_percent_of_the_life() =>
+        Run(async () =>
+        {
+            var first = await IndexAsync();
+            while (await IndexAsync(first) == first) { }
+
+            Assert.InRange(_world.Now.TotalMinutes, 60, 90.1);
+        });
+
+    [Fact]
+    public void Leaf_is_not_renewed_without_a_caller() =>
+        Run(async () =>
+        {
+            await IndexAsync();
+            await Task.Delay(TimeSpan.FromMinutes(95), _world);
+            Assert.Equal((1UL, 2UL), (_signed, await IndexAsync()));
+        });
+
+    [Fact]
+    public void Rotation_reaches_a_waiting_caller_within_30_seconds() =>
+        Run(async () =>
+        {
+            var waiting = IndexAsync(await IndexAsync());
+            (_signingKey, _rootsIndex) = (_issuer.NewKey("ec", 256), 2);
+            Assert.Equal(2UL, await waiting);
+            Assert.InRange(_world.Now.TotalSeconds, 0, 32);
+        });
+
+    [Fact]
+    public void Other_change_of_the_roots_keeps_the_leaf() =>
+        Run(async () =>
+        {
+            var waiting = IndexAsync(await IndexAsync());
+            _rootsIndex = 2;
+            Assert.Equal(1UL, await waiting);
+        });
+
+    [Fact]
+    public void Leaf_is_served_through_an_outage_until_it_expires() =>
+        Run(async () =>
+        {
+            await IndexAsync();
+            _refusal = RpcError.NoLeader;
+            await Task.Delay(TimeSpan.FromMinutes(95), _world);
+            Assert.Equal((1UL, 1UL, 1), (await IndexAsync(), await IndexAsync(), _refused));
+
+            await Task.Delay(TimeSpan.FromMinutes(6), _world);
+            Assert.Equal(
+                _refusal,
+                (await _cache.ReadAsync(new LeafQuery { Service = "web", Token = "" }, default)).Result.Error
+            );
+        });
+
+    public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
+        RpcMethod<TRequest, TReply> method,
+        TRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        await Task.Delay(TimeSpan.FromMilliseconds(1), _world, cancellationToken);
+        if (request is CASignRequest sign)
+        {
+            _refused += _refusal is null ? 0 : 1;
+            return _refusal ?? RpcResult.Of((TReply)(object)Sign(_issuer.RequestOf(sign.CSR)));
+        }
+
+        var root = new CARoot { Active = true, SigningKeyID = _issuer.PublicKeyOf(_signingKey).Encoded };
+        return (TReply)
+            (object)
+                new IndexedCARoots
+                {
+                    Index = _rootsIndex,
+                    TrustDomain = "a.consul",
+                    Roots = [root],
+                };
+    }
+
+    private IssuedCert Sign(SigningRequest request)
+    {
+        var terms = new CertificateTerms(++_signed, _world.GetUtcNow(), _world.GetUtcNow().AddMinutes(100));
+        return new IssuedCert
+        {
+            CertPEM = _issuer.Sign(
+                new(CertificateRole.Leaf, request.Key, request.Names, terms),
+                new Signer(_signingKey, null)
+            ),
+            ValidAfter = GoTime.From(terms.NotBefore),
+            ValidBefore = GoTime.From(terms.NotAfter),
+            ModifyIndex = _signed,
+        };
+    }
+
+    private async Task<ulong> IndexAsync(ulong known = 0) => (
+            await _cache.ReadAsync(
+                new LeafQuery
+                {
+                    Service = "web",
+                    Token = "",
+                    Index = known,
+                },
+                default
+            )
+        ).Result.Value.ModifyIndex;
+
+    private void Run(Func<Task> test) =>
+        _world.Run(
+            async () =>
+            {
+                using var stop = new CancellationTokenSource();
+                var running = _cache.RunAsync(stop.Token);
+                await test();
+                Assert.False(running.IsCompleted);
+                stop.Cancel();
+            },
+            TimeSpan.FromDays(1)
+        );
+}

@@ -1,0 +1,153 @@
+using System.Security.Cryptography.X509Certificates;
+using Praetor.Certificates.Trust;
+using Praetor.Foundation.Signing;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+using Praetor.Model.Snapshots;
+using Praetor.Platform.Tls;
+using Praetor.Server.Tests.Running;
+using Xunit;
+
+namespace Praetor.Server.Tests.Authority;
+
+/// <summary>The certificate authority of one server, with real keys and certificates.</summary>
+public sealed class AuthorityTests
+{
+    private static readonly X509Issuer Issuer = new();
+
+    [Fact]
+    public async Task Methods_are_refused_while_the_mesh_is_off()
+    {
+        await using var server = await RunningServer.StartAsync();
+        Assert.Equal(
+            WellKnownErrors.MeshDisabled,
+            (await server.TryAsync(CAMethods.Roots, new DCSpecificRequest())).Error?.Text
+        );
+    }
+
+    [Fact]
+    public async Task Leaf_after_a_rotation_is_valid_under_the_old_root_and_the_new_one()
+    {
+        await using var server = await StartAsync(Config());
+        var old = await ActiveAsync(server);
+
+        await server.CallAsync(
+            CAMethods.ConfigurationSet,
+            Set(Config(("PrivateKeyType", "rsa"), ("PrivateKeyBits", 2048.0)))
+        );
+
+        var (active, leaf) = (await ActiveAsync(server), (await SignAsync(server)).Value);
+        Assert.Equal(("ec", "rsa"), (old.PrivateKeyType, active.PrivateKeyType));
+        Assert.Null(FaultOf(leaf, old) ?? FaultOf(leaf, active));
+        Assert.Equal(active.SigningKeyID, Issuer.FactsOf(leaf.CertPEM).AuthorityKeyId);
+    }
+
+    [Fact]
+    public async Task Rotation_without_cross_signing_must_be_forced()
+    {
+        await using var server = await StartAsync(Config(("DisableCrossSigning", true)));
+        var (old, other) = (await ActiveAsync(server), Config(("PrivateKeyBits", 384L)));
+
+        var refused = await server.TryAsync(CAMethods.ConfigurationSet, Set(other));
+        await server.CallAsync(CAMethods.ConfigurationSet, Set(other with { ForceWithoutCrossSigning = true }));
+
+        Assert.Contains("does not support cross-signing", refused.Error?.Text, StringComparison.Ordinal);
+        Assert.NotNull(FaultOf((await SignAsync(server)).Value, old));
+    }
+
+    [Fact]
+    public async Task Root_for_another_key_is_refused_and_changes_nothing()
+    {
+        await using var server = await StartAsync(Config());
+        var old = await ActiveAsync(server);
+
+        var result = await server.TryAsync(
+            CAMethods.ConfigurationSet,
+            Set(Config(("PrivateKey", Issuer.NewKey("ec", 256)), ("RootCert", old.RootCert)))
+        );
+
+        Assert.Equal("the root cert is for a different private key", result.Error?.Text);
+        Assert.Equal(old.ModifyIndex, (await server.CallAsync(CAMethods.Roots, new DCSpecificRequest())).Index);
+    }
+
+    [Fact]
+    public async Task Leaves_above_the_rate_are_refused_with_the_text_that_agents_know()
+    {
+        await using var server = await StartAsync(Config(("CSRMaxPerSecond", 0.001)));
+
+        Assert.Null((await SignAsync(server)).Error);
+        Assert.Equal(RpcError.Of("Rate limit reached, try again later"), (await SignAsync(server)).Error);
+    }
+
+    [Fact]
+    public async Task Authority_in_a_snapshot_of_Consul_signs_with_its_own_root()
+    {
+        await using var server = await StartAsync(Config());
+        var before = await ActiveAsync(server);
+        await using var archive = File.OpenRead(Path.Combine(AppContext.BaseDirectory, "Captures", "full.snap"));
+        Assert.Null(
+            await server.Snapshots.RestoreAsync(new SnapshotRequest { Op = SnapshotOp.Restore }, archive, default)
+        );
+
+        var (active, leaf) = (await ActiveAsync(server), (await SignAsync(server)).Value);
+
+        Assert.NotEqual(before.ExternalTrustDomain, active.ExternalTrustDomain);
+        Assert.Equal(active.SigningKeyID, Issuer.FactsOf(leaf.CertPEM).AuthorityKeyId);
+        Assert.Equal(
+            (active.ID, active.SigningKeyID),
+            (Issuer.FactsOf(active.RootCert).Fingerprint, Issuer.FactsOf(active.RootCert).KeyId)
+        );
+    }
+
+    [Fact]
+    public async Task Intermediate_is_signed_only_for_this_trust_domain()
+    {
+        await using var server = await StartAsync(Config());
+        var root = await ActiveAsync(server);
+
+        var own = await server.CallAsync(
+            CAMethods.SignIntermediate,
+            RequestFor($"spiffe://{root.ExternalTrustDomain}.consul")
+        );
+        var other = await server.TryAsync(CAMethods.SignIntermediate, RequestFor("spiffe://other.consul"));
+
+        Assert.Null(Issuer.FaultOfChain(own, root.RootCert, DateTimeOffset.UtcNow));
+        Assert.Contains("is not valid for our domain", other.Error?.Text, StringComparison.Ordinal);
+    }
+
+    private static CAConfiguration Config(params (string Key, object? Value)[] settings) =>
+        new() { Provider = "consul", Config = settings.ToDictionary() };
+
+    private static CARequest Set(CAConfiguration configuration) => new() { Config = new(configuration) };
+
+    private static async Task<RunningServer> StartAsync(CAConfiguration first)
+    {
+        var server = await RunningServer.StartAsync(RunningServer.Settings with { Authority = first });
+        await server.AwaitFirstRoundAsync();
+        return server;
+    }
+
+    private static async Task<CARoot> ActiveAsync(RunningServer server) =>
+        Assert.Single(
+            (await server.CallAsync(CAMethods.Roots, new DCSpecificRequest())).Roots ?? [],
+            static root => root.Active
+        );
+
+    private static CASignRequest RequestFor(string uri) =>
+        new() { CSR = Issuer.NewRequest(Issuer.NewKey("ec", 256), new SubjectNames { Uris = [uri] }) };
+
+    private static async Task<RpcResult<IssuedCert>> SignAsync(RunningServer server) =>
+        await server.TryAsync(
+            CAMethods.Sign,
+            RequestFor($"spiffe://{(await ActiveAsync(server)).ExternalTrustDomain}.consul/ns/default/dc/dc1/svc/web")
+        );
+
+    private static string? FaultOf(IssuedCert leaf, CARoot root)
+    {
+        var chain = new X509Certificate2Collection();
+        chain.ImportFromPem(leaf.CertPEM);
+        return CertificateTrust
+            .FromPem(root.RootCert)!
+            .FaultOf(chain[0], chain.Skip(1), CertificatePurpose.Client, null, DateTimeOffset.UtcNow);
+    }
+}

@@ -1,0 +1,103 @@
+using Praetor.Foundation.Signing;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+using Praetor.Simulation.Servers;
+using Xunit;
+
+namespace Praetor.TestKit.Tests.Servers;
+
+/// <summary>
+/// Goal: whenever a leader is lost during a rotation, both datacenters end up signing under one active root that the first root trusts.
+/// Method: two simulated datacenters. A leader crashes after 0, 1, 2 and so on of its entries for a rotation have reached the log.
+/// </summary>
+public sealed class AuthorityFailoverTests
+{
+    // The longest change, a rotation in the primary datacenter, has so many entries.
+    private const int EntriesMax = 6;
+
+    private readonly ServerWorld _world = new(seed: 1, datacenters: 2)
+    {
+        Configure = static settings => settings with { PrimaryDatacenter = "dc1", Authority = Config(256) },
+    };
+
+    [Theory]
+    [InlineData("dc1", EntriesMax)]
+    [InlineData("dc2", 2)]
+    public void Leader_may_be_lost_at_each_step_of_a_rotation(string datacenter, int steps) =>
+        _world.Run(async () =>
+        {
+            foreach (var slot in _world.Slots)
+            {
+                await slot.StartAsync();
+            }
+
+            for (var step = 0; step <= steps; step++)
+            {
+                var before = await AgreedRootAsync();
+                var leader = LeaderOf(datacenter)!; // It has just signed.
+                var server = leader.Running!.Server; // A leader runs.
+                var crashAt = server.Raft.LastLog.Value + (ulong)step;
+                var request = new CARequest { Config = new(Config(before.PrivateKeyBits == 256 ? 384 : 256)) };
+                _ = LeaderOf("dc1")!.Running!.CallAsync(CAMethods.ConfigurationSet, request, CancellationToken.None); // Likewise.
+                while (server.Raft.LastLog.Value < crashAt)
+                {
+                    await _world.Pools.PassAsync(TimeSpan.FromMilliseconds(0.2));
+                }
+
+                await leader.CrashAsync(losesPower: true);
+                await leader.StartAsync();
+
+                var after = await AgreedRootAsync();
+                var trusted = after.ID == before.ID ? after.RootCert : after.IntermediateCerts?[0];
+                Assert.Null(_world.Issuer.FaultOfChain(trusted ?? "", before.RootCert, _world.Time.GetUtcNow()));
+            }
+        });
+
+    private static CAConfiguration Config(long bits) =>
+        new()
+        {
+            Provider = "consul",
+            Config = new SortedList<string, object?> { ["PrivateKeyBits"] = bits },
+        };
+
+    private ServerSlot? LeaderOf(string datacenter) =>
+        _world.Slots.FirstOrDefault(slot =>
+            slot.Datacenter == datacenter && slot.Running?.Server.Raft.IsReadyLeader == true
+        );
+
+    /// <summary>Waits until both datacenters sign under the same root, and answers the primary's record of it.</summary>
+    private async Task<CARoot> AgreedRootAsync()
+    {
+        CARoot? root = null;
+        await _world.UntilAsync(
+            "both datacenters sign under one root",
+            async () =>
+                (root = await SigningRootAsync("dc1")) is not null && (await SigningRootAsync("dc2"))?.ID == root.ID
+        );
+        return root!; // The wait has seen it.
+    }
+
+    /// <summary>The active root of a datacenter, if a new leaf is valid under it.</summary>
+    private async Task<CARoot?> SigningRootAsync(string datacenter)
+    {
+        if (
+            LeaderOf(datacenter)?.Running is not { } leader
+            || !(await leader.CallAsync(CAMethods.Roots, new DCSpecificRequest(), default)).TryGet(out var roots, out _)
+        )
+        {
+            return null;
+        }
+
+        var (issuer, now) = (_world.Issuer, _world.Time.GetUtcNow());
+        var root = Assert.Single(roots.Roots ?? [], static it => it.Active);
+        var names = new SubjectNames { Uris = [$"spiffe://{roots.TrustDomain}/ns/default/dc/{datacenter}/svc/web"] };
+        var request = new CASignRequest { CSR = issuer.NewRequest(issuer.NewKey("ec", 256), names) };
+        var signer = datacenter == "dc1" ? root.RootCert : root.IntermediateCerts![^1]; // A secondary stores no root without one.
+        return
+            (await leader.CallAsync(CAMethods.Sign, request, default)).TryGet(out var leaf, out _)
+            && (issuer.FaultOfChain(leaf.CertPEM, signer, now) ?? issuer.FaultOfChain(signer, root.RootCert, now))
+                is null
+            ? root
+            : null;
+    }
+}

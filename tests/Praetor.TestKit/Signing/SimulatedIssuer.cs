@@ -1,0 +1,61 @@
+using System.Security.Cryptography;
+using System.Text.Json;
+using Praetor.Foundation.Signing;
+
+namespace Praetor.TestKit.Signing;
+
+/// <summary>Keys, requests and certificates as JSON of what they say, without cryptography. The same seed gives the same keys.</summary>
+public sealed class SimulatedIssuer(int seed = 1) : ICertificateIssuer
+{
+    private int _keys;
+
+    /// <inheritdoc/>
+    public string NewKey(string type, int bits) =>
+        TextOf(
+            new SubjectKey(FormattableString.Invariant($"key-{seed}-{Interlocked.Increment(ref _keys)}"), type, bits)
+        );
+
+    /// <inheritdoc/>
+    public SubjectKey PublicKeyOf(string privateKey) => ValueOf<SubjectKey>(privateKey);
+
+    /// <inheritdoc/>
+    public string NewRequest(string privateKey, SubjectNames names) =>
+        TextOf(new SigningRequest(PublicKeyOf(privateKey), names));
+
+    /// <inheritdoc/>
+    public SigningRequest RequestOf(string request) => ValueOf<SigningRequest>(request);
+
+    /// <inheritdoc/>
+    public CertificateFacts FactsOf(string certificate) => ValueOf<CertificateFacts>(certificate);
+
+    /// <inheritdoc/>
+    public string Sign(CertificatePlan plan, Signer signer) =>
+        TextOf(
+            new CertificateFacts
+            {
+                Fingerprint = FormattableString.Invariant($"{plan.Key.Encoded}/{plan.Terms.Serial}"),
+                Key = plan.Key,
+                KeyId = plan.Key.Encoded,
+                AuthorityKeyId = PublicKeyOf(signer.PrivateKey).Encoded,
+                IsAuthority = plan.Role != CertificateRole.Leaf,
+                Names = plan.Names,
+                Terms = plan.Terms,
+            }
+        );
+
+    /// <inheritdoc/>
+    public string CrossSign(string root, CertificateTerms terms, Signer signer) =>
+        Sign(new CertificatePlan(CertificateRole.Root, FactsOf(root).Key, FactsOf(root).Names, terms), signer);
+
+    /// <inheritdoc/>
+    public string? FaultOfChain(string certificate, string root, DateTimeOffset now) =>
+        FactsOf(certificate).AuthorityKeyId != FactsOf(root).KeyId ? "x509: certificate signed by unknown authority"
+        : FactsOf(certificate).Terms.NotAfter < now ? "x509: certificate has expired"
+        : null;
+
+    private static string TextOf<T>(T value) => JsonSerializer.Serialize(value) + "\n";
+
+    private static T ValueOf<T>(string text) =>
+        (text.StartsWith('{') ? JsonSerializer.Deserialize<T>(text.Split('\n')[0]) : default)
+        ?? throw new CryptographicException("no PEM-encoded data found");
+}
