@@ -65,8 +65,8 @@ public sealed class AcceptanceTests
     )]
     [InlineData(
         "a.hcl",
-        "connect { enabled = true }",
-        "connect.enabled = true has no effect in this version of Praetor"
+        "peering { enabled = true }",
+        "peering.enabled = true has no effect in this version of Praetor"
     )]
     [InlineData(
         "a.hcl",

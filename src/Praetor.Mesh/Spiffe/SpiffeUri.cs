@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text;
 using Praetor.Foundation;
+using Praetor.Foundation.Text;
 
 namespace Praetor.Mesh.Spiffe;
 
@@ -39,7 +40,7 @@ public static class SpiffeUri
         [NotNullWhen(false)] out string? fault
     )
     {
-        if (!uri.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase))
+        if (uri.Length < Scheme.Length || !NameCase.Same(uri[..Scheme.Length], Scheme))
         {
             (id, fault) = (null, "SPIFFE ID must have 'spiffe' scheme");
             return false;
@@ -86,14 +87,17 @@ public static class SpiffeUri
         part.Length > 0
         && part.Split('%')
             .Skip(1)
-            .All(static rest => rest is [var high, var low, ..] && char.IsAsciiHexDigit(high) && char.IsAsciiHexDigit(low));
+            .All(static rest =>
+                rest is [var high, var low, ..] && char.IsAsciiHexDigit(high) && char.IsAsciiHexDigit(low)
+            );
 
     private static string Escape(string part) =>
         string.Concat(
             Encoding
                 .UTF8.GetBytes(part)
                 .Select(static value =>
-                    char.IsAsciiLetterOrDigit((char)value) || "-_.~$&+,:;=@".Contains((char)value, StringComparison.Ordinal)
+                    char.IsAsciiLetterOrDigit((char)value)
+                    || "-_.~$&+,:;=@".Contains((char)value, StringComparison.Ordinal)
                         ? ((char)value).ToString()
                         : "%" + value.ToString("X2", CultureInfo.InvariantCulture)
                 )

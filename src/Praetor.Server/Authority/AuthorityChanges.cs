@@ -22,7 +22,12 @@ internal sealed partial class AuthorityChanges(
     ILogger<AuthorityChanges> logger
 )
 {
+    /// <summary>How often unused roots are looked for, as in Consul.</summary>
+    public static readonly TimeSpan PruningInterval = TimeSpan.FromHours(1);
+
+    // Held during a change. Guards the field below.
     private readonly AsyncSlots _turn = new(1);
+    private long _pruned = seams.Time.GetTimestamp();
 
     /// <summary>Gives the primary datacenter a root if it has none. Answers the index of the roots.</summary>
     public ValueTask<RpcResult<ulong>> SettlePrimaryAsync(CAConfiguration first, CancellationToken cancellationToken) =>
@@ -64,10 +69,14 @@ internal sealed partial class AuthorityChanges(
         );
 
     /// <summary>Replaces the configuration. Other settings of key or root are a rotation, or in a secondary datacenter a new intermediate.</summary>
+    /// <remarks>
+    /// It is finished also if its caller goes away. Otherwise the next change could read the state before the last entry of this one is
+    /// applied, and delete the key of the new root as unused.
+    /// </remarks>
     public ValueTask<RpcResult<ulong>> ConfigureAsync(CAConfiguration given, CancellationToken cancellationToken) =>
         ChangeAsync(
             given,
-            (state, stored) => ConfigureAsync(state, stored, given, cancellationToken),
+            (state, stored) => ConfigureAsync(state, stored, given, CancellationToken.None),
             cancellationToken
         );
 
@@ -121,7 +130,7 @@ internal sealed partial class AuthorityChanges(
 
     /// <param name="first">Stored before the change if the state has no configuration.</param>
     /// <param name="change">Gets the state and its configuration.</param>
-    /// <param name="cancellationToken">May end the change after any step.</param>
+    /// <param name="cancellationToken">Ends the wait for the turn.</param>
     private async ValueTask<RpcResult<ulong>> ChangeAsync(
         CAConfiguration first,
         Func<AuthorityState, CAConfiguration, ValueTask> change,
@@ -133,10 +142,10 @@ internal sealed partial class AuthorityChanges(
         {
             return await CatchAsync(async () =>
             {
-                var before = store.Read();
+                var before = store.ReadNewest();
                 if (before.Configuration is null)
                 {
-                    await store.SetAsync(FirstOf(first), cancellationToken);
+                    await store.SetAsync(FirstOf(first), CancellationToken.None);
                     before = store.Read();
                 }
 
@@ -145,7 +154,7 @@ internal sealed partial class AuthorityChanges(
                     before,
                     before.Configuration ?? throw new AuthorityException(WellKnownErrors.CANotInitialized)
                 );
-                var after = store.Read();
+                var after = store.ReadNewest();
                 if (
                     after.Active is { } active
                     && (active.ID, active.SigningKeyID) != (before.Active?.ID, before.Active?.SigningKeyID)
@@ -154,7 +163,7 @@ internal sealed partial class AuthorityChanges(
                     LogSigningKey(logger, active.ID, active.SigningKeyID);
                 }
 
-                await RemoveUnusedAsync(after, cancellationToken);
+                await RemoveUnusedAsync(after, CancellationToken.None);
                 return after.RootsIndex;
             });
         }
@@ -185,11 +194,22 @@ internal sealed partial class AuthorityChanges(
             return;
         }
 
-        foreach (var unused in state.Providers.Where(it => it.ID != used))
+        // A root's key stays in a secondary datacenter: it was the primary one, and may have been demoted by mistake.
+        foreach (
+            var unused in state.Providers.Where(it =>
+                it.ID != used && (settings.IsPrimary || it is not { RootCert: not "", IntermediateCert: "" })
+            )
+        )
         {
             await store.DeleteProviderAsync(unused.ID, cancellationToken);
         }
 
+        if (seams.Time.GetElapsedTime(_pruned) < PruningInterval)
+        {
+            return;
+        }
+
+        _pruned = seams.Time.GetTimestamp();
         var kept = RootList.Pruned(state.Roots, provider.LeafCertTTL.ToTimeSpan(), seams.Time.GetUtcNow());
         if (kept.Count < state.Roots.Count)
         {

@@ -24,9 +24,6 @@ internal sealed partial class AuthorityDuty(
     ILogger<AuthorityDuty> logger
 )
 {
-    // As in Consul. It only decides how late an unused root is removed.
-    private static readonly TimeSpan Interval = TimeSpan.FromHours(1);
-
     // Those of replication: a secondary datacenter cannot sign before it has reached the primary one.
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(8));
 
@@ -65,7 +62,7 @@ internal sealed partial class AuthorityDuty(
         var result = await (
             settings.IsPrimary ? SettleAndWaitAsync(first, term) : FollowPrimaryAsync(first, index, term)
         );
-        if (result.Error is { } error && _failures.IsDue(out _))
+        if (result.Error is { } error && error != RpcError.NoLeader && _failures.IsDue(out _))
         {
             LogFailed(logger, error.Text);
         }
@@ -81,7 +78,7 @@ internal sealed partial class AuthorityDuty(
         var result = await changes.SettlePrimaryAsync(first, term);
         if (result.Error is null)
         {
-            using var due = new CancellationTokenSource(Interval, time);
+            using var due = new CancellationTokenSource(AuthorityChanges.PruningInterval, time);
             using var ended = CancellationTokenSource.CreateLinkedTokenSource(due.Token, term);
             await watch.WaitAsync(ended.Token);
         }

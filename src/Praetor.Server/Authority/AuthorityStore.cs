@@ -18,6 +18,10 @@ internal sealed class AuthorityStore(StateStore store, Proposals proposals, Serv
 
     public AuthorityState Read() => new(store.View(), settings.IsPrimary);
 
+    /// <summary>The state with all entries of earlier leaders. A change must begin with it, because keys are deleted without a condition.</summary>
+    public AuthorityState ReadNewest() =>
+        proposals.HasNewestState ? Read() : throw new AuthorityException(RpcError.NoLeader);
+
     /// <summary>Writes the configuration, if its <see cref="CAConfiguration.ModifyIndex"/> is 0 or the stored one.</summary>
     public ValueTask SetAsync(CAConfiguration configuration, CancellationToken cancellationToken) =>
         ProposeAsync(new CARequest { Op = "set-config", Config = new(configuration) }, cancellationToken);

@@ -18,7 +18,10 @@ internal sealed class Proposals(RaftNode raft)
     private ulong _lastChunked;
 
     /// <summary>False in a new leader until it has applied what its predecessors committed: it does not know their lock delays before.</summary>
-    public bool KnowsLockDelays => raft.ServesNewest;
+    public bool KnowsLockDelays => HasNewestState;
+
+    /// <summary>Whether this server leads and has applied what its predecessors committed.</summary>
+    public bool HasNewestState => raft.ServesNewest;
 
     /// <summary>Proposes a command that has no condition, and waits until it is applied here.</summary>
     public ValueTask<RpcResult<EmptyReply>> ProposeAsync<TCommand>(

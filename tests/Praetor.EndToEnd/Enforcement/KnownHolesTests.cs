@@ -14,6 +14,14 @@ public sealed class KnownHolesTests(GuardedEstate estate)
     private AgentProcess Server => estate.Server;
 
     [Fact]
+    public async Task Cached_leaf_is_refused_to_a_caller_without_the_right()
+    {
+        const string Call = "GET /v1/agent/connect/ca/leaf/cached";
+        await estate.Client.ManageAsync(Call);
+        Assert.Equal(403, (await estate.Client.SendAsync("", Call)).Status);
+    }
+
+    [Fact]
     public async Task Secrets_are_in_no_log_error_or_report_of_the_agent()
     {
         var (token, unknown) = (

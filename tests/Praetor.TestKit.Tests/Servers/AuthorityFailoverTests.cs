@@ -41,7 +41,7 @@ public sealed class AuthorityFailoverTests
                 _ = LeaderOf("dc1")!.Running!.CallAsync(CAMethods.ConfigurationSet, request, CancellationToken.None); // Likewise.
                 while (server.Raft.LastLog.Value < crashAt)
                 {
-                    await _world.Pools.PassAsync(TimeSpan.FromMilliseconds(0.2));
+                    await _world.Pools.PassAsync(TimeSpan.FromMilliseconds(1));
                 }
 
                 await leader.CrashAsync(losesPower: true);
