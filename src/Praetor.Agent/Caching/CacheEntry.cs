@@ -4,6 +4,7 @@ using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Loops;
 using Praetor.Links;
 using Praetor.Model.Catalog;
+using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.Caching;
@@ -56,7 +57,7 @@ internal sealed class FollowedReply<TReply>(
 ) : CacheEntry, IDisposable
     where TReply : QueryMeta
 {
-    // Callers without rights get empty replies, and each costs a server a blocking query for as long as it is followed.
+    // Callers without rights get empty replies and the roots of the mesh, and each costs a server a blocking query for as long as it is followed.
     private static readonly TimeSpan UnusedEmptyMax = TimeSpan.FromSeconds(15);
 
     // As in Consul.
@@ -180,7 +181,7 @@ internal sealed class FollowedReply<TReply>(
             _lostContact = isOutage ? _lostContact ?? time.GetTimestamp() : null;
             if (result.TryGet(out var reply, out _))
             {
-                LimitUnusedLocked(IsEmpty(reply) ? UnusedEmptyMax : UnusedMax);
+                LimitUnusedLocked(IsEmpty(reply) || reply is IndexedCARoots ? UnusedEmptyMax : UnusedMax);
             }
         }
 

@@ -56,7 +56,8 @@ internal sealed class SecondaryAuthority(
         var root =
             roots.Roots?.FirstOrDefault(it => it.ID == roots.ActiveRootID)
             ?? throw new AuthorityException("the primary datacenter has no active root");
-        var key = _issuer.NewKey(provider.PrivateKeyType, provider.PrivateKeyBits);
+        var id = ProviderSettings.StateIdOf(provider, isPrimary: false);
+        var key = await KeyAsync(state, id, provider, cancellationToken);
         var names = AuthorityNames.OfIntermediate(roots.TrustDomain, seams.Ids);
         var request = new CASignRequest
         {
@@ -73,7 +74,7 @@ internal sealed class SecondaryAuthority(
 
         var record = new CAProviderState
         {
-            ID = ProviderSettings.StateIdOf(provider, isPrimary: false),
+            ID = id,
             PrivateKey = key,
             RootCert = root.RootCert,
             IntermediateCert = pem,
@@ -91,6 +92,33 @@ internal sealed class SecondaryAuthority(
         };
         var configuration = wanted with { ClusterID = roots.TrustDomain.Split('.')[0] };
         await store.SetAsync(state, RootList.WithActive(state.Roots, active, now), configuration, cancellationToken);
+    }
+
+    /// <summary>
+    /// The key of the next intermediate. The first one is stored at once, by Consul's two entries, so that retries do not make a key each. A
+    /// later one is not: it would replace the key that still signs.
+    /// </summary>
+    private async ValueTask<string> KeyAsync(
+        AuthorityState state,
+        string id,
+        CAProviderConfig provider,
+        CancellationToken cancellationToken
+    )
+    {
+        var stored = state.Providers.FirstOrDefault(it => it.ID == id);
+        if (stored is { PrivateKey.Length: > 0, IntermediateCert: "" })
+        {
+            return stored.PrivateKey;
+        }
+
+        var key = _issuer.NewKey(provider.PrivateKeyType, provider.PrivateKeyBits);
+        if (state.Signer is null && stored is not { IntermediateCert.Length: > 0 })
+        {
+            await store.SetAsync(new CAProviderState { ID = id }, cancellationToken);
+            await store.SetAsync(new CAProviderState { ID = id, PrivateKey = key }, cancellationToken);
+        }
+
+        return key;
     }
 
     private static string? FaultOf(CertificateFacts intermediate, string uri, SubjectKey key) =>

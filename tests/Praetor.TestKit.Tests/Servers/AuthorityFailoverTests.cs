@@ -15,6 +15,9 @@ public sealed class AuthorityFailoverTests
     // The longest change, a rotation in the primary datacenter, has so many entries.
     private const int EntriesMax = 6;
 
+    // All steps take seconds, so the fast run tries only the one before the last.
+    private static readonly bool IsFull = Environment.GetEnvironmentVariable("PRAETOR_TESTS") == "full";
+
     private readonly ServerWorld _world = new(seed: 1, datacenters: 2)
     {
         Configure = static settings => settings with { PrimaryDatacenter = "dc1", Authority = Config(256) },
@@ -31,7 +34,7 @@ public sealed class AuthorityFailoverTests
                 await slot.StartAsync();
             }
 
-            for (var step = 0; step <= steps; step++)
+            foreach (var step in IsFull ? Enumerable.Range(0, steps + 1) : [steps - 1])
             {
                 var before = await AgreedRootAsync();
                 var leader = LeaderOf(datacenter)!; // It has just signed.
