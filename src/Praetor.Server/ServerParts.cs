@@ -68,7 +68,7 @@ internal sealed partial class ServerParts
         FollowerReads = CreateFollowerReads();
         UnappliedAcls = new UnappliedChanges(Raft, settings);
         Tokens = CreateTokenResolver();
-        _turns = new CallTurns(Environment.ProcessorCount, seams.Time);
+        _turns = new CallTurns(Environment.ProcessorCount, seams.Time, Tokens.StillHasAsync);
         _queries = CreateQueries();
         _jitter = new Jitter(NewRandom());
         _acl = new AclObjects(_proposals, _store, settings, seams);

@@ -33,19 +33,20 @@ internal sealed class QueryExecutionHandlers(
     {
         // Set by the read, which also confirms that this server may answer. The query's own token may need a call, so it runs after it.
         StateView state = null!;
+        RpcResult<PreparedQuery> named = default;
         var read = await ReadAsync(
             request,
             caller,
             (view, _, _) =>
             {
-                state = view;
+                (state, named) = (view, lookup.Find(view, request));
                 return PreparedQueryExecuteResponse.Empty;
             },
             cancellationToken
         );
         if (
             !read.TryGet(out var meta, out var error)
-            || !lookup.Find(state, request).TryGet(out var query, out error)
+            || !named.TryGet(out var query, out error)
             || !(await RightsForAsync(query, caller, cancellationToken)).TryGet(out var rights, out error)
         )
         {
@@ -55,7 +56,7 @@ internal sealed class QueryExecutionHandlers(
         // In a turn of its own, because a consistent read has waited since the call got its turn.
         return await turns.RunAsync(caller, query, ExecuteFoundAsync, cancellationToken);
 
-        async ValueTask<PreparedQueryExecuteResponse> ExecuteFoundAsync(PreparedQuery stored)
+        async ValueTask<RpcResult<PreparedQueryExecuteResponse>> ExecuteFoundAsync(PreparedQuery stored)
         {
             var found = lookup.NearestFirst(
                 state,

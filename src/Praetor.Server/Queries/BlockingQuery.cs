@@ -21,7 +21,8 @@ internal delegate TReply StateQuery<TReply>(StateView view, WatchSet? watch, Aut
 /// </summary>
 /// <remarks>
 /// 1. Consistency: the mode decides whether this server may answer, and what it must confirm first.
-/// 2. The query runs on one version of the state and notes what it reads. After a wait it needs a new turn (<see cref="CallTurns"/>).
+/// 2. The query runs on one version of the state and notes what it reads. Each run takes a turn of its own (<see cref="CallTurns"/>): that of the call
+///    ends when the method first waits, as it does for a filter.
 /// 3. If the index has not passed the client's: wait until one of the watched keys changes, the store is replaced, the wait time
 ///    is over, this server stops or the client disconnects. After a change, continue with 1.
 /// 4. A query that waited while a snapshot was restored is answered whatever its index is: that of the restored state may be far lower,
@@ -57,9 +58,8 @@ internal sealed partial class BlockingQuery(
     {
         metrics.Asked();
         return options.MinQueryIndex > 0 ? WaitAndServeAsync(options, caller, query, cancellationToken)
-            : options.RequireConsistent && !caller.IsStateConfirmed
-                ? ServeConsistentAsync(options, caller, query, null, cancellationToken)
-            : ValueTask.FromResult(Serve(options, caller.Rights, query, null));
+            : caller.IsStateConfirmed ? ServeInTurnAsync(options, caller, query, null, cancellationToken)
+            : ServeAsync(options, caller, query, null, cancellationToken);
     }
 
     private async ValueTask<RpcResult<TReply>> WaitAndServeAsync<TReply>(

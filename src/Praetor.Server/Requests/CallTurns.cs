@@ -1,4 +1,6 @@
+using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Loops;
+using Praetor.Model.Rpc;
 
 namespace Praetor.Server.Requests;
 
@@ -7,12 +9,17 @@ namespace Praetor.Server.Requests;
 /// write can wake thousands of reads: without turns they would fill the thread pool, and Raft would miss its heartbeats. From any thread.
 /// </summary>
 /// <remarks>
-/// The time is charged to the method, and to the token for that method. A token that is busy itself has a queue apart, so that it does not
+/// The time is charged to the method, and to the token for that method. Tokens that are busy themselves share a queue apart, so that they do not
 /// delay the other callers of the method. The method's account bounds the sum, since logins give any number of tokens.
 /// </remarks>
 /// <param name="processors">How many the process may use.</param>
 /// <param name="time">The clock.</param>
-internal sealed class CallTurns(int processors, TimeProvider time)
+/// <param name="stillHas">Whether the token with a secret still has these rights.</param>
+internal sealed class CallTurns(
+    int processors,
+    TimeProvider time,
+    Func<string, Authorizer, CancellationToken, ValueTask<bool>> stillHas
+)
 {
     // An account may use a quarter of the processors without turns. That is less than the turns give, so that calls stay in turns while they queue.
     private const int ShareDivisor = 4;
@@ -36,11 +43,12 @@ internal sealed class CallTurns(int processors, TimeProvider time)
 
     /// <summary>Begins work: at once, or in its turn. A caller that may do everything never waits, since it has other ways to stop a server.</summary>
     /// <param name="work">Gets the arguments. The turn and the charge end when it first waits.</param>
+    /// <returns>Its result; the error of a rate limit, on which clients repeat the call, if the token has changed in the queue.</returns>
     /// <exception cref="OperationCanceledException">The client has disconnected.</exception>
-    public ValueTask<TResult> RunAsync<TArguments, TResult>(
+    public ValueTask<RpcResult<TResult>> RunAsync<TArguments, TResult>(
         Caller caller,
         TArguments arguments,
-        Func<TArguments, ValueTask<TResult>> work,
+        Func<TArguments, ValueTask<RpcResult<TResult>>> work,
         CancellationToken cancellationToken
     )
     {
@@ -56,26 +64,34 @@ internal sealed class CallTurns(int processors, TimeProvider time)
         );
         var limit = Now + DebtFree;
         return _tokens[account.Token] > limit
-                ? RunInTurnAsync(_ofBusyTokens, account, arguments, work, cancellationToken)
+                ? RunInTurnAsync(_ofBusyTokens, caller, account, arguments, work, cancellationToken)
             : _methods[account.Method] > limit
-                ? RunInTurnAsync(_ofBusyMethods, account, arguments, work, cancellationToken)
+                ? RunInTurnAsync(_ofBusyMethods, caller, account, arguments, work, cancellationToken)
             : RunChargedAsync(account, arguments, work);
     }
 
-    private async ValueTask<TResult> RunInTurnAsync<TArguments, TResult>(
+    private async ValueTask<RpcResult<TResult>> RunInTurnAsync<TArguments, TResult>(
         AsyncSlots turns,
+        Caller caller,
         Account account,
         TArguments arguments,
-        Func<TArguments, ValueTask<TResult>> work,
+        Func<TArguments, ValueTask<RpcResult<TResult>>> work,
         CancellationToken cancellationToken
     )
     {
-        Task<TResult> begun;
+        Task<RpcResult<TResult>> begun;
         await turns.AcquireAsync(cancellationToken);
         try
         {
             // Behind the work that waits for a thread.
             await Task.Yield();
+
+            // The caller chooses how long the queue is, so a token must not keep its rights in it. A method that resolves no token has none.
+            if (caller.Rights != Authorizer.DenyAll && !await stillHas(caller.Token, caller.Rights, cancellationToken))
+            {
+                return RpcError.Of(WellKnownErrors.RateLimited);
+            }
+
             begun = RunChargedAsync(account, arguments, work).AsTask();
         }
         finally
@@ -86,10 +102,10 @@ internal sealed class CallTurns(int processors, TimeProvider time)
         return await begun;
     }
 
-    private ValueTask<TResult> RunChargedAsync<TArguments, TResult>(
+    private ValueTask<RpcResult<TResult>> RunChargedAsync<TArguments, TResult>(
         Account account,
         TArguments arguments,
-        Func<TArguments, ValueTask<TResult>> work
+        Func<TArguments, ValueTask<RpcResult<TResult>>> work
     )
     {
         var began = Now;

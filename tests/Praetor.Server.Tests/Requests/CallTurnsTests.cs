@@ -1,5 +1,6 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Rules;
+using Praetor.Model.Rpc;
 using Praetor.Server.Requests;
 using Praetor.TestKit.Clocks;
 using Xunit;
@@ -14,7 +15,12 @@ public sealed class CallTurnsTests
     private readonly TimerClock _clock = new();
     private readonly CallTurns _turns;
 
-    public CallTurnsTests() => _turns = new CallTurns(processors: 2, _clock);
+    public CallTurnsTests() =>
+        _turns = new CallTurns(
+            processors: 2,
+            _clock,
+            static (secret, _, _) => ValueTask.FromResult(secret != "deleted")
+        );
 
     [Fact]
     public async Task Reads_that_have_used_their_share_run_one_at_a_time_and_others_do_not_wait()
@@ -65,6 +71,18 @@ public sealed class CallTurnsTests
         await Task.WhenAll([slow, .. reads]);
     }
 
+    /// <summary>Bug: a deleted token read, 18 s later, what was written after its deletion.</summary>
+    [Fact]
+    public async Task Call_whose_token_has_changed_in_the_queue_does_not_run()
+    {
+        var caller = Stranger with { Token = "deleted", Rights = new(new RuleSet([], allowsByDefault: false), "a") };
+        await ReadAsync(caller, () => _clock.Advance(TimeSpan.FromSeconds(1)));
+
+        var result = await ReadAsync(caller, static () => Assert.Fail("It has run."));
+
+        Assert.Equal(RpcErrorKind.RateLimited, result.Error?.Kind);
+    }
+
     [Fact]
     public void Reads_within_their_share_never_wait()
     {
@@ -75,7 +93,7 @@ public sealed class CallTurnsTests
         }
     }
 
-    private Task<bool> ReadAsync(Caller caller, Action read) =>
+    private Task<RpcResult<bool>> ReadAsync(Caller caller, Action read) =>
         _turns
             .RunAsync(
                 caller,
@@ -83,7 +101,7 @@ public sealed class CallTurnsTests
                 static it =>
                 {
                     it();
-                    return ValueTask.FromResult(true);
+                    return ValueTask.FromResult(RpcResult.Of(true));
                 },
                 TestContext.Current.CancellationToken
             )
