@@ -32,7 +32,7 @@ internal sealed partial class TcpListener(Socket socket, ResponderSource respond
 
     private readonly TimeProvider _time = seams.Time;
     private readonly ILogger _logger = seams.Loggers.CreateLogger<TcpListener>();
-    private readonly ClientCounts _connections = new(ConnectionsMax);
+    private readonly ClientCounts<IPAddress> _connections = new(ConnectionsMax);
 
     /// <summary>Accepts connections until stopping, then waits until the open ones have ended.</summary>
     public async Task RunAsync(CancellationToken stopping)

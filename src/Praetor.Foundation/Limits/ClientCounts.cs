@@ -1,18 +1,18 @@
-using System.Net;
-
 namespace Praetor.Foundation.Limits;
 
-/// <summary>Counts what each client address has open, connections or streams, so that one client cannot take all. From any thread.</summary>
+/// <summary>Counts what each client has open, such as the connections of an address, so that one client cannot take all. From any thread.</summary>
+/// <typeparam name="TClient">What tells clients apart.</typeparam>
 /// <param name="totalMax">For all clients together.</param>
-public sealed class ClientCounts(int totalMax = int.MaxValue)
+public sealed class ClientCounts<TClient>(int totalMax = int.MaxValue)
+    where TClient : notnull
 {
     // Guards the fields below.
     private readonly Lock _gate = new();
-    private readonly Dictionary<IPAddress, int> _counts = [];
+    private readonly Dictionary<TClient, int> _counts = [];
     private int _total;
 
     /// <summary>Counts one more, unless the total or the client's limit is reached; a limit of 0 is none. A caller that entered must <see cref="Leave"/>.</summary>
-    public bool TryEnter(IPAddress client, int countMax)
+    public bool TryEnter(TClient client, int countMax)
     {
         lock (_gate)
         {
@@ -28,7 +28,7 @@ public sealed class ClientCounts(int totalMax = int.MaxValue)
         }
     }
 
-    public void Leave(IPAddress client)
+    public void Leave(TClient client)
     {
         lock (_gate)
         {

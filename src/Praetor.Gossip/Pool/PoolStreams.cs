@@ -43,7 +43,7 @@ internal sealed partial class PoolStreams(
 
     // Apart, so that this member can synchronize its state while strangers hold the other budget: they need no key to send bytes.
     private readonly ByteBudget _ofDialed = new(ArrivingBytesMax);
-    private readonly ClientCounts _places = new(StreamsMax);
+    private readonly ClientCounts<IPAddress> _places = new(StreamsMax);
     private readonly AsyncSlots _slots = new(DecompressionsMax);
     private readonly RateLimitedLog _crowded = new(seams.Time, LogInterval);
 

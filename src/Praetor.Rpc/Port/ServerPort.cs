@@ -29,7 +29,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     // Used by the accepting loop only.
     private readonly RateLimitedLog _tooMany = new(time, TooManyLogInterval);
 
-    private readonly ClientCounts _connections = new();
+    private readonly ClientCounts<IPAddress> _connections = new();
     private readonly CallBudgets _budgets = new();
 
     // Any host that reaches the port can make a connection fail. The burst shows each agent of a small cluster with a wrong certificate.

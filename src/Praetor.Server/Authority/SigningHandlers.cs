@@ -53,6 +53,7 @@ internal sealed class SigningHandlers(
             new LeafRules(authority.TrustDomain, settings.Datacenter, settings.Domain).NamesOf(id, asked.Names)
         );
         return await _limits.RunAsync(
+            caller.Rights,
             authority.Settings,
             async () =>
             {

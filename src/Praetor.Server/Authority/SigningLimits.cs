@@ -1,3 +1,4 @@
+using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Model.Mesh;
@@ -14,17 +15,45 @@ internal sealed class SigningLimits(TimeProvider time)
     // Each place costs memory, and no machine signs more at once.
     private const int ConcurrentMax = 4096;
 
+    // A third of what waits at the default rate, so that one token cannot keep the others from their leaves.
+    private const int PerTokenMax = 8;
+
     // As in Consul: a few requests that come together are served, and agents retry the others at random times.
     private static readonly TimeSpan WaitMax = TimeSpan.FromMilliseconds(500);
     private static readonly RpcError Refusal = new(RpcErrorKind.RateLimited, WellKnownErrors.SigningRateLimited);
+
+    private readonly ClientCounts<string> _byAccessor = new();
 
     // Guards the field below.
     private readonly Lock _gate = new();
     private Limits? _limits;
 
     /// <summary>Runs the signing when the limits allow it.</summary>
-    /// <exception cref="AuthorityException">They do not within half a second.</exception>
+    /// <exception cref="AuthorityException">They do not within half a second, or the caller has too many requests under way.</exception>
     public async ValueTask<T> RunAsync<T>(
+        Authorizer caller,
+        CAProviderConfig settings,
+        Func<ValueTask<T>> sign,
+        CancellationToken cancellationToken
+    )
+    {
+        var isLimited = !caller.AllowsEverything && (settings.CSRMaxPerSecond > 0 || settings.CSRMaxConcurrent > 0);
+        if (!_byAccessor.TryEnter(caller.AccessorId, isLimited ? PerTokenMax : 0))
+        {
+            throw new AuthorityException(Refusal);
+        }
+
+        try
+        {
+            return await RunWithinLimitsAsync(settings, sign, cancellationToken);
+        }
+        finally
+        {
+            _byAccessor.Leave(caller.AccessorId);
+        }
+    }
+
+    private async ValueTask<T> RunWithinLimitsAsync<T>(
         CAProviderConfig settings,
         Func<ValueTask<T>> sign,
         CancellationToken cancellationToken

@@ -12,7 +12,7 @@ public sealed class ClientCountsTests
     [Fact]
     public void Clients_together_cannot_exceed_the_total_limit()
     {
-        var places = new ClientCounts(TotalMax);
+        var places = new ClientCounts<IPAddress>(TotalMax);
         var taken = 0;
         for (var n = 0; n < 2 * TotalMax; n++)
         {
@@ -28,7 +28,7 @@ public sealed class ClientCountsTests
     [Fact]
     public void Client_at_its_limit_is_admitted_again_after_it_releases_a_connection()
     {
-        var places = new ClientCounts(TotalMax);
+        var places = new ClientCounts<IPAddress>(TotalMax);
         for (var n = 0; n < PerClientMax; n++)
         {
             Assert.True(places.TryEnter(AddressOf(1), PerClientMax));
