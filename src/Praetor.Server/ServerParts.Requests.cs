@@ -60,7 +60,7 @@ internal sealed partial class ServerParts
         new SessionHandlers(_proposals, _queries, _store, _renewals, serfHealth, _settings, _seams.Ids).AddTo(methods);
         new TxnHandlers(_proposals, _queries, _store, _catalogLimits, _lockDelays, _settings).AddTo(methods);
         new ConfigEntryHandlers(_proposals, _queries, _store, _forwarding, _intentions, _settings).AddTo(methods);
-        new IntentionReadHandlers(_queries, _store, _settings).AddTo(methods);
+        new IntentionReadHandlers(_queries, _settings).AddTo(methods);
         new IntentionWriteHandler(
             _proposals,
             _store,
@@ -81,7 +81,7 @@ internal sealed partial class ServerParts
         new HealthHandlers(_queries, _settings).AddTo(methods);
         new DumpHandlers(_queries).AddTo(methods);
         new OverviewHandlers(_store, _seams.Time).AddTo(methods);
-        new DiscoveryChainHandlers(_queries, _store, _settings).AddTo(methods);
+        new DiscoveryChainHandlers(_queries, _settings).AddTo(methods);
         _authority.AddTo(methods, _queries);
         new CoordinateHandlers(_coordinates, _queries, _store, _seams.Servers).AddTo(methods);
         new PreparedQueryHandlers(_proposals, _queries, _store, _seams.Ids).AddTo(methods);

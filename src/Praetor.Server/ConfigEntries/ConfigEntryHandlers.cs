@@ -108,16 +108,14 @@ internal sealed class ConfigEntryHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        caller.Rights.RequireEntryRead(request.Kind, Stored(request.Kind, request.Name)?.Name ?? request.Name)
-            is { } denial
-            ? ValueTask.FromResult<RpcResult<ConfigEntryResponse>>(denial)
-        : !IsKind(request.Kind)
-            ? ValueTask.FromResult<RpcResult<ConfigEntryResponse>>(
-                RpcError.Invalid(ConfigEntryKinds.InvalidKindText(request.Kind))
-            )
-        : queries.RunAsync(
+        queries.RunCheckedAsync(
             request,
             caller,
+            view =>
+                caller.Rights.RequireEntryRead(
+                    request.Kind,
+                    view.ConfigEntry(null, request.Kind, request.Name).Value?.Name ?? request.Name
+                ) ?? (IsKind(request.Kind) ? null : RpcError.Invalid(ConfigEntryKinds.InvalidKindText(request.Kind))),
             (view, watch, _) =>
             {
                 var (index, entry) = view.ConfigEntry(watch, request.Kind, request.Name);
@@ -193,15 +191,11 @@ internal sealed class ConfigEntryHandlers(
         CancellationToken cancellationToken
     )
     {
-        if (caller.Rights.RequireDefaultsRead(store.View(), request.Name) is { } denial)
-        {
-            return denial;
-        }
-
         // The largest index marks the error, which is not waited for.
-        var result = await queries.RunAsync(
+        var result = await queries.RunCheckedAsync(
             request,
             caller,
+            view => caller.Rights.RequireDefaultsRead(view, request.Name),
             (view, watch, _) =>
                 ServiceConfigResolution.Resolve(view, watch, request)
                 ?? new ServiceConfigResponse { Index = ulong.MaxValue },

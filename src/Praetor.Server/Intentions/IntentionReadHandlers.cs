@@ -13,7 +13,7 @@ using Praetor.State;
 namespace Praetor.Server.Intentions;
 
 /// <summary>Reads intentions and decides by them: <c>Intention.Get</c>, <c>List</c>, <c>Match</c> and <c>Check</c>.</summary>
-internal sealed class IntentionReadHandlers(BlockingQuery queries, StateStore store, ServerSettings settings)
+internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSettings settings)
 {
     // Proxies and the command line ask for one name. Each name can cost a pass over all intentions, and repeats those of the wildcard.
     private const int MatchNamesMax = 64;
@@ -101,21 +101,13 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, StateStore st
     )
     {
         var match = request.Match ?? IntentionQueryMatch.Empty;
-        if ((Disabled ?? FaultOf(match) ?? DenialOf(match, store.View(), caller.Rights)) is { } refusal)
-        {
-            return refusal;
-        }
-
-        // While the query waits, the token can lose its right and an entry can get a name in another case: each run decides again.
-        RpcError? denial = null;
-        var result = await queries.RunAsync(
-            request,
-            caller,
-            (view, watch, rights) =>
-                (denial = DenialOf(match, view, rights)) is not null
-                    // The largest index ends the wait.
-                    ? new IndexedIntentionMatches { Index = ulong.MaxValue }
-                    : new IndexedIntentionMatches
+        return (Disabled ?? FaultOf(match))
+            ?? await queries.RunCheckedAsync(
+                request,
+                caller,
+                view => DenialOf(match, view, caller.Rights),
+                (view, watch, _) =>
+                    new IndexedIntentionMatches
                     {
                         Index = view.IntentionsIndex,
                         Matches =
@@ -127,9 +119,8 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, StateStore st
                             ),
                         ],
                     },
-            cancellationToken
-        );
-        return denial ?? result;
+                cancellationToken
+            );
     }
 
     private static RpcError? FaultOf(IntentionQueryMatch match) =>

@@ -5,12 +5,11 @@ using Praetor.Server.Catalog;
 using Praetor.Server.ConfigEntries;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
-using Praetor.State;
 
 namespace Praetor.Server.Mesh;
 
 /// <summary><c>DiscoveryChain.Get</c>, for services that have the default chain.</summary>
-internal sealed class DiscoveryChainHandlers(BlockingQuery queries, StateStore store, ServerSettings settings)
+internal sealed class DiscoveryChainHandlers(BlockingQuery queries, ServerSettings settings)
 {
     public void AddTo(MethodTable table) => table.Add(DiscoveryChainMethods.Get, AnsweredBy.UpToDateServer, GetAsync);
 
@@ -20,11 +19,6 @@ internal sealed class DiscoveryChainHandlers(BlockingQuery queries, StateStore s
         CancellationToken cancellationToken
     )
     {
-        if (caller.Rights.RequireDefaultsRead(store.View(), request.Name) is { } denial)
-        {
-            return denial;
-        }
-
         var located =
             request.EvaluateInDatacenter.Length > 0
                 ? request
@@ -32,9 +26,10 @@ internal sealed class DiscoveryChainHandlers(BlockingQuery queries, StateStore s
                 {
                     EvaluateInDatacenter = settings.Datacenter,
                 };
-        var result = await queries.RunAsync(
+        var result = await queries.RunCheckedAsync(
             request,
             caller,
+            view => caller.Rights.RequireDefaultsRead(view, request.Name),
             (view, watch, _) => DefaultChain.Read(view, watch, located),
             cancellationToken
         );
