@@ -29,10 +29,10 @@ public sealed class LeafRulesTests
     [Theory]
     [InlineData("spiffe://A.Consul/ap/default/ns/default/dc/dc1/svc/%77eb", Web)]
     [InlineData("spiffe://unknown/agent/client/dc/dc1/id/n", "spiffe://a.consul/agent/client/dc/dc1/id/n")]
-    public void Leaf_gets_the_checked_identity_and_no_subject(string asked, string signed)
+    public void Leaf_gets_the_checked_identity_and_no_subject(string asked, string granted)
     {
         var names = Check(new() { Uris = [asked], CommonName = "server.dc1.consul" }).Value;
-        Assert.Equal((signed, ""), (Assert.Single(names.Uris), names.CommonName));
+        Assert.Equal((granted, ""), (Assert.Single(names.Uris), names.CommonName));
     }
 
     [Theory]
@@ -50,8 +50,8 @@ public sealed class LeafRulesTests
     [InlineData(Web, "*.ingress.dc1.consul", true)]
     [InlineData(Web, "*.example.com", true)]
     [InlineData(Web, "localhost", true)]
-    public void Name_of_a_server_is_never_signed(string uri, string name, bool isSigned) =>
-        Assert.Equal(isSigned, Check(new() { Uris = [uri], Dns = [name] }).Error is null);
+    public void Name_of_a_server_is_never_signed(string uri, string name, bool granted) =>
+        Assert.Equal(granted, Check(new() { Uris = [uri], Dns = [name] }).Error is null);
 
     [Fact]
     public void Mail_address_and_short_RSA_key_are_refused()
