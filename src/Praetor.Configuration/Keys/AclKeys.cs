@@ -138,11 +138,10 @@ internal static class AclKeys
         .HasEffect();
 
     public static readonly ConfigKey<string> DefaultIntentionPolicy = Keys.Text(
-            "default_intention_policy",
-            "",
-            "What holds between services where no intention does: allow or deny; acl.default_policy when absent."
-        )
-        .HasEffect();
+        "default_intention_policy",
+        "",
+        "What holds between services where no intention does: allow or deny; acl.default_policy when absent."
+    );
 
     public static readonly ConfigKey<IReadOnlyList<ObjectNode>> ManagedServiceProvider = Keys.OpaqueList(
             "acl.tokens.managed_service_provider",

@@ -1,4 +1,3 @@
-using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries;
@@ -6,7 +5,6 @@ namespace Praetor.Model.ConfigEntries;
 /// <summary>A condition on one HTTP header, in a route or an intention. Exactly one of the five tests is set.</summary>
 [WireRecord]
 [JsonRecord]
-[ShapedRecord]
 public sealed partial record HeaderMatch
 {
     public string Name { get; init; } = "";

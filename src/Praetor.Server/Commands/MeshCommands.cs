@@ -47,10 +47,10 @@ internal static class MeshCommands
         var intention = request.Intention ?? StoredRecord<Intention>.Empty;
         switch (request.Op)
         {
-            case IntentionRequest.Create or IntentionRequest.Update:
+            case "create" or "update":
                 transaction.SetLegacyIntention(intention);
                 return WriteOutcome.Done;
-            case IntentionRequest.Delete:
+            case "delete":
                 transaction.DeleteLegacyIntention(intention.Value.ID);
                 return WriteOutcome.Done;
             default:
@@ -95,15 +95,15 @@ internal static class MeshCommands
         var source = mutation.Value ?? StoredRecord<IntentionSource>.Empty;
         switch (op)
         {
-            case IntentionRequest.Create:
+            case "create":
                 return transaction.CreateIntention(destination, source);
-            case IntentionRequest.Update:
+            case "update":
                 return transaction.UpdateIntention(id, source);
-            case IntentionRequest.Upsert:
+            case ConfigEntryOp.Upsert:
                 return transaction.UpsertIntention(destination, source);
-            case IntentionRequest.Delete when id.Length > 0:
+            case "delete" when id.Length > 0:
                 return transaction.DeleteIntention(id);
-            case IntentionRequest.Delete:
+            case "delete":
                 return transaction.DeleteIntention(destination, mutation.Source.Name);
             default:
                 return WriteOutcome.Refused($"Invalid Intention operation '{op}'");
