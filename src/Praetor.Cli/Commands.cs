@@ -5,6 +5,7 @@ using Praetor.Cli.ConfigEntries;
 using Praetor.Cli.Connect;
 using Praetor.Cli.Debugging;
 using Praetor.Cli.Exec;
+using Praetor.Cli.Intentions;
 using Praetor.Cli.Kv;
 using Praetor.Cli.Locks;
 using Praetor.Cli.Login;
@@ -34,6 +35,7 @@ public static class Commands
             .. CatalogCommands.All(Group),
             .. ConfigCommands.All(Group),
             .. ConnectCommands.All(Group),
+            .. IntentionCommands.All(Group),
             .. KvCommands.All(Group),
             .. OperatorCommands.All(Group),
             .. ServicesCommands.All(Group),

@@ -7,6 +7,7 @@ using Praetor.Client.Connect;
 using Praetor.Client.Coordinates;
 using Praetor.Client.Events;
 using Praetor.Client.Health;
+using Praetor.Client.Intentions;
 using Praetor.Client.Kv;
 using Praetor.Client.Login;
 using Praetor.Client.Operators;
@@ -32,6 +33,7 @@ public sealed class ApiClient : IDisposable
         _transport = new ApiTransport(settings, handler);
         Datacenter = settings.Datacenter;
         Acl = new AclApi(_transport);
+        Intentions = new IntentionApi(_transport);
         Kv = new KvApi(_transport);
         Catalog = new CatalogApi(_transport);
         ConfigEntries = new ConfigEntryApi(_transport);
@@ -65,6 +67,9 @@ public sealed class ApiClient : IDisposable
 
     /// <summary>Configuration entries of the service mesh.</summary>
     public ConfigEntryApi ConfigEntries { get; }
+
+    /// <summary>Which services may call which.</summary>
+    public IntentionApi Intentions { get; }
 
     /// <summary>The agent itself, its services and its members.</summary>
     public AgentApi Agent { get; }

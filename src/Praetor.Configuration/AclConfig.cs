@@ -43,6 +43,7 @@ public sealed record AclConfig
             {
                 Enabled = read.Get(AclKeys.Enabled),
                 DefaultPolicy = read.Get(AclKeys.DefaultPolicy),
+                DefaultIntentionPolicy = read.Get(AclKeys.DefaultIntentionPolicy),
                 DownPolicy = read.Get(AclKeys.DownPolicy),
                 EnableKeyListPolicy = read.Get(AclKeys.EnableKeyListPolicy),
                 EnableTokenReplication = read.Get(AclKeys.EnableTokenReplication),

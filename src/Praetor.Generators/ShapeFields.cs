@@ -38,6 +38,7 @@ internal static class ShapeFields
             TypeKindModel.Unsigned64 => $"{Value}.Whole(0, ulong.MaxValue)",
             TypeKindModel.Real32 or TypeKindModel.Real => $"{Value}.Real",
             TypeKindModel.Duration => $"{Value}.Duration",
+            TypeKindModel.Time => $"{Value}.Time",
             TypeKindModel.Untyped => $"{Value}.Untyped",
             TypeKindModel.Nullable => ShapeOf(type.Element!),
             TypeKindModel.List => $"{Value}.ListOf({ShapeOf(type.Element!)})",

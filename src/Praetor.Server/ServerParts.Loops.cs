@@ -61,9 +61,15 @@ internal sealed partial class ServerParts
         CreateSessionExpiry().AddTo(tasks);
         _acl.AddTo(tasks);
         new AutopilotDefaults(_store, _proposals, _settings, Logger<AutopilotDefaults>()).AddTo(tasks);
-        new ServerFactWriter(_store, _proposals, _directory, _settings, _seams.Ids, Logger<ServerFactWriter>()).AddTo(
-            tasks
-        );
+        new ServerFactWriter(
+            _store,
+            _proposals,
+            _directory,
+            _intentions,
+            _settings,
+            _seams.Ids,
+            Logger<ServerFactWriter>()
+        ).AddTo(tasks);
         _authority.AddTo(tasks, _jitter);
         entries.AddTo(tasks);
         new TombstoneReaper(_store, _proposals, _settings, metrics, Logger<TombstoneReaper>()).AddTo(tasks);
@@ -89,6 +95,7 @@ internal sealed partial class ServerParts
             _store,
             _proposals,
             _forwarding,
+            _intentions,
             _settings,
             _seams.AgentTokens,
             Metrics.Replication,

@@ -8,6 +8,7 @@ using Praetor.Server.ConfigEntries;
 using Praetor.Server.Coordinates;
 using Praetor.Server.Gossip;
 using Praetor.Server.Group;
+using Praetor.Server.Intentions;
 using Praetor.Server.Kv;
 using Praetor.Server.Mesh;
 using Praetor.Server.PreparedQueries;
@@ -58,7 +59,17 @@ internal sealed partial class ServerParts
         var serfHealth = new SerfHealthWait(_seams.Lan, _store, _seams.Time);
         new SessionHandlers(_proposals, _queries, _store, _renewals, serfHealth, _settings, _seams.Ids).AddTo(methods);
         new TxnHandlers(_proposals, _queries, _store, _catalogLimits, _lockDelays, _settings).AddTo(methods);
-        new ConfigEntryHandlers(_proposals, _queries, _store, _forwarding, _settings).AddTo(methods);
+        new ConfigEntryHandlers(_proposals, _queries, _store, _forwarding, _intentions, _settings).AddTo(methods);
+        new IntentionReadHandlers(_queries, _settings).AddTo(methods);
+        new IntentionWriteHandler(
+            _proposals,
+            _store,
+            _forwarding,
+            _intentions,
+            _settings,
+            _seams.Ids,
+            _seams.Time
+        ).AddTo(methods);
     }
 
     private void AddDiscoveryMethods(MethodTable methods)

@@ -10,6 +10,7 @@ using Praetor.Server.Autopilot;
 using Praetor.Server.Catalog;
 using Praetor.Server.Commands;
 using Praetor.Server.Coordinates;
+using Praetor.Server.Intentions;
 using Praetor.Server.Leadership;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
@@ -38,6 +39,7 @@ internal sealed partial class ServerParts
     private readonly PendingCoordinates _coordinates;
     private readonly Proposals _proposals;
     private readonly RequestForwarding _forwarding;
+    private readonly IntentionMigration _intentions;
     private readonly Jitter _jitter;
     private readonly CallTurns _turns;
     private readonly BlockingQuery _queries;
@@ -62,6 +64,7 @@ internal sealed partial class ServerParts
         Raft = CreateRaft(raftOptions);
         _proposals = new Proposals(Raft);
         _forwarding = CreateForwarding();
+        _intentions = new IntentionMigration(_store, _proposals, _directory, _forwarding, settings);
         FollowerReads = CreateFollowerReads();
         UnappliedAcls = new UnappliedChanges(Raft, settings);
         Tokens = CreateTokenResolver();

@@ -27,6 +27,9 @@ public sealed record ServerSettings
     /// <summary>Access control; off by default.</summary>
     public AclSettings Acl { get; init; } = new();
 
+    /// <summary>Whether the service mesh is on (<c>connect.enabled</c>). Without it intentions cannot be read or changed.</summary>
+    public bool IsMeshEnabled { get; init; } = true;
+
     /// <summary>Whether this datacenter stores tokens. Otherwise the primary one is asked for each, and there are no local tokens.</summary>
     public bool HasLocalTokens => IsPrimary || Acl.EnableTokenReplication;
 

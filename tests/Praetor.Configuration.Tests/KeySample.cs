@@ -28,6 +28,7 @@ internal sealed record KeySample(string Path, string Type, string Note)
         ["acl_down_policy"] = "\"deny\"",
         ["auto_config.enabled"] = "true",
         ["bootstrap_expect"] = "3",
+        ["default_intention_policy"] = "\"deny\"",
         ["dns_config.recursor_strategy"] = "\"random\"",
         ["dns_config.service_ttl"] = """{"web": "7s"}""",
         ["encrypt"] = "\"AAAAAAAAAAAAAAAAAAAAAA==\"",

@@ -8,6 +8,9 @@ public sealed record AclSettings
     /// <summary>What applies where no rule does: <c>allow</c> or <c>deny</c>.</summary>
     public string DefaultPolicy { get; init; } = "allow";
 
+    /// <summary>What applies where no intention does (<c>default_intention_policy</c>): <c>allow</c>, <c>deny</c>, or empty to follow access control.</summary>
+    public string DefaultIntentionPolicy { get; init; } = "";
+
     /// <summary>What applies while no server can resolve a token: <c>allow</c>, <c>deny</c>, <c>extend-cache</c> or <c>async-cache</c>.</summary>
     public string DownPolicy { get; init; } = "extend-cache";
 
@@ -30,6 +33,10 @@ public sealed record AclSettings
     public TimeSpan RoleTtl { get; init; }
 
     public bool AllowsByDefault => DefaultPolicy == "allow";
+
+    /// <summary>Whether a service may call another one if no intention decides.</summary>
+    public bool AllowsWithoutIntention =>
+        DefaultIntentionPolicy.Length > 0 ? DefaultIntentionPolicy == "allow" : !Enabled || AllowsByDefault;
 
     internal bool ExtendsCache => DownPolicy is "extend-cache" or "async-cache";
 }

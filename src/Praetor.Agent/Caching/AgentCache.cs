@@ -70,6 +70,7 @@ public sealed class AgentCache(
         || method == HealthMethods.ServiceNodes
         || method == DiscoveryChainMethods.Get
         || method == CAMethods.Roots
+        || method == IntentionMethods.Match
         || method == PreparedQueryMethods.Execute;
 
     /// <summary>Answers from the cache. The first request for a reply waits until a server has answered.</summary>

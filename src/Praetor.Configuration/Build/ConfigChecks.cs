@@ -167,6 +167,11 @@ internal static partial class ConfigChecks
             );
         }
 
+        if (config.Acl.Settings.DefaultIntentionPolicy is var policy and not ("" or "allow" or "deny"))
+        {
+            yield return new($"Unsupported default intention policy: {policy}", "default_intention_policy");
+        }
+
         if (config.Acl.Settings.DownPolicy is not ("allow" or "deny" or "extend-cache" or "async-cache"))
         {
             yield return new($"Unsupported down ACL policy: {config.Acl.Settings.DownPolicy}", "acl.down_policy");

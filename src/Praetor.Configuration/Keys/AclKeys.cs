@@ -138,10 +138,11 @@ internal static class AclKeys
         .HasEffect();
 
     public static readonly ConfigKey<string> DefaultIntentionPolicy = Keys.Text(
-        "default_intention_policy",
-        "",
-        "What holds between services where no intention does: allow or deny; acl.default_policy when absent."
-    );
+            "default_intention_policy",
+            "",
+            "What holds between services where no intention does: allow or deny; acl.default_policy when absent."
+        )
+        .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<ObjectNode>> ManagedServiceProvider = Keys.OpaqueList(
             "acl.tokens.managed_service_provider",

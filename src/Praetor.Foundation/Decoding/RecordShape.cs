@@ -18,6 +18,7 @@ public abstract record ValueShape
     public static readonly ValueShape Boolean = new BooleanShape();
     public static readonly ValueShape Real = new RealShape();
     public static readonly ValueShape Duration = new DurationShape();
+    public static readonly ValueShape Time = new TimeShape();
 
     /// <summary>Any value; it is kept as it is.</summary>
     public static readonly ValueShape Untyped = new UntypedShape();
@@ -61,6 +62,8 @@ internal sealed record BooleanShape : ValueShape;
 internal sealed record RealShape : ValueShape;
 
 internal sealed record DurationShape : ValueShape;
+
+internal sealed record TimeShape : ValueShape;
 
 internal sealed record UntypedShape : ValueShape;
 

@@ -34,6 +34,8 @@ internal static class WeakScalar
                 return null;
             case DurationShape:
                 return Encode(node, ValueShape.Whole(long.MinValue, long.MaxValue), path, out error);
+            case TimeShape when node is TextNode text && GoTime.TryParse(text.Text, out var time):
+                return Encode(time, static (ref writer, value) => writer.WriteTime(value));
             case WholeShape whole when node is TruthNode or NumberNode or TextNode:
                 return WholeOf(node, whole, path, ref error) is { } number
                     ? Encode(number, static (ref writer, value) => writer.WriteInt64(value))
@@ -130,6 +132,7 @@ internal static class WeakScalar
             TextShape => "string",
             BooleanShape => "bool",
             RealShape => "float64",
+            TimeShape => "time.Time",
             _ => ((WholeShape)shape).GoType,
         };
 }

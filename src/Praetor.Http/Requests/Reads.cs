@@ -73,7 +73,7 @@ internal static class Reads
     }
 
     /// <summary>Asks the agent's cache if the client allows it and the method has one, and a server otherwise.</summary>
-    private static async ValueTask<RpcResult<TReply>> AskAsync<TRequest, TReply>(
+    public static async ValueTask<RpcResult<TReply>> AskAsync<TRequest, TReply>(
         ApiExchange exchange,
         ApiAgent agent,
         RpcMethod<TRequest, TReply> method,

@@ -7,6 +7,7 @@ using Praetor.Http.ConfigEntries;
 using Praetor.Http.Consoles;
 using Praetor.Http.Coordinates;
 using Praetor.Http.Events;
+using Praetor.Http.Intentions;
 using Praetor.Http.Kv;
 using Praetor.Http.Mesh;
 using Praetor.Http.Operations;
@@ -87,6 +88,8 @@ public static class HttpApi
             new UsageEndpoints(agent).Routes,
             new SnapshotEndpoints(agent).Routes,
             new ProfileEndpoints(agent).Routes,
+            new IntentionEndpoints(settings, agent).Routes,
+            new AuthorizeEndpoint(settings, agent).Routes,
             new GossipEndpoints(agent).Routes,
             new DiscoveryChainEndpoints(settings, agent).Routes,
             new CARootEndpoints(agent).Routes,

@@ -1,4 +1,5 @@
 using Praetor.Foundation.Text;
+using Praetor.Model.ConfigEntries.Intentions;
 
 namespace Praetor.Model.ConfigEntries;
 
@@ -51,6 +52,7 @@ public static class ConfigEntryKinds
         new ConfigEntryKind<ExportedServices>(ExportedServices),
         new ConfigEntryKind<ProxyDefaults>(ProxyDefaults),
         new ConfigEntryKind<ServiceDefaults>(ServiceDefaults),
+        new ConfigEntryKind<ServiceIntentions>(ServiceIntentions),
     ];
 
     /// <summary>What can be done with entries of a kind; null if they can only be read.</summary>

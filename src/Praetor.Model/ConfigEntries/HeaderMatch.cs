@@ -1,3 +1,4 @@
+using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries;
@@ -5,6 +6,7 @@ namespace Praetor.Model.ConfigEntries;
 /// <summary>A condition on one HTTP header, in a route or an intention. Exactly one of the five tests is set.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record HeaderMatch
 {
     public string Name { get; init; } = "";

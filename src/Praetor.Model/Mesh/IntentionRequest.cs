@@ -6,10 +6,22 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Mesh;
 
-/// <summary>Changes intentions (log entry 12).</summary>
+/// <summary>Changes intentions: the request of <c>Intention.Apply</c>, and log entry 12.</summary>
 [WireRecord]
-public sealed partial record IntentionRequest : WriteRequest
+public sealed partial record IntentionRequest : WriteRequest, IServerRequest
 {
+    /// <summary>Adds an intention, and gives it an ID.</summary>
+    public const string Create = "create";
+
+    /// <summary>Replaces the intention that has an ID.</summary>
+    public const string Update = "update";
+
+    /// <summary>Adds or replaces the intention between two services, which has no ID afterwards.</summary>
+    public const string Upsert = "upsert";
+
+    /// <summary>Deletes the intention with an ID, or else the one between two services.</summary>
+    public const string Delete = "delete";
+
     /// <summary>Deletes all intentions of the form from before Consul 1.9, and notes that there are none.</summary>
     public const string DeleteAll = "delete-all";
 
@@ -18,7 +30,7 @@ public sealed partial record IntentionRequest : WriteRequest
 
     public string Op { get; init; } = "";
 
-    /// <summary>An intention of the old form; null for the present one.</summary>
+    /// <summary>What a caller asks for. In the log it is a row of the old table, and null beside a mutation.</summary>
     public StoredRecord<Intention>? Intention { get; init; }
 
     /// <summary>A change of a configuration entry; null for all other operations.</summary>

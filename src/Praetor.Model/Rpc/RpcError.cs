@@ -34,6 +34,7 @@ public sealed record RpcError(RpcErrorKind Kind, string Text)
     private static RpcErrorKind KindOf(string text) =>
         text switch
         {
+            WellKnownErrors.IntentionNotFound => RpcErrorKind.NotFound,
             WellKnownErrors.NoLeader => RpcErrorKind.NoLeader,
             WellKnownErrors.NoDatacenterPath or WellKnownErrors.DatacenterUnreachable => RpcErrorKind.Unavailable,
             WellKnownErrors.QueryNotFound => RpcErrorKind.NotFound,

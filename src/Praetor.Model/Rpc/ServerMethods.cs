@@ -31,6 +31,7 @@ public static class ServerMethods
         .. DiscoveryChainMethods.Family.Methods,
         .. EventMethods.Family.Methods,
         .. HealthMethods.Family.Methods,
+        .. IntentionMethods.Family.Methods,
         .. KeyringMethods.Family.Methods,
         .. KvMethods.Family.Methods,
         .. OperatorMethods.Family.Methods,

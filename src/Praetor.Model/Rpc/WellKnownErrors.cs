@@ -27,6 +27,9 @@ public static class WellKnownErrors
     /// <summary>No prepared query has the ID or name that was asked for.</summary>
     public const string QueryNotFound = "Query not found";
 
+    /// <summary>No intention has the ID, or the source and destination, that was asked for.</summary>
+    public const string IntentionNotFound = "Intention not found";
+
     /// <summary>Begins the answer to the removal of a service that the catalog does not have, unless the token may write the node.</summary>
     public const string UnknownServiceId = "Unknown service ID";
 

@@ -47,10 +47,10 @@ internal static class MeshCommands
         var intention = request.Intention ?? StoredRecord<Intention>.Empty;
         switch (request.Op)
         {
-            case "create" or "update":
+            case IntentionRequest.Create or IntentionRequest.Update:
                 transaction.SetLegacyIntention(intention);
                 return WriteOutcome.Done;
-            case "delete":
+            case IntentionRequest.Delete:
                 transaction.DeleteLegacyIntention(intention.Value.ID);
                 return WriteOutcome.Done;
             default:
@@ -95,15 +95,15 @@ internal static class MeshCommands
         var source = mutation.Value ?? StoredRecord<IntentionSource>.Empty;
         switch (op)
         {
-            case "create":
+            case IntentionRequest.Create:
                 return transaction.CreateIntention(destination, source);
-            case "update":
+            case IntentionRequest.Update:
                 return transaction.UpdateIntention(id, source);
-            case ConfigEntryOp.Upsert:
+            case IntentionRequest.Upsert:
                 return transaction.UpsertIntention(destination, source);
-            case "delete" when id.Length > 0:
+            case IntentionRequest.Delete when id.Length > 0:
                 return transaction.DeleteIntention(id);
-            case "delete":
+            case IntentionRequest.Delete:
                 return transaction.DeleteIntention(destination, mutation.Source.Name);
             default:
                 return WriteOutcome.Refused($"Invalid Intention operation '{op}'");

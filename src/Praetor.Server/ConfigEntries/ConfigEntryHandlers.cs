@@ -4,6 +4,7 @@ using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Catalog;
 using Praetor.Server.Commands;
+using Praetor.Server.Intentions;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
 using Praetor.State;
@@ -16,6 +17,7 @@ internal sealed class ConfigEntryHandlers(
     BlockingQuery queries,
     StateStore store,
     RequestForwarding forwarding,
+    IntentionMigration intentions,
     ServerSettings settings
 )
 {
@@ -40,7 +42,13 @@ internal sealed class ConfigEntryHandlers(
             return await ToPrimaryAsync(ConfigEntryMethods.Apply, request, cancellationToken);
         }
 
-        if (DenialOfWrite(request.Entry, caller.Rights) is { } denial)
+        if (
+            (
+                DenialOfWrite(request.Entry, caller.Rights)
+                ?? await intentions.FaultOfChangeAsync(request.Entry.Kind, cancellationToken)
+            ) is
+            { } denial
+        )
         {
             return denial;
         }
@@ -71,7 +79,13 @@ internal sealed class ConfigEntryHandlers(
             return await ToPrimaryAsync(ConfigEntryMethods.Delete, request, cancellationToken);
         }
 
-        if (DenialOfWrite(request.Entry, caller.Rights) is { } denial)
+        if (
+            (
+                DenialOfWrite(request.Entry, caller.Rights)
+                ?? await intentions.FaultOfChangeAsync(request.Entry.Kind, cancellationToken)
+            ) is
+            { } denial
+        )
         {
             return denial;
         }

@@ -5,6 +5,7 @@ using Praetor.Model.ConfigEntries;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
+using Praetor.Server.Intentions;
 using Praetor.Server.Leadership;
 using Praetor.Server.Requests;
 using Praetor.State;
@@ -18,6 +19,7 @@ internal sealed partial class EntryReplication(
     StateStore store,
     Proposals proposals,
     RequestForwarding forwarding,
+    IntentionMigration intentions,
     ServerSettings settings,
     AgentTokens tokens,
     ReplicationMetrics metrics,
@@ -89,7 +91,9 @@ internal sealed partial class EntryReplication(
             }
         }
 
-        return primary.Index;
+        return await intentions.EntriesReplicatedAsync(primary.Index, token, cancellationToken) is { } failure
+            ? failure
+            : primary.Index;
     }
 
     [LoggerMessage(

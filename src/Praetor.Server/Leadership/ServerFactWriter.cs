@@ -1,9 +1,9 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Ids;
-using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
 using Praetor.Server.Acl.Objects;
 using Praetor.Server.Commands;
+using Praetor.Server.Intentions;
 using Praetor.Server.Requests;
 using Praetor.State;
 using Praetor.State.Operations;
@@ -15,6 +15,7 @@ internal sealed partial class ServerFactWriter(
     StateStore store,
     Proposals proposals,
     ServerDirectory servers,
+    IntentionMigration intentions,
     ServerSettings settings,
     IIdSource ids,
     ILogger<ServerFactWriter> logger
@@ -24,38 +25,15 @@ internal sealed partial class ServerFactWriter(
 
     private async ValueTask RoundAsync(CancellationToken cancellationToken)
     {
-        if (!HasOldServer())
+        if (!servers.HasServerWithoutFacts())
         {
             await EnsureServerSecretAsync(cancellationToken);
-            await EnsureIntentionFormatAsync(cancellationToken);
+            if (await intentions.RoundAsync(cancellationToken) is { } error)
+            {
+                LogNoServerFact(logger, ServerFacts.IntentionFormat, error.Text);
+            }
+
             await EnsureServerFactsAsync(cancellationToken);
-        }
-    }
-
-    /// <summary>Such a server would ignore the facts and get another state, or, before 1.9, stop at their log entries.</summary>
-    private bool HasOldServer() =>
-        servers.Own().Any(static known => known.Server.Version is { } version && version < ServerFacts.KnownSince);
-
-    /// <summary>
-    /// Without intentions of the old form there is nothing to convert. It also sets the index of the configuration entries, by which clients
-    /// can wait for the first one.
-    /// </summary>
-    private async ValueTask EnsureIntentionFormatAsync(CancellationToken cancellationToken)
-    {
-        var view = store.View();
-        if (view.SystemMetadata(null, ServerFacts.IntentionFormat).Value is not null || view.HasLegacyIntentions)
-        {
-            return;
-        }
-
-        var result = await proposals.ProposeAsync(
-            MessageType.Intention,
-            new IntentionRequest { Op = IntentionRequest.DeleteAll },
-            cancellationToken
-        );
-        if (result.Error is { } error)
-        {
-            LogNoServerFact(logger, ServerFacts.IntentionFormat, error.Text);
         }
     }
 

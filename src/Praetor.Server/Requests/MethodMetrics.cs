@@ -4,6 +4,7 @@ using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Kv;
+using Praetor.Model.Mesh;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Rpc;
 using Praetor.Model.Sessions;
@@ -42,6 +43,7 @@ internal sealed class MethodMetrics(Meter meter, TimeProvider time)
             "config_entry.resolve_service_config",
             "How long it took to find what configuration entries say about a service"
         ),
+        [IntentionMethods.Apply.Name] = ("intention.apply", "How long a change of an intention took"),
         [KvMethods.Apply.Name] = ("kvs.apply", "How long a write of a key took"),
         [PreparedQueryMethods.Apply.Name] = ("prepared-query.apply", "How long a change of a prepared query took"),
         [PreparedQueryMethods.Execute.Name] = ("prepared-query.execute", "How long a prepared query took"),

@@ -4,6 +4,7 @@ using Praetor.Consensus.Transport;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Model.Membership;
+using Praetor.State.Operations;
 
 namespace Praetor.Server.Requests;
 
@@ -30,6 +31,13 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
 
         return own.Servers;
     }
+
+    /// <summary>
+    /// Whether a server of this datacenter is too old for the <see cref="ServerFacts"/>. It would ignore them and get another state, or,
+    /// before 1.9, stop at their log entries.
+    /// </summary>
+    public bool HasServerWithoutFacts() =>
+        Own().Any(static known => known.Server.Version is { } version && version < ServerFacts.KnownSince);
 
     /// <summary>The member that is this server of the Raft group; null if gossip does not know its ID.</summary>
     public KnownServer? Find(RaftServer server) => Find(server.Id, server.Address);

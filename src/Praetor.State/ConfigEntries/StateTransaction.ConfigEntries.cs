@@ -25,6 +25,11 @@ public sealed partial class StateTransaction
             return WriteOutcome.Refused(fault);
         }
 
+        if (FaultOfPermissionProtocol(entry) is { } mismatch)
+        {
+            return WriteOutcome.Refused(mismatch);
+        }
+
         var present = Schema.ConfigEntries.Find(_store, Schema.ConfigEntries.KeyOf(entry));
         var written = (withStatus ? entry : entry.WithStatusOf(present)).WithIndexes(
             present?.CreateIndex ?? Index,

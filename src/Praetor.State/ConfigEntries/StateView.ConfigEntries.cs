@@ -29,8 +29,5 @@ public sealed partial class StateView
         return new(ConfigEntriesIndex(), ListOf(Schema.ConfigEntries.Prefix(_view, [])));
     }
 
-    /// <summary>Whether there are intentions from before they were configuration entries.</summary>
-    public bool HasLegacyIntentions => Schema.Intentions.Count(_view) > 0;
-
     private ulong ConfigEntriesIndex() => IndexTable.Max(_view, IndexTable.ConfigEntries);
 }

@@ -5,6 +5,7 @@ using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Encoded;
 using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
 using Praetor.State.Operations;
 using Praetor.State.Tables;
 
@@ -45,9 +46,7 @@ public sealed partial class StateTransaction
             );
         }
 
-        return IndexOfSource(entry, source.Value.Name) >= 0
-            ? WriteOutcome.Refused("duplicate intention found")
-            : SetSources(entry, [.. sources, WithLegacyMeta(source)]);
+        return SetSources(entry, [.. sources, WithLegacyMeta(source)], hasIds: true);
     }
 
     /// <summary>Adds a source to a destination, or replaces the one of that name.</summary>
@@ -72,18 +71,20 @@ public sealed partial class StateTransaction
     {
         if (FindIntention(id) is not var (entry, place))
         {
-            return WriteOutcome.Refused("Intention not found");
+            return WriteOutcome.Refused(WellKnownErrors.IntentionNotFound);
         }
 
         var sources = StoredSources.Of(entry);
         var created = sources[place].Value.LegacyCreateTime;
         sources[place] = WithLegacyMeta(source.With(source.Value with { LegacyCreateTime = created }));
-        return SetSources(entry, sources);
+        return SetSources(entry, sources, hasIds: true);
     }
 
     /// <summary>Deletes the source with the ID that the old interface gave it, if it exists.</summary>
     public WriteOutcome DeleteIntention(string id) =>
-        FindIntention(id) is var (entry, place) ? SetSources(entry, SourcesWithout(entry, place)) : WriteOutcome.Done;
+        FindIntention(id) is var (entry, place)
+            ? SetSources(entry, SourcesWithout(entry, place), hasIds: true)
+            : WriteOutcome.Done;
 
     /// <summary>Deletes a source of a destination, if it exists.</summary>
     /// <param name="destination">The service that is called.</param>
@@ -100,43 +101,30 @@ public sealed partial class StateTransaction
     private static StoredRecord<IntentionSource> WithLegacyMeta(StoredRecord<IntentionSource> source) =>
         source.With(source.Value with { LegacyMeta = source.Value.LegacyMeta ?? WireMap<string>.Empty });
 
-    /// <summary>A change by the newer interface removes what the old one stored from all sources. It refuses to remove their metadata.</summary>
-    private WriteOutcome SetSourcesWithoutIds(ConfigEntry entry, List<StoredRecord<IntentionSource>> sources)
-    {
-        var place = Ordered(entry, sources).FindIndex(static it => it.Value.LegacyMeta is { Count: > 0 });
-        return place >= 0
-            ? WriteOutcome.Refused($"Sources[{place}].LegacyMeta must be omitted")
-            : SetSources(entry, sources.ConvertAll(WithoutLegacyFields));
-    }
+    /// <summary>A change by the newer interface removes the IDs and times from all sources.</summary>
+    private WriteOutcome SetSourcesWithoutIds(ConfigEntry entry, List<StoredRecord<IntentionSource>> sources) =>
+        SetSources(entry, sources.ConvertAll(static it => it.With(it.Value.WithoutId())), hasIds: false);
 
-    private static StoredRecord<IntentionSource> WithoutLegacyFields(StoredRecord<IntentionSource> source) =>
-        source.With(
-            source.Value with
-            {
-                LegacyID = "",
-                LegacyCreateTime = null,
-                LegacyUpdateTime = null,
-                LegacyMeta = null,
-            }
-        );
-
-    /// <summary>An entry ends with its last source.</summary>
-    private WriteOutcome SetSources(ConfigEntry entry, List<StoredRecord<IntentionSource>> sources)
+    /// <summary>Normalizes, sorts and validates the sources, as every server of Consul does here. An entry ends with its last source.</summary>
+    private WriteOutcome SetSources(ConfigEntry entry, List<StoredRecord<IntentionSource>> sources, bool hasIds)
     {
-        if (sources.Count > 0)
+        var destination = entry.Name;
+        if (sources.Count == 0)
         {
-            return SetConfigEntry(StoredSources.Replace(entry, Ordered(entry, sources)));
+            DeleteConfigEntry(entry.Kind, destination);
+            return WriteOutcome.Done;
         }
 
-        DeleteConfigEntry(entry.Kind, entry.Name);
-        return WriteOutcome.Done;
+        var changed = StoredSources.Replace(
+            entry,
+            sources
+                .Select(it => it.With(it.Value.Normalize(destination)))
+                .OrderByDescending(static it => it.Value.Precedence)
+        );
+        return IntentionRules.FaultOf(changed.As<ServiceIntentions>(), hasIds) is { } fault
+            ? WriteOutcome.Refused(fault)
+            : SetConfigEntry(changed);
     }
-
-    /// <summary>Sources stand in the order in which they are matched: the most specific first.</summary>
-    private static List<StoredRecord<IntentionSource>> Ordered(
-        ConfigEntry entry,
-        List<StoredRecord<IntentionSource>> sources
-    ) => [.. sources.Select(it => Normalize(it, entry.Name)).OrderByDescending(static it => it.Value.Precedence)];
 
     private ConfigEntry? IntentionsOf(string destination) =>
         Schema.ConfigEntries.Find(_store, Keys.Of(ConfigEntryKinds.ServiceIntentions, destination));
@@ -161,23 +149,4 @@ public sealed partial class StateTransaction
     /// <summary>By name alone, as Consul 1.16 does: a change of a single intention can replace the source of a peer.</summary>
     private static int IndexOfSource(ConfigEntry entry, string name) =>
         (entry.As<ServiceIntentions>().Sources ?? []).ToList().FindIndex(it => it.Name == name);
-
-    /// <summary>The source with Consul's defaults.</summary>
-    private static StoredRecord<IntentionSource> Normalize(StoredRecord<IntentionSource> source, string destination) =>
-        source.With(
-            source.Value with
-            {
-                Precedence = Precedence(source.Value.Name, destination),
-                Type = source.Value.Type.Length == 0 ? "consul" : source.Value.Type,
-            }
-        );
-
-    private static int Precedence(string source, string destination) =>
-        (source == Wildcard, destination == Wildcard) switch
-        {
-            (false, false) => 9,
-            (true, false) => 8,
-            (false, true) => 6,
-            (true, true) => 5,
-        };
 }

@@ -105,6 +105,10 @@ public sealed class GuardedEstate : IAsyncLifetime
         );
         await Server.ManageAsync("PUT /v1/kv/vault/key", "classified");
         await Server.ManageAsync("PUT /v1/config", "{'Kind':'service-defaults','Name':'billing'}");
+        await Server.ManageAsync(
+            "PUT /v1/connect/intentions/exact?source=ledger&destination=billing",
+            "{'Action':'allow'}"
+        );
         await Server.ManageAsync("POST /v1/query", "{'Name':'invoices','Service':{'Service':'billing'}}");
         await Server.ManageAsync("PUT /v1/session/create", "{'Name':'election','Node':'ext','Checks':[]}");
         await Server.ManageAsync("PUT /v1/acl/role", "{'Name':'staff'}");

@@ -18,6 +18,7 @@ public sealed class PermissionTableTests(GuardedEstate estate)
         "query",
         "config/service-defaults",
         "config/proxy-defaults",
+        "connect/intentions",
         "agent/services",
         "agent/checks",
         "operator/autopilot/configuration",

@@ -53,6 +53,10 @@ internal sealed partial class RowSubjects(AgentProcess agent, string node)
             "$method" => await NamedAsync("PUT /v1/acl/auth-method", $"{{'Name':'{name}',{_jwt}}}"),
             "$session" => await IdAsync("PUT /v1/session/create", "{'Node':'ext','Checks':[]}"),
             "$query" => await IdAsync("POST /v1/query", $"{{'Name':'{name}','Service':{{'Service':'cart'}}}}"),
+            "$intention" => await IdAsync(
+                "POST /v1/connect/intentions",
+                $"{{'SourceName':'{name}','DestinationName':'xray','Action':'deny'}}"
+            ),
             "$policy" => await IdAsync("PUT /v1/acl/policy", $"{{'Name':'{name}'}}"),
             "$role" => await IdAsync("PUT /v1/acl/role", $"{{'Name':'{name}'}}"),
             "$rule" => await IdAsync(

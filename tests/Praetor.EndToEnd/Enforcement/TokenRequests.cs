@@ -75,6 +75,8 @@ internal static class TokenRequests
     private static string RuleOf(string right) =>
         right.Split(':') switch
         {
+            ["intention", var level, var name] => RuleOf($"service:deny:{name}")
+                .Replace("}", $"intentions = \"{level}\" }}", StringComparison.Ordinal),
             [var resource, var level] => $"{resource} = \"{level}\"",
             [var resource, var level, [.. var prefix, '*']] =>
                 $"{resource}_prefix \"{prefix}\" {{ policy = \"{level}\" }}",

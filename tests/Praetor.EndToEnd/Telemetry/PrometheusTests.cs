@@ -57,7 +57,6 @@ public sealed partial class PrometheusTests : IAsyncLifetime
             "acl_",
             "cache_connect_ca_root_",
             "federation_state_",
-            "intention_apply",
             "leader_replication_acl_",
             "leader_replication_federation_state_",
             "leader_replication_namespaces_",

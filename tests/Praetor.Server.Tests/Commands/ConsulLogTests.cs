@@ -66,7 +66,7 @@ public sealed class ConsulLogTests
             [
                 "92 Missing check 'nocheck' registration",
                 "108 invalid session \"00000000-0000-0000-0000-00000000dead\"",
-                "187 duplicate intention found",
+                "187 Sources[1] defines \"old\" more than once",
             ],
             Apply(SnapshotIndex)
         );

@@ -44,6 +44,7 @@ public sealed class ConfigEntryTests
                     new()
                     {
                         Name = "a",
+                        Action = "deny",
                         LegacyID = "1",
                         LegacyMeta = new Dictionary<string, string> { ["k"] = "v" },
                     }
@@ -52,15 +53,39 @@ public sealed class ConfigEntryTests
         );
         Assert.Equal(
             "Sources[0].LegacyMeta must be omitted",
-            _state.Apply(it => it.UpsertIntention("db", new(new() { Name = "b" }))).Refusal
+            _state.Apply(it => it.UpsertIntention("db", new(new() { Name = "b", Action = "deny" }))).Refusal
         );
     }
 
     [Fact]
     public void Deleting_an_intention_by_name_takes_the_IDs_from_the_others()
     {
-        _state.Apply(it => it.CreateIntention("db", new(new() { Name = "a", LegacyID = "1" })));
-        _state.Apply(it => it.CreateIntention("db", new(new() { Name = "b", LegacyID = "2" })));
+        _state.Apply(it =>
+            it.CreateIntention(
+                "db",
+                new(
+                    new()
+                    {
+                        Name = "a",
+                        Action = "deny",
+                        LegacyID = "1",
+                    }
+                )
+            )
+        );
+        _state.Apply(it =>
+            it.CreateIntention(
+                "db",
+                new(
+                    new()
+                    {
+                        Name = "b",
+                        Action = "deny",
+                        LegacyID = "2",
+                    }
+                )
+            )
+        );
         _state.Apply(it => it.DeleteIntention("db", "a"));
         Assert.Equal(
             "",
@@ -73,9 +98,11 @@ public sealed class ConfigEntryTests
     {
         Set(
             ConfigEntryKinds.ServiceIntentions,
-            Named("db").With("Later"u8, 1).With("Sources"u8, [Named("*").With("Later"u8, 2)])
+            Named("db").With("Later"u8, 1).With("Sources"u8, [Named("*").With("Action"u8, "deny").With("Later"u8, 2)])
         );
-        var source = WireRecords.Decode<StoredRecord<IntentionSource>>(Named("a").With("Later"u8, 3).Encoded);
+        var source = WireRecords.Decode<StoredRecord<IntentionSource>>(
+            Named("a").With("Action"u8, "deny").With("Later"u8, 3).Encoded
+        );
         _state.Apply(it => it.UpsertIntention("db", source));
 
         var stored = Stored(ConfigEntryKinds.ServiceIntentions, "db");

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries.Intentions;
@@ -5,6 +6,7 @@ namespace Praetor.Model.ConfigEntries.Intentions;
 /// <summary>A request needs a valid token of one of the providers.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record JwtRequirement
 {
     [JsonField(OmitEmpty = true)]
@@ -14,6 +16,7 @@ public sealed partial record JwtRequirement
 /// <summary>A provider, and the claims that its token must have.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record RequiredJwtProvider
 {
     /// <summary>The name of a <see cref="JwtProvider"/>.</summary>
@@ -27,6 +30,7 @@ public sealed partial record RequiredJwtProvider
 /// <summary>A claim that must have a value.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record RequiredClaim
 {
     /// <summary>The keys that lead to the claim, outermost first.</summary>

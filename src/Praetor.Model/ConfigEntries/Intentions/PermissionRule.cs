@@ -1,3 +1,4 @@
+using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries.Intentions;
@@ -5,6 +6,7 @@ namespace Praetor.Model.ConfigEntries.Intentions;
 /// <summary>Allows or denies some of the HTTP requests of a source.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record PermissionRule
 {
     /// <summary><c>allow</c> or <c>deny</c>.</summary>
@@ -17,11 +19,20 @@ public sealed partial record PermissionRule
     [FieldName("JWT")]
     [JsonField(OmitEmpty = true)]
     public JwtRequirement? Jwt { get; init; }
+
+    internal PermissionRule Normalize() =>
+        Http?.Methods is { } methods
+            ? this with
+            {
+                Http = Http with { Methods = [.. methods.Select(static it => it.ToUpperInvariant())] },
+            }
+            : this;
 }
 
 /// <summary>A request matches if all conditions that are set hold. At most one of the three paths is set.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record HttpPermissionMatch
 {
     [JsonField(OmitEmpty = true)]

@@ -1,0 +1,161 @@
+using Praetor.Cli.Running;
+using Praetor.Client;
+using Praetor.Foundation.Flags;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Model.ConfigEntries.Intentions;
+using Praetor.Model.Json;
+using Praetor.Model.Mesh;
+
+namespace Praetor.Cli.Intentions;
+
+/// <summary>Creates intentions that have IDs: <c>intention create</c>.</summary>
+internal sealed class IntentionCreateCommand : AgentAskingCommand
+{
+    private readonly GoFlag<bool> _allow;
+    private readonly GoFlag<bool> _deny;
+    private readonly GoFlag<bool> _file;
+    private readonly GoFlag<bool> _replace;
+    private readonly GoFlag<IReadOnlyDictionary<string, string>> _meta;
+
+    public IntentionCreateCommand()
+        : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
+    {
+        _allow = Flags.AddBool("allow", false, "Allows the connections, which is the default.");
+        _deny = Flags.AddBool("deny", false, "Denies the connections.");
+        _file = Flags.AddBool("file", false, "The arguments are files, each with one intention in JSON.");
+        _replace = Flags.AddBool(
+            "replace",
+            false,
+            "Replaces the intention between the same services, if there is one."
+        );
+        _meta = Flags.AddMap("meta", "Metadata of the intention, as key=value. May be given several times.");
+    }
+
+    protected override string Usage => "consul intention create [options] SRC DST | -file FILE...";
+
+    protected override string Description =>
+        "Creates an intention that allows or denies connections from SRC to DST; * is every service. For permissions use config write.";
+
+    protected override async Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        if (_allow.Value && _deny.Value)
+        {
+            return Fail(context, "Only one of -allow or -deny may be specified.");
+        }
+
+        // All files are read before the first intention is written.
+        var intentions = new List<Intention>();
+        var fault = _file.Value
+            ? await AddFilesAsync(intentions, arguments, cancellationToken)
+            : AddArguments(intentions, arguments);
+        if (fault is not null)
+        {
+            return Fail(context, $"Error: {fault}");
+        }
+
+        foreach (var intention in intentions)
+        {
+            var failure = $"Error creating intention {GoQuote.Quote(IntentionText.Of(intention))}";
+            if (
+                await AskAsync(context, failure, client => WriteAsync(context, client, intention, cancellationToken))
+                != ExitCodes.Success
+            )
+            {
+                return ExitCodes.Failure;
+            }
+        }
+
+        return ExitCodes.Success;
+    }
+
+    private string? AddArguments(List<Intention> intentions, IReadOnlyList<string> arguments)
+    {
+        if (arguments is not [var source, var destination])
+        {
+            return "Must specify two arguments: source and destination";
+        }
+
+        var (from, to) = (Split(source), Split(destination));
+        intentions.Add(
+            new Intention
+            {
+                SourceNS = from.Space,
+                SourceName = from.Name,
+                DestinationNS = to.Space,
+                DestinationName = to.Name,
+                SourceType = IntentionSource.ConsulType,
+                Action = _deny.Value ? "deny" : "allow",
+                Meta = _meta.Value,
+            }
+        );
+        return null;
+
+        static (string Space, string Name) Split(string text) =>
+            text.Split('/', 2) is [var space, var name] ? (space, name) : ("", text);
+    }
+
+    private static async Task<string?> AddFilesAsync(
+        List<Intention> intentions,
+        IReadOnlyList<string> paths,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var path in paths)
+        {
+            try
+            {
+                intentions.Add(GoJson.Decode<Intention>(await File.ReadAllBytesAsync(path, cancellationToken)));
+            }
+            catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+            {
+                return FileFailure.Opening(path, failure);
+            }
+            catch (JsonFormatException bad)
+            {
+                return bad.Message;
+            }
+
+            if (intentions[^1].Permissions is { Count: > 0 })
+            {
+                return $"cannot create L7 intention from file {GoQuote.Quote(path)} using this CLI; use 'consul config write' instead";
+            }
+        }
+
+        return null;
+    }
+
+    private async Task<int> WriteAsync(
+        CommandContext context,
+        ApiClient client,
+        Intention intention,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            _replace.Value
+            && await client.Intentions.GetAsync(
+                intention.SourceName,
+                intention.DestinationName,
+                Reading,
+                cancellationToken
+            )
+                is { } stored
+        )
+        {
+            // Consul prints nothing for a replacement.
+            await client.Intentions.ReplaceAsync(intention with { ID = stored.ID }, cancellationToken);
+        }
+        else
+        {
+            await client.Intentions.CreateAsync(intention, cancellationToken);
+            context.Output.WriteLine($"Created: {IntentionText.Of(intention)}");
+        }
+
+        return ExitCodes.Success;
+    }
+}

@@ -1,0 +1,36 @@
+using Praetor.Cli.Running;
+
+namespace Praetor.Cli.Intentions;
+
+/// <summary>Deletes one intention: <c>intention delete</c>.</summary>
+internal sealed class IntentionDeleteCommand : AgentAskingCommand
+{
+    public IntentionDeleteCommand()
+        : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition) { }
+
+    protected override string Usage => "consul intention delete [options] SRC DST | ID";
+
+    protected override string Description => "Deletes the intention between two services, or the one with an ID.";
+
+    protected override async Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    ) =>
+        arguments.Count is not (1 or 2)
+            ? Fail(context, "command requires exactly 1 or 2 arguments")
+            : await AskAsync(
+                context,
+                "Error deleting the intention",
+                async client =>
+                {
+                    await (
+                        arguments is [var source, var destination]
+                            ? client.Intentions.DeleteAsync(source, destination, cancellationToken)
+                            : client.Intentions.DeleteAsync(arguments[0], cancellationToken)
+                    );
+                    context.Output.WriteLine("Intention deleted.");
+                    return ExitCodes.Success;
+                }
+            );
+}

@@ -1,0 +1,51 @@
+using Praetor.Cli.Running;
+using Praetor.Foundation.Flags;
+using Praetor.Model.Mesh;
+
+namespace Praetor.Cli.Intentions;
+
+/// <summary>Lists the intentions that apply to a service: <c>intention match</c>.</summary>
+internal sealed class IntentionMatchCommand : AgentAskingCommand
+{
+    private readonly GoFlag<bool> _source;
+    private readonly GoFlag<bool> _destination;
+
+    public IntentionMatchCommand()
+        : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
+    {
+        _source = Flags.AddBool("source", false, "Takes the service as the source.");
+        _destination = Flags.AddBool(
+            "destination",
+            false,
+            "Takes the service as the destination, which is the default."
+        );
+    }
+
+    protected override string Usage => "consul intention match [options] SRC | DST";
+
+    protected override string Description =>
+        "Lists the intentions that apply to a service, in the order in which they decide.";
+
+    protected override async Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    ) =>
+        arguments is not [var name] ? Fail(context, "Error: command requires exactly one argument: src or dst")
+        : _source.Value && _destination.Value
+            ? Fail(context, "Error: only one of -source or -destination may be specified")
+        : await AskAsync(
+            context,
+            "Error matching the connection",
+            async client =>
+            {
+                var by = _source.Value ? IntentionQueryMatch.BySource : IntentionQueryMatch.ByDestination;
+                foreach (var intention in await client.Intentions.MatchAsync(by, name, Reading, cancellationToken))
+                {
+                    context.Output.WriteLine(IntentionText.Of(intention));
+                }
+
+                return ExitCodes.Success;
+            }
+        );
+}

@@ -1,0 +1,30 @@
+using Praetor.Model.Mesh;
+
+namespace Praetor.Cli.Intentions;
+
+/// <summary>How the commands show an intention.</summary>
+internal static class IntentionText
+{
+    /// <summary>One line: <c>web => db (allow)</c>, or <c>web => db (2 permissions)</c>.</summary>
+    public static string Of(Intention intention)
+    {
+        var decision = intention.Permissions?.Count switch
+        {
+            null or 0 => intention.Action,
+            1 => "1 permission",
+            var count => $"{count} permissions",
+        };
+        return $"{SourceOf(intention)} => {DestinationOf(intention)} ({decision})";
+    }
+
+    /// <summary>The source as the commands take it. A peer's is marked, so that it is not mistaken for the local service of that name.</summary>
+    public static string SourceOf(Intention intention) =>
+        (intention.SourcePeer.Length > 0 ? $"peer:{intention.SourcePeer}/" : "")
+        + NameOf(intention.SourceNS, intention.SourceName);
+
+    public static string DestinationOf(Intention intention) =>
+        NameOf(intention.DestinationNS, intention.DestinationName);
+
+    private static string NameOf(string space, string name) =>
+        space is "" or Intention.DefaultNamespace ? name : $"{space}/{name}";
+}

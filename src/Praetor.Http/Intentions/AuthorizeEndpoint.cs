@@ -1,0 +1,124 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Text;
+using Praetor.Http.Agent;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Requests;
+using Praetor.Http.Routing;
+using Praetor.Http.Serving;
+using Praetor.Mesh.Intentions;
+using Praetor.Mesh.Spiffe;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Http.Intentions;
+
+/// <summary>
+/// Decides a connection for a proxy or a native service: <c>/v1/agent/connect/authorize</c>. The intentions of the target are in the agent's
+/// cache, so that a connection needs no server.
+/// </summary>
+internal sealed class AuthorizeEndpoint(ApiSettings settings, ApiAgent agent)
+{
+    private readonly AgentRights _rights = new(agent);
+
+    public IEnumerable<Route> Routes =>
+        [
+            new Route(
+                "/v1/agent/connect/authorize",
+                ["POST"],
+                LargeBodies.Guard(agent, AuthorizeAsync, AclAccess.Write, AclResource.Service)
+            ),
+        ];
+
+    private async ValueTask AuthorizeAsync(ApiExchange exchange)
+    {
+        if (await AgentRequests.DecodeBodyAsync<ConnectAuthorizeRequest>(exchange, settings) is not { } request)
+        {
+            return;
+        }
+
+        if (request.Target.Length == 0)
+        {
+            await exchange.AnswerBadRequestAsync("Target service must be specified");
+        }
+        else if (!SpiffeUri.TryParse(request.ClientCertUri, out var id, out _))
+        {
+            await exchange.AnswerBadRequestAsync("ClientCertURI not a valid Connect identifier");
+        }
+        else if (id is not ServiceSpiffeId caller)
+        {
+            await exchange.AnswerBadRequestAsync("ClientCertURI not a valid Service identifier");
+        }
+        // Before the cache, so that a client without the right neither reads nor fills it.
+        else if (await _rights.MayAsync(exchange, AclResource.Service, AclAccess.Write, request.Target))
+        {
+            var result = await DecideAsync(exchange, caller, request.Target);
+            await (
+                result.TryGet(out var decision, out var error)
+                    ? exchange.AnswerJsonAsync(decision)
+                    : exchange.AnswerErrorAsync(error)
+            );
+        }
+    }
+
+    private async ValueTask<RpcResult<ConnectAuthorizeResponse>> DecideAsync(
+        ApiExchange exchange,
+        ServiceSpiffeId caller,
+        string target
+    )
+    {
+        if (caller.Partition != SpiffeId.Default)
+        {
+            return new ConnectAuthorizeResponse
+            {
+                Reason = $"Mismatched partitions: {GoQuote.Quote(caller.Partition)} != \"default\"",
+            };
+        }
+
+        var config = agent.Agent.Config;
+        var request = new IntentionQueryRequest
+        {
+            Datacenter = agent.Datacenter,
+            Token = exchange.Token,
+            UseCache = config.Http.UseCache,
+            Match = new IntentionQueryMatch
+            {
+                Type = IntentionQueryMatch.ByDestination,
+                Entries = [new() { Name = target }],
+            },
+        };
+        if (
+            !(await Reads.AskAsync(exchange, agent, IntentionMethods.Match, request)).TryGet(
+                out var reply,
+                out var error
+            )
+        )
+        {
+            return error;
+        }
+
+        // Only the answer for exactly one name says that there is no intention; the default must not decide on any other.
+        if (reply.Matches is not [var intentions])
+        {
+            return RpcError.Invalid("Internal error loading matches");
+        }
+
+        var deciding = IntentionSet.Deciding(intentions ?? [], caller.Service, target);
+        return new ConnectAuthorizeResponse
+        {
+            Authorized = IntentionSet.AllowsConnection(deciding, config.Acl.Settings.AllowsWithoutIntention),
+            Reason =
+                deciding is not null ? ReasonOf(deciding)
+                : config.Acl.Settings.DefaultIntentionPolicy.Length > 0 ? "Default intention policy"
+                : "Default behavior configured by ACLs",
+        };
+    }
+
+    private static string ReasonOf(Intention it)
+    {
+        var (layer, decision) = it.Permissions is { Count: > 0 and var count }
+            ? ("L7", $"Permissions: {count}")
+            : ("L4", it.Action == "allow" ? "Action: ALLOW" : "Action: DENY");
+        var id = it.ID.Length > 0 ? $"ID: {it.ID}, " : "";
+        return $"Matched {layer} intention: {it.SourceNS}/{it.SourceName} => {it.DestinationNS}/{it.DestinationName} ({id}Precedence: {it.Precedence}, {decision})";
+    }
+}

@@ -1,0 +1,227 @@
+using System.Text.Json;
+using Microsoft.AspNetCore.Http;
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Ids;
+using Praetor.Foundation.Wire;
+using Praetor.Http.Agent;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Requests;
+using Praetor.Http.Routing;
+using Praetor.Http.Serving;
+using Praetor.Model.ConfigEntries.Intentions;
+using Praetor.Model.Json;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Http.Intentions;
+
+/// <summary>Single intentions, named by their services or by ID: <c>/v1/connect/intentions</c>.</summary>
+internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
+{
+    public IEnumerable<Route> Routes =>
+        [
+            new Route(
+                "/v1/connect/intentions",
+                ["GET", "POST"],
+                Guarded(it =>
+                    HttpMethods.IsGet(it.Method) ? ListAsync(it) : WriteByIdAsync(it, IntentionRequest.Create)
+                )
+            ),
+            new Route("/v1/connect/intentions/match", ["GET"], MatchAsync),
+            new Route("/v1/connect/intentions/check", ["GET"], CheckAsync),
+            new Route("/v1/connect/intentions/exact", ["GET", "PUT", "DELETE"], Guarded(ExactAsync)),
+            new Route("/v1/connect/intentions/", ["GET", "PUT", "DELETE"], Guarded(ByIdAsync)),
+        ];
+
+    private ApiHandler Guarded(ApiHandler answer) =>
+        LargeBodies.Guard(agent, answer, AclAccess.Write, AclResource.Intention);
+
+    private ValueTask ListAsync(ApiExchange exchange) =>
+        Reads.ReadAsync(
+            exchange,
+            agent,
+            IntentionMethods.List,
+            static datacenter => new IntentionListRequest { Datacenter = datacenter },
+            MetaHeaders.Set,
+            static (it, reply) => it.AnswerJsonListAsync(reply.Intentions)
+        );
+
+    private ValueTask MatchAsync(ApiExchange exchange) =>
+        IntentionNames.MatchOf(exchange.Query).TryGet(out var match, out var refusal)
+            ? Reads.ReadCatalogAsync(
+                exchange,
+                agent,
+                IntentionMethods.Match,
+                datacenter => new IntentionQueryRequest { Datacenter = datacenter, Match = match },
+                static (it, reply) => it.AnswerJsonAsync(it.Query.All("name").Zip(reply.Matches ?? []), WriteMatches)
+            )
+            : exchange.AnswerErrorAsync(refusal);
+
+    private static void WriteMatches(
+        Utf8JsonWriter json,
+        IEnumerable<(string Name, IReadOnlyList<Intention>? Intentions)> matches
+    )
+    {
+        json.WriteStartObject();
+        foreach (
+            var (name, intentions) in matches
+                .DistinctBy(static it => it.Name)
+                .OrderBy(static it => it.Name, StringComparer.Ordinal)
+        )
+        {
+            json.WritePropertyName(name);
+            JsonWrite.List(json, intentions ?? [], static (writer, it) => it.WriteJson(writer));
+        }
+
+        json.WriteEndObject();
+    }
+
+    private async ValueTask CheckAsync(ApiExchange exchange)
+    {
+        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var fault))
+        {
+            await exchange.AnswerBadRequestAsync(fault);
+            return;
+        }
+
+        if (!IntentionNames.EndsOf(exchange.Query, allowsPeer: false).TryGet(out var ends, out var refusal))
+        {
+            await exchange.AnswerErrorAsync(refusal);
+            return;
+        }
+
+        var check = new IntentionQueryCheck
+        {
+            SourceName = ends.SourceName,
+            DestinationName = ends.DestinationName,
+            SourceType = exchange.Query.Has("source-type")
+                ? exchange.Query.Get("source-type")
+                : IntentionSource.ConsulType,
+        };
+        var request = options.ApplyTo(new IntentionQueryRequest { Datacenter = options.Datacenter, Check = check });
+        var result = await agent.Server.CallAsync(IntentionMethods.Check, request, exchange.Aborted);
+        await (
+            result.TryGet(out var reply, out var error)
+                ? exchange.AnswerJsonAsync(reply)
+                : exchange.AnswerErrorAsync(error)
+        );
+    }
+
+    private async ValueTask ExactAsync(ApiExchange exchange)
+    {
+        var isRead = HttpMethods.IsGet(exchange.Method);
+        if (!IntentionNames.EndsOf(exchange.Query, allowsPeer: isRead).TryGet(out var ends, out var refusal))
+        {
+            await exchange.AnswerErrorAsync(refusal);
+            return;
+        }
+
+        if (isRead)
+        {
+            await GetAsync(exchange, new IntentionQueryRequest { Exact = ends });
+            return;
+        }
+
+        var isWrite = HttpMethods.IsPut(exchange.Method);
+        if (
+            (isWrite ? await AgentRequests.DecodeBodyAsync<Intention>(exchange, settings) : Intention.Empty) is { } body
+        )
+        {
+            var named = body with { ID = "", SourceName = ends.SourceName, DestinationName = ends.DestinationName };
+            await ApplyAsync(exchange, isWrite ? IntentionRequest.Upsert : IntentionRequest.Delete, named);
+        }
+    }
+
+    private ValueTask ByIdAsync(ApiExchange exchange)
+    {
+        var id = exchange.PathRestText();
+        return exchange.Method switch
+        {
+            "PUT" => WriteByIdAsync(exchange, IntentionRequest.Update),
+            "DELETE" => ApplyAsync(exchange, IntentionRequest.Delete, new Intention { ID = id }),
+            _ when id.Length > 0 && UuidText.FaultOfLookup(id, "config entry") is { } fault =>
+                exchange.AnswerBadRequestAsync(fault),
+            _ => GetAsync(exchange, new IntentionQueryRequest { IntentionID = id }),
+        };
+    }
+
+    /// <summary>As in Consul, a single intention has no headers for its index and freshness.</summary>
+    private ValueTask GetAsync(ApiExchange exchange, IntentionQueryRequest request) =>
+        Reads.ReadAsync(
+            exchange,
+            agent,
+            IntentionMethods.Get,
+            datacenter => request with { Datacenter = datacenter },
+            static (_, _) => { },
+            static (it, reply) =>
+                reply.Intentions is [var found, ..]
+                    ? it.AnswerJsonAsync(found)
+                    : it.AnswerErrorAsync(RpcError.Of(WellKnownErrors.IntentionNotFound)),
+            marksErrors: false
+        );
+
+    private async ValueTask WriteByIdAsync(ApiExchange exchange, string op)
+    {
+        var body = await exchange.ReadBodyAsync(settings.BodySizeMax);
+        if (body.Bytes is null)
+        {
+            await exchange.AnswerTooLargeAsync(body, settings.BodySizeMax);
+            return;
+        }
+
+        Intention intention;
+        try
+        {
+            intention = GoJson.Decode<Intention>(body.Bytes);
+        }
+        catch (JsonFormatException bad)
+        {
+            await (
+                op == IntentionRequest.Create
+                    ? exchange.AnswerErrorAsync(RpcError.Invalid($"Failed to decode request body: {bad.Message}"))
+                    : exchange.AnswerBadRequestAsync($"Request decode failed: {bad.Message}")
+            );
+            return;
+        }
+
+        await (
+            FaultOfTenancy(intention) is { } fault
+                ? exchange.AnswerBadRequestAsync(fault)
+                : ApplyAsync(
+                    exchange,
+                    op,
+                    op == IntentionRequest.Create ? intention : intention with { ID = exchange.PathRestText() }
+                )
+        );
+    }
+
+    private static string? FaultOfTenancy(Intention intention)
+    {
+        return FaultOf("SourceNS", intention.SourceNS, "Namespaces")
+            ?? FaultOf("DestinationNS", intention.DestinationNS, "Namespaces")
+            ?? FaultOf("SourcePartition", intention.SourcePartition, "Partitions")
+            ?? FaultOf("DestinationPartition", intention.DestinationPartition, "Partitions");
+
+        static string? FaultOf(string field, string value, string feature) =>
+            value is "" or Intention.DefaultNamespace
+                ? null
+                : $"Invalid {field}({value}): {feature} is a Consul Enterprise feature";
+    }
+
+    private async ValueTask ApplyAsync(ApiExchange exchange, string op, Intention intention)
+    {
+        // Without a datacenter, whatever the client names: the primary one takes all changes.
+        var request = new IntentionRequest
+        {
+            Token = exchange.Token,
+            Op = op,
+            Intention = new(intention),
+        };
+        var result = await agent.Server.CallAsync(IntentionMethods.Apply, request, exchange.Aborted);
+        await (
+            !result.TryGet(out var id, out var error) ? exchange.AnswerErrorAsync(error)
+            : op is IntentionRequest.Create or IntentionRequest.Update ? exchange.AnswerIdAsync(id)
+            : exchange.AnswerJsonAsync(true)
+        );
+    }
+}

@@ -1,0 +1,94 @@
+using Praetor.Foundation.Wire;
+using Praetor.Model.ConfigEntries.Intentions;
+using Praetor.Model.Mesh;
+
+namespace Praetor.Mesh.Intentions;
+
+/// <summary>Makes intentions of the sources of entries, puts them in the order in which they decide, and decides connections. Pure.</summary>
+public static class IntentionSet
+{
+    /// <summary>The intention that a source of an entry stands for. Only one with an ID has times, metadata of its own and a hash.</summary>
+    public static Intention Of(ServiceIntentions entry, IntentionSource source)
+    {
+        var intention = new Intention
+        {
+            Description = source.Description,
+            SourceNS = Intention.DefaultNamespace,
+            SourceName = source.Name,
+            SourcePeer = source.Peer,
+            SourceSamenessGroup = source.SamenessGroup,
+            SourceType = source.Type,
+            DestinationNS = Intention.DefaultNamespace,
+            DestinationName = entry.Name,
+            Action = source.Action,
+            Permissions = source.Permissions,
+            Jwt = entry.Jwt,
+            Meta = entry.Meta,
+            Precedence = source.Precedence,
+            CreateIndex = entry.CreateIndex,
+            ModifyIndex = entry.ModifyIndex,
+        };
+        return source.LegacyID.Length == 0
+            ? intention
+            : (
+                intention with
+                {
+                    ID = source.LegacyID,
+                    Meta = source.LegacyMeta,
+                    CreatedAt = source.LegacyCreateTime ?? GoTime.Zero,
+                    UpdatedAt = source.LegacyUpdateTime ?? GoTime.Zero,
+                }
+            ).WithHash();
+    }
+
+    /// <summary>The source that stands for an intention in the entry of its destination. It has legacy fields only if the intention has an ID.</summary>
+    public static IntentionSource SourceOf(Intention intention)
+    {
+        var source = new IntentionSource
+        {
+            Name = intention.SourceName,
+            SamenessGroup = intention.SourceSamenessGroup,
+            Type = intention.SourceType,
+            Action = intention.Action,
+            Permissions = intention.Permissions,
+            Description = intention.Description,
+        };
+        return intention.ID.Length == 0
+            ? source
+            : source with
+            {
+                LegacyID = intention.ID,
+                LegacyMeta = intention.Meta,
+                LegacyCreateTime = intention.CreatedAt,
+                LegacyUpdateTime = intention.UpdatedAt,
+            };
+    }
+
+    /// <summary>By falling precedence; then by the peer of the source, its name and the destination, so that the order is total.</summary>
+    public static List<Intention> Ordered(IEnumerable<Intention> intentions) =>
+        [
+            .. intentions
+                .OrderByDescending(static it => it.Precedence)
+                .ThenBy(static it => it.SourcePeer, StringComparer.Ordinal)
+                .ThenBy(static it => it.SourceName, StringComparer.Ordinal)
+                .ThenBy(static it => it.DestinationName, StringComparer.Ordinal),
+        ];
+
+    /// <summary>Whether a name in an intention applies to a service: it is the wildcard, or exactly that name.</summary>
+    public static bool Covers(string name, string service) => name == ServiceIntentions.Wildcard || name == service;
+
+    /// <summary>The intention that decides a connection between two services of this cluster; null if the default decides.</summary>
+    /// <param name="ordered">Intentions as <see cref="Ordered"/> gives them.</param>
+    /// <param name="source">The calling service.</param>
+    /// <param name="destination">The service that is called.</param>
+    public static Intention? Deciding(IEnumerable<Intention> ordered, string source, string destination) =>
+        ordered.FirstOrDefault(it =>
+            it.SourcePeer.Length == 0 && Covers(it.SourceName, source) && Covers(it.DestinationName, destination)
+        );
+
+    /// <summary>Whether a connection is allowed as a whole. An intention with permissions denies it: they need a request to decide on.</summary>
+    /// <param name="deciding">What <see cref="Deciding"/> has found.</param>
+    /// <param name="byDefault">What holds without an intention.</param>
+    public static bool AllowsConnection(Intention? deciding, bool byDefault) =>
+        deciding is null ? byDefault : deciding is { Action: "allow", Permissions: not { Count: > 0 } };
+}

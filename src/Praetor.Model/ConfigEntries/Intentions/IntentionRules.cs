@@ -1,0 +1,165 @@
+using System.Text;
+using Praetor.Foundation.Text;
+using Praetor.Model.Mesh;
+
+namespace Praetor.Model.ConfigEntries.Intentions;
+
+/// <summary>
+/// What makes intentions valid, with Consul's texts and in its order. Servers apply these rules when they apply a change of one intention
+/// from the log, so a rule that Consul 1.16 does not have would make the states of a mixed cluster differ.
+/// </summary>
+public static class IntentionRules
+{
+    // As in Consul.
+    private const int DescriptionBytesMax = 512;
+    private const string ActionFault = "Action must be set to 'allow' or 'deny'";
+
+    /// <summary>The first fault of a normalized entry; null if it has none.</summary>
+    /// <param name="entry">The entry, with its sources sorted.</param>
+    /// <param name="hasIds">Whether the interface that names intentions by ID writes it: only then sources may have metadata.</param>
+    public static string? FaultOf(ServiceIntentions entry, bool hasIds) =>
+        (entry.Name.Length == 0 ? "Name is required" : null)
+        ?? FaultOfWildcard("Name", entry.Name)
+        ?? FaultOfProviders(entry.Jwt)
+        ?? ListOf(EntryRules.MetaFaults(entry.Meta))
+        ?? (
+            entry.Sources is { Count: > 0 } sources
+                ? FaultOfSources(sources, entry.Name, hasIds)
+                : "At least one source is required"
+        );
+
+    /// <summary>All faults of an intention that is written by ID, as one text; null if it has none.</summary>
+    public static string? FaultOfLegacy(Intention intention) =>
+        ListOf([
+            intention.SourceName.Length == 0 ? "SourceName must be set" : null,
+            intention.DestinationName.Length == 0 ? "DestinationName must be set" : null,
+            FaultOfWildcard("SourceName", intention.SourceName),
+            FaultOfWildcard("DestinationName", intention.DestinationName),
+            FaultOfDescription(intention.Description),
+            .. EntryRules.MetaFaults(intention.Meta),
+            FaultOfAction(intention.Action),
+            intention.Permissions is { Count: > 0 } ? "Permissions must not be set when using the legacy APIs" : null,
+            intention.SourceType is "" or IntentionSource.ConsulType ? null : "SourceType must be set to 'consul'",
+        ]);
+
+    private static string? FaultOfSources(IReadOnlyList<IntentionSource> sources, string destination, bool hasIds)
+    {
+        var seen = new HashSet<(string Peer, string Name)>();
+        foreach (var (at, source) in sources.Index())
+        {
+            if (FaultOfSource(source, destination, hasIds) is { } fault)
+            {
+                return $"Sources[{at}].{fault}";
+            }
+
+            foreach (var (place, permission) in (source.Permissions ?? []).Index())
+            {
+                if ((FaultOfAction(permission.Action) ?? FaultOfHttp(permission.Http)) is { } wrong)
+                {
+                    return $"Sources[{at}].Permissions[{place}].{wrong}";
+                }
+
+                if (FaultOfProviders(permission.Jwt) is { } providers)
+                {
+                    return providers;
+                }
+            }
+
+            if (!seen.Add((source.Peer, source.Name)))
+            {
+                var peer = source.Peer.Length > 0 ? $"peer({GoQuote.Quote(source.Peer)}) " : "";
+                return $"Sources[{at}] defines {peer}{GoQuote.Quote(source.Name)} more than once";
+            }
+        }
+
+        return null;
+    }
+
+    private static string? FaultOfSource(IntentionSource source, string destination, bool hasIds) =>
+        (source.Name.Length == 0 ? "Name is required" : null)
+        ?? (source.SamenessGroup.Length > 0 ? "SamenessGroup: Sameness groups are a Consul Enterprise feature. " : null)
+        ?? FaultOfWildcard("Name", source.Name)
+        ?? (source.Peer.Contains('*', StringComparison.Ordinal) ? "Peer: cannot use wildcard '*' in peer" : null)
+        ?? FaultOfDescription(source.Description)
+        ?? (!hasIds && source.LegacyMeta is { Count: > 0 } ? "LegacyMeta must be omitted" : null)
+        ?? FaultOfDecision(source, destination)
+        ?? (source.Type == IntentionSource.ConsulType ? null : "Type must be set to 'consul'");
+
+    /// <summary>A source has either an action or permissions.</summary>
+    private static string? FaultOfDecision(IntentionSource source, string destination) =>
+        source.Permissions is not { Count: > 0 } ? FaultOfAction(source.Action)
+        : source.Action.Length > 0 ? "Action must be omitted if Permissions are specified"
+        : destination == ServiceIntentions.Wildcard
+            ? "Permissions cannot be specified on intentions with wildcarded destinations"
+        : null;
+
+    private static string? FaultOfHttp(HttpPermissionMatch? http)
+    {
+        if (http is null)
+        {
+            return "HTTP is required";
+        }
+
+        var paths = CountSet(http.PathExact, http.PathPrefix, http.PathRegex);
+        var (headers, methods) = (http.Header ?? [], http.Methods ?? []);
+        return FaultOfPath("PathExact", http.PathExact)
+            ?? FaultOfPath("PathPrefix", http.PathPrefix)
+            ?? (paths > 1 ? "HTTP should only contain at most one of PathExact, PathPrefix, or PathRegex" : null)
+            ?? headers.Select(FaultOfHeader).FirstOrDefault(static it => it is not null)
+            ?? FaultOfMethods(methods)
+            ?? (paths + headers.Count + methods.Count == 0 ? "HTTP should not be empty" : null);
+    }
+
+    private static string? FaultOfPath(string field, string path) =>
+        path is "" or ['/', ..] ? null : $"HTTP.{field} doesn't start with '/': {GoQuote.Quote(path)}";
+
+    private static string? FaultOfHeader(HeaderMatch header, int at) =>
+        header.Name.Length == 0 ? $"HTTP.Header[{at}] missing required Name field"
+        : (header.Present ? 1 : 0) + CountSet(header.Exact, header.Prefix, header.Suffix, header.Regex) != 1
+            ? $"HTTP.Header[{at}] should only contain one of Present, Exact, Prefix, Suffix, or Regex"
+        : null;
+
+    private static string? FaultOfMethods(IReadOnlyList<string> methods)
+    {
+        var seen = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var method in methods)
+        {
+            if (
+                method
+                is not ("GET" or "HEAD" or "POST" or "PUT" or "PATCH" or "DELETE" or "CONNECT" or "OPTIONS" or "TRACE")
+            )
+            {
+                return $"HTTP.Methods contains an invalid method {GoQuote.Quote(method)}";
+            }
+
+            if (!seen.Add(method))
+            {
+                return $"HTTP.Methods contains {GoQuote.Quote(method)} more than once";
+            }
+        }
+
+        return null;
+    }
+
+    private static string? FaultOfProviders(JwtRequirement? jwt) =>
+        ListOf(
+            (jwt?.Providers ?? []).Select(static it => it.Name.Length == 0 ? "JWT provider name is required" : null)
+        );
+
+    private static string? FaultOfWildcard(string field, string name) =>
+        name != ServiceIntentions.Wildcard && name.Contains('*', StringComparison.Ordinal)
+            ? $"{field}: wildcard character '*' cannot be used with partial values"
+            : null;
+
+    private static string? FaultOfDescription(string description) =>
+        Encoding.UTF8.GetByteCount(description) > DescriptionBytesMax
+            ? $"Description exceeds maximum length {DescriptionBytesMax}"
+            : null;
+
+    private static string? FaultOfAction(string action) => action is "allow" or "deny" ? null : ActionFault;
+
+    private static int CountSet(params string[] texts) => texts.Count(static it => it.Length > 0);
+
+    private static string? ListOf(IEnumerable<string?> faults) =>
+        faults.OfType<string>().ToList() is { Count: > 0 } found ? MultiError.Format(found) : null;
+}

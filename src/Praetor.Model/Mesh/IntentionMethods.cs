@@ -1,0 +1,39 @@
+using Praetor.Model.Rpc;
+
+namespace Praetor.Model.Mesh;
+
+/// <summary>The methods for single intentions: <c>Intention.*</c>.</summary>
+public static class IntentionMethods
+{
+    internal static readonly MethodFamily Family = new();
+
+    /// <summary>Changes one intention, and answers its ID; empty if its services name it.</summary>
+    public static readonly RpcMethod<IntentionRequest, string> Apply = Family.Add<IntentionRequest, string>(
+        "Intention.Apply",
+        WireCodecs.Text
+    );
+
+    /// <summary>One intention, by its ID or by its two services.</summary>
+    public static readonly RpcMethod<IntentionQueryRequest, IndexedIntentions> Get = Family.Add<
+        IntentionQueryRequest,
+        IndexedIntentions
+    >("Intention.Get");
+
+    /// <summary>All intentions, in the order in which they decide.</summary>
+    public static readonly RpcMethod<IntentionListRequest, IndexedIntentions> List = Family.Add<
+        IntentionListRequest,
+        IndexedIntentions
+    >("Intention.List");
+
+    /// <summary>The intentions that apply to services as sources or as destinations.</summary>
+    public static readonly RpcMethod<IntentionQueryRequest, IndexedIntentionMatches> Match = Family.Add<
+        IntentionQueryRequest,
+        IndexedIntentionMatches
+    >("Intention.Match");
+
+    /// <summary>Whether one service may connect to another.</summary>
+    public static readonly RpcMethod<IntentionQueryRequest, IntentionCheckResponse> Check = Family.Add<
+        IntentionQueryRequest,
+        IntentionCheckResponse
+    >("Intention.Check");
+}

@@ -1,0 +1,118 @@
+using Praetor.Foundation.Wire;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Model.Mesh;
+
+/// <summary>The request of <c>Intention.List</c>.</summary>
+[WireRecord]
+public sealed partial record IntentionListRequest : QueryOptions, IServerRequest
+{
+    public string Datacenter { get; init; } = "";
+
+    /// <summary>Whether the table from before Consul 1.9 is listed. A secondary datacenter waits until it is empty.</summary>
+    public bool Legacy { get; init; }
+}
+
+/// <summary>The request of <c>Intention.Get</c>, <c>Match</c> and <c>Check</c>; each reads its own fields.</summary>
+[WireRecord]
+public sealed partial record IntentionQueryRequest : QueryOptions, IServerRequest
+{
+    public string Datacenter { get; init; } = "";
+
+    /// <summary>Names the intention to get, unless <see cref="Exact"/> does.</summary>
+    public string IntentionID { get; init; } = "";
+
+    public IntentionQueryExact? Exact { get; init; }
+
+    public IntentionQueryMatch? Match { get; init; }
+
+    public IntentionQueryCheck? Check { get; init; }
+}
+
+/// <summary>A source and a destination. Their namespaces and partitions have no effect in the community edition.</summary>
+public abstract record IntentionEnds
+{
+    public string SourceNS { get; init; } = "";
+
+    public string SourceName { get; init; } = "";
+
+    public string SourcePartition { get; init; } = "";
+
+    public string DestinationNS { get; init; } = "";
+
+    public string DestinationName { get; init; } = "";
+
+    public string DestinationPartition { get; init; } = "";
+}
+
+/// <summary>Names one intention by its services; <c>*</c> means only the intention that has this name.</summary>
+[WireRecord]
+public sealed partial record IntentionQueryExact : IntentionEnds
+{
+    /// <summary>Empty for a source in this cluster.</summary>
+    public string SourcePeer { get; init; } = "";
+
+    public string SourceSamenessGroup { get; init; } = "";
+}
+
+/// <summary>A connection that is to be decided.</summary>
+[WireRecord]
+public sealed partial record IntentionQueryCheck : IntentionEnds
+{
+    /// <summary>Only <c>consul</c> is supported.</summary>
+    public string SourceType { get; init; } = "";
+}
+
+/// <summary>The services whose intentions are asked for.</summary>
+[WireRecord]
+public sealed partial record IntentionQueryMatch
+{
+    public const string BySource = "source";
+    public const string ByDestination = "destination";
+
+    /// <summary>Which end of the intentions the services are: <see cref="BySource"/> or <see cref="ByDestination"/>.</summary>
+    public string Type { get; init; } = "";
+
+    public IReadOnlyList<IntentionMatchEntry>? Entries { get; init; }
+
+    /// <summary>Has no effect in the community edition.</summary>
+    public bool WithSamenessGroups { get; init; }
+}
+
+/// <summary>One service of an <see cref="IntentionQueryMatch"/>.</summary>
+[WireRecord]
+public sealed partial record IntentionMatchEntry
+{
+    public string Partition { get; init; } = "";
+
+    /// <summary>Empty or <c>default</c>; any other is refused.</summary>
+    public string Namespace { get; init; } = "";
+
+    public string Name { get; init; } = "";
+}
+
+/// <summary>Answers <c>Intention.Get</c> and <c>Intention.List</c>.</summary>
+[WireRecord]
+public sealed partial record IndexedIntentions : QueryMeta
+{
+    public IReadOnlyList<Intention>? Intentions { get; init; }
+
+    /// <summary>Where a list is from: <c>config</c> entries or the <c>legacy</c> table. Empty for a single intention.</summary>
+    public string DataOrigin { get; init; } = "";
+}
+
+/// <summary>The answer of <c>Intention.Match</c>.</summary>
+[WireRecord]
+public sealed partial record IndexedIntentionMatches : QueryMeta
+{
+    /// <summary>For each service of the request its intentions, in the order in which they decide; null or empty for none.</summary>
+    public IReadOnlyList<IReadOnlyList<Intention>?>? Matches { get; init; }
+}
+
+/// <summary>The answer of <c>Intention.Check</c>.</summary>
+[WireRecord]
+[JsonRecord(IgnoresUnknown = true)]
+public sealed partial record IntentionCheckResponse
+{
+    public bool Allowed { get; init; }
+}

@@ -1,0 +1,141 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Ids;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Mesh.Intentions;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Intentions;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+using Praetor.Server.Catalog;
+using Praetor.State;
+
+namespace Praetor.Server.Intentions;
+
+/// <summary>
+/// Decides what of a request to change one intention goes into the log. The entry as a whole is validated when the log is applied. Pure.
+/// </summary>
+/// <param name="view">The leader's state.</param>
+/// <param name="rights">What the caller may do.</param>
+/// <param name="now">The time of the change.</param>
+internal sealed class IntentionDecision(StateView view, Authorizer rights, GoTime now)
+{
+    /// <summary>The change for the log; null if there is nothing to change; or why the request is refused.</summary>
+    /// <param name="op">One of the operations of <see cref="IntentionRequest"/>.</param>
+    /// <param name="asked">The caller's intention.</param>
+    /// <param name="newId">The ID that a created intention gets.</param>
+    public RpcResult<IntentionMutation?> Of(string op, Intention asked, string newId)
+    {
+        var fault =
+            asked.SourcePeer.Length > 0
+                ? "SourcePeer field is not supported on this endpoint. Use config entries instead"
+                : NameLength.FaultOf(("SourceName", asked.SourceName), ("DestinationName", asked.DestinationName));
+        return op switch
+        {
+            _ when fault is not null => RpcError.Invalid(fault),
+            IntentionRequest.Create => Create(asked, newId),
+            IntentionRequest.Update => Update(asked),
+            IntentionRequest.Upsert => Upsert(asked),
+            IntentionRequest.Delete => asked.ID.Length > 0 ? DeleteById(asked.ID) : DeleteByName(asked),
+            _ => RpcError.Invalid($"Invalid Intention operation: {op}"),
+        };
+    }
+
+    private RpcResult<IntentionMutation?> Create(Intention asked, string id) =>
+        (
+            DenialOf(asked.DestinationName)
+            ?? ErrorOf(
+                asked.ID.Length > 0
+                    ? "ID must be empty when creating a new intention"
+                    : IntentionRules.FaultOfLegacy(asked)
+            )
+        )
+        ?? RpcResult.Of<IntentionMutation?>(
+            new()
+            {
+                Destination = new ServiceName { Name = asked.DestinationName },
+                Value = new(LegacySourceOf(asked with { ID = id })),
+            }
+        );
+
+    private RpcResult<IntentionMutation?> Update(Intention asked)
+    {
+        if (!Stored(asked.ID, "modify").TryGet(out var stored, out var error))
+        {
+            return error;
+        }
+
+        var fault =
+            stored.DestinationName != asked.DestinationName
+                ? "Cannot modify Destination partition/namespace/name for an intention once it exists."
+                : IntentionRules.FaultOfLegacy(asked);
+        return ErrorOf(fault)
+            ?? RpcResult.Of<IntentionMutation?>(
+                new() { ID = asked.ID, Value = new(LegacySourceOf(asked with { ID = stored.ID })) }
+            );
+    }
+
+    private RpcResult<IntentionMutation?> Upsert(Intention asked)
+    {
+        var entry = EntryOf(asked.DestinationName);
+        var fault =
+            asked.ID.Length > 0 ? "ID must not be specified"
+            : asked.Meta is not { Count: > 0 } meta ? null
+            : entry is null ? "Meta must not be specified"
+            : entry.Meta?.Count == meta.Count && !meta.Except(entry.Meta).Any() ? null
+            : "Meta must not be specified, or should be unchanged during an update.";
+        return (DenialOf(asked.DestinationName) ?? ErrorOf(fault ?? FaultOfPeer(asked)))
+            ?? RpcResult.Of<IntentionMutation?>(ByName(asked) with { Value = new(IntentionSet.SourceOf(asked)) });
+    }
+
+    private RpcResult<IntentionMutation?> DeleteById(string id) =>
+        Stored(id, "delete").Error ?? RpcResult.Of<IntentionMutation?>(new() { ID = id });
+
+    private RpcResult<IntentionMutation?> DeleteByName(Intention asked)
+    {
+        var ends = new IntentionQueryExact { SourceName = asked.SourceName, DestinationName = asked.DestinationName };
+        var exists = view.IntentionBetween(null, ends) is not null;
+        return (DenialOf(asked.DestinationName) ?? ErrorOf(exists ? FaultOfPeer(asked) : null))
+            ?? RpcResult.Of<IntentionMutation?>(exists ? ByName(asked) : null);
+    }
+
+    /// <summary>The intention with an ID, if the caller may change it.</summary>
+    private RpcResult<Intention> Stored(string id, string verb) =>
+        id.Length > 0 && UuidText.FaultOfLookup(id, "config entry") is { } fault
+            ? RpcError.Invalid($"Intention lookup failed: {fault}")
+        : view.IntentionWithId(null, id) is not { } stored
+            ? RpcError.Invalid($"Cannot {verb} non-existent intention: '{id}'")
+        : DenialOf(stored.DestinationName) ?? RpcResult.Of(stored);
+
+    /// <summary>Entries are found without regard to case, and rules match exact names: the stored name decides too.</summary>
+    private RpcError? DenialOf(string destination) =>
+        destination.Length > 0
+        && rights.Allows(AclResource.Intention, AclAccess.Write, destination)
+        && rights.Allows(AclResource.Intention, AclAccess.Write, EntryOf(destination)?.Name ?? destination)
+            ? null
+            : RpcError.PermissionDenied;
+
+    /// <summary>Servers apply the change to the first source of the name, as Consul 1.16 does, so it must not be that of a peer.</summary>
+    private string? FaultOfPeer(Intention asked) =>
+        EntryOf(asked.DestinationName)?.Sources?.FirstOrDefault(it => it.Name == asked.SourceName)
+            is { Peer: [_, ..] peer }
+            ? $"The peer {GoQuote.Quote(peer)} has a source of the same name. Use config entries instead"
+            : null;
+
+    private ServiceIntentions? EntryOf(string destination) =>
+        view.ConfigEntry(null, ConfigEntryKinds.ServiceIntentions, destination).Value?.As<ServiceIntentions>();
+
+    /// <summary>An update keeps the stored time of creation when it is applied.</summary>
+    private IntentionSource LegacySourceOf(Intention asked) =>
+        IntentionSet.SourceOf(asked with { SourceType = IntentionSource.ConsulType, CreatedAt = now, UpdatedAt = now });
+
+    private static IntentionMutation ByName(Intention asked) =>
+        new()
+        {
+            Destination = new ServiceName { Name = asked.DestinationName },
+            Source = new ServiceName { Name = asked.SourceName },
+        };
+
+    private static RpcError? ErrorOf(string? fault) => fault is null ? null : RpcError.Invalid(fault);
+}

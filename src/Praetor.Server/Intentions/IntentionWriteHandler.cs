@@ -1,0 +1,74 @@
+using Praetor.Foundation.Ids;
+using Praetor.Foundation.Wire;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Mesh;
+using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
+using Praetor.Server.Acl.Objects;
+using Praetor.Server.Commands;
+using Praetor.Server.Requests;
+using Praetor.State;
+
+namespace Praetor.Server.Intentions;
+
+/// <summary>Changes single intentions: <c>Intention.Apply</c>. The primary datacenter takes all changes.</summary>
+internal sealed class IntentionWriteHandler(
+    Proposals proposals,
+    StateStore store,
+    RequestForwarding forwarding,
+    IntentionMigration migration,
+    ServerSettings settings,
+    IIdSource ids,
+    TimeProvider time
+)
+{
+    public void AddTo(MethodTable table) => table.Add(IntentionMethods.Apply, AnsweredBy.Leader, ApplyAsync);
+
+    private async ValueTask<RpcResult<string>> ApplyAsync(
+        IntentionRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!settings.IsPrimary)
+        {
+            var forwarded = request with { Datacenter = settings.PrimaryDatacenter };
+            return await forwarding.ToDatacenterAsync(
+                settings.PrimaryDatacenter,
+                IntentionMethods.Apply,
+                forwarded,
+                cancellationToken
+            );
+        }
+
+        if (await migration.FaultOfChangeAsync(ConfigEntryKinds.ServiceIntentions, cancellationToken) is { } closed)
+        {
+            return closed;
+        }
+
+        if (request.Mutation is not null)
+        {
+            return RpcError.Invalid("Mutation field is internal only and must not be set via RPC");
+        }
+
+        var asked = request.Intention?.Value ?? Intention.Empty;
+        var id = request.Op == IntentionRequest.Create ? ids.NewUuid() : asked.ID;
+        var decision = new IntentionDecision(store.View(), caller.Rights, GoTime.From(time.GetUtcNow()));
+        if (!decision.Of(request.Op, asked, id).TryGet(out var mutation, out var refusal))
+        {
+            return refusal;
+        }
+
+        var command = new IntentionRequest
+        {
+            Datacenter = settings.Datacenter,
+            Op = request.Op,
+            Mutation = mutation,
+        };
+        return
+            mutation is not null
+            && await proposals.WriteAsync(MessageType.Intention, command, cancellationToken) is { } error
+            ? error
+            : id;
+    }
+}

@@ -1,0 +1,52 @@
+using System.Net;
+using Praetor.Model.Mesh;
+using Xunit;
+
+namespace Praetor.Http.Tests.Intentions;
+
+/// <summary>With <c>use_cache</c> off, so that every request reaches the scripted server.</summary>
+public sealed class AuthorizeEndpointTests
+{
+    private const string NoCache = "http_config { use_cache = false }\n";
+
+    [Theory]
+    [InlineData("", "", """{"Authorized":true,"Reason":"Default behavior configured by ACLs"}""")]
+    [InlineData(
+        "default_intention_policy = \"deny\"",
+        "",
+        """{"Authorized":false,"Reason":"Default intention policy"}"""
+    )]
+    [InlineData("", "/ap/other", """{"Authorized":false,"Reason":"Mismatched partitions: \"other\" != \"default\""}""")]
+    public async Task Connection_without_an_intention_gets_the_default(string config, string partition, string expected)
+    {
+        await using var agent = await ScriptedAgent.StartAsync(
+            NoCache + config,
+            static _ => new IndexedIntentionMatches
+            {
+                Matches =
+                [
+                    [],
+                ],
+            }
+        );
+        using var answer = await AuthorizeAsync(agent, partition);
+        Assert.Equal(expected, (await answer.Content.ReadAsStringAsync()).Trim());
+        Assert.False(answer.Headers.Contains("X-Cache"));
+    }
+
+    [Fact]
+    public async Task Reply_without_a_match_does_not_count_as_no_intentions()
+    {
+        await using var agent = await ScriptedAgent.StartAsync(NoCache, static _ => new IndexedIntentionMatches());
+        using var answer = await AuthorizeAsync(agent, "");
+        Assert.Equal(HttpStatusCode.InternalServerError, answer.StatusCode);
+    }
+
+    private static async Task<HttpResponseMessage> AuthorizeAsync(ScriptedAgent agent, string partition)
+    {
+        using var body = new StringContent(
+            $$"""{"Target":"db","ClientCertURI":"spiffe://a.consul{{partition}}/ns/default/dc/dc1/svc/web"}"""
+        );
+        return await agent.Client.PostAsync("/v1/agent/connect/authorize", body);
+    }
+}
