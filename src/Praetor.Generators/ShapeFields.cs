@@ -30,7 +30,7 @@ internal static class ShapeFields
     private static string ShapeOf(TypeModel type) =>
         type.Kind switch
         {
-            TypeKindModel.Text => $"{Value}.Text",
+            TypeKindModel.Text or TypeKindModel.Bytes => $"{Value}.Text",
             TypeKindModel.Boolean => $"{Value}.Boolean",
             TypeKindModel.Signed32 => $"{Value}.Whole(int.MinValue, int.MaxValue)",
             TypeKindModel.Unsigned32 => $"{Value}.Whole(0, uint.MaxValue)",

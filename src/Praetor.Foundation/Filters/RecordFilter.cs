@@ -15,6 +15,14 @@ public static class RecordFilter
     public const string TooMuchWork =
         "The filter needs too much work for these records: select fewer with its first comparisons, or use simpler regular expressions";
 
+    private static string TooLong => $"the expression is longer than {LengthMax} characters";
+
+    /// <summary>Why a text is no expression, whatever records it is applied to; null if it is one, or is empty.</summary>
+    public static string? FaultOfSyntax(string text) =>
+        text.Length > LengthMax ? TooLong
+        : text.Length > 0 && FilterSyntax.Read(text) is (null, var fault) ? fault
+        : null;
+
     /// <summary>Reads an expression for records of a type, or says what is wrong with it. An empty one matches everything.</summary>
     /// <remarks>Once the token is cancelled, applying the filter throws <see cref="OperationCanceledException"/>.</remarks>
     public static bool TryRead<T>(
@@ -29,7 +37,7 @@ public static class RecordFilter
         error = default;
         if (text.Length > LengthMax)
         {
-            error = new FilterError($"the expression is longer than {LengthMax} characters", IsSyntax: true);
+            error = new FilterError(TooLong, IsSyntax: true);
             return false;
         }
 

@@ -18,6 +18,7 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
             new Route("/v1/catalog/connect/", ["GET"], exchange => ServiceNodesAsync(exchange, connect: true)),
             new Route("/v1/catalog/node/", ["GET"], NodeAsync),
             new Route("/v1/catalog/node-services/", ["GET"], NodeServiceListAsync),
+            new Route("/v1/catalog/gateway-services/", ["GET"], GatewayServicesAsync),
         ];
 
     private async ValueTask DatacentersAsync(ApiExchange exchange)
@@ -77,6 +78,21 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
             },
             static (it, reply) => it.AnswerJsonAsync(reply.Services, WriteServices)
         );
+
+    private ValueTask GatewayServicesAsync(ApiExchange exchange) =>
+        exchange.PathRest.IsEmpty
+            ? exchange.AnswerBadRequestAsync("Missing gateway name")
+            : Reads.ReadCatalogAsync(
+                exchange,
+                agent,
+                CatalogMethods.GatewayServices,
+                datacenter => new ServiceSpecificRequest
+                {
+                    Datacenter = datacenter,
+                    ServiceName = exchange.PathRestText(),
+                },
+                static (it, reply) => it.AnswerJsonListAsync(reply.Services ?? [])
+            );
 
     private ValueTask ServiceNodesAsync(ApiExchange exchange, bool connect)
     {

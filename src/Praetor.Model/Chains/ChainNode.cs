@@ -1,9 +1,11 @@
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Routing;
 
 namespace Praetor.Model.Chains;
 
-/// <summary>A step of a discovery chain. The untyped fields are filled by servers of Consul only, and are passed on.</summary>
+/// <summary>A step of a discovery chain. Its type says which of routes, splits and resolver it has.</summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record ChainNode
@@ -14,16 +16,47 @@ public sealed partial record ChainNode
     public string Name { get; init; } = "";
 
     [JsonField(OmitEmpty = true)]
-    public IReadOnlyList<IReadOnlyDictionary<string, object?>?>? Routes { get; init; }
+    public IReadOnlyList<ChainRoute>? Routes { get; init; }
 
     [JsonField(OmitEmpty = true)]
-    public IReadOnlyList<IReadOnlyDictionary<string, object?>?>? Splits { get; init; }
+    public IReadOnlyList<ChainSplit>? Splits { get; init; }
 
     [JsonField(OmitEmpty = true)]
     public ChainResolver? Resolver { get; init; }
 
     [JsonField(OmitEmpty = true)]
-    public IReadOnlyDictionary<string, object?>? LoadBalancer { get; init; }
+    public LoadBalancer? LoadBalancer { get; init; }
+}
+
+/// <summary>A route of a router, and the step that its requests take next.</summary>
+[WireRecord]
+[JsonRecord]
+public sealed partial record ChainRoute
+{
+    [JsonField(OmitEmpty = true)]
+    public ServiceRoute? Definition { get; init; }
+
+    /// <summary>A key of <see cref="DiscoveryChain.Nodes"/>: a splitter or a resolver.</summary>
+    [JsonField(OmitEmpty = true)]
+    public string NextNode { get; init; } = "";
+}
+
+/// <summary>A share of the requests of a splitter, and the resolver that gets it.</summary>
+[WireRecord]
+[JsonRecord]
+public sealed partial record ChainSplit
+{
+    /// <summary>Of nested splitters, the innermost split with the header changes of all.</summary>
+    [JsonField(OmitEmpty = true)]
+    public ServiceSplit? Definition { get; init; }
+
+    /// <summary>In percent of the node's requests. After rounding, the weights of nested splitters may not add up to 100.</summary>
+    [JsonField(OmitEmpty = true)]
+    public float Weight { get; init; }
+
+    /// <summary>A key of <see cref="DiscoveryChain.Nodes"/>.</summary>
+    [JsonField(OmitEmpty = true)]
+    public string NextNode { get; init; } = "";
 }
 
 /// <summary>The last step of a discovery chain.</summary>
@@ -34,7 +67,8 @@ public sealed partial record ChainResolver
     [JsonField(OmitEmpty = true, Duration = DurationForm.Text)]
     public GoDuration ConnectTimeout { get; init; }
 
-    [JsonField(OmitEmpty = true, Duration = DurationForm.Text)]
+    /// <summary>Nanoseconds in JSON, as in Consul.</summary>
+    [JsonField(OmitEmpty = true)]
     public GoDuration RequestTimeout { get; init; }
 
     [JsonField(OmitEmpty = true)]
@@ -45,5 +79,18 @@ public sealed partial record ChainResolver
     public string Target { get; init; } = "";
 
     [JsonField(OmitEmpty = true)]
-    public IReadOnlyDictionary<string, object?>? Failover { get; init; }
+    public ChainFailover? Failover { get; init; }
+}
+
+/// <summary>Where requests go when the target of a resolver has no healthy instance.</summary>
+[WireRecord]
+[JsonRecord]
+public sealed partial record ChainFailover
+{
+    /// <summary>Keys of <see cref="DiscoveryChain.Targets"/>, in the order in which they are tried.</summary>
+    [JsonField(OmitEmpty = true)]
+    public IReadOnlyList<string>? Targets { get; init; }
+
+    [JsonField(OmitEmpty = true)]
+    public FailoverPolicy? Policy { get; init; }
 }

@@ -2,6 +2,7 @@ using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Model.Proxies;
 
 namespace Praetor.Model.Chains;
@@ -40,7 +41,7 @@ public sealed partial record ChainTarget
 
     public MeshGatewayConfig MeshGateway { get; init; } = MeshGatewayConfig.Empty;
 
-    public ChainSubset Subset { get; init; } = ChainSubset.Empty;
+    public ServiceSubset Subset { get; init; } = ConfigEntries.Routing.ServiceSubset.Empty;
 
     public TransparentProxyConfig TransparentProxy { get; init; } = TransparentProxyConfig.Empty;
 
@@ -57,16 +58,4 @@ public sealed partial record ChainTarget
 
     [JsonField(OmitEmpty = true)]
     public LocalityPriority? PrioritizeByLocality { get; init; }
-}
-
-/// <summary>Which instances of a service belong to a target.</summary>
-[WireRecord]
-[JsonRecord]
-public sealed partial record ChainSubset
-{
-    [JsonField(OmitEmpty = true)]
-    public string Filter { get; init; } = "";
-
-    [JsonField(OmitEmpty = true)]
-    public bool OnlyPassing { get; init; }
 }

@@ -1,5 +1,7 @@
 using Praetor.Foundation.Text;
+using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Model.ConfigEntries.Intentions;
+using Praetor.Model.ConfigEntries.Routing;
 
 namespace Praetor.Model.ConfigEntries;
 
@@ -50,9 +52,15 @@ public static class ConfigEntryKinds
     private static readonly ConfigEntryKind[] Writable =
     [
         new ConfigEntryKind<ExportedServices>(ExportedServices),
+        new ConfigEntryKind<IngressGateway>(IngressGateway),
+        new ConfigEntryKind<JwtProvider>(JwtProvider),
+        new ConfigEntryKind<MeshConfig>(Mesh),
         new ConfigEntryKind<ProxyDefaults>(ProxyDefaults),
         new ConfigEntryKind<ServiceDefaults>(ServiceDefaults),
         new ConfigEntryKind<ServiceIntentions>(ServiceIntentions),
+        new ConfigEntryKind<ServiceResolver>(ServiceResolver),
+        new ConfigEntryKind<ServiceRouter>(ServiceRouter),
+        new ConfigEntryKind<ServiceSplitter>(ServiceSplitter),
     ];
 
     /// <summary>What can be done with entries of a kind; null if they can only be read.</summary>

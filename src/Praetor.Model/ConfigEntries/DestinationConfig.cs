@@ -32,11 +32,11 @@ public sealed partial record DestinationConfig
         {
             if (!seen.Add(address))
             {
-                yield return $"Duplicate address '{address}' cannot be set as destination";
+                yield return $"Duplicate address '{address}' is not allowed";
             }
             else if (Uri.CheckHostName(address) == UriHostNameType.Unknown)
             {
-                yield return $"Could not validate address {address} as an IP or Hostname";
+                yield return $"Destination address '{address}' is invalid Could not validate address {address} as an IP or Hostname";
             }
         }
 

@@ -20,6 +20,24 @@ internal static class EntryRules
         "builtin/wasm",
     ];
 
+    /// <summary>The fault of the first item that has one. The rule gets each item with its position.</summary>
+    public static string? FaultOfFirst<T>(IEnumerable<T>? items, Func<T, int, string?> rule) =>
+        items?.Select(rule).FirstOrDefault(static fault => fault is not null);
+
+    /// <summary>A fault with the text that says where it is; null without a fault.</summary>
+    public static string? After(string place, string? fault) => fault is null ? null : place + fault;
+
+    /// <summary>All faults as one list in Consul's form; null if there are none.</summary>
+    public static string? FaultOfAll(IEnumerable<string> faults) =>
+        faults.ToList() is { Count: > 0 } all ? MultiError.Format(all) : null;
+
+    public static string? FaultOfName(string name) => name.Length == 0 ? "Name is required" : null;
+
+    public static string? FaultOfMeta(IReadOnlyDictionary<string, string>? meta) => FaultOfAll(MetaFaults(meta));
+
+    /// <summary>How many of the texts are not empty.</summary>
+    public static int CountSet(params string[] texts) => texts.Count(static text => text.Length > 0);
+
     public static IEnumerable<string> MetaFaults(IReadOnlyDictionary<string, string>? meta)
     {
         if (meta is null)
@@ -55,38 +73,22 @@ internal static class EntryRules
         }
     }
 
-    public static IEnumerable<string> ProxyFaults(string mutualTlsMode) =>
-        mutualTlsMode is "" or "strict" or "permissive"
-            ? []
-            :
-            [
-                $"invalid MutualTLSMode {GoQuote.Quote(mutualTlsMode)}. Must be one of \"\", \"strict\", or \"permissive\".",
-            ];
+    public static string? FaultOfMutualTls(string mode) =>
+        mode is "" or "strict" or "permissive"
+            ? null
+            : $"Invalid MutualTLSMode {GoQuote.Quote(mode)}. Must be one of \"\", \"strict\", or \"permissive\".";
 
-    public static IEnumerable<string> AccessLogFaults(AccessLogsConfig logs)
-    {
-        if (logs.Type is not ("" or "file" or "stderr" or "stdout"))
+    public static string? FaultOfAccessLogs(AccessLogsConfig logs) =>
+        logs switch
         {
-            yield return $"invalid access log type: {logs.Type}";
-        }
-
-        if (logs.JsonFormat.Length > 0 && logs.TextFormat.Length > 0)
-        {
-            yield return "cannot specify both access log JSONFormat and TextFormat";
-        }
-
-        if (logs.Type == "file" ? logs.Path.Length == 0 : logs.Path.Length > 0)
-        {
-            yield return logs.Type == "file"
-                ? "path must be specified when using file type access logs"
-                : "path is only valid for file type access logs";
-        }
-
-        if (logs.JsonFormat.Length > 0 && !JsonTree.TryRead(logs.JsonFormat, out _, out var fault))
-        {
-            yield return $"invalid access log json for JSON format: {fault}";
-        }
-    }
+            { Type: "file", Path: "" } => "path must be specified when using file type access logs",
+            { Type: not ("" or "file" or "stderr" or "stdout") } => $"invalid access log type: {logs.Type}",
+            { JsonFormat: not "", TextFormat: not "" } => "cannot specify both access log JSONFormat and TextFormat",
+            { Type: not "file", Path: not "" } => "path is only valid for file type access logs",
+            { JsonFormat: not "" } when !JsonTree.TryRead(logs.JsonFormat, out _, out var fault) =>
+                $"invalid access log json for JSON format: {fault}",
+            _ => null,
+        };
 
     /// <summary>The arguments of most extensions are only checked by the proxy that gets them.</summary>
     public static IEnumerable<string> ExtensionFaults(IReadOnlyList<EnvoyExtension>? extensions)

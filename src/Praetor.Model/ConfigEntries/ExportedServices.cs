@@ -42,7 +42,7 @@ public sealed partial record ExportedServices : ConfigEntryRecord, IConfigEntryR
             }
         }
 
-        return EntryRules.MetaFaults(Meta).ToList() is { Count: > 0 } faults ? MultiError.Format(faults) : null;
+        return EntryRules.FaultOfMeta(Meta);
     }
 }
 
@@ -105,7 +105,7 @@ public sealed partial record ServiceConsumer
 
     internal string? Fault() =>
         Peer == "*" ? "exporting to all peers (wildcard) is not supported"
-        : ((string[])[Partition, Peer, SamenessGroup]).Count(name => name.Length > 0) > 1
+        : EntryRules.CountSet(Partition, Peer, SamenessGroup) > 1
             ? "must define at most one of Peer, Partition, or SamenessGroup"
         : null;
 }

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries;
@@ -5,7 +6,8 @@ namespace Praetor.Model.ConfigEntries;
 /// <summary>The entry <c>mesh</c>: settings of the whole mesh. There is one, and it stores no name.</summary>
 [WireRecord]
 [JsonRecord]
-public sealed partial record MeshConfig : ConfigEntryRecord
+[ShapedRecord]
+public sealed partial record MeshConfig : ConfigEntryRecord, IConfigEntryRecord<MeshConfig>
 {
     /// <summary>Consul has it in JSON only.</summary>
     [WireField(Ignore = true)]
@@ -28,11 +30,21 @@ public sealed partial record MeshConfig : ConfigEntryRecord
 
     [JsonField(OmitEmpty = true)]
     public MeshPeering? Peering { get; init; }
+
+    /// <inheritdoc/>
+    public MeshConfig Normalize() => this;
+
+    /// <inheritdoc/>
+    public string? Fault() =>
+        EntryRules.FaultOfMeta(Meta)
+        ?? EntryRules.After("error in incoming TLS configuration: ", Tls?.Incoming?.Fault())
+        ?? EntryRules.After("error in outgoing TLS configuration: ", Tls?.Outgoing?.Fault());
 }
 
 /// <summary>Settings of all transparent proxies.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record MeshTransparentProxy
 {
     /// <summary>Whether they refuse traffic to addresses outside of the mesh.</summary>
@@ -42,6 +54,7 @@ public sealed partial record MeshTransparentProxy
 /// <summary>The TLS between proxies, for the connections that a proxy accepts and for those that it opens.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record MeshTls
 {
     [JsonField(OmitEmpty = true)]
@@ -54,6 +67,7 @@ public sealed partial record MeshTls
 /// <summary>Versions and cipher suites of one direction.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record MeshTlsParameters
 {
     /// <summary><c>TLS_AUTO</c>, <c>TLSv1_0</c> to <c>TLSv1_3</c>, or empty for the default.</summary>
@@ -67,11 +81,14 @@ public sealed partial record MeshTlsParameters
 
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<string>? CipherSuites { get; init; }
+
+    internal string? Fault() => TlsParameterRules.FaultOf((TlsMinVersion, TlsMaxVersion), CipherSuites);
 }
 
 /// <summary>Settings of all HTTP listeners.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record MeshHttp
 {
     /// <summary>Whether proxies remove the header <c>X-Forwarded-Client-Cert</c>.</summary>
@@ -81,6 +98,7 @@ public sealed partial record MeshHttp
 /// <summary>Settings of all peerings.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record MeshPeering
 {
     /// <summary>Whether the servers of peers reach each other through mesh gateways.</summary>

@@ -68,14 +68,12 @@ public sealed partial record ProxyDefaults : ConfigEntryRecord, IConfigEntryReco
             return $"invalid name ({GoQuote.Quote(Name)}), only {GoQuote.Quote(Global)} is supported";
         }
 
-        List<string> faults =
-        [
-            .. EntryRules.MetaFaults(Meta),
-            .. EntryRules.ProxyFaults(MutualTlsMode),
-            .. EntryRules.AccessLogFaults(AccessLogs),
-            .. EntryRules.ExtensionFaults(EnvoyExtensions),
-        ];
-        return faults.Count == 0 ? null : MultiError.Format(faults);
+        return EntryRules.FaultOfAccessLogs(AccessLogs)
+            ?? EntryRules.FaultOfMutualTls(MutualTlsMode)
+            ?? EntryRules.FaultOfMeta(Meta)
+            ?? EntryRules.FaultOfAll(EntryRules.ExtensionFaults(EnvoyExtensions))
+            ?? FailoverPolicy?.Fault()
+            ?? PrioritizeByLocality?.Fault();
     }
 }
 
@@ -91,6 +89,11 @@ public sealed partial record FailoverPolicy
 
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<string>? Regions { get; init; }
+
+    internal string? Fault() =>
+        Mode is "" or "sequential" or "order-by-locality"
+            ? null
+            : "Failover-policy mode must be one of '', 'sequential', or 'order-by-locality'";
 }
 
 /// <summary>Whether instances in the caller's own locality come first.</summary>
@@ -102,4 +105,7 @@ public sealed partial record LocalityPriority
     /// <summary><c>none</c>, <c>failover</c> or empty for the default.</summary>
     [JsonField(OmitEmpty = true)]
     public string Mode { get; init; } = "";
+
+    /// <summary>Consul's text ends with a blank.</summary>
+    internal string? Fault() => Mode.Length > 0 ? "Prioritize-by-locality requires Consul Enterprise " : null;
 }

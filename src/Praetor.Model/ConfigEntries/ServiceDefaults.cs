@@ -1,6 +1,5 @@
 using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Filters;
-using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Proxies;
 
@@ -90,19 +89,23 @@ public sealed partial record ServiceDefaults : ConfigEntryRecord, IConfigEntryRe
             return "service-defaults name must be the name of a service, and not a wildcard";
         }
 
-        List<string> faults =
-        [
-            .. EntryRules.MetaFaults(Meta),
-            .. EntryRules.ProxyFaults(MutualTlsMode),
-            .. UpstreamConfig?.Faults() ?? [],
-            .. Destination?.Faults() ?? [],
-            .. EntryRules.ExtensionFaults(EnvoyExtensions),
-        ];
-        if (BalanceInboundConnections is not ("" or "exact_balance"))
-        {
-            faults.Add($"invalid value for balance_inbound_connections: {BalanceInboundConnections}");
-        }
+        return EntryRules.FaultOfMutualTls(MutualTlsMode)
+            ?? EntryRules.FaultOfAll(EntryRules.MetaFaults(Meta).Concat(SettingFaults()));
+    }
 
-        return faults.Count == 0 ? null : MultiError.Format(faults);
+    private List<string> SettingFaults()
+    {
+        List<string> faults = BalanceInboundConnections is "" or "exact_balance"
+            ? []
+            : [$"invalid value for balance_inbound_connections: {BalanceInboundConnections}"];
+        return UpstreamConfig is not null && Destination is not null
+            ? [.. faults, "UpstreamConfig and Destination are mutually exclusive for service defaults"]
+            :
+            [
+                .. faults,
+                .. UpstreamConfig?.Faults() ?? [],
+                .. Destination?.Faults() ?? [],
+                .. EntryRules.ExtensionFaults(EnvoyExtensions),
+            ];
     }
 }

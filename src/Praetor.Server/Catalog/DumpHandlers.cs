@@ -1,7 +1,7 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
-using Praetor.Server.ConfigEntries;
+using Praetor.Server.Gateways;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
 using Praetor.State;
@@ -18,6 +18,7 @@ internal sealed class DumpHandlers(BlockingQuery queries)
         table.Add(CatalogMethods.NodeInfo, AnsweredBy.UpToDateServer, NodeAsync);
         table.Add(CatalogMethods.ServiceDump, AnsweredBy.UpToDateServer, ServicesAsync);
         table.Add(CatalogMethods.GatewayServiceDump, AnsweredBy.UpToDateServer, GatewayServicesAsync);
+        table.Add(CatalogMethods.GatewayServices, AnsweredBy.UpToDateServer, GatewayLinksAsync);
     }
 
     private ValueTask<RpcResult<IndexedNodeDump>> NodesAsync(
@@ -82,7 +83,7 @@ internal sealed class DumpHandlers(BlockingQuery queries)
             {
                 var (index, instances) = view.AllInstances(watch, request.PeerName);
                 var isOwn = request.PeerName.Length == 0;
-                var links = isOwn && !request.NodesOnly ? GatewayLinks.Read(view, watch) : new(0, []);
+                var links = isOwn && !request.NodesOnly ? new GatewayLinks(view, watch).All() : new(0, []);
                 var readable = rights.Readable(instances, CatalogRights.CanRead);
                 var wanted = filter.Apply(
                     request.UseServiceKind
@@ -120,9 +121,9 @@ internal sealed class DumpHandlers(BlockingQuery queries)
 
     private static GatewayServiceDump Behind(string gateway, StateView view, WatchSet? watch, Authorizer rights)
     {
-        var (index, links) = GatewayLinks.Read(view, watch);
+        var (index, links) = new GatewayLinks(view, watch).OfGateway(gateway);
         var dump = new List<GatewayInstance>();
-        foreach (var link in links.Where(link => link.Gateway.Name == gateway && CanRead(rights, link)))
+        foreach (var link in links.Where(link => CanRead(rights, link)))
         {
             var instances = view.CheckServiceNodes(watch, link.Service.Name);
             index = Math.Max(index, instances.Index);
@@ -142,6 +143,30 @@ internal sealed class DumpHandlers(BlockingQuery queries)
 
         return new GatewayServiceDump { Index = index, Dump = dump };
     }
+
+    private ValueTask<RpcResult<IndexedGatewayServices>> GatewayLinksAsync(
+        ServiceSpecificRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    ) =>
+        caller.Rights.Require(AclResource.Service, AclAccess.Read, request.ServiceName) is { } denial
+            ? ValueTask.FromResult<RpcResult<IndexedGatewayServices>>(denial)
+            : queries.RunAsync(
+                request,
+                caller,
+                (view, watch, rights) =>
+                {
+                    var (index, links) = new GatewayLinks(view, watch).OfGateway(request.ServiceName);
+                    var readable = rights.Readable(links, CanRead);
+                    return new IndexedGatewayServices
+                    {
+                        Index = index,
+                        Services = readable,
+                        ResultsFilteredByAcls = readable.Count < links.Count,
+                    };
+                },
+                cancellationToken
+            );
 
     private static bool CanRead(Authorizer rights, GatewayService link) =>
         rights.CanReadService(link.Gateway.Name) && rights.CanReadService(link.Service.Name);

@@ -4,6 +4,7 @@ using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 using Praetor.Server.ConfigEntries;
 using Praetor.Server.Coordinates;
+using Praetor.Server.Gateways;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
 using Praetor.State;
@@ -90,14 +91,15 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
         RecordFilter<CheckServiceNode> filter
     )
     {
-        if (request.Ingress)
-        {
-            // No configuration names an ingress gateway's services yet, so none exposes any.
-            return new IndexedCheckServiceNodes { Nodes = [] };
-        }
-
-        var found = request.Connect
-            ? view.CheckConnectServiceNodes(watch, request.ServiceName, request.PeerName)
+        // Ingress gateways offer no services of peers.
+        var found =
+            request.Ingress
+                ? (
+                    request.PeerName.Length == 0
+                        ? new GatewayLinks(view, watch).IngressInstances(request.ServiceName)
+                        : new(0, [])
+                )
+            : request.Connect ? view.CheckConnectServiceNodes(watch, request.ServiceName, request.PeerName)
             : view.CheckServiceNodes(watch, request.ServiceName, request.PeerName);
         var (index, instances) = request.MergeCentralConfig ? found.WithCentralConfig(view, watch) : found;
         var readable = rights.Readable(instances, CatalogRights.CanRead);

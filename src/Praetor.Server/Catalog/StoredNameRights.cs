@@ -1,4 +1,5 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Rpc;
 using Praetor.State;
@@ -27,5 +28,16 @@ internal static class StoredNameRights
                     ? rights.Require(AclResource.Service, AclAccess.Read, stored.Name)
                     : null
             );
+
+        /// <summary>The right to read the discovery chain of a service, and to send requests to it from another service's entry.</summary>
+        public RpcError? RequireChainRead(StateView view, string service) =>
+            rights.RequireDefaultsRead(view, service)
+            ?? RoutingEntries
+                .Kinds.Select(kind =>
+                    view.ConfigEntry(null, kind, service).Value is { } stored
+                        ? rights.RequireEntryRead(kind, stored.Name)
+                        : null
+                )
+                .FirstOrDefault(static denial => denial is not null);
     }
 }

@@ -21,8 +21,7 @@ internal static class MeshCommands
             case ConfigEntryOp.UpsertWithStatusCas:
                 return transaction.SetConfigEntryIfUnchanged(entry, withStatus: true);
             case ConfigEntryOp.Delete:
-                transaction.DeleteConfigEntry(entry.Kind, entry.Name);
-                return WriteOutcome.Done;
+                return transaction.DeleteConfigEntry(entry.Kind, entry.Name);
             case ConfigEntryOp.DeleteCas:
                 return transaction.DeleteConfigEntryIfUnchanged(entry);
             default:

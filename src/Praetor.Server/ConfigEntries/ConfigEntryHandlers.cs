@@ -1,4 +1,5 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
@@ -56,6 +57,12 @@ internal sealed class ConfigEntryHandlers(
         if (!EntryDecision.OfWrite(request.Entry, store.View()).TryGet(out var entry, out var refusal))
         {
             return refusal;
+        }
+
+        // Only now is the entry known to be decodable.
+        if (DenialOfNamedServices(request.Entry, caller.Rights) is { } unreadable)
+        {
+            return unreadable;
         }
 
         // As Consul does: an entry that says the same is neither written nor compared with the caller's index.
@@ -211,6 +218,15 @@ internal sealed class ConfigEntryHandlers(
     private RpcError? DenialOfWrite(ConfigEntry entry, Authorizer rights) =>
         rights.RequireWrite(entry)
         ?? (Stored(entry.Kind, entry.Name) is { } replaced ? rights.RequireWrite(replaced) : null);
+
+    private RpcError? DenialOfNamedServices(ConfigEntry entry, Authorizer rights)
+    {
+        var view = store.View();
+        return RoutingEntries
+            .ServicesNamedBy(entry)
+            .Select(service => rights.RequireChainRead(view, service))
+            .FirstOrDefault(static denial => denial is not null);
+    }
 
     /// <summary>Entries are found without regard to case, and rules match exact names: the stored name decides too.</summary>
     private ConfigEntry? Stored(string kind, string name) => store.View().ConfigEntry(null, kind, name).Value;

@@ -28,10 +28,7 @@ internal static class EntryDecision
         try
         {
             normalized = kind.Normalize(entry);
-            fault =
-                NameLength.FaultOf(("Name", normalized.Name))
-                ?? kind.FaultOf(normalized)
-                ?? FaultOfRelations(view, normalized);
+            fault = NameLength.FaultOf(("Name", normalized.Name)) ?? kind.FaultOf(normalized);
         }
         catch (WireFormatException malformed)
         {
@@ -49,23 +46,6 @@ internal static class EntryDecision
             ? RpcResult.Of<ConfigEntry?>(null)
             : normalized;
     }
-
-    /// <summary>What depends on other entries.</summary>
-    private static string? FaultOfRelations(StateView view, ConfigEntry entry) =>
-        MutualTlsModeOf(entry) == "permissive"
-        && view.ConfigEntry(null, ConfigEntryKinds.Mesh, ConfigEntryKinds.Mesh)
-            .Value?.As<MeshConfig>()
-            .AllowEnablingPermissiveMutualTls != true
-            ? "cannot set MutualTLSMode=permissive because AllowEnablingPermissiveMutualTLS=false in the mesh config entry"
-            : null;
-
-    private static string MutualTlsModeOf(ConfigEntry entry) =>
-        entry.Kind switch
-        {
-            ConfigEntryKinds.ServiceDefaults => entry.As<ServiceDefaults>().MutualTlsMode,
-            ConfigEntryKinds.ProxyDefaults => entry.As<ProxyDefaults>().MutualTlsMode,
-            _ => "",
-        };
 
     /// <summary>Computed again: a leader of Consul has stored another hash.</summary>
     private static ulong HashOf(ConfigEntry entry) => entry.WithHash().Hash;

@@ -75,6 +75,7 @@ internal sealed partial class EntryReplication(
         }
 
         var local = store.View().ConfigEntries(null).Value;
+        RpcError? failure = null;
         foreach (var change in EntryDifference.Between(local, primary.Entries, ConfigEntryKinds.All))
         {
             var written = await proposals.ProposeConditionalAsync(
@@ -85,15 +86,12 @@ internal sealed partial class EntryReplication(
                 },
                 cancellationToken
             );
-            if (written.Error is { } refused)
-            {
-                return refused;
-            }
+            // A refused entry may need one that comes later in this round. The next round then writes it.
+            failure ??= written.Error;
         }
 
-        return await intentions.EntriesReplicatedAsync(primary.Index, token, cancellationToken) is { } failure
-            ? failure
-            : primary.Index;
+        failure ??= await intentions.EntriesReplicatedAsync(primary.Index, token, cancellationToken);
+        return failure is { } first ? first : primary.Index;
     }
 
     [LoggerMessage(

@@ -1,14 +1,16 @@
-using Praetor.Foundation.Text;
+using Praetor.Mesh.Chains;
+using Praetor.Mesh.Spiffe;
 using Praetor.Model.Chains;
 using Praetor.Model.Rpc;
 using Praetor.Server.Catalog;
-using Praetor.Server.ConfigEntries;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
+using Praetor.State;
+using Praetor.State.Watches;
 
 namespace Praetor.Server.Mesh;
 
-/// <summary><c>DiscoveryChain.Get</c>, for services that have the default chain.</summary>
+/// <summary><c>DiscoveryChain.Get</c>: the chain that the entries give, with what the rest of the state adds to it.</summary>
 internal sealed class DiscoveryChainHandlers(BlockingQuery queries, ServerSettings settings)
 {
     public void AddTo(MethodTable table) => table.Add(DiscoveryChainMethods.Get, AnsweredBy.UpToDateServer, GetAsync);
@@ -26,19 +28,50 @@ internal sealed class DiscoveryChainHandlers(BlockingQuery queries, ServerSettin
                 {
                     EvaluateInDatacenter = settings.Datacenter,
                 };
+        string? fault = null;
         var result = await queries.RunCheckedAsync(
             request,
             caller,
-            view => caller.Rights.RequireDefaultsRead(view, request.Name),
-            (view, watch, _) => DefaultChain.Read(view, watch, located),
+            view => caller.Rights.RequireChainRead(view, request.Name),
+            (view, watch, _) => Read(view, watch, located, out fault),
             cancellationToken
         );
+        return fault is null ? result : RpcError.Invalid($"failed to compile discovery chain: {fault}");
+    }
 
-        // With the default chain instead of an error, a proxy would send traffic to the wrong instances.
-        return result.TryGet(out var reply, out _) && reply.Chain is null
-            ? RpcError.Invalid(
-                $"discovery chain {GoQuote.Quote(request.Name)} has a router, splitter or resolver, which cannot be compiled yet"
-            )
-            : result;
+    private static DiscoveryChainReply Read(
+        StateView view,
+        WatchSet? watch,
+        DiscoveryChainRequest request,
+        out string? fault
+    )
+    {
+        var (index, entries) = view.EntrySet(watch);
+        var trustDomain = SpiffeId.TrustDomainOf(view.ClusterId ?? Guid.Empty.ToString());
+        if (!ChainCompiler.TryCompile(entries, request, trustDomain, out var chain, out fault))
+        {
+            // The largest index ends the wait.
+            return new DiscoveryChainReply { Index = ulong.MaxValue };
+        }
+
+        if (view.VirtualIPs(watch, request.Name) is { } addresses)
+        {
+            index = Math.Max(index, addresses.ModifyIndex);
+            chain = chain with
+            {
+                AutoVirtualIPs = [view.VirtualIPOf(request.Name)],
+                ManualVirtualIPs = addresses.ManualIPs ?? [],
+            };
+        }
+
+        var targets = new SortedDictionary<string, ChainTarget>(StringComparer.Ordinal);
+        foreach (var target in chain.Targets?.Values ?? [])
+        {
+            var (changed, locality) = target.Peer.Length > 0 ? view.PeerLocality(watch, target.Peer) : default;
+            index = Math.Max(index, changed);
+            targets[target.ID] = target with { Locality = locality };
+        }
+
+        return new DiscoveryChainReply { Index = index, Chain = chain with { Targets = targets } };
     }
 }

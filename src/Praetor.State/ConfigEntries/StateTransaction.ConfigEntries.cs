@@ -1,3 +1,4 @@
+using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.State.Tables;
 
@@ -5,8 +6,10 @@ namespace Praetor.State;
 
 public sealed partial class StateTransaction
 {
+    private EntrySet Entries => new((kind, name) => Schema.ConfigEntries.Find(_store, Keys.Of(kind, name)), EntriesOf);
+
     /// <summary>
-    /// Writes a configuration entry. The status of gateways and routes belongs to the controllers that compute it: it stays unless the
+    /// Writes a configuration entry, unless it conflicts with others. The status of gateways and routes belongs to the controllers that compute it: it stays unless the
     /// write is one of theirs.
     /// </summary>
     public WriteOutcome SetConfigEntry(ConfigEntry entry, bool withStatus = false)
@@ -25,9 +28,9 @@ public sealed partial class StateTransaction
             return WriteOutcome.Refused(fault);
         }
 
-        if (FaultOfPermissionProtocol(entry) is { } mismatch)
+        if (EntryChecks.FaultOfWrite(Entries, entry) is { } conflict)
         {
-            return WriteOutcome.Refused(mismatch);
+            return WriteOutcome.Refused(conflict);
         }
 
         var present = Schema.ConfigEntries.Find(_store, Schema.ConfigEntries.KeyOf(entry));
@@ -45,27 +48,29 @@ public sealed partial class StateTransaction
     public WriteOutcome SetConfigEntryIfUnchanged(ConfigEntry entry, bool withStatus = false) =>
         IsAtIndexOf(entry) ? SetConfigEntry(entry, withStatus) : WriteOutcome.NotDone;
 
-    /// <summary>Deletes a configuration entry, if it exists.</summary>
-    public void DeleteConfigEntry(string kind, string name)
+    /// <summary>Deletes a configuration entry, if it exists. Refused if other entries need it.</summary>
+    public WriteOutcome DeleteConfigEntry(string kind, string name)
     {
-        if (Schema.ConfigEntries.Remove(_store, Keys.Of(kind, name)) is { } removed)
+        var key = Keys.Of(kind, name);
+        if (Schema.ConfigEntries.Find(_store, key) is not { } stored)
         {
-            IndexTable.Set(_store, IndexTable.ConfigEntries, Index);
-            ConfigEntryChanged(removed, null);
+            return WriteOutcome.Done;
         }
+
+        if (EntryChecks.FaultOfDeletion(Entries, stored) is { } conflict)
+        {
+            return WriteOutcome.Refused(conflict);
+        }
+
+        Schema.ConfigEntries.Remove(_store, key);
+        IndexTable.Set(_store, IndexTable.ConfigEntries, Index);
+        ConfigEntryChanged(stored, null);
+        return WriteOutcome.Done;
     }
 
     /// <summary>Deletes a configuration entry if its last change was at the index that the given one brings.</summary>
-    public WriteOutcome DeleteConfigEntryIfUnchanged(ConfigEntry entry)
-    {
-        if (!IsAtIndexOf(entry))
-        {
-            return WriteOutcome.NotDone;
-        }
-
-        DeleteConfigEntry(entry.Kind, entry.Name);
-        return WriteOutcome.Done;
-    }
+    public WriteOutcome DeleteConfigEntryIfUnchanged(ConfigEntry entry) =>
+        IsAtIndexOf(entry) ? DeleteConfigEntry(entry.Kind, entry.Name) : WriteOutcome.NotDone;
 
     private bool IsAtIndexOf(ConfigEntry entry) =>
         (Schema.ConfigEntries.Find(_store, Schema.ConfigEntries.KeyOf(entry))?.ModifyIndex ?? 0) == entry.ModifyIndex;

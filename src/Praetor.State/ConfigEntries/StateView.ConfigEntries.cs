@@ -1,3 +1,4 @@
+using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.State.Tables;
 using Praetor.State.Watches;
@@ -28,6 +29,13 @@ public sealed partial class StateView
         WatchIndex(watch, IndexTable.ConfigEntries);
         return new(ConfigEntriesIndex(), ListOf(Schema.ConfigEntries.Prefix(_view, [])));
     }
+
+    /// <summary>The entries for the rules of the mesh. Those that a rule reads are watched.</summary>
+    public Indexed<EntrySet> EntrySet(WatchSet? watch) =>
+        new(
+            ConfigEntriesIndex(),
+            new((kind, name) => ConfigEntry(watch, kind, name).Value, kind => ConfigEntries(watch, kind).Value)
+        );
 
     private ulong ConfigEntriesIndex() => IndexTable.Max(_view, IndexTable.ConfigEntries);
 }

@@ -111,8 +111,7 @@ public sealed partial class StateTransaction
         var destination = entry.Name;
         if (sources.Count == 0)
         {
-            DeleteConfigEntry(entry.Kind, destination);
-            return WriteOutcome.Done;
+            return DeleteConfigEntry(entry.Kind, destination);
         }
 
         var changed = StoredSources.Replace(

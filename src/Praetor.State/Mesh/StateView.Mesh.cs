@@ -1,4 +1,6 @@
+using Praetor.Foundation.Text;
 using Praetor.Mesh.Spiffe;
+using Praetor.Model.Catalog;
 using Praetor.Model.Encoded;
 using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
@@ -46,10 +48,45 @@ public sealed partial class StateView
         return Schema.VirtualIPs.Find(_view, key);
     }
 
+    /// <summary>Where the cluster of a peer runs; null if there is no such peering, or the peer has not said.</summary>
+    public Indexed<Locality?> PeerLocality(WatchSet? watch, string peer)
+    {
+        WatchIndex(watch, IndexTable.Peerings);
+        var peering = ListOf(Schema.Peerings.Prefix(_view, []))
+            .Select(static stored => stored.Copy())
+            .FirstOrDefault(it => NameCase.Same(it.Name, peer));
+        return new(
+            peering?.ModifyIndex ?? 0,
+            peering?.Remote?.Locality is { } place ? new Locality { Region = place.Region, Zone = place.Zone } : null
+        );
+    }
+
     /// <summary>When the services of any gateway changed last.</summary>
     public ulong GatewayServicesIndex(WatchSet? watch)
     {
         WatchIndex(watch, IndexTable.GatewayServices);
         return IndexTable.Max(_view, IndexTable.GatewayServices);
     }
+
+    /// <summary>When a name last came or went among ordinary services, services in the mesh, or destinations. Other registrations do not count.</summary>
+    public ulong ServiceNamesIndex(WatchSet? watch)
+    {
+        var index = 0UL;
+        foreach (
+            var kind in (string[])[ServiceKinds.Typical, IndexTable.KindConnectEnabled, IndexTable.KindDestination]
+        )
+        {
+            WatchIndex(watch, IndexTable.OfKindNames(kind));
+            index = Math.Max(index, IndexTable.Max(_view, IndexTable.OfKindNames(kind)));
+        }
+
+        return index;
+    }
+
+    /// <summary>The names of our own services that have a proxy or a native instance. They change with <see cref="ServiceNamesIndex"/>.</summary>
+    public IEnumerable<string> MeshServiceNames() =>
+        ListOf(Schema.ServicesByProxied.Prefix(_view, Keys.Of("")))
+            .Select(static record => record.ProxiedName)
+            .OfType<string>()
+            .Distinct(NameCase.Comparer);
 }

@@ -71,10 +71,8 @@ public sealed partial class ConsoleApiTests
         Assert.Equal(behind.Count, (int)services["term"]!["GatewayConfig"]!["AssociatedServiceCount"]!);
         Assert.True((bool)services["extsvc"]!["ConnectedWithGateway"]!);
 
-        // The default chain would be wrong for a service with a resolver.
         var resolved = (await agent.GetJsonAsync("/v1/config/service-resolver"))[0]!["Name"];
-        using var chain = await agent.Http.GetAsync($"/v1/discovery-chain/{resolved}", Cancelled);
-        Assert.Equal(HttpStatusCode.InternalServerError, chain.StatusCode);
+        Assert.Null((await agent.GetJsonAsync($"/v1/discovery-chain/{resolved}"))["Chain"]!["Default"]);
     }
 
     [Fact]
@@ -200,7 +198,7 @@ public sealed partial class ConsoleApiTests
         }
     }
 
-    /// <summary>Entries of gateways and resolvers cannot be written yet; a snapshot of Consul has some.</summary>
+    /// <summary>Entries of terminating gateways cannot be written yet; a snapshot of Consul has some.</summary>
     private static async Task StartWithMeshStateAsync(AgentProcess agent)
     {
         await agent.StartAsync();

@@ -10,13 +10,13 @@ public sealed class ConfigEntryEndpointsTests
     public async Task Kind_whose_fields_this_agent_cannot_encode_is_not_sent_to_the_servers()
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => true);
-        using var body = new StringContent("""{"Kind":"mesh","AllowEnablingPermissiveMutualTLS":true}""");
+        using var body = new StringContent("""{"Kind":"tcp-route","Name":"db"}""");
 
         using var answer = await agent.Client.PutAsync("/v1/config", body);
 
         Assert.Equal(HttpStatusCode.InternalServerError, answer.StatusCode);
         Assert.Equal(
-            "config entries of the kind \"mesh\" cannot be written yet",
+            "config entries of the kind \"tcp-route\" cannot be written yet",
             await answer.Content.ReadAsStringAsync()
         );
         Assert.Empty(agent.Requests);

@@ -120,18 +120,130 @@ public sealed class ConfigEntryTextTests
     public void An_entry_of_a_kind_that_cannot_be_written_is_shown_too()
     {
         var entry = new ConfigEntry(
-            "service-resolver",
+            "later-kind",
             EncodedRecord
-                .Empty.With("Kind"u8, "service-resolver")
+                .Empty.With("Kind"u8, "later-kind")
                 .With("Name"u8, "web")
                 .With("ConnectTimeout"u8, 3_000_000_000)
                 .WithNil("Redirect"u8)
                 .WithIndexes(7, 8)
         );
         Assert.Equal(
-            """{"Kind":"service-resolver","Name":"web","ConnectTimeout":"3s","CreateIndex":7,"ModifyIndex":8}""",
+            """{"Kind":"later-kind","Name":"web","ConnectTimeout":"3s","CreateIndex":7,"ModifyIndex":8}""",
             Show(entry)
         );
+    }
+
+    [Theory]
+    [InlineData(
+        "service-router",
+        "'Routes':[null,{'Match':{'HTTP':{'Methods':['get','GET']}}}]",
+        "Route[1] Methods contains \"GET\" more than once"
+    )]
+    [InlineData(
+        "service-router",
+        "'Routes':[{'Match':{'HTTP':{'Header':[{'Name':'h','Present':true,'Exact':'x'}]}}}]",
+        "Route[0] Header[0] should only contain one of"
+    )]
+    [InlineData(
+        "service-router",
+        "'Routes':[{'Destination':{'PrefixRewrite':'/'}}]",
+        "Route[0] cannot make use of PrefixRewrite"
+    )]
+    [InlineData(
+        "service-router",
+        "'Routes':[{'Destination':{'RetryOn':['4xx']}}]",
+        "Route[0] contains an invalid retry condition: \"4xx\""
+    )]
+    [InlineData("service-splitter", "'Splits':[{'Weight':33.334},{'Weight':66.674,'Service':'b'}]", null)]
+    [InlineData("service-splitter", "'Splits':[{'Weight':50},{'Weight':50,'RequestHeaders':{'Remove':['h']}}]", null)]
+    [InlineData(
+        "service-splitter",
+        "'Splits':[{'Weight':50},{'Weight':50,'Service':'a'}]",
+        "split destination occurs more than once"
+    )]
+    [InlineData(
+        "service-splitter",
+        "'Splits':[{'Weight':'NaN'},{'Weight':50,'Service':'b'}]",
+        "the sum of all split weights must be 100, not 50.000000"
+    )]
+    [InlineData(
+        "service-resolver",
+        "'Subsets':{'v':null,'w':{'Filter':'('}}",
+        "Filter for subset \"w\" is not a valid expression: "
+    )]
+    [InlineData(
+        "service-resolver",
+        "'Redirect':{'Service':'a','ServiceSubset':'v'}",
+        "Redirect.ServiceSubset \"v\" is not a valid subset of \"a\""
+    )]
+    [InlineData(
+        "service-resolver",
+        "'Redirect':{'Namespace':'default'}",
+        "Redirect: Setting Namespace requires Consul Enterprise"
+    )]
+    [InlineData(
+        "service-resolver",
+        "'Failover':{'*':{'Service':'b','Targets':[{}]}}",
+        "Bad Failover[\"*\"]: Targets cannot be set with Service"
+    )]
+    [InlineData(
+        "service-resolver",
+        "'Failover':{'*':{'Targets':[{'Peer':'p','Datacenter':'d'}]}}",
+        "Bad Failover[\"*\"].Targets[0]: Peer cannot be set with Datacenter"
+    )]
+    [InlineData(
+        "service-resolver",
+        "'LoadBalancer':{'Policy':'maglev','HashPolicies':[{'Field':'cookie','FieldValue':'c','CookieConfig':{'Session':true,'TTL':'1s'}}]}",
+        "Bad LoadBalancer HashPolicy[0]: a session cookie"
+    )]
+    [InlineData("jwt-provider", "'JSONWebKeySet':{'Local':{'JWKS':'e30'}}", "JWKS must be valid base64")]
+    [InlineData(
+        "jwt-provider",
+        "'JSONWebKeySet':{'Remote':{'URI':'https://k/','JWKSCluster':{'TLSCertificates':{'TrustedCA':{'InlineBytes':'x'}}}}}",
+        null
+    )]
+    [InlineData(
+        "jwt-provider",
+        "'JSONWebKeySet':{'Remote':{'URI':'https://k/','JWKSCluster':{'TLSCertificates':{'TrustedCA':{}}}}}",
+        "must specify exactly one of: Filename"
+    )]
+    [InlineData(
+        "ingress-gateway",
+        "'Listeners':[{'Port':1,'Services':[{'Name':'b','RequestHeaders':{'Remove':['h']}}]}]",
+        "request headers only valid for http, http2 and grpc protocols (service \"b\" on listener on port 1)"
+    )]
+    [InlineData(
+        "ingress-gateway",
+        "'Listeners':[{'Protocol':'HTTP','Services':[{'Name':'b','Hosts':['*','*.b.test','b.test:8080']}]}]",
+        null
+    )]
+    [InlineData(
+        "ingress-gateway",
+        "'Listeners':[{'Protocol':'http','Services':[{'Name':'b','Hosts':['b..test']}]}]",
+        "Host \"b..test\" must be a valid DNS hostname"
+    )]
+    [InlineData(
+        "ingress-gateway",
+        "'Listeners':[{'TLS':{'SDS':{'CertResource':'c'}},'Services':[{'Name':'b'}]}]",
+        "TLS.SDS.ClusterName is required"
+    )]
+    [InlineData(
+        "ingress-gateway",
+        "'Listeners':[{'TLS':{'TLSMinVersion':'TLSv1_3','TLSMaxVersion':'TLSv1_2'},'Services':[{'Name':'b'}]}]",
+        "configuring max version TLSv1_2 less"
+    )]
+    [InlineData("service-defaults", "'MutualTLSMode':'loose','BalanceInboundConnections':'x'", "Invalid MutualTLSMode")]
+    [InlineData(
+        "service-defaults",
+        "'UpstreamConfig':{},'Destination':{}",
+        "1 error occurred:\n\t* UpstreamConfig and Destination are"
+    )]
+    public void Entry_is_checked_by_the_rules_of_its_kind(string kind, string fields, string? beginning)
+    {
+        var (entry, fault) = Read($"{{'Kind':'{kind}','Name':'a',{fields}}}".Replace('\'', '"'));
+        Assert.NotNull(entry);
+        Assert.Equal(beginning, fault?[..Math.Min(fault.Length, beginning?.Length ?? int.MaxValue)]);
     }
 
     private static (ConfigEntry? Entry, string? Fault) Read(string text)

@@ -8,6 +8,7 @@ using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.Chains;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Model.Coordinates;
 using Praetor.Model.Json;
 using Praetor.Model.Kv;
@@ -347,6 +348,38 @@ public sealed class RightsBeforeWorkTests : IAsyncLifetime
         ];
 
         Assert.All(errors, static error => Assert.StartsWith("Permission denied", error, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("api", null)]
+    [InlineData("db", "db")]
+    [InlineData("SECRET", "secret")]
+    public async Task Entry_that_routes_to_a_service_needs_the_right_to_read_it(string target, string? denied)
+    {
+        var token = await TokenAsync(
+            """
+            service "web" { policy = "write" }
+            service "api" { policy = "read" }
+            service "SECRET" { policy = "read" }
+            """
+        );
+        await _server.CallAsync(ConfigEntryMethods.Apply, Write(new() { Name = "secret" }) with { Token = Management });
+
+        var redirect = Write(
+            new()
+            {
+                Name = "web",
+                Redirect = new() { Service = target },
+            }
+        );
+        var result = await _server.TryAsync(ConfigEntryMethods.Apply, redirect with { Token = token });
+
+        Assert.Equal(
+            denied is null ? null : $"'service:read' on \"{denied}\"",
+            result.Error?.Text.Split("lacks permission ")[^1]
+        );
+
+        static ConfigEntryRequest Write(ServiceResolver resolver) => new(ConfigEntry.Of(resolver.Kind, resolver));
     }
 
     /// <summary>Bug: the check was listed among those of the service.</summary>

@@ -16,8 +16,8 @@ namespace Praetor.Server.Tests.Commands;
 /// </summary>
 public sealed class RecordedStepsTests
 {
-    // Consul refuses these entries by the checks of the service mesh, which this state machine does not have. They are left out.
-    private static readonly ulong[] RefusedByTheMesh = [49, 50, 52, 55, 56, 58, 59, 61, 62, 64, 65, 66, 68, 71, 73];
+    // Consul refuses these entries by the validation of intentions, which this state machine does not repeat. They are left out.
+    private static readonly ulong[] RefusedByTheMesh = [65, 66];
 
     private readonly StateStore _store = new();
     private readonly SortedDictionary<string, string> _expected = new(StringComparer.Ordinal);
@@ -35,7 +35,8 @@ public sealed class RecordedStepsTests
                 continue;
             }
 
-            var refusal = (machine.ApplyAlone(entry) as CommandResult.Refused)?.Text;
+            // The recorded texts lack the line ends with which a list of errors ends.
+            var refusal = (machine.ApplyAlone(entry) as CommandResult.Refused)?.Text.TrimEnd();
             if (row.TryGetProperty("step", out var step))
             {
                 Expect(step);
@@ -47,7 +48,7 @@ public sealed class RecordedStepsTests
             }
         }
 
-        Assert.Equal(73, steps);
+        Assert.Equal(86, steps);
     }
 
     [Fact]

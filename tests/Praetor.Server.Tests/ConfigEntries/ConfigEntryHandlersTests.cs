@@ -169,7 +169,7 @@ public sealed class ConfigEntryHandlersTests
     }
 
     [Theory]
-    [InlineData("service-router", "config entries of the kind \"service-router\" cannot be written yet")]
+    [InlineData("api-gateway", "config entries of the kind \"api-gateway\" cannot be written yet")]
     [InlineData("sameness-group", "sameness-groups are an enterprise-only feature")]
     [InlineData("nope", "invalid config entry kind: nope")]
     public async Task A_kind_that_cannot_be_written_is_named(string kind, string refusal)

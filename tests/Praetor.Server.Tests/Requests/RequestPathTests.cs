@@ -162,8 +162,8 @@ public sealed class RequestPathTests
     public async Task Unknown_method_is_named_in_the_error()
     {
         await using var server = await RunningServer.StartAsync();
-        var result = await server.TryAsync(CatalogMethods.GatewayServices, new ServiceSpecificRequest());
+        var result = await server.TryAsync(TestKit.Servers.UnservedMethod.Instance, new EmptyRequest());
 
-        Assert.Equal("rpc: can't find method Catalog.GatewayServices", result.Error?.Text);
+        Assert.Equal("rpc: can't find method Catalog.None", result.Error?.Text);
     }
 }

@@ -85,7 +85,15 @@ public sealed class VirtualIPTests
     public void Entry_keeps_the_address_after_the_last_instance_until_it_is_deleted(string kind)
     {
         Register(Native("a"));
-        _state.Apply(it => it.SetConfigEntry(new ConfigEntry(kind, EncodedRecord.Empty.With("Name"u8, "a"))));
+        // Routers and splitters need HTTP, and a splitter needs a split.
+        var http = new ProxyDefaults
+        {
+            Name = ProxyDefaults.Global,
+            Config = new Dictionary<string, object?> { ["protocol"] = "http" },
+        };
+        var content = EncodedRecord.Empty.With("Name"u8, "a").With("Splits"u8, [EncodedRecord.Empty]);
+        _state.Apply(it => it.SetConfigEntry(ConfigEntry.Of(http.Kind, http)));
+        _state.Apply(it => it.SetConfigEntry(new ConfigEntry(kind, content)));
         _state.Apply(it => it.DeleteService("n", "id"));
         Assert.True(HasAddress("a"));
         _state.Apply(it => it.DeleteConfigEntry(kind, "a"));

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries.Gateways;
@@ -5,7 +6,8 @@ namespace Praetor.Model.ConfigEntries.Gateways;
 /// <summary>The entry <c>ingress-gateway</c>: the ports on which a gateway lets traffic into the mesh.</summary>
 [WireRecord]
 [JsonRecord]
-public sealed partial record IngressGateway : ConfigEntryRecord
+[ShapedRecord]
+public sealed partial record IngressGateway : ConfigEntryRecord, IConfigEntryRecord<IngressGateway>
 {
     public string Kind { get; init; } = ConfigEntryKinds.IngressGateway;
 
@@ -20,11 +22,30 @@ public sealed partial record IngressGateway : ConfigEntryRecord
     /// <summary>Apply to the services that have no limits of their own.</summary>
     [JsonField(OmitEmpty = true)]
     public IngressLimits? Defaults { get; init; }
+
+    /// <inheritdoc/>
+    public IngressGateway Normalize() =>
+        this with
+        {
+            Kind = ConfigEntryKinds.IngressGateway,
+            Listeners = Listeners
+                ?.Select(static it =>
+                    it with
+                    {
+                        Protocol = it.Protocol.Length == 0 ? "tcp" : it.Protocol.ToLowerInvariant(),
+                    }
+                )
+                .ToList(),
+        };
+
+    /// <inheritdoc/>
+    public string? Fault() => IngressRules.FaultOf(this);
 }
 
 /// <summary>One port of an <see cref="IngressGateway"/>.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record IngressListener
 {
     public int Port { get; init; }
@@ -42,6 +63,7 @@ public sealed partial record IngressListener
 /// <summary>A service behind an <see cref="IngressListener"/>.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record IngressService
 {
     /// <summary><c>*</c> for all services with the listener's protocol.</summary>
@@ -79,6 +101,7 @@ public sealed partial record IngressService
 /// <summary>Limits of a gateway's traffic to each service; 0 for the proxy's default.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record IngressLimits
 {
     public uint MaxConnections { get; init; }

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries.Gateways;
@@ -5,6 +6,7 @@ namespace Praetor.Model.ConfigEntries.Gateways;
 /// <summary>How an ingress gateway, or one of its listeners, accepts TLS.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record IngressTls
 {
     /// <summary>Whether it serves a certificate of the mesh's authority.</summary>
@@ -30,6 +32,7 @@ public sealed partial record IngressTls
 /// <summary>The certificate for the hosts of one service.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record IngressServiceTls
 {
     [FieldName("SDS")]
@@ -40,6 +43,7 @@ public sealed partial record IngressServiceTls
 /// <summary>A certificate that the proxy fetches from a secret discovery service.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record SdsCertificate
 {
     /// <summary>Envoy's cluster of that service; empty for that of the listener or the gateway.</summary>

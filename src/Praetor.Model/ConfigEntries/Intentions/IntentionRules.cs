@@ -100,7 +100,7 @@ public static class IntentionRules
             return "HTTP is required";
         }
 
-        var paths = CountSet(http.PathExact, http.PathPrefix, http.PathRegex);
+        var paths = EntryRules.CountSet(http.PathExact, http.PathPrefix, http.PathRegex);
         var (headers, methods) = (http.Header ?? [], http.Methods ?? []);
         return FaultOfPath("PathExact", http.PathExact)
             ?? FaultOfPath("PathPrefix", http.PathPrefix)
@@ -115,7 +115,7 @@ public static class IntentionRules
 
     private static string? FaultOfHeader(HeaderMatch header, int at) =>
         header.Name.Length == 0 ? $"HTTP.Header[{at}] missing required Name field"
-        : (header.Present ? 1 : 0) + CountSet(header.Exact, header.Prefix, header.Suffix, header.Regex) != 1
+        : (header.Present ? 1 : 0) + EntryRules.CountSet(header.Exact, header.Prefix, header.Suffix, header.Regex) != 1
             ? $"HTTP.Header[{at}] should only contain one of Present, Exact, Prefix, Suffix, or Regex"
         : null;
 
@@ -158,8 +158,5 @@ public static class IntentionRules
 
     private static string? FaultOfAction(string action) => action is "allow" or "deny" ? null : ActionFault;
 
-    private static int CountSet(params string[] texts) => texts.Count(static it => it.Length > 0);
-
-    private static string? ListOf(IEnumerable<string?> faults) =>
-        faults.OfType<string>().ToList() is { Count: > 0 } found ? MultiError.Format(found) : null;
+    private static string? ListOf(IEnumerable<string?> faults) => EntryRules.FaultOfAll(faults.OfType<string>());
 }

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 
@@ -6,6 +7,7 @@ namespace Praetor.Model.ConfigEntries.Intentions;
 /// <summary>Where the keys of a <see cref="JwtProvider"/> come from. Exactly one field is set.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record JwtKeySet
 {
     [JsonField(OmitEmpty = true)]
@@ -18,6 +20,7 @@ public sealed partial record JwtKeySet
 /// <summary>Keys that the proxy need not fetch. Exactly one field is set.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record LocalKeySet
 {
     /// <summary>The key set in base64.</summary>
@@ -33,6 +36,7 @@ public sealed partial record LocalKeySet
 /// <summary>Keys that the proxy fetches over HTTP.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record RemoteKeySet
 {
     [FieldName("URI")]
@@ -60,6 +64,7 @@ public sealed partial record RemoteKeySet
 /// <summary>How often the proxy retries a fetch that failed.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record KeySetRetryPolicy
 {
     [JsonField(OmitEmpty = true)]
@@ -72,6 +77,7 @@ public sealed partial record KeySetRetryPolicy
 /// <summary>The first and the longest wait between two fetches.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record KeySetBackoff
 {
     [JsonField(OmitEmpty = true)]

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries.Intentions;
@@ -5,8 +6,11 @@ namespace Praetor.Model.ConfigEntries.Intentions;
 /// <summary>The entry <c>jwt-provider</c>: how proxies find and verify the JSON web tokens of one issuer.</summary>
 [WireRecord]
 [JsonRecord]
-public sealed partial record JwtProvider : ConfigEntryRecord
+[ShapedRecord]
+public sealed partial record JwtProvider : ConfigEntryRecord, IConfigEntryRecord<JwtProvider>
 {
+    private const int ClockSkewSecondsDefault = 30;
+
     public string Kind { get; init; } = ConfigEntryKinds.JwtProvider;
 
     public string Name { get; init; } = "";
@@ -34,11 +38,23 @@ public sealed partial record JwtProvider : ConfigEntryRecord
 
     [JsonField(OmitEmpty = true)]
     public JwtCache? CacheConfig { get; init; }
+
+    /// <inheritdoc/>
+    public JwtProvider Normalize() =>
+        this with
+        {
+            Kind = ConfigEntryKinds.JwtProvider,
+            ClockSkewSeconds = ClockSkewSeconds == 0 ? ClockSkewSecondsDefault : ClockSkewSeconds,
+        };
+
+    /// <inheritdoc/>
+    public string? Fault() => JwtProviderRules.FaultOf(this);
 }
 
 /// <summary>One place of a token in a request. Exactly one field is set.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record JwtLocation
 {
     [JsonField(OmitEmpty = true)]
@@ -54,6 +70,7 @@ public sealed partial record JwtLocation
 /// <summary>A header that has a token.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record JwtHeader
 {
     [JsonField(OmitEmpty = true)]
@@ -71,6 +88,7 @@ public sealed partial record JwtHeader
 /// <summary>A parameter of the query, or a cookie, that has a token.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record JwtLocationName
 {
     [JsonField(OmitEmpty = true)]
@@ -80,6 +98,7 @@ public sealed partial record JwtLocationName
 /// <summary>The header in which the service gets the payload of a verified token.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record JwtForwarding
 {
     [JsonField(OmitEmpty = true)]
@@ -92,6 +111,7 @@ public sealed partial record JwtForwarding
 /// <summary>The proxy's cache of verified tokens.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record JwtCache
 {
     /// <summary>How many verified tokens the cache holds.</summary>

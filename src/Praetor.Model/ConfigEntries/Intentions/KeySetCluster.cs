@@ -1,3 +1,4 @@
+using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 
@@ -6,6 +7,7 @@ namespace Praetor.Model.ConfigEntries.Intentions;
 /// <summary>How a proxy connects to the server of a <see cref="RemoteKeySet"/>.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record KeySetCluster
 {
     /// <summary>Envoy's type of cluster, such as <c>STRICT_DNS</c>.</summary>
@@ -23,6 +25,7 @@ public sealed partial record KeySetCluster
 /// <summary>The authorities that verify the server. Exactly one field is set.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record KeySetTrust
 {
     [FieldName("CaCertificateProviderInstance")]
@@ -36,6 +39,7 @@ public sealed partial record KeySetTrust
 /// <summary>A certificate provider of Envoy's bootstrap configuration.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record CertificateProviderInstance
 {
     [JsonField(OmitEmpty = true)]
@@ -48,6 +52,7 @@ public sealed partial record CertificateProviderInstance
 /// <summary>Where the certificates of the authorities are. Exactly one field is set.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record TrustedCA
 {
     [JsonField(OmitEmpty = true)]

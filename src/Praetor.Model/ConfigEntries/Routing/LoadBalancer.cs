@@ -1,3 +1,4 @@
+using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 
@@ -6,6 +7,7 @@ namespace Praetor.Model.ConfigEntries.Routing;
 /// <summary>How a proxy chooses among the instances of a service.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record LoadBalancer
 {
     /// <summary>
@@ -23,11 +25,15 @@ public sealed partial record LoadBalancer
     /// <summary>What <c>ring_hash</c> and <c>maglev</c> hash, in order.</summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<HashPolicy>? HashPolicies { get; init; }
+
+    /// <summary>Whether the policy chooses an instance by a hash of the request.</summary>
+    public bool IsHashBased() => Policy is "ring_hash" or "maglev";
 }
 
 /// <summary>The number of entries in the ring of the policy <c>ring_hash</c>; 0 for the proxy's default.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record RingHashConfig
 {
     [JsonField(OmitEmpty = true)]
@@ -40,6 +46,7 @@ public sealed partial record RingHashConfig
 /// <summary>Settings of the policy <c>least_request</c>.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record LeastRequestConfig
 {
     /// <summary>How many random instances are compared.</summary>
@@ -50,6 +57,7 @@ public sealed partial record LeastRequestConfig
 /// <summary>One input of the hash that chooses an instance: a field of the request, or the caller's address.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record HashPolicy
 {
     /// <summary><c>header</c>, <c>cookie</c> or <c>query_parameter</c>.</summary>
@@ -74,6 +82,7 @@ public sealed partial record HashPolicy
 /// <summary>The cookie that a proxy sets when a request lacks the one that is hashed.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record CookieConfig
 {
     /// <summary>Whether the cookie has no expiry.</summary>

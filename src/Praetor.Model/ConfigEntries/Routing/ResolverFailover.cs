@@ -1,3 +1,4 @@
+using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries.Routing;
@@ -5,6 +6,7 @@ namespace Praetor.Model.ConfigEntries.Routing;
 /// <summary>Where requests go when a subset has no healthy instance.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record ResolverFailover
 {
     [JsonField(OmitEmpty = true)]
@@ -34,6 +36,7 @@ public sealed partial record ResolverFailover
 /// <summary>One target of a <see cref="ResolverFailover"/>. An empty field keeps the value of the request.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record FailoverTarget
 {
     [JsonField(OmitEmpty = true)]

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 
@@ -6,7 +7,8 @@ namespace Praetor.Model.ConfigEntries.Routing;
 /// <summary>The entry <c>service-resolver</c>: which instances answer for a service.</summary>
 [WireRecord]
 [JsonRecord]
-public sealed partial record ServiceResolver : ConfigEntryRecord
+[ShapedRecord]
+public sealed partial record ServiceResolver : ConfigEntryRecord, IConfigEntryRecord<ServiceResolver>
 {
     [JsonField(OmitEmpty = true, Duration = DurationForm.Text)]
     public GoDuration ConnectTimeout { get; init; }
@@ -38,11 +40,21 @@ public sealed partial record ServiceResolver : ConfigEntryRecord
 
     [JsonField(OmitEmpty = true)]
     public LoadBalancer? LoadBalancer { get; init; }
+
+    /// <summary>Whether the entry defines the subset. The empty name, which stands for all instances, always exists.</summary>
+    public bool HasSubset(string name) => name.Length == 0 || Subsets?.ContainsKey(name) == true;
+
+    /// <inheritdoc/>
+    public ServiceResolver Normalize() => this with { Kind = ConfigEntryKinds.ServiceResolver };
+
+    /// <inheritdoc/>
+    public string? Fault() => ResolverRules.FaultOf(this);
 }
 
 /// <summary>A part of the instances of a service.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record ServiceSubset
 {
     /// <summary>A filter expression over an instance with its node and checks.</summary>
@@ -57,6 +69,7 @@ public sealed partial record ServiceSubset
 /// <summary>The service that is resolved instead of the entry's own. An empty field keeps the value of the request.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record ResolverRedirect
 {
     [JsonField(OmitEmpty = true)]

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 
@@ -6,6 +7,7 @@ namespace Praetor.Model.ConfigEntries.Routing;
 /// <summary>Where a route sends a request, and how the proxy changes and retries the request.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record ServiceRouteDestination
 {
     [JsonField(OmitEmpty = true, Duration = DurationForm.Text)]

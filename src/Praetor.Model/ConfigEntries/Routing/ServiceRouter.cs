@@ -1,3 +1,4 @@
+using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries.Routing;
@@ -5,7 +6,8 @@ namespace Praetor.Model.ConfigEntries.Routing;
 /// <summary>The entry <c>service-router</c>: which HTTP requests to a service go where.</summary>
 [WireRecord]
 [JsonRecord]
-public sealed partial record ServiceRouter : ConfigEntryRecord
+[ShapedRecord]
+public sealed partial record ServiceRouter : ConfigEntryRecord, IConfigEntryRecord<ServiceRouter>
 {
     public string Kind { get; init; } = ConfigEntryKinds.ServiceRouter;
 
@@ -13,11 +15,23 @@ public sealed partial record ServiceRouter : ConfigEntryRecord
 
     /// <summary>The first route that matches a request applies.</summary>
     public IReadOnlyList<ServiceRoute>? Routes { get; init; }
+
+    /// <inheritdoc/>
+    public ServiceRouter Normalize() =>
+        this with
+        {
+            Kind = ConfigEntryKinds.ServiceRouter,
+            Routes = Routes?.Select(RouterRules.Normalize).ToList(),
+        };
+
+    /// <inheritdoc/>
+    public string? Fault() => RouterRules.FaultOf(this);
 }
 
 /// <summary>One route of a <see cref="ServiceRouter"/>.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record ServiceRoute
 {
     /// <summary>Null matches every request.</summary>
@@ -32,6 +46,7 @@ public sealed partial record ServiceRoute
 /// <summary>The condition of a route, by protocol.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record ServiceRouteMatch
 {
     [FieldName("HTTP")]
@@ -42,6 +57,7 @@ public sealed partial record ServiceRouteMatch
 /// <summary>A request matches if all conditions that are set hold. At most one of the three paths is set.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record HttpRequestMatch
 {
     [JsonField(OmitEmpty = true)]
@@ -67,6 +83,7 @@ public sealed partial record HttpRequestMatch
 /// <summary>A condition on one parameter of the query. Exactly one of the three tests is set.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record QueryParameterMatch
 {
     public string Name { get; init; } = "";

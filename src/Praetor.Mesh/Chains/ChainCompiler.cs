@@ -1,0 +1,154 @@
+using System.Diagnostics.CodeAnalysis;
+using Praetor.Foundation.Text;
+using Praetor.Mesh.Entries;
+using Praetor.Model.Chains;
+using Praetor.Model.ConfigEntries.Routing;
+
+namespace Praetor.Mesh.Chains;
+
+/// <summary>Compiles the discovery chain of a service from the configuration entries; see docs/internals/discovery-chain.md.</summary>
+/// <remarks>
+/// 1. Follow the router, splitters and resolvers from the service. 2. Look for cycles of splitters. 3. Check that the protocol allows routing.
+/// 4. Flatten nested splitters. The order decides which of several faults is reported, and is Consul's.
+/// </remarks>
+public sealed class ChainCompiler
+{
+    private readonly Compilation _compilation;
+    private readonly ChainTargets _targets;
+    private readonly ChainResolvers _resolvers;
+    private readonly ChainSplitters _splitters;
+
+    private ChainCompiler(EntrySet entries, DiscoveryChainRequest request, string trustDomain)
+    {
+        _compilation = new Compilation(entries, request);
+        _targets = new ChainTargets(_compilation, trustDomain);
+        _resolvers = new ChainResolvers(_compilation, _targets);
+        _splitters = new ChainSplitters(_compilation, _resolvers);
+    }
+
+    private EntrySet Entries => _compilation.Entries;
+
+    private TargetName Own => _compilation.Own;
+
+    private string OverrideProtocol => _compilation.Request.OverrideProtocol;
+
+    /// <summary>Compiles a chain, or says why that is impossible. The entries need not be valid.</summary>
+    /// <param name="entries">Only those that the chain depends on are read.</param>
+    /// <param name="request">The service, the datacenter of its targets, and the overrides.</param>
+    /// <param name="trustDomain">The last part of the names of targets.</param>
+    /// <param name="chain">Without virtual addresses and the localities of peers, which are not in entries.</param>
+    /// <param name="fault">In Consul's words.</param>
+    public static bool TryCompile(
+        EntrySet entries,
+        DiscoveryChainRequest request,
+        string trustDomain,
+        [NotNullWhen(true)] out DiscoveryChain? chain,
+        [NotNullWhen(false)] out string? fault
+    )
+    {
+        var compiler = new ChainCompiler(entries, request, trustDomain);
+        chain = compiler.Compile();
+        fault = compiler._compilation.Fault;
+        return chain is not null;
+    }
+
+    private DiscoveryChain? Compile()
+    {
+        var router = Entries.RouterOf(Own.Service);
+        var hasRouting = router is not null || Entries.SplitterOf(Own.Service) is not null;
+        var isRoutingIgnored = hasRouting && OverrideProtocol.Length > 0 && !Protocols.IsHttp(OverrideProtocol);
+        var start = hasRouting && !isRoutingIgnored ? AddRouting(router) : _resolvers.Add(Own);
+        return _compilation.HasFailed ? null : Describe(start, isRoutingIgnored);
+    }
+
+    /// <summary>Adds the router, or else the service's splitter, and all that follows. Returns the key of the first node.</summary>
+    private string AddRouting(ServiceRouter? router)
+    {
+        var node = router is null ? null : NodeOf(router);
+        var start = node is null ? _splitters.Add(Own) : $"router:{node.Name}";
+        List<string> next = [.. node?.Routes?.Select(static route => route.NextNode) ?? [start]];
+        _splitters.CheckCycles(next, node is null ? [] : [start]);
+        if (!Protocols.IsHttp(_compilation.Protocol))
+        {
+            _compilation.FailChain(
+                $"uses a protocol {GoQuote.Quote(_compilation.Protocol)} that does not permit advanced routing or splitting behavior"
+            );
+        }
+
+        foreach (var key in next.Where(_splitters.Has).TakeWhile(_ => !_compilation.HasFailed))
+        {
+            _compilation.Nodes[key] = _splitters.Flatten(key);
+        }
+
+        if (node is not null)
+        {
+            _compilation.Nodes[start] = node;
+        }
+
+        return start;
+    }
+
+    /// <summary>The router's routes, and a last one that takes all other requests to the service itself.</summary>
+    private ChainNode NodeOf(ServiceRouter router)
+    {
+        _compilation.Meet(Own.Service);
+        var last = new ServiceRoute
+        {
+            Match = new() { Http = new() { PathPrefix = "/" } },
+            Destination = new()
+            {
+                Service = Own.Service,
+                Namespace = Own.Namespace,
+                Partition = Own.Partition,
+            },
+        };
+        return new ChainNode
+        {
+            Type = "router",
+            Name = $"{Own.Service}.{Own.Namespace}.{Own.Partition}",
+            Routes = [.. (router.Routes ?? []).Append(last).TakeWhile(_ => !_compilation.HasFailed).Select(Follow)],
+        };
+    }
+
+    private ChainRoute Follow(ServiceRoute route)
+    {
+        var destination = route.Destination ?? ServiceRouteDestination.Empty;
+        var change = new FailoverTarget
+        {
+            Service = destination.Service,
+            ServiceSubset = destination.ServiceSubset,
+            Namespace = destination.Namespace,
+            Partition = destination.Partition,
+        };
+        return _compilation.Counted(
+            new ChainRoute { Definition = route, NextNode = _splitters.Add(Own.With(change, Own.Datacenter)) }
+        );
+    }
+
+    private DiscoveryChain Describe(string start, bool isRoutingIgnored)
+    {
+        var protocol = OverrideProtocol.Length > 0 ? OverrideProtocol : _compilation.Protocol;
+        var applied = _targets.Applied with
+        {
+            OverrideProtocol = isRoutingIgnored || protocol != _compilation.Protocol ? protocol : "",
+        };
+        var defaults = Entries.DefaultsOf(Own.Service);
+        return new DiscoveryChain
+        {
+            ServiceName = Own.Service,
+            Namespace = Own.Namespace,
+            Partition = Own.Partition,
+            Datacenter = Own.Datacenter,
+            CustomizationHash = CustomizationHash.Of(applied),
+            Default =
+                _compilation.Nodes[start].Resolver is { Default: true } resolver
+                && _targets.All[resolver.Target].Service == Own.Service,
+            Protocol = protocol,
+            ServiceMeta = defaults?.Meta,
+            EnvoyExtensions = [.. Entries.Proxies.EnvoyExtensions ?? [], .. defaults?.EnvoyExtensions ?? []],
+            StartNode = start,
+            Nodes = _compilation.Nodes,
+            Targets = _targets.All,
+        };
+    }
+}

@@ -1,0 +1,74 @@
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Mesh.Entries;
+using Praetor.Model.Chains;
+
+namespace Praetor.Mesh.Chains;
+
+/// <summary>What the parts of the compiler share while they compile one chain: the inputs, the nodes, the protocol, the size so far and the first fault.</summary>
+internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest request)
+{
+    /// <summary>
+    /// The most bytes of a chain and of the steps that lead to it. A router with a thousand routes to different services needs 1 MiB. Nested
+    /// splitters multiply, so that thirty small entries would otherwise exhaust the memory of every server.
+    /// </summary>
+    public const int BytesMax = 8 * 1024 * 1024;
+
+    private long _bytes;
+
+    public EntrySet Entries => entries;
+
+    public DiscoveryChainRequest Request => request;
+
+    /// <summary>The service of the chain, in the datacenter for which it is compiled.</summary>
+    public TargetName Own { get; } = new() { Service = request.Name, Datacenter = request.EvaluateInDatacenter };
+
+    /// <summary>The nodes so far, by key.</summary>
+    public SortedDictionary<string, ChainNode> Nodes { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>That of the first service that was met; empty before.</summary>
+    public string Protocol { get; private set; } = "";
+
+    /// <summary>Why the chain cannot be compiled. Once it is set, every loop ends and what the parts return is discarded.</summary>
+    public string? Fault { get; private set; }
+
+    public bool HasFailed => Fault is not null;
+
+    public void Fail(string fault) => Fault ??= fault;
+
+    /// <summary>Fails with a text that continues the name of the chain.</summary>
+    public void FailChain(string predicate) => Fail($"discovery chain {GoQuote.Quote(request.Name)} {predicate}");
+
+    /// <summary>Notes a service that must have the protocol of the chain.</summary>
+    public void Meet(string service)
+    {
+        var protocol = Protocols.Of(entries, service);
+        if (Protocol.Length == 0)
+        {
+            Protocol = protocol;
+        }
+        else if (protocol != Protocol)
+        {
+            FailChain(
+                $"uses inconsistent protocols; service {GoQuote.Quote(service)} has {GoQuote.Quote(protocol)} which is not {GoQuote.Quote(Protocol)}"
+            );
+        }
+    }
+
+    /// <summary>Counts a part against <see cref="BytesMax"/>, and returns it.</summary>
+    public T Counted<T>(T part)
+        where T : IWireRecord<T>
+    {
+        Count(WireRecords.LengthOf(part));
+        return part;
+    }
+
+    public void Count(long bytes)
+    {
+        _bytes += bytes;
+        if (_bytes > BytesMax)
+        {
+            FailChain($"is larger than {BytesMax} bytes");
+        }
+    }
+}

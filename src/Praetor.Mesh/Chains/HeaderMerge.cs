@@ -1,0 +1,33 @@
+using Praetor.Model.ConfigEntries;
+
+namespace Praetor.Mesh.Chains;
+
+/// <summary>Joins two changes of headers that apply one after the other.</summary>
+internal static class HeaderMerge
+{
+    /// <summary>For a header that both add or both set, the later value wins. Null if neither change exists.</summary>
+    public static HeaderChanges? Of((HeaderChanges? Earlier, HeaderChanges? Later) changes) =>
+        changes is ({ } earlier, { } later)
+            ? new HeaderChanges
+            {
+                Add = Join([earlier.Add, later.Add]),
+                Set = Join([earlier.Set, later.Set]),
+                Remove =
+                [
+                    .. earlier.Remove ?? [],
+                    .. (later.Remove ?? []).Except(earlier.Remove ?? [], StringComparer.Ordinal),
+                ],
+            }
+            : changes.Earlier ?? changes.Later;
+
+    private static SortedDictionary<string, string> Join(IReadOnlyDictionary<string, string>?[] maps)
+    {
+        var joined = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        foreach (var (name, value) in maps.SelectMany(static map => map?.AsEnumerable() ?? []))
+        {
+            joined[name] = value;
+        }
+
+        return joined;
+    }
+}

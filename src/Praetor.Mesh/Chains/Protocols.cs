@@ -1,0 +1,26 @@
+using Praetor.Foundation.Text;
+using Praetor.Mesh.Entries;
+
+namespace Praetor.Mesh.Chains;
+
+/// <summary>The protocol that a service speaks, as discovery chains see it.</summary>
+public static class Protocols
+{
+    public const string Tcp = "tcp";
+
+    /// <summary>Whether a proxy can route and split requests of the protocol.</summary>
+    public static bool IsHttp(string protocol) => protocol is "http" or "http2" or "grpc";
+
+    /// <summary>
+    /// In lower case. A service whose <c>service-defaults</c> name no protocol has TCP, whatever <c>proxy-defaults</c> say: so Consul 1.16 decides.
+    /// </summary>
+    public static string Of(EntrySet entries, string service)
+    {
+        var protocol = entries.DefaultsOf(service)?.Protocol ?? OfAllProxies(entries);
+        return protocol.Length > 0 ? NameCase.Lower(protocol) : Tcp;
+    }
+
+    /// <summary>An entry from the snapshot of an older Consul has the protocol in its free configuration only.</summary>
+    private static string OfAllProxies(EntrySet entries) =>
+        entries.Proxies is { Protocol.Length: > 0 } proxies ? proxies.Protocol : entries.Proxies.Normalize().Protocol;
+}

@@ -1,0 +1,59 @@
+using Praetor.Model.ConfigEntries.Routing;
+
+namespace Praetor.Mesh.Chains;
+
+/// <summary>What identifies a target of a chain: a service, a subset of it, and a datacenter or a peer.</summary>
+internal sealed record TargetName
+{
+    /// <summary>The only namespace and partition in which services exist. A route can name others.</summary>
+    public const string Default = "default";
+
+    public required string Service { get; init; }
+
+    public string Subset { get; init; } = "";
+
+    public string Namespace { get; init; } = Default;
+
+    public string Partition { get; init; } = Default;
+
+    /// <summary>Empty at a peer.</summary>
+    public required string Datacenter { get; init; }
+
+    public string Peer { get; init; } = "";
+
+    /// <summary>The key of the target in its chain.</summary>
+    public string Id =>
+        Peer.Length > 0
+            ? $"{Service}.{Namespace}.{Partition}.external.{Peer}"
+            : $"{SubsetLabel}{Service}.{Namespace}.{Partition}.{Datacenter}";
+
+    private string SubsetLabel => Subset.Length > 0 ? $"{Subset}." : "";
+
+    /// <summary>The name that TLS connections to the target ask for. Empty at a peer, which chooses its own names.</summary>
+    public string SniIn(string trustDomain) =>
+        Peer.Length > 0 ? ""
+        : Partition == Default ? $"{SubsetLabel}{Service}.{Namespace}.{Datacenter}.internal.{trustDomain}"
+        : $"{SubsetLabel}{Service}.{Namespace}.{Partition}.{Datacenter}.internal-v1.{trustDomain}";
+
+    /// <summary>
+    /// The target to which a route, split, redirect or failover leads from this one. What the change names replaces the old value; another
+    /// service drops the subset, and the peer never stays.
+    /// </summary>
+    /// <param name="change">Its empty fields name nothing.</param>
+    /// <param name="chainDatacenter">The datacenter of a target that leaves a peer without naming one.</param>
+    public TargetName With(FailoverTarget change, string chainDatacenter)
+    {
+        var service = FirstOf(change.Service, Service);
+        return new TargetName
+        {
+            Service = service,
+            Subset = FirstOf(change.ServiceSubset, service == Service ? Subset : ""),
+            Namespace = FirstOf(change.Namespace, Namespace),
+            Partition = FirstOf(change.Partition, Partition),
+            Datacenter = change.Peer.Length > 0 ? "" : FirstOf(change.Datacenter, FirstOf(Datacenter, chainDatacenter)),
+            Peer = change.Peer,
+        };
+    }
+
+    private static string FirstOf(string named, string otherwise) => named.Length > 0 ? named : otherwise;
+}

@@ -1,0 +1,149 @@
+using System.Diagnostics.CodeAnalysis;
+using Praetor.Foundation.Text;
+using Praetor.Mesh.Chains;
+using Praetor.Model.Chains;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.Model.ConfigEntries.Intentions;
+
+namespace Praetor.Mesh.Entries;
+
+/// <summary>
+/// Checks one change against the discovery chains that it touches, and against the ingress gateways, intentions and exports that depend on
+/// those. Like Consul it looks one step back from the changed entry, so an accepted change can break a chain that is two steps away.
+/// </summary>
+/// <param name="before">The entries without the change.</param>
+/// <param name="changed">The entry that is written or deleted.</param>
+/// <param name="isDeleted">Which of the two.</param>
+internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isDeleted)
+{
+    private const string Wildcard = "*";
+
+    // Consul checks with this name, whatever the datacenter is called. Errors show it.
+    private const string Datacenter = "dc1";
+
+    private readonly EntrySet _after = before.With(changed.Kind, changed.Name, isDeleted ? null : changed);
+
+    // Of the chains that were compiled, what gateways and intentions depend on.
+    private readonly Dictionary<string, (string Protocol, bool IsRouted)> _compiled = new(StringComparer.Ordinal);
+
+    /// <summary>The first fault, in Consul's words; null if there is none.</summary>
+    public string? Fault()
+    {
+        if (Touched() is not var (services, gateways, intentions))
+        {
+            return null;
+        }
+
+        var exports = new ExportChecks(_after);
+        var chains = services
+            .Concat(gateways.SelectMany(ListedBy).Select(static it => it.Service))
+            .Concat(intentions.Select(static it => it.Name))
+            .Distinct(StringComparer.Ordinal);
+        return (changed.Kind == ConfigEntryKinds.ExportedServices ? exports.FaultOfAll() : null)
+            ?? chains
+                .Select(service => FaultOfChain(service, exports))
+                .Concat(gateways.SelectMany(ListedBy).Select(FaultOfListener))
+                .Concat(intentions.Select(FaultOfPermissions))
+                .FirstOrDefault(static fault => fault is not null);
+    }
+
+    private (IEnumerable<string> Services, List<ConfigEntry> Gateways, List<ConfigEntry> Intentions)? Touched()
+    {
+        var name = changed.Name;
+        return changed.Kind switch
+        {
+            ConfigEntryKinds.Mesh => null,
+            ConfigEntryKinds.ServiceIntentions
+            or ConfigEntryKinds.IngressGateway
+            or ConfigEntryKinds.ExportedServices when isDeleted => null,
+            ConfigEntryKinds.ServiceIntentions => ([], [], [changed]),
+            ConfigEntryKinds.IngressGateway => ([], [changed], []),
+            ConfigEntryKinds.ProxyDefaults => (
+                RoutingEntries.AllIn(_after).Select(static it => it.Name),
+                [.. _after.OfKind(ConfigEntryKinds.IngressGateway)],
+                [.. _after.OfKind(ConfigEntryKinds.ServiceIntentions)]
+            ),
+            _ => (
+                RoutingEntries
+                    .AllIn(_after)
+                    .Where(it => RoutingEntries.ServicesNamedBy(it).Contains(name, NameCase.Comparer))
+                    .Select(static it => it.Name)
+                    .Prepend(name),
+                [
+                    .. _after
+                        .OfKind(ConfigEntryKinds.IngressGateway)
+                        .Where(gateway => ListedBy(gateway).Any(it => NameCase.Same(it.Service, name))),
+                ],
+                [.. _after.OfKind(ConfigEntryKinds.ServiceIntentions)]
+            ),
+        };
+    }
+
+    private static IEnumerable<(string Service, string Protocol)> ListedBy(ConfigEntry gateway) =>
+        from listener in gateway.As<IngressGateway>().Listeners ?? []
+        from service in listener.Services ?? []
+        where service.Name != Wildcard
+        select (service.Name, listener.Protocol);
+
+    private string? FaultOfChain(string service, ExportChecks exports)
+    {
+        // Most changes touch the destinations of all intentions. A chain without routing entries cannot fail, so it is not compiled.
+        var isExported = exports.IsExported(service);
+        if (!isExported && !RoutingEntries.ExistFor(_after, service))
+        {
+            return null;
+        }
+
+        if (!TryCompile(_after, service, out var chain, out var fault))
+        {
+            return fault;
+        }
+
+        _compiled[service] = (chain.Protocol, chain.Nodes?[chain.StartNode].Resolver is null);
+        return !isExported
+            ? null
+            : exports.FaultOfResolvers(service)
+                ?? (
+                    !Protocols.IsHttp(chain.Protocol) && TryCompile(before, service, out var old, out _)
+                        ? ExportChecks.FaultOfNewTarget((old, chain))
+                        : null
+                );
+    }
+
+    private static bool TryCompile(
+        EntrySet entries,
+        string service,
+        [NotNullWhen(true)] out DiscoveryChain? chain,
+        [NotNullWhen(false)] out string? fault
+    ) =>
+        ChainCompiler.TryCompile(
+            entries,
+            new() { Name = service, EvaluateInDatacenter = Datacenter },
+            trustDomain: "",
+            out chain,
+            out fault
+        );
+
+    private (string Protocol, bool IsRouted) ChainOf(string service) =>
+        _compiled.TryGetValue(service, out var chain) ? chain : (Protocols.Of(_after, service), false);
+
+    /// <summary>A service behind a TCP listener may change its protocol while it has no router or splitter: so it can move to HTTP first.</summary>
+    private string? FaultOfListener((string Service, string Protocol) listed)
+    {
+        var (protocol, isRouted) = ChainOf(listed.Service);
+        var isTolerated =
+            changed.Kind != ConfigEntryKinds.IngressGateway && listed.Protocol == Protocols.Tcp && !isRouted;
+        return protocol == listed.Protocol || isTolerated
+            ? null
+            : $"service {GoQuote.Quote(listed.Service)} has protocol {GoQuote.Quote(protocol)}, "
+                + $"which does not match defined listener protocol {GoQuote.Quote(listed.Protocol)}";
+    }
+
+    private string? FaultOfPermissions(ConfigEntry intentions) =>
+        intentions.As<ServiceIntentions>().Sources?.Any(static source => source.Permissions?.Count > 0) == true
+        && ChainOf(intentions.Name).Protocol is var protocol
+        && !Protocols.IsHttp(protocol)
+            ? $"service {GoQuote.Quote(intentions.Name)} has protocol {GoQuote.Quote(protocol)}, which is incompatible with L7 intentions permissions"
+            : null;
+}

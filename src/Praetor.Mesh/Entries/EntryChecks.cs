@@ -1,0 +1,99 @@
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Intentions;
+
+namespace Praetor.Mesh.Entries;
+
+/// <summary>
+/// The checks of a configuration entry against the others. Every server makes them when it applies the log, where refused changes stand too,
+/// so they must decide exactly as Consul 1.16 does: neither more nor less may be checked.
+/// </summary>
+public static class EntryChecks
+{
+    /// <summary>Why an entry cannot be written into a set, in Consul's words; null if it can.</summary>
+    public static string? FaultOfWrite(EntrySet entries, ConfigEntry entry) =>
+        FaultOfDecoded(() => FaultOfKind(entries, entry) ?? new ChainChecks(entries, entry, isDeleted: false).Fault());
+
+    /// <summary>Why a stored entry cannot be deleted from a set, in Consul's words; null if it can.</summary>
+    public static string? FaultOfDeletion(EntrySet entries, ConfigEntry stored) =>
+        FaultOfDecoded(() =>
+            (stored.Kind == ConfigEntryKinds.JwtProvider ? FaultOfProviderInUse(entries, stored.Name) : null)
+            ?? new ChainChecks(entries, stored, isDeleted: true).Fault()
+        );
+
+    private static string? FaultOfDecoded(Func<string?> check)
+    {
+        try
+        {
+            return check();
+        }
+        catch (WireFormatException malformed)
+        {
+            // Entries from a snapshot or another datacenter are first decoded here. Every server refuses alike, instead of stopping.
+            return $"failed to decode a config entry: {malformed.Message}";
+        }
+    }
+
+    private static string? FaultOfKind(EntrySet entries, ConfigEntry entry) =>
+        entry.Kind switch
+        {
+            ConfigEntryKinds.ServiceDefaults or ConfigEntryKinds.ProxyDefaults => FaultOfMutualTls(entries, entry),
+            ConfigEntryKinds.IngressGateway => FaultOfSharedName(entries, entry, ConfigEntryKinds.TerminatingGateway),
+            ConfigEntryKinds.TerminatingGateway => FaultOfSharedName(entries, entry, ConfigEntryKinds.IngressGateway),
+            ConfigEntryKinds.ServiceIntentions => FaultOfMissingProviders(entries, entry),
+            _ => null,
+        };
+
+    /// <summary>An entry that is permissive already may stay so.</summary>
+    private static string? FaultOfMutualTls(EntrySet entries, ConfigEntry entry) =>
+        IsPermissive(entry)
+        && !IsPermissive(entries.Find(entry.Kind, entry.Name))
+        && entries.Find(ConfigEntryKinds.Mesh, ConfigEntryKinds.Mesh)?.As<MeshConfig>().AllowEnablingPermissiveMutualTls
+            != true
+            ? "cannot set MutualTLSMode=permissive because AllowEnablingPermissiveMutualTLS=false in the mesh config entry"
+            : null;
+
+    private static bool IsPermissive(ConfigEntry? defaults) =>
+        (
+            defaults?.Kind == ConfigEntryKinds.ProxyDefaults
+                ? defaults.As<ProxyDefaults>().MutualTlsMode
+                : defaults?.As<ServiceDefaults>().MutualTlsMode
+        ) == "permissive";
+
+    private static string? FaultOfSharedName(EntrySet entries, ConfigEntry gateway, string otherKind) =>
+        entries.Find(otherKind, gateway.Name) is null
+            ? null
+            : $"cannot create a {GoQuote.Quote(gateway.Kind)} config entry with name {GoQuote.Quote(gateway.Name)}, "
+                + $"a {GoQuote.Quote(otherKind)} config entry with that name already exists";
+
+    private static string? FaultOfMissingProviders(EntrySet entries, ConfigEntry intentions)
+    {
+        List<string> faults =
+        [
+            .. from provider in ProvidersOf(intentions).Distinct(StringComparer.Ordinal)
+            where entries.Find(ConfigEntryKinds.JwtProvider, provider) is null
+            select $"Referenced JWT Provider does not exist. Provider Name: {provider}",
+        ];
+        return faults.Count == 0 ? null : MultiError.Format(faults);
+    }
+
+    private static string? FaultOfProviderInUse(EntrySet entries, string provider) =>
+        entries
+            .OfKind(ConfigEntryKinds.ServiceIntentions)
+            .FirstOrDefault(it => ProvidersOf(it).Contains(provider, NameCase.Comparer))
+            is { } user
+            ? $"cannot delete jwt provider config entry referenced by an intention. Provider name: {provider}, intention name: {user.Name}"
+            : null;
+
+    private static IEnumerable<string> ProvidersOf(ConfigEntry entry)
+    {
+        var intentions = entry.As<ServiceIntentions>();
+        return (intentions.Sources ?? [])
+            .SelectMany(static source => source.Permissions ?? [])
+            .Select(static permission => permission.Jwt)
+            .Prepend(intentions.Jwt)
+            .SelectMany(static requirement => requirement?.Providers ?? [])
+            .Select(static provider => provider.Name);
+    }
+}

@@ -1,0 +1,43 @@
+using Praetor.Foundation.Text;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Routing;
+
+namespace Praetor.Mesh.Entries;
+
+/// <summary>The configuration entries as the rules of the mesh read them: one version of the state, or that version after a change.</summary>
+/// <param name="find">Gives the entry of a kind and a name, which it compares without regard to case; null if there is none.</param>
+/// <param name="list">Gives the entries of a kind, in an order that is the same on every server.</param>
+public sealed class EntrySet(Func<string, string, ConfigEntry?> find, Func<string, IEnumerable<ConfigEntry>> list)
+{
+    /// <summary>The defaults of all proxies; an empty record if there is no such entry.</summary>
+    public ProxyDefaults Proxies =>
+        find(ConfigEntryKinds.ProxyDefaults, ProxyDefaults.Global)?.As<ProxyDefaults>() ?? ProxyDefaults.Empty;
+
+    public ConfigEntry? Find(string kind, string name) => find(kind, name);
+
+    public IEnumerable<ConfigEntry> OfKind(string kind) => list(kind);
+
+    public ServiceDefaults? DefaultsOf(string service) =>
+        find(ConfigEntryKinds.ServiceDefaults, service)?.As<ServiceDefaults>();
+
+    public ServiceRouter? RouterOf(string service) =>
+        find(ConfigEntryKinds.ServiceRouter, service)?.As<ServiceRouter>();
+
+    public ServiceSplitter? SplitterOf(string service) =>
+        find(ConfigEntryKinds.ServiceSplitter, service)?.As<ServiceSplitter>();
+
+    public ServiceResolver? ResolverOf(string service) =>
+        find(ConfigEntryKinds.ServiceResolver, service)?.As<ServiceResolver>();
+
+    /// <summary>The set in which an entry is written, or deleted if it is null. This set stays as it is.</summary>
+    internal EntrySet With(string changedKind, string changedName, ConfigEntry? written) =>
+        new(
+            (kind, name) => kind == changedKind && NameCase.Same(name, changedName) ? written : find(kind, name),
+            kind =>
+                kind == changedKind
+                    ? list(kind)
+                        .Where(it => !NameCase.Same(it.Name, changedName))
+                        .Concat(written is null ? [] : [written])
+                    : list(kind)
+        );
+}

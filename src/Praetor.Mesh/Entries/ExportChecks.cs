@@ -1,0 +1,98 @@
+using Praetor.Foundation.Text;
+using Praetor.Model.Chains;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Routing;
+
+namespace Praetor.Mesh.Entries;
+
+/// <summary>What the chain of a service must not contain while the service is exported to a peer. The texts are Consul's.</summary>
+internal sealed class ExportChecks(EntrySet entries)
+{
+    private const string Wildcard = "*";
+
+    private readonly SortedSet<string> _listed = new(
+        from service in entries
+            .Find(ConfigEntryKinds.ExportedServices, ExportedServices.Default)
+            ?.As<ExportedServices>()
+            .Services
+            ?? []
+        where service.Consumers?.Any(static consumer => consumer.Peer.Length > 0) == true
+        select service.Name,
+        StringComparer.Ordinal
+    );
+
+    public bool IsExported(string service) =>
+        service != Wildcard
+        && (_listed.Contains(service) || (_listed.Contains(Wildcard) && RoutingEntries.ExistFor(entries, service)));
+
+    /// <summary>The first fault of the resolvers of any exported service.</summary>
+    public string? FaultOfAll() =>
+        _listed
+            .Concat(RoutingEntries.AllIn(entries).Select(static entry => entry.Name))
+            .Distinct(StringComparer.Ordinal)
+            .Where(IsExported)
+            .Select(FaultOfResolvers)
+            .FirstOrDefault(static fault => fault is not null);
+
+    /// <summary>Looks at every resolver that the entries lead to, also at those that the compiled chain does not use.</summary>
+    public string? FaultOfResolvers(string service)
+    {
+        List<string> reached = [service];
+        if (entries.Find(ConfigEntryKinds.ServiceRouter, service) is { } router)
+        {
+            reached.AddRange(RoutingEntries.ServicesNamedBy(router));
+        }
+
+        var fault = Extend(Extend(reached, ConfigEntryKinds.ServiceSplitter), ConfigEntryKinds.ServiceResolver)
+            .Select(name => FaultOf(entries.ResolverOf(name) ?? ServiceResolver.Empty))
+            .FirstOrDefault(static it => it is not null);
+        return fault is null ? null : $"peer exported service {GoQuote.Quote(service)} {fault}";
+    }
+
+    /// <summary>The services, and all that entries of one kind lead to from them, each once.</summary>
+    private List<string> Extend(List<string> services, string kind)
+    {
+        var seen = new HashSet<string>(NameCase.Comparer);
+        var all = services.FindAll(seen.Add);
+        for (var at = 0; at < all.Count; at++)
+        {
+            if (entries.Find(kind, all[at]) is { } entry)
+            {
+                all.AddRange(RoutingEntries.ServicesNamedBy(entry).Where(seen.Add));
+            }
+        }
+
+        return all;
+    }
+
+    private static string? FaultOf(ServiceResolver resolver) =>
+        resolver switch
+        {
+            { Redirect.Datacenter.Length: > 0 } => "contains cross-datacenter resolver redirect",
+            { Redirect.Peer.Length: > 0 } => "contains cross-peer resolver redirect",
+            _ when resolver.Failover?.Values.Any(NamesDatacenter) == true => "contains cross-datacenter failover",
+            _ => null,
+        };
+
+    private static bool NamesDatacenter(ResolverFailover failover) =>
+        failover.Datacenters?.Count > 0 || failover.Targets?.Any(static target => target.Datacenter.Length > 0) == true;
+
+    /// <summary>
+    /// For a chain without HTTP. The peer's proxies connect to the target itself and expect the identity that they were told, so the target
+    /// must remain the same service.
+    /// </summary>
+    public static string? FaultOfNewTarget((DiscoveryChain Before, DiscoveryChain After) chains)
+    {
+        var known = TargetsOf(chains.Before).Select(static target => target.Service).ToHashSet(StringComparer.Ordinal);
+        return TargetsOf(chains.After).FirstOrDefault(target => !known.Contains(target.Service)) is { } added
+            ? $"peer exported service {GoQuote.Quote(chains.After.ServiceName)} uses protocol={GoQuote.Quote(chains.After.Protocol)} "
+                + $"and cannot introduce new discovery chain targets like {GoQuote.Quote(added.ID)}"
+            : null;
+    }
+
+    /// <summary>The targets of the resolver nodes, without those of failover.</summary>
+    private static IEnumerable<ChainTarget> TargetsOf(DiscoveryChain chain) =>
+        (chain.Nodes?.Values ?? [])
+            .Select(node => node.Resolver is { } resolver ? chain.Targets?[resolver.Target] : null)
+            .OfType<ChainTarget>();
+}

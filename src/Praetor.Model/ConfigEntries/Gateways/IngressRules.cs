@@ -1,0 +1,127 @@
+using System.Text;
+using Praetor.Foundation.Text;
+using static Praetor.Model.ConfigEntries.EntryRules;
+
+namespace Praetor.Model.ConfigEntries.Gateways;
+
+/// <summary>What an <see cref="IngressGateway"/> must satisfy by itself. The texts and their order are Consul's.</summary>
+internal static class IngressRules
+{
+    private const string ClusterRequired = "TLS.SDS.ClusterName is required if CertResource is set";
+
+    // RFC 1035, section 2.3.4.
+    private const int LabelBytesMax = 63;
+    private const int HostBytesMax = 255;
+
+    public static string? FaultOf(IngressGateway gateway)
+    {
+        var ports = new HashSet<int>();
+        return FaultOfMeta(gateway.Meta)
+            ?? FaultOf(gateway.Tls)
+            ?? (gateway.Tls.Sds is { ClusterName: "", CertResource: not "" } ? ClusterRequired : null)
+            ?? FaultOfFirst(
+                gateway.Listeners,
+                (listener, _) =>
+                    ports.Add(listener.Port)
+                        ? FaultOf(listener, gateway.Tls)
+                        : $"port {listener.Port} declared on two listeners"
+            );
+    }
+
+    private static string? FaultOf(IngressTls tls) =>
+        TlsParameterRules.FaultOf((tls.TlsMinVersion, tls.TlsMaxVersion), tls.CipherSuites);
+
+    private static string? FaultOf(IngressListener listener, IngressTls gateway) =>
+        listener switch
+        {
+            { Protocol: not ("tcp" or "http" or "http2" or "grpc") } =>
+                $"protocol must be 'tcp', 'http', 'http2', or 'grpc'. '{listener.Protocol}' is an unsupported protocol",
+            { Services: null or [] } => $"No service declared for listener with port {listener.Port}",
+            { Protocol: "tcp", Services.Count: > 1 } => At(
+                listener,
+                "Multiple services per listener are only supported for L7 protocols, 'http', 'grpc' and 'http2'"
+            ),
+            _ => FaultOf(listener.Tls ?? IngressTls.Empty)
+                ?? At(listener, FaultOfSds(listener, gateway))
+                ?? FaultOfServices(listener, gateway),
+        };
+
+    private static string? FaultOfSds(IngressListener listener, IngressTls gateway) =>
+        (gateway.Sds ?? SdsCertificate.Empty, listener.Tls?.Sds ?? SdsCertificate.Empty) switch
+        {
+            ({ ClusterName: not "", CertResource: "" }, { CertResource: "" }) =>
+                "TLS.SDS.CertResource is required if ClusterName is set for gateway",
+            (_, { ClusterName: not "", CertResource: "" }) =>
+                "TLS.SDS.CertResource is required if ClusterName is set for listener",
+            ({ ClusterName: "" }, { ClusterName: "", CertResource: not "" }) => ClusterRequired,
+            _ => null,
+        };
+
+    private static string? FaultOfServices(IngressListener listener, IngressTls gateway)
+    {
+        var names = new HashSet<string>(NameCase.Comparer);
+        var hosts = new HashSet<string>(StringComparer.Ordinal);
+        var inheritsCluster = CountSet(gateway.Sds?.ClusterName ?? "", listener.Tls?.Sds?.ClusterName ?? "") > 0;
+        return FaultOfFirst(
+            listener.Services,
+            (service, _) =>
+                (listener.Protocol == "tcp" ? FaultOfTcpService(service, listener) : null)
+                ?? At(listener, FaultOfListing(service, isRepeated: !names.Add(service.Name)))
+                ?? At(listener, service, FaultOfSds(service, inheritsCluster))
+                ?? FaultOfFirst(
+                    service.Hosts,
+                    (host, _) =>
+                        hosts.Add(host)
+                            ? FaultOfHost(host, gateway.Enabled)
+                            : At(listener, "Hosts must be unique within a specific listener")
+                )
+        );
+    }
+
+    private static string? FaultOfTcpService(IngressService service, IngressListener listener) =>
+        service.RequestHeaders?.ChangesAny() == true
+            ? At(listener, service, "request headers only valid for http, http2 and grpc protocols")
+        : service.ResponseHeaders?.ChangesAny() == true
+            ? At(listener, service, "response headers only valid for http, http2 and grpc protocols")
+        : service.Name == "*" ? At(listener, "Wildcard service name is only valid for protocol = 'http'")
+        : service.Hosts?.Count > 0
+            ? At(listener, "Associating hosts to a service is not supported for the tcp protocol")
+        : null;
+
+    private static string? FaultOfListing(IngressService service, bool isRepeated) =>
+        service.Name.Length == 0 ? "Service name cannot be blank"
+        : service is { Name: "*", Hosts.Count: > 0 } ? "Associating hosts to a wildcard service is not supported"
+        : isRepeated ? $"Service {service.Name} cannot be added multiple times"
+        : null;
+
+    private static string? FaultOfSds(IngressService service, bool inheritsCluster) =>
+        service.Tls?.Sds is not { CertResource: not "" } sds ? null
+        : service.Hosts is null or [] ? "A service specifying TLS.SDS.CertResource must have at least one item in Hosts"
+        : sds.ClusterName.Length == 0 && !inheritsCluster ? ClusterRequired
+        : null;
+
+    private static string? FaultOfHost(string host, bool hasTls) =>
+        host == "*"
+            ? (
+                hasTls
+                    ? "Host '*' is not allowed when TLS is enabled, all hosts must be valid DNS records to add as a DNSSAN"
+                    : null
+            )
+        : !IsHostName(host) ? $"Host {GoQuote.Quote(host)} must be a valid DNS hostname"
+        : host.AsSpan(host is ['*', '.', ..] ? 1 : 0).Contains('*')
+            ? $"Host {GoQuote.Quote(host)} is not valid, a wildcard specifier is only allowed as the leftmost label"
+        : null;
+
+    /// <summary>Labels may have any characters, so that a host can have a port.</summary>
+    private static bool IsHostName(string host) =>
+        Encoding.UTF8.GetByteCount(host) <= HostBytesMax
+        && (host.EndsWith('.') ? host[..^1] : host)
+            .Split('.')
+            .All(static label => Encoding.UTF8.GetByteCount(label) is > 0 and <= LabelBytesMax);
+
+    private static string? At(IngressListener listener, string? fault) =>
+        fault is null ? null : $"{fault} (listener on port {listener.Port})";
+
+    private static string? At(IngressListener listener, IngressService service, string? fault) =>
+        fault is null ? null : $"{fault} (service {GoQuote.Quote(service.Name)} on listener on port {listener.Port})";
+}

@@ -1,0 +1,68 @@
+using System.Buffers.Text;
+using Praetor.Foundation.Text;
+using static Praetor.Model.ConfigEntries.EntryRules;
+
+namespace Praetor.Model.ConfigEntries.Intentions;
+
+/// <summary>What a <see cref="JwtProvider"/> must satisfy by itself. The texts, with their misspelling of JWKS, and their order are Consul's.</summary>
+internal static class JwtProviderRules
+{
+    public static string? FaultOf(JwtProvider provider) =>
+        FaultOfName(provider.Name)
+        ?? FaultOfMeta(provider.Meta)
+        ?? provider.JsonWebKeySet switch
+        {
+            null => "JSONWebKeySet is required",
+            { Local: { } local, Remote: null } => FaultOf(local),
+            { Local: null, Remote: { } remote } => FaultOf(remote),
+            _ => "must specify exactly one of Local or Remote JSON Web key set",
+        }
+        ?? FaultOfAll((provider.Locations ?? []).Select(FaultOfLocation).OfType<string>())
+        ?? (provider.Forwarding is { HeaderName: "" } ? "Header name required for forwarding config" : null);
+
+    private static string? FaultOf(LocalKeySet keys) =>
+        CountSet(keys.Jwks, keys.Filename) != 1 ? "must specify exactly one of String or filename for local keyset"
+        // Go skips line ends only, where .NET skips blanks and tabs too.
+        : keys.Jwks.AsSpan().ContainsAny(' ', '\t') || !Base64.IsValid(keys.Jwks)
+            ? "JWKS must be valid base64 encoded string"
+        : null;
+
+    private static string? FaultOf(RemoteKeySet keys) =>
+        keys.Uri.Length == 0 ? "Remote JWKS URI is required"
+        : !keys.Uri.StartsWith('/') && !Uri.TryCreate(keys.Uri, UriKind.Absolute, out _)
+            ? $"Remote JWKS URI is invalid: parse {GoQuote.Quote(keys.Uri)}: invalid URI for request, uri: {keys.Uri}"
+        : keys.RetryPolicy?.RetryPolicyBackOff is { } backoff
+        && backoff.MaxInterval != GoDuration.Zero
+        && backoff.MaxInterval < backoff.BaseInterval
+            ? "retry policy backoff's MaxInterval should be greater or equal to BaseInterval"
+        : FaultOf(keys.JwksCluster ?? KeySetCluster.Empty);
+
+    private static string? FaultOf(KeySetCluster cluster) =>
+        cluster.DiscoveryType is not ("" or "STATIC" or "STRICT_DNS" or "LOGICAL_DNS" or "EDS" or "ORIGINAL_DST")
+            ? $"unsupported jwks cluster discovery type: {GoQuote.Quote(cluster.DiscoveryType)}"
+            : cluster.TlsCertificates switch
+            {
+                null or { CACertificateProviderInstance: not null, TrustedCA: null } => null,
+                { CACertificateProviderInstance: null, TrustedCA: { } trusted } => FaultOf(trusted),
+                _ =>
+                    "must specify exactly one of: CaCertificateProviderInstance or TrustedCA for JKWS' TLSCertificates",
+            };
+
+    private static string? FaultOf(TrustedCA trusted) =>
+        CountSet(trusted.Filename, trusted.EnvironmentVariable, trusted.InlineString)
+        == (trusted.InlineBytes?.Length > 0 ? 0 : 1)
+            ? null
+            : "must specify exactly one of: Filename, EnvironmentVariable, InlineString or InlineBytes for JWKS' TrustedCA";
+
+    private static string? FaultOfLocation(JwtLocation location) =>
+        (location.Header, location.QueryParam, location.Cookie) switch
+        {
+            ({ } header, null, null) => FaultOfLocationName(header.Name, "header"),
+            (null, { } query, null) => FaultOfLocationName(query.Name, "query param"),
+            (null, null, { } cookie) => FaultOfLocationName(cookie.Name, "cookie"),
+            _ => "must set exactly one of: JWT location header, query param or cookie",
+        };
+
+    private static string? FaultOfLocationName(string name, string place) =>
+        name.Length == 0 ? $"JWT location {place} name must be specified" : null;
+}

@@ -1,0 +1,42 @@
+using System.Globalization;
+using Praetor.Foundation.Text;
+using static Praetor.Model.ConfigEntries.EntryRules;
+
+namespace Praetor.Model.ConfigEntries.Routing;
+
+/// <summary>What a <see cref="ServiceSplitter"/> must satisfy by itself. The texts and their order are Consul's.</summary>
+internal static class SplitterRules
+{
+    private const int HundredthsOfAll = 100 * 100;
+
+    public static string? FaultOf(ServiceSplitter splitter) =>
+        FaultOfName(splitter.Name)
+        ?? (
+            splitter.Splits is { Count: > 0 } splits
+                ? FaultOfMeta(splitter.Meta) ?? FaultOfRepetition(splits, splitter.Name) ?? FaultOfSum(splits)
+                : "no splits configured"
+        );
+
+    /// <summary>Splits to one destination are allowed if they differ by changing headers.</summary>
+    private static string? FaultOfRepetition(IReadOnlyList<ServiceSplit> splits, string own)
+    {
+        var seen = new HashSet<string>(StringComparer.Ordinal);
+        var destinations =
+            from split in splits
+            where split is { RequestHeaders: null, ResponseHeaders: null }
+            select $"service={GoQuote.Quote(split.Service.Length > 0 ? split.Service : own)}, subset={GoQuote.Quote(split.ServiceSubset)}, "
+                + $"namespace={GoQuote.Quote(split.Namespace)}, partition={GoQuote.Quote(split.Partition)}";
+        return After("split destination occurs more than once: ", destinations.FirstOrDefault(it => !seen.Add(it)));
+    }
+
+    private static string? FaultOfSum(IReadOnlyList<ServiceSplit> splits)
+    {
+        var sum = splits.Aggregate(Int128.Zero, static (total, split) => total + ServiceSplit.Hundredths(split.Weight));
+        return sum == HundredthsOfAll
+            ? null
+            : string.Create(
+                CultureInfo.InvariantCulture,
+                $"the sum of all split weights must be 100, not {(float)sum / 100f:F6}"
+            );
+    }
+}

@@ -1,0 +1,44 @@
+namespace Praetor.Model.ConfigEntries;
+
+/// <summary>The versions and cipher suites of TLS that an entry may ask of a proxy. The texts are Consul's.</summary>
+internal static class TlsParameterRules
+{
+    private const string Automatic = "TLS_AUTO";
+    private const string Newest = "TLSv1_3";
+
+    private static readonly string[] Versions = [Automatic, "TLSv1_0", "TLSv1_1", "TLSv1_2", Newest];
+
+    private static readonly string[] Suites =
+    [
+        .. from exchange in (string[])["ECDHE_ECDSA", "ECDHE_RSA", "RSA"]
+        from cipher in (string[])["AES_128_GCM_SHA256", "AES_256_GCM_SHA384", "AES_128_CBC_SHA", "AES_256_CBC_SHA"]
+        select $"TLS_{exchange}_WITH_{cipher}",
+        "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
+        "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256",
+    ];
+
+    /// <summary>An empty version stands for the proxy's default.</summary>
+    public static string? FaultOf((string Min, string Max) versions, IReadOnlyList<string>? suites) =>
+        FaultOfVersion(versions.Min)
+        ?? FaultOfVersion(versions.Max)
+        ?? FaultOfOrder(versions)
+        ?? FaultOfSuites(suites ?? [], versions.Min);
+
+    private static string? FaultOfVersion(string version) =>
+        version.Length == 0 || Versions.Contains(version)
+            ? null
+            : $"no matching TLS version found for {version}, please specify one of [{string.Join(", ", Versions)}]";
+
+    private static string? FaultOfOrder((string Min, string Max) versions) =>
+        versions.Max is not ("" or Automatic)
+        && Array.IndexOf(Versions, versions.Max) < Array.IndexOf(Versions, versions.Min)
+            ? $"configuring max version {versions.Max} less than the configured min version {versions.Min} is invalid"
+            : null;
+
+    private static string? FaultOfSuites(IReadOnlyList<string> suites, string versionMin) =>
+        suites.Count > 0 && versionMin == Newest
+            ? $"configuring CipherSuites is only applicable to connections negotiated with TLS 1.2 or earlier, TLSMinVersion is set to {Newest}"
+        : suites.Where(static suite => !Suites.Contains(suite)).ToList() is { Count: > 0 } unknown
+            ? $"no matching Envoy TLS cipher suite found for {string.Join(',', unknown)}"
+        : null;
+}

@@ -1,0 +1,140 @@
+using Praetor.Foundation.Text;
+using Praetor.Mesh.Chains;
+using Praetor.Mesh.Entries;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.State;
+using Praetor.State.Watches;
+
+namespace Praetor.Server.Gateways;
+
+/// <summary>
+/// Which gateway serves which service, by the entries of ingress and terminating gateways. Consul keeps a table of these links; here each
+/// query derives them, so that they cannot depend on the order of earlier writes.
+/// </summary>
+internal sealed class GatewayLinks(StateView view, WatchSet? watch)
+{
+    private const string Wildcard = "*";
+    private const string ConsulService = "consul";
+
+    private static readonly string[] Kinds = [ConfigEntryKinds.IngressGateway, ConfigEntryKinds.TerminatingGateway];
+
+    private readonly Indexed<EntrySet> _entries = view.EntrySet(watch);
+
+    private EntrySet Entries => _entries.Value;
+
+    /// <summary>The links of all gateways.</summary>
+    public Indexed<IReadOnlyList<GatewayService>> All() => Expand([.. Kinds.SelectMany(Entries.OfKind)]);
+
+    /// <summary>The links of one gateway, by service and port.</summary>
+    public Indexed<IReadOnlyList<GatewayService>> OfGateway(string name) =>
+        Expand([.. Kinds.Select(kind => Entries.Find(kind, name)).OfType<ConfigEntry>()]);
+
+    /// <summary>The instances of the ingress gateways that offer a service.</summary>
+    public Indexed<IReadOnlyList<CheckServiceNode>> IngressInstances(string service)
+    {
+        List<ConfigEntry> gateways = [.. Entries.OfKind(ConfigEntryKinds.IngressGateway)];
+        var index = IndexOf(gateways);
+        var instances = new List<CheckServiceNode>();
+        foreach (
+            var gateway in gateways.Where(it =>
+                ListedBy(it)
+                    .Any(link => link.FromWildcard ? Fits(link, service) : NameCase.Same(link.Service.Name, service))
+            )
+        )
+        {
+            var found = view.CheckServiceNodes(watch, gateway.Name);
+            index = Math.Max(index, found.Index);
+            instances.AddRange(found.Value.Where(static it => it.Service?.Kind == ServiceKinds.IngressGateway));
+        }
+
+        return new(index, instances);
+    }
+
+    /// <summary>Replaces each wildcard by a link for each service that fits it. A link by name takes precedence over the wildcard.</summary>
+    private Indexed<IReadOnlyList<GatewayService>> Expand(List<ConfigEntry> gateways)
+    {
+        var links =
+            from link in gateways.SelectMany(ListedBy)
+            from name in link.FromWildcard ? CandidatesFor(link).Where(it => Fits(link, it)) : [link.Service.Name]
+            select link with
+            {
+                Service = new ServiceName { Name = name },
+                ServiceKind = KindOf(name),
+            };
+        var ordered = links
+            .OrderBy(static link => NameCase.Lower(link.Service.Name), StringComparer.Ordinal)
+            .ThenBy(static link => (link.Port, link.FromWildcard))
+            .DistinctBy(static link => (link.Gateway.Name, NameCase.Lower(link.Service.Name), link.Port));
+        return new(IndexOf(gateways), [.. ordered]);
+    }
+
+    /// <summary>What fits a wildcard also depends on protocols, so on other entries.</summary>
+    private ulong IndexOf(List<ConfigEntry> gateways) =>
+        Math.Max(
+            Math.Max(view.GatewayServicesIndex(watch), gateways.Count > 0 ? view.ServiceNamesIndex(watch) : 0),
+            gateways.SelectMany(ListedBy).Any(static link => link.FromWildcard) ? _entries.Index : 0
+        );
+
+    private IEnumerable<string> CandidatesFor(GatewayService wildcard) =>
+        wildcard.GatewayKind == ConfigEntryKinds.IngressGateway
+            ? view.MeshServiceNames()
+            : view.Services(null)
+                .Value.Keys.Concat(Entries.OfKind(ConfigEntryKinds.ServiceDefaults).Select(static it => it.Name));
+
+    /// <summary>An ingress gateway takes services in the mesh with the listener's protocol; a terminating gateway takes those outside of it.</summary>
+    private bool Fits(GatewayService wildcard, string service) =>
+        !NameCase.Same(service, ConsulService)
+        && (
+            wildcard.GatewayKind == ConfigEntryKinds.IngressGateway
+                ? view.CheckConnectServiceNodes(null, service).Value.Count > 0
+                    && Protocols.Of(Entries, service) == wildcard.Protocol
+                : IsDestination(service) || InstancesOf(service).Any(static it => !it.Connect.Native)
+        );
+
+    private string KindOf(string service) =>
+        InstancesOf(service).Any() ? "service"
+        : IsDestination(service) ? "destination"
+        : "";
+
+    private IEnumerable<NodeService> InstancesOf(string service) =>
+        view.CheckServiceNodes(null, service)
+            .Value.Select(static it => it.Service)
+            .OfType<NodeService>()
+            .Where(static it => it.Kind == ServiceKinds.Typical);
+
+    private bool IsDestination(string service) => Entries.DefaultsOf(service)?.Destination is not null;
+
+    /// <summary>The links as the entry has them, with wildcards.</summary>
+    private static IEnumerable<GatewayService> ListedBy(ConfigEntry gateway) =>
+        gateway.Kind == ConfigEntryKinds.IngressGateway
+            ? from listener in gateway.As<IngressGateway>().Listeners ?? []
+            from service in listener.Services ?? []
+            select LinkOf(gateway, service.Name) with
+            {
+                Port = listener.Port,
+                Protocol = listener.Protocol,
+                Hosts = service.Hosts ?? [],
+            }
+            : from service in gateway.As<TerminatingGateway>().Services ?? []
+            select LinkOf(gateway, service.Name) with
+            {
+                CAFile = service.CAFile,
+                CertFile = service.CertFile,
+                KeyFile = service.KeyFile,
+                Sni = service.Sni,
+            };
+
+    private static GatewayService LinkOf(ConfigEntry gateway, string service) =>
+        new()
+        {
+            Gateway = new ServiceName { Name = gateway.Name },
+            Service = new ServiceName { Name = service },
+            GatewayKind = gateway.Kind,
+            Hosts = [],
+            FromWildcard = service == Wildcard,
+            CreateIndex = gateway.CreateIndex,
+            ModifyIndex = gateway.ModifyIndex,
+        };
+}
