@@ -37,6 +37,7 @@ public sealed class LocalAgent
     private readonly AliasChecks _aliases;
     private readonly AntiEntropyLoop _antiEntropy;
     private readonly ProxyConfigLoop _proxies;
+    private readonly SidecarLeaves _sidecarLeaves;
     private readonly ServiceReaper _reaper;
     private readonly CoordinateSync _coordinates;
     private readonly RemoteExecutor _remoteExecutor;
@@ -69,6 +70,7 @@ public sealed class LocalAgent
         var jitter = new Jitter(new Random(seams.Random.Next()));
         Cache = CreateCache(seams, jitter);
         Leaves = CreateLeafCache(config, seams, jitter);
+        _sidecarLeaves = new(Local, Leaves, entry => Tokens.Of(entry), seams.Time, jitter, Logger<SidecarLeaves>());
         _aliases = CreateAliasChecks(config, seams, jitter);
         _antiEntropy = CreateAntiEntropyLoop(config, seams);
         _proxies = new ProxyConfigLoop(
@@ -184,6 +186,7 @@ public sealed class LocalAgent
         background.Run("agent-tokens", TokenStore.RunAsync, stopping);
         background.Run("agent-cache", Cache.RunAsync, stopping);
         background.Run("leaves", Leaves.RunAsync, stopping);
+        background.Run("sidecar-leaves", _sidecarLeaves.RunAsync, stopping);
         background.Run("checks", _runner.RunAsync, stopping);
         background.Run("proxy-config", _proxies.RunAsync, stopping);
         background.Run("alias-checks", _aliases.RunAsync, stopping);

@@ -10,8 +10,8 @@ internal sealed record Leaf
     /// <summary>The ID of the key that has signed it.</summary>
     public required string AuthorityKeyId { get; init; }
 
-    /// <summary>The index of the roots that were known when it was requested. These may be older than the leaf, and then say nothing about it.</summary>
-    public required ulong RootsIndex { get; init; }
+    /// <summary>The roots that were known when it was requested. These may be older than the leaf, and then say nothing about it.</summary>
+    public required KnownRoots Roots { get; init; }
 
     public required DateTimeOffset Fetched { get; init; }
 
@@ -32,7 +32,8 @@ internal sealed record Leaf
     /// <summary>When it is to be replaced, for a caller that waits for the next leaf or one that wants a leaf now.</summary>
     public DateTimeOffset DueAt(KnownRoots roots, bool isWaiting)
     {
-        var isRotated = roots.Index != RootsIndex && roots.SigningKeyId != AuthorityKeyId;
+        // Not only by the index: a restored snapshot may have other roots under the same one.
+        var isRotated = roots != Roots && roots.SigningKeyId != AuthorityKeyId;
         var rotation = !isRotated ? DateTimeOffset.MaxValue : roots.Since + (isWaiting ? RotationDelay : TimeSpan.Zero);
         return Earlier(Later(Earlier(RenewAt, rotation), KeptUntil), Expires);
     }

@@ -12,7 +12,7 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Leaves;
 
 /// <summary>
-/// The leaves of services with their keys, in memory only. All callers for a service share its leaf, and each needs <c>service:write</c> on
+/// The leaves of services with their keys, in memory only. Callers for the same service and names share a leaf, and each needs <c>service:write</c> on
 /// every request. A leaf is renewed by the request that finds it due, so one that no caller asks or waits for costs nothing. From the first
 /// request on, one blocking query follows the roots.
 /// </summary>
@@ -36,7 +36,7 @@ public sealed partial class LeafCache
 
     // Guards the fields below, and the entries.
     private readonly Lock _gate = new();
-    private readonly Dictionary<string, LeafEntry> _entries = new(StringComparer.Ordinal);
+    private readonly Dictionary<LeafKey, LeafEntry> _entries = [];
     private volatile KnownRoots? _roots;
     private bool _endsWaits;
 
@@ -73,7 +73,8 @@ public sealed partial class LeafCache
 
         using var watch = _tokens.Watch(query.Token, rights);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(watch.Changed, cancellationToken);
-        var entry = Enter(query.Service);
+        var key = query.Key;
+        var entry = Enter(key);
         try
         {
             var reply = await ReadAsync(entry, query, ended.Token);
@@ -89,7 +90,7 @@ public sealed partial class LeafCache
         }
         finally
         {
-            Leave(query.Service, entry);
+            Leave(key, entry);
         }
 
         return await ReadAsync(query with { Index = 0 }, cancellationToken);
@@ -270,11 +271,11 @@ public sealed partial class LeafCache
     {
         lock (_gate)
         {
-            foreach (var (service, entry) in _entries)
+            foreach (var (key, entry) in _entries)
             {
                 if (entry.Users == 0 && _time.GetElapsedTime(entry.LastUse) > CacheEntry.UnusedMax)
                 {
-                    _entries.Remove(service);
+                    _entries.Remove(key);
                 }
             }
         }
@@ -290,11 +291,11 @@ public sealed partial class LeafCache
         }
     }
 
-    private LeafEntry Enter(string service)
+    private LeafEntry Enter(LeafKey key)
     {
         lock (_gate)
         {
-            if (!_entries.TryGetValue(service, out var entry))
+            if (!_entries.TryGetValue(key, out var entry))
             {
                 // Entries in use stay; the limit of connections bounds them.
                 if (
@@ -305,7 +306,7 @@ public sealed partial class LeafCache
                     _entries.Remove(oldest.Key);
                 }
 
-                _entries[service] = entry = new LeafEntry();
+                _entries[key] = entry = new LeafEntry();
             }
 
             entry.Users++;
@@ -313,14 +314,14 @@ public sealed partial class LeafCache
         }
     }
 
-    private void Leave(string service, LeafEntry entry)
+    private void Leave(LeafKey key, LeafEntry entry)
     {
         lock (_gate)
         {
             entry.LastUse = _time.GetTimestamp();
             if (--entry.Users == 0 && entry.Leaf is null)
             {
-                _entries.Remove(service);
+                _entries.Remove(key);
             }
         }
     }

@@ -2,7 +2,7 @@ using Praetor.Foundation.Loops;
 
 namespace Praetor.Agent.Leaves;
 
-/// <summary>The place of one service in <see cref="LeafCache"/>, whose lock guards it.</summary>
+/// <summary>The place of one leaf in <see cref="LeafCache"/>, whose lock guards it.</summary>
 internal sealed class LeafEntry
 {
     /// <summary>Held while a caller has a leaf signed, so that callers who come together get the same one.</summary>

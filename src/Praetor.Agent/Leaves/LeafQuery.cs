@@ -1,3 +1,5 @@
+using System.Net;
+using Praetor.Foundation.Signing;
 using Praetor.Foundation.Text;
 
 namespace Praetor.Agent.Leaves;
@@ -8,6 +10,12 @@ public sealed record LeafQuery
     /// <summary>The name of the service, which need not be registered.</summary>
     public required string Service { get; init; }
 
+    /// <summary>DNS names beside the SPIFFE ID, as an ingress gateway needs them. A port is cut off. Each set of names has its own leaf.</summary>
+    public IReadOnlyList<string> DnsNames { get; init; } = [];
+
+    /// <summary>IP addresses beside the SPIFFE ID.</summary>
+    public IReadOnlyList<IPAddress> Addresses { get; init; } = [];
+
     /// <summary>The caller's token, which needs <c>service:write</c>.</summary>
     public required string Token { get; init; }
 
@@ -16,4 +24,20 @@ public sealed record LeafQuery
 
     /// <summary>How long to wait for the next leaf; zero for the longest time.</summary>
     public GoDuration Wait { get; init; }
+
+    /// <summary>The names of the request but its SPIFFE ID, in their order and without repetitions.</summary>
+    internal SubjectNames Names =>
+        new()
+        {
+            Dns = [.. DnsNames.Select(WithoutPort).Distinct(StringComparer.Ordinal)],
+            Addresses = [.. Addresses.Select(static it => it.ToString()).Distinct(StringComparer.Ordinal)],
+        };
+
+    /// <summary>Equal for queries that share a leaf.</summary>
+    internal LeafKey Key => new(Service, string.Join('\n', DnsNames), string.Join('\n', Addresses));
+
+    private static string WithoutPort(string name) => name.Split(':') is [var host, _] ? host : name;
 }
+
+/// <summary>Names a leaf in the agent's cache.</summary>
+internal readonly record struct LeafKey(string Service, string DnsNames, string Addresses);

@@ -48,7 +48,7 @@ internal sealed class LeafSource(
         try
         {
             var key = issuer.NewKey("ec", 256);
-            var names = new SubjectNames
+            var names = query.Names with
             {
                 Uris = [new ServiceSpiffeId(roots.TrustDomain, datacenter, query.Service).ToString()],
             };
@@ -91,7 +91,7 @@ internal sealed class LeafSource(
         {
             Certificate = certificate,
             AuthorityKeyId = issuer.FactsOf(certificate.CertPEM).AuthorityKeyId,
-            RootsIndex = roots.Index,
+            Roots = roots,
             Fetched = now,
             RenewAt = renewal,
             RotationDelay = jitter.Within(Spread),

@@ -1,3 +1,4 @@
+using System.Net;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Agent.Leaves;
 using Praetor.Foundation.Loops;
@@ -73,6 +74,36 @@ public sealed class LeafCacheTests : IServerLink
             (_signingKey, _rootsIndex) = (_issuer.NewKey("ec", 256), 2);
             Assert.Equal(2UL, await waiting);
             Assert.InRange(_world.Now.TotalSeconds, 0, 32);
+        });
+
+    [Fact]
+    public void Restored_roots_with_the_same_index_replace_the_leaf() =>
+        Run(async () =>
+        {
+            var waiting = IndexAsync(await IndexAsync());
+            _signingKey = _issuer.NewKey("ec", 256);
+            Assert.Equal(2UL, await waiting);
+        });
+
+    [Fact]
+    public void Leaf_with_further_names_is_another_than_that_of_the_service() =>
+        Run(async () =>
+        {
+            var query = new LeafQuery
+            {
+                Service = "web",
+                Token = "",
+                DnsNames = ["*.ingress.consul", "shop.example:8443", "shop.example"],
+                Addresses = [IPAddress.Loopback],
+            };
+            var leaf = (await _cache.ReadAsync(query, default)).Result.Value;
+            var names = _issuer.FactsOf(leaf.CertPEM).Names;
+            Assert.Equal(["*.ingress.consul", "shop.example", "127.0.0.1"], names.Dns.Concat(names.Addresses));
+            Assert.Equal(2UL, await IndexAsync());
+            Assert.Same(
+                leaf,
+                (await _cache.ReadAsync(query with { DnsNames = [.. query.DnsNames] }, default)).Result.Value
+            );
         });
 
     [Fact]

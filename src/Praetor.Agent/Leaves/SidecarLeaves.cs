@@ -1,0 +1,85 @@
+using Microsoft.Extensions.Logging;
+using Praetor.Agent.Local;
+using Praetor.Agent.Loops;
+using Praetor.Foundation.Loops;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Agent.Leaves;
+
+/// <summary>
+/// Has a leaf signed when a sidecar is registered, with the token of that registration, and keeps it renewed, as Consul does. So a proxy
+/// that starts while the servers are away still gets its certificate.
+/// </summary>
+internal sealed partial class SidecarLeaves(
+    LocalState local,
+    LeafCache leaves,
+    Func<ServiceEntry, string> tokenOf,
+    TimeProvider time,
+    Jitter jitter,
+    ILogger<SidecarLeaves> logger
+)
+{
+    /// <summary>Waits for the next leaf of each sidecar's service, until stopping.</summary>
+    public async Task RunAsync(CancellationToken stopping)
+    {
+        var wake = new WakeSignal(time);
+        var watches = new QueryWatches<(string Service, string Token), IssuedCert>(
+            AskAsync,
+            wake.Raise,
+            (sidecar, error) => LogFailed(logger, sidecar.Service, error.Text),
+            time,
+            jitter
+        );
+        local.Changed += wake.Raise;
+        try
+        {
+            for (var seen = -1L; ; await wake.WaitAsync(TimeSpan.MaxValue, stopping))
+            {
+                if (local.View is var view && view.ProxyVersion != seen)
+                {
+                    seen = view.ProxyVersion;
+                    watches.Follow(SidecarsOf(view), stopping);
+                }
+            }
+        }
+        finally
+        {
+            local.Changed -= wake.Raise;
+            await watches.StopAsync();
+        }
+    }
+
+    private HashSet<(string Service, string Token)> SidecarsOf(LocalView view) =>
+        [
+            .. view
+                .ProxyIds.Select(id => view.Services[id])
+                .Select(entry => (Service: entry.RegisteredProxy?.DestinationServiceName ?? "", Token: tokenOf(entry)))
+                .Where(static sidecar => sidecar.Service.Length > 0),
+        ];
+
+    private async ValueTask<RpcResult<WatchedAnswer<IssuedCert>>> AskAsync(
+        (string Service, string Token) sidecar,
+        ulong index,
+        CancellationToken cancellationToken
+    )
+    {
+        var query = new LeafQuery
+        {
+            Service = sidecar.Service,
+            Token = sidecar.Token,
+            Index = index,
+        };
+        return (await leaves.ReadAsync(query, cancellationToken)).Result.TryGet(out var leaf, out var error)
+            ? new WatchedAnswer<IssuedCert>(leaf.ModifyIndex, leaf)
+            : error;
+    }
+
+    // Not a warning: the proxy gets the same error when it asks.
+    [LoggerMessage(
+        EventId = 11552,
+        Level = LogLevel.Debug,
+        Message = "could not get the leaf certificate of a sidecar, will retry: service={Service} error={Error}"
+    )]
+    private static partial void LogFailed(ILogger logger, string service, string error);
+}
