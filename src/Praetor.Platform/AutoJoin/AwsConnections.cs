@@ -8,20 +8,7 @@ namespace Praetor.Platform.AutoJoin;
 internal sealed class AwsConnections(HttpMessageInvoker network, int answerBytesMax) : HttpClientFactory
 {
     public override HttpClient CreateHttpClient(IClientConfig clientConfig) =>
-        new(new Forwarder(network, answerBytesMax));
+        new(new BoundedAnswers(network, answerBytesMax));
 
     public override bool UseSDKHttpClientCaching(IClientConfig clientConfig) => false;
-
-    private sealed class Forwarder(HttpMessageInvoker network, int answerBytesMax) : HttpMessageHandler
-    {
-        protected override async Task<HttpResponseMessage> SendAsync(
-            HttpRequestMessage request,
-            CancellationToken cancellationToken
-        )
-        {
-            var answer = await network.SendAsync(request, cancellationToken);
-            await answer.Content.LoadIntoBufferAsync(answerBytesMax, cancellationToken);
-            return answer;
-        }
-    }
 }

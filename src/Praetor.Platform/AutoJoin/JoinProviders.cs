@@ -16,7 +16,7 @@ public sealed class JoinProviders
         _providers = new SortedList<string, IJoinProvider>(StringComparer.Ordinal)
         {
             ["aws"] = new AwsInstances(api, seams),
-            ["azure"] = new AzureInterfaces(api),
+            ["azure"] = new AzureInterfaces(api, new AzureTokens(seams.Network).GetAsync),
             ["gce"] = new GoogleInstances(api, new GoogleTokens(api, seams.Time)),
             ["k8s"] = new KubernetesPods(seams.Environment, seams.Connect),
         };

@@ -50,7 +50,7 @@ public sealed class JoinFuzzTests : IDisposable
         (string Entry, string Answer)[] providers =
         [
             (
-                "provider=azure subscription_id=s tenant_id=t client_id=c secret_access_key=k tag_name=a tag_value=b",
+                "provider=azure-with-token subscription_id=s tag_name=a tag_value=b",
                 """
                 {"value":[{"tags":{"a":"b"},"properties":{"ipConfigurations":[{"properties":{"privateIPAddress":"10.0.0.1"}}]}}],"nextLink":""}
                 """
@@ -77,11 +77,17 @@ public sealed class JoinFuzzTests : IDisposable
                     new Dictionary<string, string>
                     {
                         [""] = Encoding.UTF8.GetString(bytes.AsSpan(Math.Min(1, bytes.Length))),
-                        ["https://login.microsoftonline.com/"] = Token,
                         ["http://metadata.google.internal/"] = Token,
                     }
                 );
-                await JoinProvidersTests.FindAsync(cloud, providers[bytes.FirstOrDefault() % providers.Length].Entry);
+                // With a given token: Azure's library would take most of the time.
+                using var network = new HttpMessageInvoker(cloud, disposeHandler: false);
+                var azure = new AzureInterfaces(new CloudApi(network), static (_, _, _) => Task.FromResult("T"));
+                await JoinProvidersTests.FindAsync(
+                    cloud,
+                    providers[bytes.FirstOrDefault() % providers.Length].Entry,
+                    ("azure-with-token", azure)
+                );
             },
             // A page that names itself as the next one is read a hundred times.
             bytesAllowed: 8 * 1024 * 1024

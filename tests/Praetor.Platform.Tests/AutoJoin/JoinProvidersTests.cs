@@ -123,7 +123,8 @@ public sealed class JoinProvidersTests : IDisposable
         using var cloud = new RecordedCloud(
             new Dictionary<string, string>
             {
-                ["https://login.microsoftonline.com/t1/oauth2/token"] = """{"access_token":"T"}""",
+                ["https://login.microsoftonline.com/t1/oauth2/v2.0/token"] =
+                    """{"access_token":"T","token_type":"Bearer","expires_in":3600}""",
                 [Interfaces] = Page($",\"nextLink\":\"{Interfaces}/2\"", "server", "10.0.0.1"),
                 [Interfaces + "/2"] = Page("", "client", "10.0.0.2"),
             }
@@ -137,6 +138,42 @@ public sealed class JoinProvidersTests : IDisposable
         Assert.Equal(["10.0.0.1"], found);
         Assert.Contains("client_secret=hush", cloud.Bodies[0], StringComparison.Ordinal);
         Assert.Equal("Bearer T", cloud.Authorizations[1]);
+    }
+
+    [Fact]
+    public async Task Azure_uses_the_identity_of_the_machine_without_a_secret()
+    {
+        using var cloud = new RecordedCloud(
+            new Dictionary<string, string>
+            {
+                ["http://169.254.169.254/metadata/identity/oauth2/token"] =
+                    """{"access_token":"M","token_type":"Bearer","expires_on":"4102444800"}""",
+                [Interfaces] = "{}",
+            }
+        );
+
+        await FindAsync(cloud, "provider=azure subscription_id=s1 tag_name=role tag_value=server");
+
+        Assert.Equal("Bearer M", cloud.Authorizations[^1]);
+    }
+
+    [Theory]
+    [InlineData("t2", "nothing like JSON")]
+    [InlineData("t3", "{}")]
+    [InlineData("no/tenant", "{}")]
+    public async Task Azure_search_without_a_token_fails_and_does_not_quote_the_secret(string tenant, string answer)
+    {
+        using var cloud = new RecordedCloud(new Dictionary<string, string> { ["https://login."] = answer });
+
+        var refused = await Assert.ThrowsAsync<AutoJoinException>(() =>
+            FindAsync(
+                cloud,
+                $"provider=azure subscription_id=s1 tenant_id={tenant} client_id=c1 secret_access_key=hush tag_name=a tag_value=b"
+            )
+        );
+
+        Assert.StartsWith("discover-azure: ", refused.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("hush", refused.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -228,7 +265,11 @@ public sealed class JoinProvidersTests : IDisposable
 
     public void Dispose() => _folder.Delete(recursive: true);
 
-    internal static async Task<IReadOnlyList<string>> FindAsync(RecordedCloud cloud, string entry)
+    internal static async Task<IReadOnlyList<string>> FindAsync(
+        RecordedCloud cloud,
+        string entry,
+        params (string, IJoinProvider)[] others
+    )
     {
         using var network = new HttpMessageInvoker(cloud, disposeHandler: false);
         var seams = new AutoJoinSeams(
@@ -237,7 +278,7 @@ public sealed class JoinProvidersTests : IDisposable
             static _ => null,
             new StoppedClock()
         );
-        return await new JoinProviders(seams).FindAsync(entry, TestContext.Current.CancellationToken);
+        return await new JoinProviders(seams, others).FindAsync(entry, TestContext.Current.CancellationToken);
     }
 
     private sealed class StoppedClock : TimeProvider

@@ -1,6 +1,7 @@
 using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Text;
+using Duende.IdentityModel.Client;
 using Praetor.Foundation.Network;
 using Praetor.Model.Acl.AuthMethodConfigs;
 using Praetor.Server.Acl.Login.Jwt;
@@ -13,23 +14,22 @@ internal sealed class CodeFlow(OidcConfig config, ProviderMetadata provider)
     /// <summary>Where the user's browser is sent.</summary>
     public string AuthorizationUrl(PendingLogin login)
     {
-        var endpoint = provider.Endpoint("authorization_endpoint");
         var usesPkce = login.Verifier.Length > 0;
-        var query = Form(
-            ("response_type", "code"),
-            ("client_id", config.OidcClientId),
-            ("redirect_uri", login.Request.RedirectUri),
-            ("scope", string.Join(' ', (config.OidcScopes ?? []).Prepend("openid").Distinct(StringComparer.Ordinal))),
-            ("state", login.State),
-            ("nonce", login.Nonce),
-            ("acr_values", string.Join(' ', config.OidcAcrValues ?? [])),
-            (
-                "code_challenge",
-                usesPkce ? Base64Url.EncodeToString(SHA256.HashData(Encoding.ASCII.GetBytes(login.Verifier))) : ""
-            ),
-            ("code_challenge_method", usesPkce ? "S256" : "")
+        return new RequestUrl(
+            provider.Endpoint("authorization_endpoint").GetLeftPart(UriPartial.Query)
+        ).CreateAuthorizeUrl(
+            config.OidcClientId,
+            responseType: "code",
+            scope: string.Join(' ', (config.OidcScopes ?? []).Prepend("openid").Distinct(StringComparer.Ordinal)),
+            redirectUri: login.Request.RedirectUri,
+            state: login.State,
+            nonce: login.Nonce,
+            acrValues: string.Join(' ', config.OidcAcrValues ?? []),
+            codeChallenge: usesPkce
+                ? Base64Url.EncodeToString(SHA256.HashData(Encoding.ASCII.GetBytes(login.Verifier)))
+                : null,
+            codeChallengeMethod: usesPkce ? "S256" : null
         );
-        return $"{endpoint.GetLeftPart(UriPartial.Query)}{(endpoint.Query.Length > 0 ? '&' : '?')}{query}";
     }
 
     /// <summary>Exchanges the code for tokens. The client's secret is in a header, unless the provider accepts it only in the form.</summary>
@@ -50,9 +50,11 @@ internal sealed class CodeFlow(OidcConfig config, ProviderMetadata provider)
         var methods = provider.Document["token_endpoint_auth_methods_supported"].Items;
         if (methods.Count == 0 || methods.Any(static method => method.Text == "client_secret_basic"))
         {
-            // RFC 6749, section 2.3.1.
-            var pair = $"{Uri.EscapeDataString(config.OidcClientId)}:{Uri.EscapeDataString(config.OidcClientSecret)}";
-            headers.Add(("Authorization", $"Basic {Convert.ToBase64String(Encoding.ASCII.GetBytes(pair))}"));
+            var credential = BasicAuthenticationOAuthHeaderValue.EncodeCredential(
+                config.OidcClientId,
+                config.OidcClientSecret
+            );
+            headers.Add(("Authorization", $"Basic {credential}"));
         }
         else
         {

@@ -1,0 +1,47 @@
+using Azure.Core;
+using Azure.Core.Pipeline;
+using Azure.Identity;
+
+namespace Praetor.Platform.AutoJoin;
+
+/// <summary>Gets access tokens from Microsoft Entra ID: for the client with a secret that an entry names, or else for the identity of the machine.</summary>
+/// <param name="network">Sends the requests.</param>
+internal sealed class AzureTokens(HttpMessageInvoker network)
+{
+    /// <summary>A token for the API at an address.</summary>
+    /// <exception cref="AutoJoinException">A parameter is missing or malformed, there is no answer, or it is a refusal.</exception>
+    public async Task<string> GetAsync(JoinQuery query, string api, CancellationToken cancellationToken)
+    {
+        using var answers = new BoundedAnswers(network, CloudApi.AnswerBytesMax);
+        using var transport = new HttpClientTransport(answers);
+        try
+        {
+            var scopes = new TokenRequestContext([api + "/.default"]);
+            return (await CredentialOf(query, transport).GetTokenAsync(scopes, cancellationToken)).Token;
+        }
+        catch (Exception refusal) when (refusal is AuthenticationFailedException or ArgumentException)
+        {
+            throw new AutoJoinException($"discover-azure: {CloudApi.Beginning(refusal.Message)}", refusal);
+        }
+    }
+
+    private static TokenCredential CredentialOf(JoinQuery query, HttpPipelineTransport transport) =>
+        query.Value("secret_access_key") is { Length: > 0 } secret
+            ? new ClientSecretCredential(
+                query.Required("tenant_id"),
+                query.Required("client_id"),
+                secret,
+                Over(transport, new ClientSecretCredentialOptions { DisableInstanceDiscovery = true })
+            )
+            : new ManagedIdentityCredential(Over(transport, new ManagedIdentityCredentialOptions()));
+
+    // No retries: the join is repeated as a whole.
+    private static T Over<T>(HttpPipelineTransport transport, T options)
+        where T : TokenCredentialOptions
+    {
+        options.Transport = transport;
+        options.Retry.MaxRetries = 0;
+        options.Retry.NetworkTimeout = CloudApi.AnswerTimeMax;
+        return options;
+    }
+}
