@@ -9,8 +9,8 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 CI="${CI:-true}"
 
-# A+B runs B beside A, at the lowest priority: A mostly waits, and B only computes.
-rest=(format deploy go end-to-end+analyzers templates packages console)
+# +A runs A beside the stages after it, at the lowest priority: they often wait, and A only computes.
+rest=(format deploy go +analyzers end-to-end templates packages console)
 stages=()
 for word in "${@:-quick}"; do
   case "$word" in
@@ -25,7 +25,7 @@ for word in "${@:-quick}"; do
 done
 
 known=$(sed -nE 's/^stage_([a-z-]+)\(\).*/\1/p' eng/stages.sh)
-for stage in "${stages[@]//+/$'\n'}"; do
+for stage in "${stages[@]#+}"; do
   if grep -qvxF "$known" <<<"$stage"; then
     echo "There is no stage '$stage'. There are: ${known//$'\n'/ }; and the groups rest, all and full." >&2
     exit 2
@@ -36,7 +36,7 @@ done
 PRAETOR_RUN=$(mktemp -d)
 export PRAETOR_RUN
 trap 'rm -rf "$PRAETOR_RUN"' EXIT
-touch "$PRAETOR_RUN"/{counts,failures,times}
+touch "$PRAETOR_RUN"/{counts,failures,times,beside}
 
 # run STAGE [PREFIX...]: a stage that ends early, such as at an error of the compiler, counts as one failure.
 run() {
@@ -50,15 +50,14 @@ run() {
 }
 
 for stage in "${stages[@]}"; do
-  if [[ $stage == *+* ]]; then
-    run "${stage#*+}" nice -n 19 >"$PRAETOR_RUN/beside" 2>&1 &
-    run "${stage%+*}"
-    wait
-    cat "$PRAETOR_RUN/beside"
+  if [[ $stage == +* ]]; then
+    run "${stage#+}" nice -n 19 >>"$PRAETOR_RUN/beside" 2>&1 &
   else
     run "$stage"
   fi
 done
+wait
+cat "$PRAETOR_RUN/beside"
 
 # Again at the end, where a log that was cut still shows them.
 [ "${#stages[@]}" -eq 1 ] || cat "$PRAETOR_RUN/times"

@@ -4,6 +4,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Praetor.Certificates.Connections;
 using Praetor.Certificates.Trust;
+using Praetor.TestKit;
 using Praetor.TestKit.Network;
 using Xunit;
 
@@ -16,7 +17,7 @@ namespace Praetor.Certificates.Tests.Trust;
 [Trait("Needs", "Go")]
 public sealed class GoComparisonTests
 {
-    private static readonly int Scale = Environment.GetEnvironmentVariable("PRAETOR_TESTS") == "full" ? 15 : 1;
+    private static readonly int Scale = Effort.IsFull ? 15 : 1;
 
     [Fact]
     public async Task Verdicts_are_those_of_Go()

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json;
 using Praetor.Foundation.Text;
+using Praetor.TestKit;
 using Xunit;
 
 namespace Praetor.Templates.Tests.BesideGo;
@@ -15,7 +16,7 @@ public sealed class GeneratedTemplateTests
     [Fact]
     public async Task Generated_templates_give_the_output_of_Go()
     {
-        var count = Environment.GetEnvironmentVariable("PRAETOR_TESTS") == "full" ? 500_000 : 20_000;
+        var count = Effort.IsFull ? 500_000 : 20_000;
         var start = new ProcessStartInfo(
             "/usr/lib/go-1.19/bin/go",
             ["run", Path.Combine(AppContext.BaseDirectory, "templates.go"), "1", $"{count}"]

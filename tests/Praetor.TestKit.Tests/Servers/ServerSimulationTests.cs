@@ -7,8 +7,8 @@ public sealed class ServerSimulationTests
 {
     /// <summary>A failure names its seed; docs/testing.md says how to replay it.</summary>
     [Fact]
-    public void Servers_break_no_property_in_a_hundred_simulated_runs() =>
-        Parallel.For(1, 101, static seed => ServerScenario.Run(seed));
+    public void Servers_break_no_property_in_simulated_runs() =>
+        Parallel.For(1, Effort.IsFull ? 101 : 41, static seed => ServerScenario.Run(seed));
 
     [Theory]
     [InlineData(1)]

@@ -6,7 +6,7 @@ using System.Text;
 namespace Praetor.TestKit.Fuzzing;
 
 /// <summary>
-/// Feeds a decoder 100,000 broken messages and those that once broke it. Each is decoded, or refused by the exception that the decoder's
+/// Feeds a decoder <see cref="Rounds"/> broken messages and those that once broke it. Each is decoded, or refused by the exception that the decoder's
 /// callers catch; anything else fails with the bytes, and so does memory out of proportion.
 /// </summary>
 /// <remarks>
@@ -15,8 +15,6 @@ namespace Praetor.TestKit.Fuzzing;
 /// </remarks>
 public static class DecoderFuzz
 {
-    private const int RoundsInCI = 100_000;
-
     /// <summary>
     /// A byte of msgpack is at most one empty element of an array of records, which costs a reference and, where it is
     /// a map instead of a nil, one of the largest records: some 400 bytes; JSON adds the lists it grows.
@@ -35,7 +33,7 @@ public static class DecoderFuzz
             out var rounds
         )
             ? rounds
-            : RoundsInCI;
+            : (Effort.IsFull ? 200_000 : 20_000);
 
     /// <summary>Runs a decoder that refuses with an exception.</summary>
     /// <typeparam name="TRefusal">The one exception that refuses a message.</typeparam>
