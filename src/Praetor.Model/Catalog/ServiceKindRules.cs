@@ -11,24 +11,29 @@ public static class ServiceKindRules
 {
     private const string Wildcard = "*";
 
-    /// <summary>Every rule of its kind that a service violates; empty if it is valid.</summary>
+    /// <summary>The rules of its kind that a service violates, as many as <see cref="MultiError.First"/> takes; empty if it is valid.</summary>
     /// <param name="service">The service; with its definition of a sidecar, if that is to be checked too.</param>
     public static IReadOnlyList<string> FaultsOf(NodeService service) =>
-        [
-            .. service.Kind switch
-            {
-                ServiceKinds.ConnectProxy => ProxyFaults(service),
-                ServiceKinds.MeshGateway
-                or ServiceKinds.TerminatingGateway
-                or ServiceKinds.IngressGateway
-                or ServiceKinds.ApiGateway => GatewayFaults(service),
-                _ => NativeFaults(service),
-            },
-            .. SidecarFaults(service),
-            .. service.Locality is { Region.Length: 0, Zone.Length: > 0 }
-                ? ["zone cannot be set without region"]
-                : Array.Empty<string>(),
-        ];
+        MultiError.First(
+            KindFaults(service)
+                .Concat(SidecarFaults(service))
+                .Concat(
+                    service.Locality is { Region.Length: 0, Zone.Length: > 0 }
+                        ? ["zone cannot be set without region"]
+                        : []
+                )
+        );
+
+    private static IEnumerable<string> KindFaults(NodeService service) =>
+        service.Kind switch
+        {
+            ServiceKinds.ConnectProxy => ProxyFaults(service),
+            ServiceKinds.MeshGateway
+            or ServiceKinds.TerminatingGateway
+            or ServiceKinds.IngressGateway
+            or ServiceKinds.ApiGateway => GatewayFaults(service),
+            _ => NativeFaults(service),
+        };
 
     private static IEnumerable<string> NativeFaults(NodeService service)
     {

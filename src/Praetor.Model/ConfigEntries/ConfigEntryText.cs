@@ -47,7 +47,8 @@ public static class ConfigEntryText
 
         fault =
             errors.WrongValuesText is { Length: > 0 } wrong ? wrong
-            : errors.UnknownKeys is { Count: > 0 } unknown ? MultiError.Format([.. unknown.Select(InvalidKeyText)])
+            : errors.UnknownKeys is { Count: > 0 } unknown
+                ? MultiError.Format(MultiError.First(unknown.Select(InvalidKeyText)))
             : null;
         if (fault is not null)
         {

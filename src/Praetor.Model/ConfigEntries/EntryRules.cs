@@ -27,9 +27,9 @@ internal static class EntryRules
     /// <summary>A fault with the text that says where it is; null without a fault.</summary>
     public static string? After(string place, string? fault) => fault is null ? null : place + fault;
 
-    /// <summary>All faults as one list in Consul's form; null if there are none.</summary>
+    /// <summary>The faults as one list in Consul's form; null if there are none.</summary>
     public static string? FaultOfAll(IEnumerable<string> faults) =>
-        faults.ToList() is { Count: > 0 } all ? MultiError.Format(all) : null;
+        MultiError.First(faults) is { Count: > 0 } all ? MultiError.Format(all) : null;
 
     public static string? FaultOfName(string name) => name.Length == 0 ? "Name is required" : null;
 

@@ -28,6 +28,20 @@ public sealed class ServiceKindRulesTests
             { Db with { DestinationType = "x" }, "unknown upstream destination type: \"x\"" },
         };
 
+    /// <summary>Bug: a request of 64 KB without a token took 1.3 GB, since each upstream on a port quoted the name of the first.</summary>
+    [Fact]
+    public void Faults_are_not_much_longer_than_the_registration()
+    {
+        Upstream[] upstreams = [Db with { DestinationName = new string('x', 32_000) }, .. Enumerable.Repeat(Db, 750)];
+        var proxy = new NodeService
+        {
+            Kind = ServiceKinds.ConnectProxy,
+            Proxy = new() { Upstreams = upstreams },
+        };
+
+        Assert.InRange(ServiceKindRules.FaultsOf(proxy).Sum(static it => it.Length), 32_000, 64_000);
+    }
+
     [Theory]
     [MemberData(nameof(SecondUpstreams))]
     public void Two_upstreams_need_different_names_and_different_listeners(Upstream second, string fault) =>
