@@ -105,7 +105,8 @@ internal sealed partial class MemberReconciler(
 
         using var one = metrics.MemberReconciliation();
         var error =
-            member is null ? await DeregisterAsync(name, "reaped", cancellationToken)
+            ExternalNode(name, member) is { } external ? FaultOfTakeover(external, member)
+            : member is null ? await DeregisterAsync(name, "reaped", cancellationToken)
             : MemberRegistration.IsAgentOf(member, settings.Datacenter) ? await WriteAsync(member, cancellationToken)
             : null;
         if (error is null)
@@ -117,6 +118,22 @@ internal sealed partial class MemberReconciler(
             LogNotReconciled(logger, name, error.Text, _retries.Failed(name, now));
         }
     }
+
+    /// <summary>
+    /// Gossip carries no token. So with access control it changes only nodes that it has registered itself, or that an agent with the right to
+    /// write the node has registered under the member's ID.
+    /// </summary>
+    private Node? ExternalNode(string name, SerfMember? member) =>
+        settings.Acl.Enabled && name != settings.NodeName
+            ? MemberRegistration.ExternalNode(store.View(), name, member)
+            : null;
+
+    private RpcError? FaultOfTakeover(Node external, SerfMember? member) =>
+        member?.Status == MemberStatus.Alive && MemberRegistration.IsAgentOf(member, settings.Datacenter)
+            ? RpcError.Invalid(
+                $"node {GoQuote.Quote(external.Name)} was registered without an agent; an agent takes it over only with a token that may write it"
+            )
+            : null;
 
     /// <summary>Writes what the member's status demands; returns why that failed, or null.</summary>
     private ValueTask<RpcError?> WriteAsync(SerfMember member, CancellationToken cancellationToken) =>

@@ -22,6 +22,27 @@ internal static class MemberRegistration
         member.Tags.GetValueOrDefault("role") is MemberRoles.Server or MemberRoles.Client
         && member.Tags.GetValueOrDefault("dc") == datacenter;
 
+    /// <summary>
+    /// A node with the member's name or ID that was registered through the API, and not by that member's agent; null if there is none.
+    /// </summary>
+    /// <param name="snapshot">The catalog.</param>
+    /// <param name="name">The member's name.</param>
+    /// <param name="member">The member; null if gossip no longer knows it.</param>
+    public static Node? ExternalNode(StateView snapshot, string name, SerfMember? member)
+    {
+        var id = member?.Tags.GetValueOrDefault("id") ?? "";
+        Node?[] concerned =
+        [
+            snapshot.FindNode(new Node { Name = name }),
+            snapshot.FindNode(new Node { Name = name, ID = id }),
+        ];
+        return concerned.FirstOrDefault(node =>
+            node is not null
+            && !(id.Length > 0 && NameCase.Same(node.ID, id) && NameCase.Same(node.Name, name))
+            && SerfHealthOf(snapshot, node.Name) is null
+        );
+    }
+
     /// <summary>The registration of a member that is alive.</summary>
     public static RegisterRequest? Alive(StateView snapshot, SerfMember member, string datacenter)
     {

@@ -102,6 +102,50 @@ public sealed class MemberReconcilerTests : IAsyncDisposable
         Assert.Equal(["alpha", "external"], (await NodesAsync(server)).Select(static it => it.Name));
     }
 
+    /// <summary>Bug: an agent without a token gave an external node its own address, and deregistered it by leaving.</summary>
+    [Theory]
+    [InlineData("beta", Id)]
+    [InlineData("other", OldId)]
+    public async Task With_access_control_a_member_does_not_take_over_a_node_that_others_registered(
+        string name,
+        string id
+    )
+    {
+        var settings = RunningServer.Settings with
+        {
+            Acl = new() { Enabled = true, DefaultPolicy = "allow" },
+        };
+        await using var server = await StartAsync(settings: settings);
+        var external = new RegisterRequest
+        {
+            Node = "beta",
+            ID = OldId,
+            Address = "10.0.0.9",
+        };
+        await server.CallAsync(CatalogMethods.Register, external);
+
+        _network.Deliver(MemberPackets.Alive(name, "10.0.0.2", Tags("node", id: id), 1));
+        await UntilRoundAsync("x1");
+        _network.Deliver(MemberPackets.Leaves(name, 100));
+        _network.Deliver(MemberPackets.Failed(name, 1));
+        await UntilRoundAsync("x2");
+
+        Assert.Contains(await NodesAsync(server), static it => it is { Name: "beta", Address: "10.0.0.9" });
+
+        // An agent has registered its node before the leader does.
+        var own = $"{Guid.NewGuid()}";
+        await server.CallAsync(CatalogMethods.Register, external with { Node = "gamma", ID = own });
+        _network.Deliver(MemberPackets.Alive("gamma", "10.0.0.9", Tags("node", id: own), 1));
+        await UntilAsync(server, "gamma", static checks => checks is [{ Status: HealthStatus.Passing }]);
+
+        // Members are taken in the order of their names.
+        async Task UntilRoundAsync(string last)
+        {
+            _network.Deliver(MemberPackets.Alive(last, "10.0.0.3", Tags("node", id: $"{Guid.NewGuid()}"), 1));
+            await UntilAsync(server, last, static checks => checks is [{ Status: HealthStatus.Passing }]);
+        }
+    }
+
     [Fact]
     public async Task A_member_with_an_empty_data_directory_takes_its_old_name_over()
     {
@@ -172,11 +216,12 @@ public sealed class MemberReconcilerTests : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _network.DisposeAsync();
 
-    private async Task<RunningServer> StartAsync(MemoryDisk? disk = null) =>
+    private async Task<RunningServer> StartAsync(MemoryDisk? disk = null, ServerSettings? settings = null) =>
         await RunningServer.StartAsync(
             LonePool.Of("alpha", RunningServer.Tags("dc1"), TimeProvider.System, keys: null, _network),
             wan: null,
-            disk
+            disk,
+            settings: settings
         );
 
     private static async Task UntilNodeAsync(RunningServer server, Func<Node, bool> isSo)
