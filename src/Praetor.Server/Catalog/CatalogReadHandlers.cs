@@ -163,8 +163,10 @@ internal sealed class CatalogReadHandlers(
         ServiceSpecificRequest request,
         Caller caller,
         CancellationToken cancellationToken
-    ) =>
-        queries.RunFilteredAsync<ServiceNode, IndexedServiceNodes>(
+    )
+    {
+        var central = request.MergeCentralConfig ? new CentralConfigQuery() : null;
+        var answering = queries.RunFilteredAsync<ServiceNode, IndexedServiceNodes>(
             request,
             caller,
             (view, watch, rights, filter) =>
@@ -174,12 +176,15 @@ internal sealed class CatalogReadHandlers(
                         ? view.ServiceNodesAt(watch, request.ServiceAddress, request.PeerName)
                     : request.Connect ? view.ConnectServiceNodes(watch, request.ServiceName, request.PeerName)
                     : view.ServiceNodes(watch, request.ServiceName, request.PeerName);
-                var (index, instances) = request.MergeCentralConfig ? found.WithCentralConfig(view, watch) : found;
                 // The proxies of a service have other names than the service.
                 var isHidden =
                     request.Connect && !rights.CanRead(AclResource.Service, request.ServiceName, request.PeerName);
-                var readable = isHidden ? [] : rights.Readable(instances, CatalogRights.CanRead);
-                var wanted = request.Select(filter.Apply(readable));
+                var readable = found with
+                {
+                    Value = isHidden ? [] : rights.Readable(found.Value, CatalogRights.CanRead),
+                };
+                var (index, instances) = central?.Merge(readable, view, watch) ?? readable;
+                var wanted = request.Select(filter.Apply(instances));
                 return new IndexedServiceNodes
                 {
                     Index = index,
@@ -189,11 +194,13 @@ internal sealed class CatalogReadHandlers(
                         view,
                         static instance => instance.Node
                     ),
-                    ResultsFilteredByAcls = readable.Count < instances.Count,
+                    ResultsFilteredByAcls = instances.Count < found.Value.Count,
                 };
             },
             cancellationToken
         );
+        return central is null ? answering : central.UnlessCutOffAsync(answering);
+    }
 
     private ValueTask<RpcResult<IndexedNodeServices>> NodeServicesAsync(
         NodeSpecificRequest request,
@@ -229,20 +236,30 @@ internal sealed class CatalogReadHandlers(
         NodeSpecificRequest request,
         Caller caller,
         CancellationToken cancellationToken
-    ) =>
-        queries.RunFilteredAsync<NodeService, IndexedNodeServiceList>(
+    )
+    {
+        var central = request.MergeCentralConfig ? new CentralConfigQuery() : null;
+        var answering = queries.RunFilteredAsync<NodeService, IndexedNodeServiceList>(
             request,
             caller,
             (view, watch, rights, filter) =>
             {
-                var found = view.NodeServiceList(watch, request.Node, request.PeerName);
-                var (index, list) = request.MergeCentralConfig ? found.WithCentralConfig(view, watch) : found;
+                var (index, list) = view.NodeServiceList(watch, request.Node, request.PeerName);
                 if (list?.Node is not { } node || !rights.CanRead(node))
                 {
                     return new IndexedNodeServiceList { Index = index, ResultsFilteredByAcls = list is not null };
                 }
 
                 var readable = list.Services is { } services ? rights.Readable(services, CatalogRights.CanRead) : null;
+                if (central is not null && readable is not null)
+                {
+                    (index, readable) = central.Merge(
+                        new Indexed<IReadOnlyList<NodeService>>(index, readable),
+                        view,
+                        watch
+                    );
+                }
+
                 return new IndexedNodeServiceList
                 {
                     Index = index,
@@ -256,6 +273,8 @@ internal sealed class CatalogReadHandlers(
             },
             cancellationToken
         );
+        return central is null ? answering : central.UnlessCutOffAsync(answering);
+    }
 
     private ValueTask<RpcResult<string>> VirtualIPAsync(
         ServiceSpecificRequest request,

@@ -69,22 +69,37 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
         ServiceSpecificRequest request,
         Caller caller,
         CancellationToken cancellationToken
-    ) =>
-        request.ServiceName.Length == 0
-            ? ValueTask.FromResult<RpcResult<IndexedCheckServiceNodes>>(RpcError.Invalid("Must provide service name"))
+    )
+    {
+        if (request.ServiceName.Length == 0)
+        {
+            return ValueTask.FromResult<RpcResult<IndexedCheckServiceNodes>>(
+                RpcError.Invalid("Must provide service name")
+            );
+        }
+
         // Proxies and gateways have other names than the service behind them, so filtering them does not protect that service.
-        : (request.Connect || request.Ingress)
-        && !caller.Rights.CanRead(AclResource.Service, request.ServiceName, request.PeerName)
-            ? ValueTask.FromResult<RpcResult<IndexedCheckServiceNodes>>(RpcError.PermissionDenied)
-        : queries.RunFilteredAsync<CheckServiceNode, IndexedCheckServiceNodes>(
+        if (
+            (request.Connect || request.Ingress)
+            && !caller.Rights.CanRead(AclResource.Service, request.ServiceName, request.PeerName)
+        )
+        {
+            return ValueTask.FromResult<RpcResult<IndexedCheckServiceNodes>>(RpcError.PermissionDenied);
+        }
+
+        var central = request.MergeCentralConfig ? new CentralConfigQuery() : null;
+        var answering = queries.RunFilteredAsync<CheckServiceNode, IndexedCheckServiceNodes>(
             request,
             caller,
-            (view, watch, rights, filter) => ServiceNodes(request, view, watch, rights, filter),
+            (view, watch, rights, filter) => ServiceNodes(request, central, view, watch, rights, filter),
             cancellationToken
         );
+        return central is null ? answering : central.UnlessCutOffAsync(answering);
+    }
 
     private IndexedCheckServiceNodes ServiceNodes(
         ServiceSpecificRequest request,
+        CentralConfigQuery? central,
         StateView view,
         WatchSet? watch,
         Authorizer rights,
@@ -101,14 +116,14 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
                 )
             : request.Connect ? view.CheckConnectServiceNodes(watch, request.ServiceName, request.PeerName)
             : view.CheckServiceNodes(watch, request.ServiceName, request.PeerName);
-        var (index, instances) = request.MergeCentralConfig ? found.WithCentralConfig(view, watch) : found;
-        var readable = rights.Readable(instances, CatalogRights.CanRead);
-        var wanted = request.Select(filter.Apply(readable));
+        var readable = found with { Value = rights.Readable(found.Value, CatalogRights.CanRead) };
+        var (index, instances) = central?.Merge(readable, view, watch) ?? readable;
+        var wanted = request.Select(filter.Apply(instances));
         return new IndexedCheckServiceNodes
         {
             Index = index,
             Nodes = wanted.NearestFirst(request.Source, settings, view, static instance => instance.Node?.Name ?? ""),
-            ResultsFilteredByAcls = readable.Count < instances.Count,
+            ResultsFilteredByAcls = instances.Count < found.Value.Count,
         };
     }
 

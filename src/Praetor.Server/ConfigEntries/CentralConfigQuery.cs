@@ -1,23 +1,42 @@
+using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
+using Praetor.Model.Rpc;
 using Praetor.State;
 using Praetor.State.Watches;
 
 namespace Praetor.Server.ConfigEntries;
 
 /// <summary>
-/// Merges configuration entries into the proxies and gateways that a query has found, for clients that ask for it
+/// Merges configuration entries into the proxies and gateways that one request has found and may read, for clients that ask for it
 /// (<c>merge-central-config</c>). The index becomes that of the entries where they changed later.
 /// </summary>
-internal static class CentralConfigQuery
+internal sealed class CentralConfigQuery
 {
-    public static Indexed<IReadOnlyList<ServiceNode>> WithCentralConfig(
-        this Indexed<IReadOnlyList<ServiceNode>> found,
+    // Each proxy repeats its central settings. In sum about a second of work: 4,000 proxies with 2 KiB each.
+    private const int BytesMax = 8 * 1024 * 1024;
+
+    // An override without settings is work too, and adds nothing to the reply.
+    private const int OverrideBytes = 32;
+
+    private long _bytesLeft;
+
+    /// <summary>The answer of the request; an error if the last merge was cut off at its limit.</summary>
+    public async ValueTask<RpcResult<TReply>> UnlessCutOffAsync<TReply>(ValueTask<RpcResult<TReply>> answering)
+    {
+        var answer = await answering;
+        return _bytesLeft < 0
+            ? RpcError.Invalid($"The central settings of these proxies are longer than {BytesMax} bytes in sum")
+            : answer;
+    }
+
+    public Indexed<IReadOnlyList<ServiceNode>> Merge(
+        Indexed<IReadOnlyList<ServiceNode>> found,
         StateView view,
         WatchSet? watch
     ) =>
-        Merge(
+        MergeEach(
             found,
             instance =>
                 Merge(view, watch, instance.ServiceKind, instance.ServiceName, instance.ServiceProxy)
@@ -26,12 +45,12 @@ internal static class CentralConfigQuery
                     : (0, instance)
         );
 
-    public static Indexed<IReadOnlyList<CheckServiceNode>> WithCentralConfig(
-        this Indexed<IReadOnlyList<CheckServiceNode>> found,
+    public Indexed<IReadOnlyList<CheckServiceNode>> Merge(
+        Indexed<IReadOnlyList<CheckServiceNode>> found,
         StateView view,
         WatchSet? watch
     ) =>
-        Merge(
+        MergeEach(
             found,
             instance =>
                 instance.Service is { } service && Merge(view, watch, service) is var (index, merged)
@@ -39,29 +58,18 @@ internal static class CentralConfigQuery
                     : (0, instance)
         );
 
-    public static Indexed<NodeServiceList?> WithCentralConfig(
-        this Indexed<NodeServiceList?> found,
+    public Indexed<IReadOnlyList<NodeService>> Merge(
+        Indexed<IReadOnlyList<NodeService>> found,
         StateView view,
         WatchSet? watch
-    )
-    {
-        if (found.Value is not { Services: { } services } list)
-        {
-            return found;
-        }
+    ) => MergeEach(found, service => Merge(view, watch, service) ?? (0, service));
 
-        var (index, merged) = Merge(
-            new Indexed<IReadOnlyList<NodeService>>(found.Index, services),
-            service => Merge(view, watch, service) ?? (0, service)
-        );
-        return new(index, list with { Services = merged });
-    }
-
-    private static Indexed<IReadOnlyList<T>> Merge<T>(
+    private Indexed<IReadOnlyList<T>> MergeEach<T>(
         Indexed<IReadOnlyList<T>> found,
         Func<T, (ulong Index, T Merged)> merge
     )
     {
+        _bytesLeft = BytesMax;
         var index = found.Index;
         var all = new List<T>(found.Value.Count);
         foreach (var instance in found.Value)
@@ -74,13 +82,13 @@ internal static class CentralConfigQuery
         return new(index, all);
     }
 
-    private static (ulong Index, NodeService Merged)? Merge(StateView view, WatchSet? watch, NodeService service) =>
+    private (ulong Index, NodeService Merged)? Merge(StateView view, WatchSet? watch, NodeService service) =>
         Merge(view, watch, service.Kind, service.Service, service.Proxy) is var (index, proxy)
             ? (index, service with { Proxy = proxy })
             : null;
 
     /// <summary>Null for a service about which entries say nothing, or more than can be resolved.</summary>
-    private static (ulong Index, ConnectProxyConfig Merged)? Merge(
+    private (ulong Index, ConnectProxyConfig Merged)? Merge(
         StateView view,
         WatchSet? watch,
         string kind,
@@ -88,12 +96,17 @@ internal static class CentralConfigQuery
         ConnectProxyConfig proxy
     )
     {
-        if (!CentralConfig.AppliesTo(kind))
+        if (!CentralConfig.AppliesTo(kind) || _bytesLeft < 0)
         {
             return null;
         }
 
-        var central = ServiceConfigResolution.Resolve(view, watch, ServiceConfigRequest.For(service, proxy));
+        var request = ServiceConfigRequest.For(service, proxy);
+        var central = ServiceConfigResolution.Resolve(view, watch, request);
+        var overrides =
+            ServiceConfigResolution.Defaults(view, watch, request.Name).UpstreamConfig?.Overrides?.Count ?? 0;
+        _bytesLeft -= (long)overrides * OverrideBytes;
+        _bytesLeft -= central is null ? ServiceConfigResolution.UpstreamBytesMax : WireRecords.Encode(central).Length;
         return central is null ? null : (central.Index, CentralConfig.Merge(proxy, central));
     }
 }

@@ -51,7 +51,8 @@ internal static class ServiceConfigResolution
         }
     }
 
-    private static ServiceDefaults Defaults(StateView view, WatchSet? watch, string service) =>
+    /// <summary>The defaults of a service; empty ones if it has no entry.</summary>
+    public static ServiceDefaults Defaults(StateView view, WatchSet? watch, string service) =>
         view.ConfigEntry(watch, ConfigEntryKinds.ServiceDefaults, service).Value?.As<ServiceDefaults>()
         ?? ServiceDefaults.Empty;
 
