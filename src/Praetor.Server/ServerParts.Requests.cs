@@ -58,7 +58,9 @@ internal sealed partial class ServerParts
         new KvHandlers(_proposals, _queries, _lockDelays, _settings.Acl).AddTo(methods);
         var serfHealth = new SerfHealthWait(_seams.Lan, _store, _seams.Time);
         new SessionHandlers(_proposals, _queries, _store, _renewals, serfHealth, _settings, _seams.Ids).AddTo(methods);
-        new TxnHandlers(_proposals, _queries, _store, _catalogLimits, _lockDelays, _settings).AddTo(methods);
+        new TxnHandlers(_proposals, _queries, _store, _catalogLimits, _recordLocks, _lockDelays, _settings).AddTo(
+            methods
+        );
         new ConfigEntryHandlers(_proposals, _queries, _store, _forwarding, _intentions, _settings).AddTo(methods);
         new IntentionReadHandlers(_queries, _settings).AddTo(methods);
         new IntentionWriteHandler(
@@ -77,7 +79,7 @@ internal sealed partial class ServerParts
         new CatalogReadHandlers(_queries, _store, _directory, _settings, _seams.Servers, Metrics.Lookups).AddTo(
             methods
         );
-        new CatalogWriteHandlers(_proposals, _store, _catalogLimits).AddTo(methods);
+        new CatalogWriteHandlers(_proposals, _store, _catalogLimits, _recordLocks).AddTo(methods);
         new HealthHandlers(_queries, _settings).AddTo(methods);
         new DumpHandlers(_queries).AddTo(methods);
         new OverviewHandlers(_store, _seams.Time).AddTo(methods);

@@ -42,6 +42,7 @@ internal sealed partial class ServerParts
     private readonly IntentionMigration _intentions;
     private readonly Jitter _jitter;
     private readonly CallTurns _turns;
+    private readonly RecordLocks _recordLocks;
     private readonly BlockingQuery _queries;
     private readonly AclObjects _acl;
     private readonly CertificateAuthority _authority;
@@ -69,6 +70,7 @@ internal sealed partial class ServerParts
         UnappliedAcls = new UnappliedChanges(Raft, settings);
         Tokens = CreateTokenResolver();
         _turns = new CallTurns(Environment.ProcessorCount, seams.Time, Tokens.StillHasAsync);
+        _recordLocks = new RecordLocks(settings.Acl.Enabled, Tokens.StillHasAsync);
         _queries = CreateQueries();
         _jitter = new Jitter(NewRandom());
         _acl = new AclObjects(_proposals, _store, settings, seams);

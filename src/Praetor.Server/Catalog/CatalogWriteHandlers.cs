@@ -8,7 +8,12 @@ using Praetor.State;
 namespace Praetor.Server.Catalog;
 
 /// <summary>Changes of the catalog: <c>Catalog.Register</c> and <c>Catalog.Deregister</c>.</summary>
-internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store, CatalogLimits limits)
+internal sealed class CatalogWriteHandlers(
+    Proposals proposals,
+    StateStore store,
+    CatalogLimits limits,
+    RecordLocks locks
+)
 {
     public void AddTo(MethodTable table)
     {
@@ -27,16 +32,31 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
             return fault;
         }
 
-        var rights = new CatalogWriteRights(caller.Rights, store.View());
+        var rights = RightsOf(caller);
         if (rights.Register(completed) is { } denial)
         {
             return denial;
         }
 
-        // It was allowed because it changes nothing, so it must not reach the log.
-        if (completed is { Service: null, Checks: null or [] } && rights.WriteNode(completed.Node) is not null)
+        // Without the right to write the node, it was allowed because it does not change the node. That must hold when it is applied, too.
+        if (rights.WriteNode(completed.Node) is not null)
         {
-            return EmptyReply.Empty;
+            if (completed is { Service: null, Checks: null or [] })
+            {
+                return EmptyReply.Empty;
+            }
+
+            completed = completed with { SkipNodeUpdate = true };
+        }
+
+        using var hold = await locks.LockAsync(
+            RecordsOf(completed, rights),
+            caller,
+            () => RightsOf(caller).Register(completed)
+        );
+        if (hold.Denial is { } since)
+        {
+            return since;
         }
 
         if (UnknownServiceOf(completed) is { } unknown)
@@ -71,9 +91,32 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
             return CatalogRules.PeerNameRefused;
         }
 
-        return new CatalogWriteRights(caller.Rights, store.View()).Deregister(request)
-            ?? await proposals.ProposeAsync(MessageType.Deregister, request, cancellationToken);
+        if (RightsOf(caller).Deregister(request) is { } denial)
+        {
+            return denial;
+        }
+
+        using var hold = await locks.LockAsync(RecordsOf(request), caller, () => RightsOf(caller).Deregister(request));
+        return hold.Denial ?? await proposals.ProposeAsync(MessageType.Deregister, request, CancellationToken.None);
     }
+
+    private CatalogWriteRights RightsOf(Caller caller) => new(caller.Rights, store.View());
+
+    // Lazy: without access control nobody asks for them.
+    private static IEnumerable<RecordKey> RecordsOf(RegisterRequest request, CatalogWriteRights rights)
+    {
+        var node = rights.ChangesNode(request) ? RecordKey.OfNode(request.Node, request.ID) : [];
+        RecordKey[] service = request.Service is { ID: var id } ? [RecordKey.OfService(request.Node, id)] : [];
+        foreach (var record in node.Concat(service).Concat((request.Checks ?? []).SelectMany(RecordKey.OfCheck)))
+        {
+            yield return record;
+        }
+    }
+
+    private static RecordKey[] RecordsOf(DeregisterRequest request) =>
+        request.ServiceID.Length > 0 ? [RecordKey.OfService(request.Node, request.ServiceID)]
+        : request.CheckID.Length > 0 ? [RecordKey.OfCheck(request.Node, request.CheckID)]
+        : RecordKey.OfNode(request.Node, "");
 
     /// <summary>The first check of a service that neither the request nor the catalog has; null if there is none.</summary>
     private string? UnknownServiceOf(RegisterRequest request)

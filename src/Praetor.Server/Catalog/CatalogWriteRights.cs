@@ -20,12 +20,9 @@ internal readonly struct CatalogWriteRights(Authorizer rights, StateView view)
             return null;
         }
 
-        var node = RegisteredNode.Of(request);
-        var changesNode =
-            NodeNamed(request.Node) is not { } present || (!request.SkipNodeUpdate && !present.SameContent(node));
         var refusal =
             (request.Service is { } service ? WriteService(request.Node, service) : null)
-            ?? (changesNode ? WriteNode(node) : null);
+            ?? (ChangesNode(request) ? WriteNode(RegisteredNode.Of(request)) : null);
         foreach (var check in request.Checks ?? [])
         {
             refusal ??= WriteCheck(check, request.Service);
@@ -33,6 +30,11 @@ internal readonly struct CatalogWriteRights(Authorizer rights, StateView view)
 
         return refusal;
     }
+
+    /// <summary>Whether a registration creates its node or changes it.</summary>
+    public bool ChangesNode(RegisterRequest request) =>
+        NodeNamed(request.Node) is not { } present
+        || (!request.SkipNodeUpdate && !present.SameContent(RegisteredNode.Of(request)));
 
     /// <summary>The right to write a node includes removing everything on it: its agent removes the services that it does not know.</summary>
     public RpcError? Deregister(DeregisterRequest request)

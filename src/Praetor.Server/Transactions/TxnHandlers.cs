@@ -19,6 +19,7 @@ internal sealed class TxnHandlers(
     BlockingQuery queries,
     StateStore store,
     CatalogLimits limits,
+    RecordLocks locks,
     LockDelays lockDelays,
     ServerSettings settings
 )
@@ -58,6 +59,34 @@ internal sealed class TxnHandlers(
             return new TxnResponse { Errors = errors };
         }
 
+        using var hold = await locks.LockAsync(
+            operations.SelectMany(RecordsOf),
+            caller,
+            () => DenialOf(operations, caller.Rights)
+        );
+        return hold.Denial ?? await ProposeAsync(request, operations, caller);
+    }
+
+    private static RecordKey[] RecordsOf(TxnOp operation) =>
+        operation switch
+        {
+            _ when !TxnOp.IsWrite(operation) => [],
+            { KV: not null } => [],
+            { Node.Node: { } node } => RecordKey.OfNode(node.Name, node.ID),
+            { Service: { } it } => [RecordKey.OfService(it.Node, it.Service.ID)],
+            { Check.Check: { } check } => RecordKey.OfCheck(check),
+            _ => [],
+        };
+
+    private RpcError? DenialOf(IReadOnlyList<TxnOp> operations, Authorizer rights) =>
+        Prepare(operations, rights).Errors is [var first, ..] ? RpcError.Of(first.What) : null;
+
+    private async ValueTask<RpcResult<TxnResponse>> ProposeAsync(
+        TxnRequest request,
+        IReadOnlyList<TxnOp> operations,
+        Caller caller
+    )
+    {
         var view = store.View();
         if (new TxnRepeats(operations, view, new TxnKeys(view, caller.Rights), caller.Rights).Excess() is { } excess)
         {

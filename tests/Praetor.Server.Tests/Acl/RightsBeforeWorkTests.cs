@@ -445,6 +445,108 @@ public sealed class RightsBeforeWorkTests : IAsyncLifetime
         Assert.Same(method, AuthMethodHandlers.AsSeen(method, Authorizer.ManageAll));
     }
 
+    /// <summary>Bug: rights were checked against a state that did not have the registration yet.</summary>
+    [Fact]
+    public async Task Token_cannot_change_the_instance_of_another_service_while_that_is_registered()
+    {
+        var web = await TokenAsync("""service "web" { policy = "write" }""");
+        for (var i = 0; i < 20; i++)
+        {
+            var db = new NodeService { ID = $"db{i}", Service = "db" };
+            var check = new HealthCheck
+            {
+                Node = Hidden.Node,
+                CheckID = $"x{i}",
+                ServiceID = db.ID,
+                ServiceName = "web",
+            };
+            var attack =
+                i % 2 == 0
+                    ? new TxnOp
+                    {
+                        Service = new()
+                        {
+                            Verb = TxnVerb.Delete,
+                            Node = Hidden.Node,
+                            Service = db with { Service = "web" },
+                        },
+                    }
+                    : new TxnOp
+                    {
+                        Check = new() { Verb = TxnVerb.Set, Check = check },
+                    };
+
+            var registering = _server.CallAsync(
+                CatalogMethods.Register,
+                Hidden with
+                {
+                    Token = Management,
+                    Service = db,
+                }
+            );
+            await _server.TryAsync(TxnMethods.Apply, new TxnRequest { Token = web, Ops = [attack] });
+            await registering;
+        }
+
+        var request = new ServiceSpecificRequest { ServiceName = "db", Token = Management };
+        var instances = (await _server.CallAsync(HealthMethods.ServiceNodes, request)).Nodes ?? [];
+        Assert.Equal(20, instances.Count(static it => it.Checks is null or []));
+    }
+
+    /// <summary>Bug: each proxy got the settings of 20,000 upstreams before rights were applied, and the sum had no limit.</summary>
+    [Fact]
+    public async Task Central_settings_are_merged_only_into_readable_proxies_and_within_a_limit()
+    {
+        var defaults = new ServiceDefaults
+        {
+            Kind = ConfigEntryKinds.ServiceDefaults,
+            Name = "api",
+            Mode = CentralConfig.Transparent,
+            UpstreamConfig = new()
+            {
+                Defaults = new() { EnvoyListenerJson = new string('x', 100_000) },
+                Overrides = [.. Enumerable.Range(0, 30).Select(static it => new UpstreamConfig { Name = $"u{it}" })],
+            },
+        };
+        await _server.CallAsync(
+            ConfigEntryMethods.Apply,
+            new ConfigEntryRequest(ConfigEntry.Of(defaults.Kind, defaults)) { Token = Management }
+        );
+        var proxy = new NodeService
+        {
+            Kind = ServiceKinds.ConnectProxy,
+            Service = "proxy",
+            Port = 1,
+            Proxy = new() { DestinationServiceName = "api" },
+        };
+        for (var i = 0; i < 4; i++)
+        {
+            await _server.CallAsync(
+                CatalogMethods.Register,
+                Hidden with
+                {
+                    Token = Management,
+                    Service = proxy with { ID = $"p{i}" },
+                }
+            );
+        }
+
+        var request = new ServiceSpecificRequest { ServiceName = "proxy", MergeCentralConfig = true };
+        var ofNode = new NodeSpecificRequest { Node = Hidden.Node, MergeCentralConfig = true };
+        Assert.All(await ErrorsAsync(""), Assert.Null);
+        Assert.All(
+            await ErrorsAsync(Management),
+            static it => Assert.Equal("The central settings of these proxies are longer than 8388608 bytes in sum", it)
+        );
+
+        async Task<string?[]> ErrorsAsync(string token) =>
+            [
+                (await _server.TryAsync(HealthMethods.ServiceNodes, request with { Token = token })).Error?.Text,
+                (await _server.TryAsync(CatalogMethods.ServiceNodes, request with { Token = token })).Error?.Text,
+                (await _server.TryAsync(CatalogMethods.NodeServiceList, ofNode with { Token = token })).Error?.Text,
+            ];
+    }
+
     private static SortedList<string, string> Rack(string name) => new() { ["rack"] = name };
 
     private static TxnOp Kv(string verb, string key) =>
