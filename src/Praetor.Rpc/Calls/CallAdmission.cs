@@ -35,6 +35,9 @@ internal sealed record CallAdmission(
 
     public BudgetClaim NewReplyClaim() => new(Budgets.Replies, Client, CallLimits.FreeBytes);
 
+    /// <summary>Without a share for each client: one reply may take all of it.</summary>
+    public BudgetClaim NewLongReplyClaim() => new(Budgets.LongReplies, client: null, bytesFree: 0);
+
     /// <summary>Why a request that has arrived is refused; null if the claim now holds what it will take.</summary>
     public async ValueTask<RpcError?> AdmitAsync(
         RpcMethod method,

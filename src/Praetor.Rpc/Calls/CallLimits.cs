@@ -15,7 +15,7 @@ public static class CallLimits
     /// </summary>
     public const int SkippedRequestBytesMax = 1024 * 1024;
 
-    /// <summary>A larger reply counts as this for <see cref="CallBudgets.Replies"/>, so that the largest list can still be sent.</summary>
+    /// <summary>A larger reply counts as this for <see cref="CallBudgets.Replies"/>, so that the largest list can still be sent; the rest counts for <see cref="CallBudgets.LongReplies"/>.</summary>
     public const int ReplyChargeMax = 128 * 1024 * 1024;
 
     // A link of half a megabit.

@@ -34,9 +34,10 @@ internal sealed class CallServer(
         using var ofWrite = admission.NewClaim();
         using var ofRead = admission.NewReadClaim();
         using var ofReply = admission.NewReplyClaim();
+        using var ofLongReply = admission.NewLongReplyClaim();
         using var late = new ResettableTimeout(Timeout.InfiniteTimeSpan, admission.Time, stopping);
         var messages = new MessageReader(stream, buffered);
-        var reply = new ReplyBuffer(ofReply);
+        var reply = new ReplyBuffer(ofReply, ofLongReply);
         while (await messages.BeginsAsync(late.Token))
         {
             var header = CallHeader.Read((await ReadAsync(messages, CallLimits.HeaderBytesMax, late)).Span);
@@ -188,7 +189,7 @@ internal sealed class CallServer(
             return;
         }
 
-        late.Restart(CallLimits.TakingTimeMax(reply.Written.Length));
+        late.Restart(CallLimits.TakingTimeMax(reply.Length));
         try
         {
             await writing;
@@ -214,15 +215,18 @@ internal sealed class CallServer(
             message.Write(EmptyMap);
             await stream.WriteAsync(message.WrittenMemory, stopping);
         }
-        else if (reply.Written.Length < ReplyCopiedMax)
+        else if (reply.Length < ReplyCopiedMax)
         {
-            message.Write(reply.Written.Span);
+            message.Write(reply.LastPart.Span);
             await stream.WriteAsync(message.WrittenMemory, stopping);
         }
         else
         {
             await stream.WriteAsync(message.WrittenMemory, stopping);
-            await stream.WriteAsync(reply.Written, stopping);
+            foreach (var part in reply.Parts)
+            {
+                await stream.WriteAsync(part, stopping);
+            }
         }
 
         await stream.FlushAsync(stopping);

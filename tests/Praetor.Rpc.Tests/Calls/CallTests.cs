@@ -244,7 +244,8 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     public void Reply_is_refused_when_it_outgrows_the_budget_and_not_only_at_its_end()
     {
         using var claim = new BudgetClaim(new ByteBudget(100_000), client: null, bytesFree: 0);
-        var reply = new ReplyBuffer(claim);
+        using var beyond = new BudgetClaim(new ByteBudget(0), client: null, bytesFree: 0);
+        var reply = new ReplyBuffer(claim, beyond);
 
         Assert.Throws<IOException>(() =>
         {
@@ -254,7 +255,29 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
             }
         });
 
-        Assert.InRange(reply.Written.Length, 100_000, 200_000);
+        Assert.InRange(reply.Length, 100_000, 200_000);
+    }
+
+    /// <summary>Bug: a reply counted as 128 MiB at most while its array doubled to 1 GiB, and four of them exhausted the memory.</summary>
+    [Fact]
+    public void Long_reply_counts_with_all_its_bytes_and_grows_in_parts()
+    {
+        const int MiB = 1024 * 1024;
+        using var claim = new BudgetClaim(new ByteBudget(CallLimits.ReplyChargeMax), client: null, bytesFree: 0);
+        using var beyond = new BudgetClaim(new ByteBudget(4 * MiB), client: null, bytesFree: 0);
+        var reply = new ReplyBuffer(claim, beyond);
+
+        Assert.Throws<IOException>(() =>
+        {
+            for (var count = 0; count < 200; count++)
+            {
+                reply.GetSpan(MiB)[0] = (byte)count;
+                reply.Advance(MiB);
+            }
+        });
+
+        Assert.Equal(CallLimits.ReplyChargeMax + (4 * MiB), reply.Length);
+        Assert.Equal(Enumerable.Range(0, 132), reply.Parts.Select(static part => (int)part.Span[0]));
     }
 
     [Fact]
