@@ -6,6 +6,7 @@ using Praetor.Server.Backups;
 using Praetor.Server.Catalog;
 using Praetor.Server.ConfigEntries;
 using Praetor.Server.Coordinates;
+using Praetor.Server.Gateways;
 using Praetor.Server.Gossip;
 using Praetor.Server.Group;
 using Praetor.Server.Kv;
@@ -46,7 +47,7 @@ internal sealed partial class ServerParts
     }
 
     public ConfigEntryBootstrap CreateEntryBootstrap() =>
-        new(_store, _proposals, _settings, Logger<ConfigEntryBootstrap>());
+        new(_store, _proposals, _directory, _settings, Logger<ConfigEntryBootstrap>());
 
     /// <summary>Adds all tasks of the leader. Those with rounds have their first round of a term in this order.</summary>
     public LeaderLoop CreateLeaderLoop(
@@ -82,6 +83,9 @@ internal sealed partial class ServerParts
         group.AddTo(tasks);
         aclReplication.AddTo(tasks);
         CreateEntryReplication().AddTo(tasks);
+        new ApiGatewayController(_store, _proposals, _settings, _seams.Time, Logger<ApiGatewayController>()).AddTo(
+            tasks
+        );
         new LogVerifier(Raft, _store, _directory, _settings, _seams, new(Metrics.CreateVerifier)).AddTo(tasks);
         new LeaderBackups(snapshots, _proposals, _store, _settings, _seams, Logger<LeaderBackups>()).AddTo(tasks);
         return new LeaderLoop(Raft, tasks, metrics, _seams.Time, Logger<LeaderLoop>());
@@ -96,6 +100,7 @@ internal sealed partial class ServerParts
             _proposals,
             _forwarding,
             _intentions,
+            _directory,
             _settings,
             _seams.AgentTokens,
             Metrics.Replication,

@@ -34,15 +34,15 @@ internal sealed partial class ServerParts
     public RequestPath CreateRequestPath(AclReplication aclReplication)
     {
         var methods = new MethodTable(Metrics.Methods);
-        var callers = new CallerRights(Tokens, _store, _turns);
+
         AddStoreMethods(methods);
         AddDiscoveryMethods(methods);
         AddClusterMethods(methods);
-        AddAclMethods(new AclMethodTable(methods, _settings), callers);
+        AddAclMethods(new AclMethodTable(methods, _settings), _callers);
         aclReplication.AddTo(methods);
         return new RequestPath(
             methods,
-            callers,
+            _callers,
             Raft,
             _forwarding,
             FollowerReads,
@@ -61,11 +61,15 @@ internal sealed partial class ServerParts
         new TxnHandlers(_proposals, _queries, _store, _catalogLimits, _recordLocks, _lockDelays, _settings).AddTo(
             methods
         );
-        new ConfigEntryHandlers(_proposals, _queries, _store, _forwarding, _intentions, _settings).AddTo(methods);
+
+        var entryTurns = new EntryTurns(_store, _proposals, _directory, _seams.Time);
+        new ConfigEntryHandlers(_proposals, _queries, _store, _forwarding, _intentions, entryTurns, _settings).AddTo(
+            methods
+        );
         new IntentionReadHandlers(_queries, _settings).AddTo(methods);
         new IntentionWriteHandler(
             _proposals,
-            _store,
+            entryTurns,
             _forwarding,
             _intentions,
             _settings,
@@ -84,6 +88,7 @@ internal sealed partial class ServerParts
         new DumpHandlers(_queries).AddTo(methods);
         new OverviewHandlers(_store, _seams.Time).AddTo(methods);
         new DiscoveryChainHandlers(_queries, _settings).AddTo(methods);
+        new TopologyHandlers(_queries, _proposals, _settings).AddTo(methods);
         _authority.AddTo(methods, _queries);
         new CoordinateHandlers(_coordinates, _queries, _store, _seams.Servers).AddTo(methods);
         new PreparedQueryHandlers(_proposals, _queries, _store, _seams.Ids).AddTo(methods);
@@ -108,6 +113,7 @@ internal sealed partial class ServerParts
         new OperatorHandlers(Raft, _store, _proposals, _directory, _progress, _autopilot).AddTo(methods);
         new StateHashHandlers(Raft, _local, _proposals, Hashes, _directory, _seams.Remote, _seams.Time).AddTo(methods);
         LogChecksums.AddTo(methods, Raft);
+        DowngradeHandler.AddTo(methods, _queries);
         FollowerReads.AddTo(methods);
         new UsageHandlers(_queries, _directory, _forwarding, _settings).AddTo(methods);
     }
@@ -127,6 +133,7 @@ internal sealed partial class ServerParts
         return new ServiceSubscriptions(
             _store,
             feeds,
+            new ListSubscriptions(_callers, _queries, _leaving),
             Tokens,
             Raft,
             _forwarding,

@@ -43,6 +43,7 @@ internal sealed partial class ServerParts
     private readonly Jitter _jitter;
     private readonly CallTurns _turns;
     private readonly RecordLocks _recordLocks;
+    private readonly CallerRights _callers;
     private readonly BlockingQuery _queries;
     private readonly AclObjects _acl;
     private readonly CertificateAuthority _authority;
@@ -71,6 +72,7 @@ internal sealed partial class ServerParts
         Tokens = CreateTokenResolver();
         _turns = new CallTurns(Environment.ProcessorCount, seams.Time, Tokens.StillHasAsync);
         _recordLocks = new RecordLocks(settings.Acl.Enabled, Tokens.StillHasAsync);
+        _callers = new CallerRights(Tokens, _store, _turns, new WritePace(seams.Time, Tokens.StillHasAsync));
         _queries = CreateQueries();
         _jitter = new Jitter(NewRandom());
         _acl = new AclObjects(_proposals, _store, settings, seams);

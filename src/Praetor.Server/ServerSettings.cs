@@ -28,7 +28,7 @@ public sealed record ServerSettings
     public AclSettings Acl { get; init; } = new();
 
     /// <summary>Whether the service mesh is on (<c>connect.enabled</c>). Without it intentions cannot be read or changed.</summary>
-    public bool IsMeshEnabled { get; init; } = true;
+    public bool IsMeshEnabled => Authority is not null;
 
     /// <summary>Whether this datacenter stores tokens. Otherwise the primary one is asked for each, and there are no local tokens.</summary>
     public bool HasLocalTokens => IsPrimary || Acl.EnableTokenReplication;

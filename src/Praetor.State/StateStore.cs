@@ -32,8 +32,9 @@ public sealed class StateStore
         }
     }
 
-    /// <summary>Reports each change of an instance, by service, node and ID. Called before the first entry is applied.</summary>
-    public void ObserveInstances(IRecordObserver<CheckServiceNode> observer) => Observe(Schema.Instances, observer);
+    /// <summary>Reports each change of an instance, by service, node and ID, and each change of a configuration entry. Called before the first entry is applied.</summary>
+    public void ObserveInstances(IRecordObserver<CheckServiceNode> observer) =>
+        _batch.Observers.Add(Schema.Instances, observer, relatedTree: Schema.ConfigEntries.Tree);
 
     /// <summary>Reports each change of any table. A topic of subscriptions gets a public method like <see cref="ObserveInstances"/>.</summary>
     internal void Observe<T>(Table<T> table, IRecordObserver<T> observer)

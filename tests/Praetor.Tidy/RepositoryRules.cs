@@ -148,7 +148,7 @@ public sealed partial class RepositoryRules
     [GeneratedRegex(@"Model/ConfigEntries/|Server/Acl/Login/|/PolicyParser\.cs")]
     private static partial Regex ReadsKeywords();
 
-    [GeneratedRegex(@"IgnoreCase|\.To(Lower|Upper)")]
+    [GeneratedRegex(@"(?:[a-z]|Options\.)IgnoreCase|\.To(Lower|Upper)")]
     private static partial Regex OtherCasing();
 
     [GeneratedRegex(@"EventId = (\d+)")]

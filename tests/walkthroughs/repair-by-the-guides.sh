@@ -17,6 +17,7 @@ follow c1 'for the way back'
 eventually "the moved client agent answers" kept c1
 follow s3 'consul leave'
 eventually "the moved server votes" voters 3
+follow s1 downgrade-check
 followed
 
 guide docs/howto/recover-a-cluster.md

@@ -1,4 +1,5 @@
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Acl.Authorizer;
@@ -27,10 +28,17 @@ public static class ConfigEntryRights
             };
 
         public RpcError? RequireWrite(ConfigEntry entry) =>
-            entry.Kind == ConfigEntryKinds.ServiceIntentions
+            entry.Kind == ConfigEntryKinds.BoundApiGateway ? RpcError.Of(BoundApiGateway.OnlyByController)
+            : entry.Kind == ConfigEntryKinds.ServiceIntentions
                 ? rights.Require(AclResource.Intention, AclAccess.Write, entry.Name)
             : IsOfService(entry.Kind) ? rights.Require(AclResource.Service, AclAccess.Write, entry.Name)
             : rights.Require(AclResource.Mesh, AclAccess.Write);
+
+        /// <summary>For settings that <see cref="Model.Proxies.ProxyCode"/> has found, in an entry or in a registration.</summary>
+        public RpcError? RequireForCode(IEnumerable<string> code) =>
+            !rights.Allows(AclResource.Mesh, AclAccess.Write, "") && code.Any()
+                ? rights.Denial(AclResource.Mesh, AclAccess.Write)
+                : null;
     }
 
     /// <summary>Defaults, routers, splitters and resolvers belong to the service whose name they have.</summary>

@@ -2,6 +2,7 @@ using Praetor.Acl.Authorizer;
 using Praetor.Agent.AntiEntropy;
 using Praetor.Agent.Local;
 using Praetor.Foundation.Text;
+using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
 using Praetor.Model.Services;
 
@@ -41,7 +42,10 @@ public readonly struct RegistrationRights(Authorizer rights, LocalView view, str
     private RpcError? DenialOf(ServiceDefinition definition)
     {
         var service = ServiceDefinitions.ServiceOf(definition);
-        var denial = rights.RequireWrite(service) ?? DenialOfReplacingService(service.ID);
+        var denial =
+            rights.RequireWrite(service)
+            ?? rights.RequireForCode(ProxyCode.In(service.Proxy))
+            ?? DenialOfReplacingService(service.ID);
         var types = ServiceDefinitions.ChecksOf(definition);
         for (var i = 0; i < types.Count; i++)
         {

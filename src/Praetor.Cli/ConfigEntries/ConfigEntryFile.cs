@@ -46,14 +46,7 @@ internal sealed record ConfigEntryFile(string Kind, string Name, byte[] Json)
             return (null, fault);
         }
 
-        if (ConfigEntryKinds.FindWritable(kind) is not { } writable)
-        {
-            // The agent may know the kind better.
-            var name = tree.Find("name") is TextNode given ? given.Text : kind;
-            var fields = UntypedValue.Map(tree);
-            return (new ConfigEntryFile(kind, name, Encode(json => JsonWrite.Dynamic(json, fields))), "");
-        }
-
+        var writable = ConfigEntryKinds.Of(kind);
         return ConfigEntryText.TryRead(writable, tree, out var entry, out fault)
             ? (new ConfigEntryFile(kind, writable.Normalize(entry).Name, Encode(entry.WriteJson)), "")
             : (null, fault);

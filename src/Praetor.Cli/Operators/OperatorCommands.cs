@@ -40,6 +40,11 @@ internal static class OperatorCommands
                 "Transfers the leadership to another server",
                 () => new RaftTransferLeaderCommand()
             ),
+            new(
+                "operator downgrade-check",
+                "Lists what bars the way back to Consul",
+                () => new DowngradeCheckCommand()
+            ),
             new("operator state-hash", "Compares the state of the servers", () => new StateHashCommand()),
             group("operator usage", "Counts services and nodes", "Counts services, instances and nodes."),
             new("operator usage instances", "Counts services, instances and nodes", () => new UsageInstancesCommand()),

@@ -47,6 +47,15 @@ public sealed class OperatorApi
             .Record<StateComparison>()
             .Value;
 
+    /// <summary>What in the state bars the way back to Consul 1.16. Only Praetor's servers tell.</summary>
+    public async Task<IReadOnlyList<DowngradeObstacle>> DowngradeObstaclesAsync(
+        ReadOptions options,
+        CancellationToken cancellationToken
+    ) =>
+        (await _transport.SendAsync(ApiRequest.Get("/v1/praetor/downgrade-check", options), cancellationToken))
+            .List<DowngradeObstacle>()
+            .Value;
+
     /// <summary>The configuration of autopilot.</summary>
     public async Task<AutopilotConfig> AutopilotConfigAsync(ReadOptions options, CancellationToken cancellationToken) =>
         (await _transport.SendAsync(ApiRequest.Get(Autopilot + "configuration", options), cancellationToken))

@@ -102,7 +102,7 @@ internal static class ConfigBuild
             Services = [.. raw.Get(DefinitionKeys.Services).Select(ServiceConversion.ToDefinition)],
             CheckDefinitions = [.. raw.Get(DefinitionKeys.Checks).Select(CheckConversion.ToDefinition)],
             Watches = WatchConversion.ToDefinitions(raw.Get(DefinitionKeys.Watches), later, warnings),
-            BootstrapEntries = BootstrapEntries.Read(raw.Get(ConnectKeys.BootstrapEntries), later, warnings),
+            BootstrapEntries = BootstrapEntries.Read(raw.Get(ConnectKeys.BootstrapEntries), later),
             Warnings = warnings,
             Raw = raw,
         };

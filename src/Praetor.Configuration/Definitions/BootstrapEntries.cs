@@ -8,14 +8,7 @@ namespace Praetor.Configuration.Definitions;
 internal static class BootstrapEntries
 {
     /// <summary>The entries as they are stored. Invalid ones are left out and added to the problems.</summary>
-    /// <param name="texts">The entries as they are written.</param>
-    /// <param name="problems">Gets what is wrong.</param>
-    /// <param name="warnings">Gets the entries of kinds that cannot be written yet: the agent starts without them.</param>
-    public static IReadOnlyList<ConfigEntry> Read(
-        IReadOnlyList<ObjectNode> texts,
-        List<ConfigProblem> problems,
-        List<string> warnings
-    )
+    public static IReadOnlyList<ConfigEntry> Read(IReadOnlyList<ObjectNode> texts, List<ConfigProblem> problems)
     {
         var entries = new List<ConfigEntry>();
         for (var at = 0; at < texts.Count; at++)
@@ -25,11 +18,7 @@ internal static class BootstrapEntries
             {
                 problems.Add(new($"{place}: {fault}", "config_entries.bootstrap"));
             }
-            else if (ConfigEntryKinds.FindWritable(kind) is not { } writable)
-            {
-                warnings.Add($"{place}: {ConfigEntryKinds.WriteRefusalText(kind)}");
-            }
-            else if (Read(writable, texts[at], out fault) is { } entry)
+            else if (Read(ConfigEntryKinds.Of(kind), texts[at], out fault) is { } entry)
             {
                 entries.Add(entry);
             }

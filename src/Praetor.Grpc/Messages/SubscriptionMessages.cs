@@ -53,6 +53,30 @@ internal static class SubscriptionMessages
                 Index = changed.Index,
                 EventBatch = new() { Events = { changed.Changes.Select(change => EventOf(changed.Index, change)) } },
             },
+            EntriesChanged changed => OneOrBatch(
+                changed.Index,
+                changed.Changes,
+                static change =>
+                    new()
+                    {
+                        ConfigEntry = new() { Op = OpOf(change.IsGone), ConfigEntry = EntryMessage.Of(change.Entry) },
+                    }
+            ),
+            NamesChanged changed => OneOrBatch(
+                changed.Index,
+                changed.Changes,
+                static change =>
+                    new()
+                    {
+                        Service = new()
+                        {
+                            Op = OpOf(change.IsGone),
+                            Name = change.Name,
+                            EnterpriseMeta = new(),
+                        },
+                    }
+            ),
+            UnreadEvent unread => Protos.Event.Parser.ParseFrom(unread.Message.Span),
             _ => throw new InvariantException($"{it.GetType().Name} is no message."),
         };
 
@@ -64,6 +88,9 @@ internal static class SubscriptionMessages
             { EndOfSnapshot: true } => new SnapshotEnd(message.Index),
             { NewSnapshotToFollow: true } => new SnapshotBegin(),
             { ServiceHealth: not null } => new InstancesChanged(message.Index, [ChangeOf(message)]),
+            { ConfigEntry: not null }
+            or { Service: not null }
+            or { EventBatch.Events: [{ ServiceHealth: null }, ..] } => new UnreadEvent(message.ToByteArray()),
             { EventBatch: { } batch } => new InstancesChanged(message.Index, batch.Events.ToRecords(ChangeOf) ?? [])
             {
                 IsBatch = true,
@@ -71,13 +98,29 @@ internal static class SubscriptionMessages
             _ => null,
         };
 
+    private static Protos.Event OneOrBatch<T>(ulong index, IReadOnlyList<T> changes, Func<T, Protos.Event> eventOf)
+    {
+        var events = changes.Select(eventOf).ToList();
+        events.ForEach(it => it.Index = index);
+        return events is [var only]
+            ? only
+            : new()
+            {
+                Index = index,
+                EventBatch = new() { Events = { events } },
+            };
+    }
+
+    private static Protos.CatalogOp OpOf(bool isGone) =>
+        isGone ? Protos.CatalogOp.Deregister : Protos.CatalogOp.Register;
+
     private static Protos.Event EventOf(ulong index, InstanceChange change) =>
         new()
         {
             Index = index,
             ServiceHealth = new()
             {
-                Op = change.IsGone ? Protos.CatalogOp.Deregister : Protos.CatalogOp.Register,
+                Op = OpOf(change.IsGone),
                 CheckServiceNode = (
                     change.IsGone ? DeregisteredInstance(change.Instance) : change.Instance
                 ).ToMessage(),

@@ -13,6 +13,7 @@ public static class ServerPortServices
     {
         yield return new AclService(link);
         yield return new LeaderService(link);
+        yield return new TrustBundleService(link);
         if (subscriptions is not null)
         {
             yield return new SubscriptionService(subscriptions);

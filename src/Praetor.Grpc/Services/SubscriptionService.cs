@@ -55,7 +55,7 @@ internal sealed class SubscriptionService(ISubscriptions source)
                 return;
             }
 
-            if (events.Current is InstancesChanged { Changes.Count: > 1 } batch && IsTooLong(batch))
+            if (IsTooLong(events.Current))
             {
                 context.Status = TooLong;
                 return;
@@ -70,9 +70,21 @@ internal sealed class SubscriptionService(ISubscriptions source)
     }
 
     /// <summary>Measured before the message is made: each instance repeats the checks of its node, so a short write can change gigabytes.</summary>
-    private static bool IsTooLong(InstancesChanged batch)
+    private static bool IsTooLong(SubscriptionEvent it) =>
+        it switch
+        {
+            InstancesChanged { Changes.Count: > 1 } batch => IsTooLong(
+                batch.Changes.Select(static change => WireRecords.LengthOf(change.Instance))
+            ),
+            EntriesChanged batch => IsTooLong(
+                batch.Changes.Select(static change => (long)change.Entry.Content.Encoded.Length)
+            ),
+            _ => false,
+        };
+
+    private static bool IsTooLong(IEnumerable<long> lengths)
     {
-        var length = 0L;
-        return batch.Changes.Any(change => (length += WireRecords.LengthOf(change.Instance)) > BatchLengthMax);
+        var sum = 0L;
+        return lengths.Any(length => (sum += length) > BatchLengthMax);
     }
 }

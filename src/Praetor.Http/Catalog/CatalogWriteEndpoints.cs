@@ -6,11 +6,12 @@ using Praetor.Http.Routing;
 using Praetor.Http.Serving;
 using Praetor.Model.Catalog;
 using Praetor.Model.Json;
+using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Catalog;
 
-/// <summary>Changes of the catalog: <c>/v1/catalog/register</c> and <c>/v1/catalog/deregister</c>.</summary>
+/// <summary>Changes of the catalog: <c>/v1/catalog/register</c> and <c>/v1/catalog/deregister</c>, and the virtual addresses that operators give to services.</summary>
 internal sealed class CatalogWriteEndpoints(ApiSettings settings, ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
@@ -25,10 +26,15 @@ internal sealed class CatalogWriteEndpoints(ApiSettings settings, ApiAgent agent
                 ["PUT"],
                 LargeBodies.Guard(agent, DeregisterAsync, AclAccess.Write, AclResource.Node, AclResource.Service)
             ),
+            new Route(
+                "/v1/internal/service-virtual-ip",
+                ["PUT"],
+                LargeBodies.Guard(agent, AssignAddressesAsync, AclAccess.Write, AclResource.Mesh)
+            ),
         ];
 
     private ValueTask RegisterAsync(ApiExchange exchange) =>
-        WriteAsync<RegisterRequest>(
+        WriteAsync(
             exchange,
             CatalogMethods.Register,
             (request, datacenter) =>
@@ -40,7 +46,7 @@ internal sealed class CatalogWriteEndpoints(ApiSettings settings, ApiAgent agent
         );
 
     private ValueTask DeregisterAsync(ApiExchange exchange) =>
-        WriteAsync<DeregisterRequest>(
+        WriteAsync(
             exchange,
             CatalogMethods.Deregister,
             (request, datacenter) =>
@@ -51,10 +57,20 @@ internal sealed class CatalogWriteEndpoints(ApiSettings settings, ApiAgent agent
                 }
         );
 
-    private async ValueTask WriteAsync<TRequest>(
+    private ValueTask AssignAddressesAsync(ApiExchange exchange) =>
+        WriteAsync(
+            exchange,
+            TopologyMethods.AssignManualVirtualIPs,
+            (request, datacenter) => request with { Datacenter = datacenter, Token = exchange.Token },
+            reply => exchange.AnswerJsonAsync(reply)
+        );
+
+    /// <summary>Without a function for the answer it is <c>true</c>.</summary>
+    private async ValueTask WriteAsync<TRequest, TReply>(
         ApiExchange exchange,
-        RpcMethod<TRequest, EmptyReply> method,
-        Func<TRequest, string, TRequest> complete
+        RpcMethod<TRequest, TReply> method,
+        Func<TRequest, string, TRequest> complete,
+        Func<TReply, ValueTask>? answer = null
     )
         where TRequest : IJsonRecord<TRequest>
     {
@@ -78,6 +94,10 @@ internal sealed class CatalogWriteEndpoints(ApiSettings settings, ApiAgent agent
         }
 
         var result = await agent.Server.CallAsync(method, request, exchange.Aborted);
-        await (result.Error is { } error ? exchange.AnswerErrorAsync(error) : exchange.AnswerJsonAsync(true));
+        await (
+            result.TryGet(out var reply, out var error)
+                ? answer?.Invoke(reply) ?? exchange.AnswerJsonAsync(true)
+                : exchange.AnswerErrorAsync(error)
+        );
     }
 }

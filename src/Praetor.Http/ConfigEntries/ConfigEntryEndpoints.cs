@@ -105,15 +105,8 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
-        if (ConfigEntryKinds.FindWritable(kind) is not { } writable)
-        {
-            // This agent cannot encode the fields of the kind, and a leader of Consul would store an entry without them.
-            await exchange.AnswerErrorAsync(RpcError.Of(ConfigEntryKinds.WriteRefusalText(kind)));
-            return;
-        }
-
         // Only an object has a kind.
-        if (!ConfigEntryText.TryRead(writable, (ObjectNode)body, out var entry, out fault))
+        if (!ConfigEntryText.TryRead(ConfigEntryKinds.Of(kind), (ObjectNode)body, out var entry, out fault))
         {
             await TreeBody.RefuseAsync(exchange, fault);
             return;
@@ -130,8 +123,10 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
             new ConfigEntryRequest(
                 entry.WithIndexes(0, index ?? 0),
                 index is null ? ConfigEntryOp.Upsert : ConfigEntryOp.UpsertCas,
-                // Whatever datacenter the client names: the primary one takes all changes.
-                "",
+                // The primary datacenter takes all changes, whichever the client names. Exports are its own, so the client must mean it.
+                kind == ConfigEntryKinds.ExportedServices
+                    ? ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter)
+                    : "",
                 exchange.Token
             ),
             exchange.Aborted

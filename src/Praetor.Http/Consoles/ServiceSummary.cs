@@ -15,7 +15,7 @@ internal sealed class ServiceSummary
     // A check of a node counts once, however many instances the node has.
     private readonly Dictionary<(string Node, string Id), string> _statuses = [];
     private string _kind = "";
-    private string _datacenter = "";
+
     private bool _isNative;
     private bool _hasProxy;
     private bool _areProxiesTransparent = true;
@@ -23,6 +23,8 @@ internal sealed class ServiceSummary
     public required string Name { get; init; }
 
     public required string Peer { get; init; }
+
+    public string Datacenter { get; set; } = "";
 
     /// <summary>Whether a registered gateway serves this service.</summary>
     public bool HasGateway { get; set; }
@@ -36,7 +38,7 @@ internal sealed class ServiceSummary
     public void AddInstance(Node node, NodeService service, IReadOnlyList<HealthCheck>? checks)
     {
         _kind = service.Kind;
-        _datacenter = node.Datacenter;
+        Datacenter = node.Datacenter;
         _isNative |= service.Connect.Native;
         _instances.Add((node.Name, service.ID));
         _nodes.Add(node.Name);
@@ -59,13 +61,26 @@ internal sealed class ServiceSummary
     public void Write(Utf8JsonWriter json, bool withConnections)
     {
         json.WriteStartObject();
+        WriteMembers(json);
+        if (withConnections)
+        {
+            json.WriteBoolean("ConnectedWithProxy", _hasProxy);
+            json.WriteBoolean("ConnectedWithGateway", HasGateway);
+        }
+
+        json.WriteEndObject();
+    }
+
+    /// <summary>Appends the members that every list of services has to an object that was begun.</summary>
+    public void WriteMembers(Utf8JsonWriter json)
+    {
         if (_kind.Length > 0)
         {
             json.WriteString("Kind", _kind);
         }
 
         json.WriteString(nameof(Name), Name);
-        json.WriteString("Datacenter", _datacenter);
+        json.WriteString(nameof(Datacenter), Datacenter);
         WriteSet(json, "Tags", _tags);
         WriteSet(json, "Nodes", _nodes);
         WriteSet(json, "ExternalSources", _sources);
@@ -80,14 +95,6 @@ internal sealed class ServiceSummary
         {
             json.WriteString("PeerName", Peer);
         }
-
-        if (withConnections)
-        {
-            json.WriteBoolean("ConnectedWithProxy", _hasProxy);
-            json.WriteBoolean("ConnectedWithGateway", HasGateway);
-        }
-
-        json.WriteEndObject();
     }
 
     private void AddChecks(IReadOnlyList<HealthCheck>? checks)

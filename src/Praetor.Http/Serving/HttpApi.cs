@@ -84,6 +84,7 @@ public static class HttpApi
             new KeyringEndpoints(settings, agent).Routes,
             new RaftEndpoints(agent).Routes,
             new StateHashEndpoints(agent).Routes,
+            new DowngradeEndpoints(agent).Routes,
             new AutopilotEndpoints(settings, agent).Routes,
             new UsageEndpoints(agent).Routes,
             new SnapshotEndpoints(agent).Routes,
@@ -96,6 +97,7 @@ public static class HttpApi
             new CAConfigurationEndpoints(settings, agent).Routes,
             new LeafEndpoints(agent).Routes,
             new ConsoleEndpoints(agent).Routes,
+            new TopologyEndpoints(agent).Routes,
             new MetricsProxyEndpoints(settings, agent).Routes,
         ];
         return groups.SelectMany(static group => group);

@@ -46,10 +46,20 @@ public sealed class ChainCompiler
         [NotNullWhen(false)] out string? fault
     )
     {
-        var compiler = new ChainCompiler(entries, request, trustDomain);
-        chain = compiler.Compile();
-        fault = compiler._compilation.Fault;
+        (chain, var compilation) = Run(entries, request, trustDomain);
+        fault = compilation.Fault;
         return chain is not null;
+    }
+
+    /// <summary>The chain, null if it cannot be compiled; and what the compiler has found on the way.</summary>
+    internal static (DiscoveryChain? Chain, Compilation Compilation) Run(
+        EntrySet entries,
+        DiscoveryChainRequest request,
+        string trustDomain
+    )
+    {
+        var compiler = new ChainCompiler(entries, request, trustDomain);
+        return (compiler.Compile(), compiler._compilation);
     }
 
     private DiscoveryChain? Compile()

@@ -129,17 +129,21 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
     /// <summary>A request passes the outer split first and its response passes it last; the later change of a header wins.</summary>
     private ChainSplit Join(ChainSplit outer, ChainSplit inner)
     {
-        var definition = inner.Definition ?? ServiceSplit.Empty;
-        return compilation.Counted(
-            inner with
+        var (first, last) = (outer.Definition ?? ServiceSplit.Empty, inner.Definition ?? ServiceSplit.Empty);
+        var requests = (first.RequestHeaders, last.RequestHeaders);
+        var responses = (last.ResponseHeaders, first.ResponseHeaders);
+        compilation.StopsConsul |= HeaderMerge.StopsConsul(requests) || HeaderMerge.StopsConsul(responses);
+
+        // Both inputs count, and not the result: the merge drops repeated headers, and has still read them.
+        compilation.Counted(outer);
+        return compilation.Counted(inner) with
+        {
+            Weight = ServiceSplit.Rounded(outer.Weight * inner.Weight / 100f),
+            Definition = last with
             {
-                Weight = ServiceSplit.Rounded(outer.Weight * inner.Weight / 100f),
-                Definition = definition with
-                {
-                    RequestHeaders = HeaderMerge.Of((outer.Definition?.RequestHeaders, definition.RequestHeaders)),
-                    ResponseHeaders = HeaderMerge.Of((definition.ResponseHeaders, outer.Definition?.ResponseHeaders)),
-                },
-            }
-        );
+                RequestHeaders = HeaderMerge.Of(requests),
+                ResponseHeaders = HeaderMerge.Of(responses),
+            },
+        };
     }
 }

@@ -44,6 +44,7 @@ internal sealed class ChainTargets(Compilation compilation, string trustDomain)
             Subset = resolver.Subsets?.GetValueOrDefault(name.Subset) ?? ServiceSubset.Empty,
             Sni = sni,
             Name = sni,
+            PrioritizeByLocality = resolver.PrioritizeByLocality ?? compilation.Entries.Proxies.PrioritizeByLocality,
         };
         var service = compilation.Entries.DefaultsOf(name.Service) ?? ServiceDefaults.Empty;
         if (service.ExternalSni.Length > 0)

@@ -14,8 +14,6 @@ internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest reques
     /// </summary>
     public const int BytesMax = 8 * 1024 * 1024;
 
-    private long _bytes;
-
     public EntrySet Entries => entries;
 
     public DiscoveryChainRequest Request => request;
@@ -32,6 +30,12 @@ internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest reques
     /// <summary>Why the chain cannot be compiled. Once it is set, every loop ends and what the parts return is discarded.</summary>
     public string? Fault { get; private set; }
 
+    /// <summary>What the chain and the steps to it have counted so far. The time of the compiler is proportional to it.</summary>
+    public long Bytes { get; private set; }
+
+    /// <summary>Whether a server of Consul 1.16 stops when it compiles the chain, see <see cref="HeaderMerge.StopsConsul"/>.</summary>
+    public bool StopsConsul { get; set; }
+
     public bool HasFailed => Fault is not null;
 
     public void Fail(string fault) => Fault ??= fault;
@@ -43,6 +47,7 @@ internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest reques
     public void Meet(string service)
     {
         var protocol = Protocols.Of(entries, service);
+        Count(protocol.Length);
         if (Protocol.Length == 0)
         {
             Protocol = protocol;
@@ -65,8 +70,8 @@ internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest reques
 
     public void Count(long bytes)
     {
-        _bytes += bytes;
-        if (_bytes > BytesMax)
+        Bytes += bytes;
+        if (Bytes > BytesMax)
         {
             FailChain($"is larger than {BytesMax} bytes");
         }

@@ -20,6 +20,10 @@ internal static class HeaderMerge
             }
             : changes.Earlier ?? changes.Later;
 
+    /// <summary>Consul 1.16 writes the later change into a map of the earlier one, and panics if that map does not exist.</summary>
+    public static bool StopsConsul((HeaderChanges? Earlier, HeaderChanges? Later) changes) =>
+        changes is ({ Add: null }, { Add.Count: > 0 }) or ({ Set: null }, { Set.Count: > 0 });
+
     private static SortedDictionary<string, string> Join(IReadOnlyDictionary<string, string>?[] maps)
     {
         var joined = new SortedDictionary<string, string>(StringComparer.Ordinal);

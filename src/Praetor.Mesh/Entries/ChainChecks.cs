@@ -1,7 +1,5 @@
-using System.Diagnostics.CodeAnalysis;
 using Praetor.Foundation.Text;
 using Praetor.Mesh.Chains;
-using Praetor.Model.Chains;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Model.ConfigEntries.Intentions;
@@ -15,17 +13,17 @@ namespace Praetor.Mesh.Entries;
 /// <param name="before">The entries without the change.</param>
 /// <param name="changed">The entry that is written or deleted.</param>
 /// <param name="isDeleted">Which of the two.</param>
-internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isDeleted)
+internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isDeleted, ChainLimits limits)
 {
     private const string Wildcard = "*";
-
-    // Consul checks with this name, whatever the datacenter is called. Errors show it.
-    private const string Datacenter = "dc1";
 
     private readonly EntrySet _after = before.With(changed.Kind, changed.Name, isDeleted ? null : changed);
 
     // Of the chains that were compiled, what gateways and intentions depend on.
     private readonly Dictionary<string, (string Protocol, bool IsRouted)> _compiled = new(StringComparer.Ordinal);
+
+    // Of the chains that depend on the change.
+    private long _bytes;
 
     /// <summary>The first fault, in Consul's words; null if there is none.</summary>
     public string? Fault()
@@ -88,42 +86,53 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
 
     private string? FaultOfChain(string service, ExportChecks exports)
     {
-        // Most changes touch the destinations of all intentions. A chain without routing entries cannot fail, so it is not compiled.
-        var isExported = exports.IsExported(service);
-        if (!isExported && !RoutingEntries.ExistFor(_after, service))
+        if (CheckedChain.Of(_after, service, changed) is { } chain)
+        {
+            if ((chain.Fault ?? FaultOfLimits(service, chain)) is { } fault)
+            {
+                return fault;
+            }
+
+            _compiled[service] = (chain.Protocol, chain.IsRouted);
+        }
+
+        return exports.IsExported(service)
+            ? exports.FaultOfResolvers(service) ?? FaultOfExportedTargets(service)
+            : null;
+    }
+
+    /// <summary>A chain counts only for the writes that it depends on, so that it cannot bar the writes of other services.</summary>
+    private string? FaultOfLimits(string service, CheckedChain chain)
+    {
+        // A first intention makes the chain of its destination one that nearly every write checks.
+        var isTouched =
+            changed.Kind == ConfigEntryKinds.ServiceIntentions
+                ? before.Find(changed.Kind, service) is null
+                : chain.DependsOn(changed);
+        if (limits == default || !isTouched)
         {
             return null;
         }
 
-        if (!TryCompile(_after, service, out var chain, out var fault))
+        _bytes += chain.Bytes;
+        return limits switch
         {
-            return fault;
-        }
-
-        _compiled[service] = (chain.Protocol, chain.Nodes?[chain.StartNode].Resolver is null);
-        return !isExported
-            ? null
-            : exports.FaultOfResolvers(service)
-                ?? (
-                    !Protocols.IsHttp(chain.Protocol) && TryCompile(before, service, out var old, out _)
-                        ? ExportChecks.FaultOfNewTarget((old, chain))
-                        : null
-                );
+            { HasConsulServers: true } when chain.StopsConsul =>
+                $"discovery chain {GoQuote.Quote(service)} has nested splitters with header changes that would stop the servers of Consul in this cluster",
+            { BoundsCost: true } when chain.Bytes > ChainLimits.BytesMax =>
+                $"discovery chain {GoQuote.Quote(service)} would be larger than {ChainLimits.BytesMax} bytes, which needs mesh:write",
+            { BoundsCost: true } when _bytes > ChainLimits.SumBytesMax =>
+                $"the discovery chains that depend on this entry are larger than {ChainLimits.SumBytesMax} bytes in sum, which needs mesh:write",
+            _ => null,
+        };
     }
 
-    private static bool TryCompile(
-        EntrySet entries,
-        string service,
-        [NotNullWhen(true)] out DiscoveryChain? chain,
-        [NotNullWhen(false)] out string? fault
-    ) =>
-        ChainCompiler.TryCompile(
-            entries,
-            new() { Name = service, EvaluateInDatacenter = Datacenter },
-            trustDomain: "",
-            out chain,
-            out fault
-        );
+    private string? FaultOfExportedTargets(string service) =>
+        !Protocols.IsHttp(ChainOf(service).Protocol)
+        && CheckedChain.Compile(before, service).Chain is { } old
+        && CheckedChain.Compile(_after, service).Chain is { } chain
+            ? ExportChecks.FaultOfNewTarget((old, chain))
+            : null;
 
     private (string Protocol, bool IsRouted) ChainOf(string service) =>
         _compiled.TryGetValue(service, out var chain) ? chain : (Protocols.Of(_after, service), false);

@@ -12,15 +12,24 @@ namespace Praetor.Mesh.Entries;
 public static class EntryChecks
 {
     /// <summary>Why an entry cannot be written into a set, in Consul's words; null if it can.</summary>
-    public static string? FaultOfWrite(EntrySet entries, ConfigEntry entry) =>
-        FaultOfDecoded(() => FaultOfKind(entries, entry) ?? new ChainChecks(entries, entry, isDeleted: false).Fault());
+    public static string? FaultOfWrite(EntrySet entries, ConfigEntry entry, ChainLimits limits = default) =>
+        FaultOfDecoded(() =>
+            FaultOfKind(entries, entry) ?? new ChainChecks(entries, entry, isDeleted: false, limits).Fault()
+        );
 
     /// <summary>Why a stored entry cannot be deleted from a set, in Consul's words; null if it can.</summary>
     public static string? FaultOfDeletion(EntrySet entries, ConfigEntry stored) =>
         FaultOfDecoded(() =>
             (stored.Kind == ConfigEntryKinds.JwtProvider ? FaultOfProviderInUse(entries, stored.Name) : null)
-            ?? new ChainChecks(entries, stored, isDeleted: true).Fault()
+            ?? new ChainChecks(entries, stored, isDeleted: true, limits: default).Fault()
         );
+
+    /// <summary>The services whose chains stop a server of Consul 1.16 that compiles them.</summary>
+    public static IEnumerable<string> ChainsThatStopConsul(EntrySet entries) =>
+        entries
+            .OfKind(ConfigEntryKinds.ServiceSplitter)
+            .Select(static it => it.Name)
+            .Where(service => CheckedChain.Of(entries, service, changed: null) is { StopsConsul: true });
 
     private static string? FaultOfDecoded(Func<string?> check)
     {

@@ -86,6 +86,29 @@ public static class IntentionSet
             it.SourcePeer.Length == 0 && Covers(it.SourceName, source) && Covers(it.DestinationName, destination)
         );
 
+    /// <summary>The same for one end and many services at the other, each in constant time.</summary>
+    /// <param name="ordered">The intentions that apply to the one end.</param>
+    /// <param name="otherEnd">The name that an intention has at the other end.</param>
+    public static Func<string, Intention?> DecidingAmong(
+        IEnumerable<Intention> ordered,
+        Func<Intention, string> otherEnd
+    )
+    {
+        var first = ordered
+            .Where(static it => it.SourcePeer.Length == 0)
+            .DistinctBy(otherEnd, StringComparer.Ordinal)
+            .ToDictionary(otherEnd, StringComparer.Ordinal);
+        var wildcard = first.GetValueOrDefault(ServiceIntentions.Wildcard);
+        return service =>
+            first.GetValueOrDefault(service) is { } named && !(wildcard?.Precedence > named.Precedence)
+                ? named
+                : wildcard;
+    }
+
+    /// <summary>Whether any request may pass: an intention with permissions counts as allowing.</summary>
+    public static bool AllowsAnyRequest(Intention? deciding, bool byDefault) =>
+        deciding is { Permissions.Count: > 0 } || AllowsConnection(deciding, byDefault);
+
     /// <summary>Whether a connection is allowed as a whole. An intention with permissions denies it: they need a request to decide on.</summary>
     /// <param name="deciding">What <see cref="Deciding"/> has found.</param>
     /// <param name="byDefault">What holds without an intention.</param>

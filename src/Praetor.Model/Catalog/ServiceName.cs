@@ -1,3 +1,4 @@
+using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Catalog;
@@ -5,6 +6,7 @@ namespace Praetor.Model.Catalog;
 /// <summary>A service's name, in JSON that has an object for it.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record ServiceName
 {
     public string Name { get; init; } = "";

@@ -60,6 +60,13 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
         return this with { Content = Content.WithEncoded("Status"u8, status.Encoded) };
     }
 
+    /// <summary>A gateway or route with the status that its controller has computed. The hash stays.</summary>
+    public ConfigEntry WithStatus(EntryStatus status) =>
+        this with
+        {
+            Content = Content.WithEncoded("Status"u8, EncodedRecord.Of(status).Encoded),
+        };
+
     /// <summary>
     /// Whether two entries of an ingress gateway have the same listeners, or two of a terminating gateway the same services. Unknown fields
     /// within those count too: a newer Consul compares them, and moves an index if they differ.

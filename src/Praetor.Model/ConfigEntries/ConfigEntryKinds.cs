@@ -1,4 +1,4 @@
-using Praetor.Foundation.Text;
+using Praetor.Foundation;
 using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.ConfigEntries.Routing;
@@ -23,61 +23,41 @@ public static class ConfigEntryKinds
     public const string HttpRoute = "http-route";
     public const string TcpRoute = "tcp-route";
     public const string InlineCertificate = "inline-certificate";
+    public const string FileSystemCertificate = "file-system-certificate";
     public const string JwtProvider = "jwt-provider";
     public const string SamenessGroup = "sameness-group";
 
-    /// <summary>The kinds that Consul 1.16 knows.</summary>
-    public static readonly IReadOnlyList<string> All =
-    [
-        ServiceDefaults,
-        ProxyDefaults,
-        ServiceRouter,
-        ServiceSplitter,
-        ServiceResolver,
-        IngressGateway,
-        TerminatingGateway,
-        ServiceIntentions,
-        Mesh,
-        ExportedServices,
-        SamenessGroup,
-        ApiGateway,
-        BoundApiGateway,
-        HttpRoute,
-        TcpRoute,
-        InlineCertificate,
-        JwtProvider,
-    ];
-
-    /// <summary>The kinds that can be written. Entries of the others can only be read.</summary>
     private static readonly ConfigEntryKind[] Writable =
     [
-        new ConfigEntryKind<ExportedServices>(ExportedServices),
-        new ConfigEntryKind<IngressGateway>(IngressGateway),
-        new ConfigEntryKind<JwtProvider>(JwtProvider),
-        new ConfigEntryKind<MeshConfig>(Mesh),
-        new ConfigEntryKind<ProxyDefaults>(ProxyDefaults),
         new ConfigEntryKind<ServiceDefaults>(ServiceDefaults),
-        new ConfigEntryKind<ServiceIntentions>(ServiceIntentions),
-        new ConfigEntryKind<ServiceResolver>(ServiceResolver),
+        new ConfigEntryKind<ProxyDefaults>(ProxyDefaults),
         new ConfigEntryKind<ServiceRouter>(ServiceRouter),
         new ConfigEntryKind<ServiceSplitter>(ServiceSplitter),
+        new ConfigEntryKind<ServiceResolver>(ServiceResolver),
+        new ConfigEntryKind<IngressGateway>(IngressGateway),
+        new ConfigEntryKind<TerminatingGateway>(TerminatingGateway),
+        new ConfigEntryKind<ServiceIntentions>(ServiceIntentions),
+        new ConfigEntryKind<MeshConfig>(Mesh),
+        new ConfigEntryKind<ExportedServices>(ExportedServices),
+        new ConfigEntryKind<SamenessGroup>(SamenessGroup),
+        new ConfigEntryKind<ApiGateway>(ApiGateway),
+        new ConfigEntryKind<BoundApiGateway>(BoundApiGateway),
+        new ConfigEntryKind<HttpRoute>(HttpRoute),
+        new ConfigEntryKind<TcpRoute>(TcpRoute),
+        new ConfigEntryKind<InlineCertificate>(InlineCertificate),
+        new ConfigEntryKind<JwtProvider>(JwtProvider),
+        new ConfigEntryKind<FileSystemCertificate>(FileSystemCertificate),
     ];
 
-    /// <summary>What can be done with entries of a kind; null if they can only be read.</summary>
+    /// <summary>The kinds that this version knows: those of Consul 1.16, and <see cref="FileSystemCertificate"/>.</summary>
+    public static IReadOnlyList<string> All { get; } = Array.ConvertAll(Writable, static it => it.Name);
+
+    /// <summary>What can be done with entries of a kind; null for a kind of a newer Consul, whose entries can only be read and deleted.</summary>
     public static ConfigEntryKind? FindWritable(string kind) => Array.Find(Writable, it => it.Name == kind);
 
-    /// <summary>
-    /// Why an entry of a kind cannot be written, for the kinds that <see cref="FindWritable"/> does not have. Two of them no client can
-    /// write; the texts are Consul's.
-    /// </summary>
-    public static string WriteRefusalText(string kind) =>
-        kind switch
-        {
-            SamenessGroup => "sameness-groups are an enterprise-only feature",
-            BoundApiGateway => "Permission denied: only writeable by controller",
-            _ when All.Contains(kind) => $"config entries of the kind {GoQuote.Quote(kind)} cannot be written yet",
-            _ => InvalidKindText(kind),
-        };
+    /// <summary>What can be done with entries of a kind that is one of <see cref="All"/>.</summary>
+    public static ConfigEntryKind Of(string kind) =>
+        Array.Find(Writable, it => it.Name == kind) ?? throw new InvariantException($"The kind {kind} has no record.");
 
     /// <summary>What is answered for a kind that does not exist.</summary>
     public static string InvalidKindText(string kind) => $"invalid config entry kind: {kind}";

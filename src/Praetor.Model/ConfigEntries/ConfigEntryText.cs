@@ -36,7 +36,10 @@ public static class ConfigEntryText
         DecodeErrors errors;
         try
         {
-            entry = kind.Read(fields, out errors);
+            entry = kind.Read(
+                kind.Name is ConfigEntryKinds.ApiGateway or ConfigEntryKinds.HttpRoute ? WithoutUnset(fields) : fields,
+                out errors
+            );
         }
         catch (WireFormatException)
         {
@@ -57,6 +60,33 @@ public static class ConfigEntryText
 
         return entry is not null;
     }
+
+    /// <summary>Consul's newer Go client sends these fields, which Praetor does not have, also while they are not set.</summary>
+    private static ObjectNode WithoutUnset(ObjectNode text) =>
+        text with
+        {
+            Entries =
+            [
+                .. from field in text.Entries
+                where !(field.Key is "ExtProc" or "ExtAuthz" or "TLS" && IsUnset(field.Value))
+                select field with
+                {
+                    Value = WithoutUnsetWithin(field.Value),
+                },
+            ],
+        };
+
+    private static ValueNode WithoutUnsetWithin(ValueNode value) =>
+        value switch
+        {
+            ObjectNode map => WithoutUnset(map),
+            ListNode list => list with { Items = [.. list.Items.Select(WithoutUnsetWithin)] },
+            _ => value,
+        };
+
+    private static bool IsUnset(ValueNode value) =>
+        value is NullNode or TruthNode { Value: false }
+        || (value is ObjectNode map && map.Entries.All(static it => IsUnset(it.Value)));
 
     private static (string? Kind, string? Fault) KindOf(ObjectNode text) =>
         text.Entries.LastOrDefault(IsKind)?.Value switch

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using Praetor.Foundation.Hcl;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
@@ -9,16 +10,12 @@ namespace Praetor.Model.ConfigEntries;
 /// <summary>Rules that several kinds of configuration entries share. Each gives Consul's texts for what is wrong.</summary>
 internal static class EntryRules
 {
-    private static readonly string[] Extensions =
-    [
-        "builtin/aws/lambda",
-        "builtin/ext-authz",
-        "builtin/http/localratelimit",
-        "builtin/lua",
-        "builtin/otel-access-logging",
-        "builtin/property-override",
-        "builtin/wasm",
-    ];
+    // RFC 1035, section 2.3.4.
+    private const int LabelBytesMax = 63;
+    private const int HostBytesMax = 255;
+
+    // Envoy refuses a listener with more.
+    private const uint HeadersKBMax = 8192;
 
     /// <summary>The fault of the first item that has one. The rule gets each item with its position.</summary>
     public static string? FaultOfFirst<T>(IEnumerable<T>? items, Func<T, int, string?> rule) =>
@@ -90,50 +87,19 @@ internal static class EntryRules
             _ => null,
         };
 
-    /// <summary>The arguments of most extensions are only checked by the proxy that gets them.</summary>
-    public static IEnumerable<string> ExtensionFaults(IReadOnlyList<EnvoyExtension>? extensions)
-    {
-        for (var at = 0; at < extensions?.Count; at++)
-        {
-            var extension = extensions[at];
-            var fault =
-                extension.Name.Length == 0 ? "Name is required"
-                : !Extensions.Contains(extension.Name, StringComparer.Ordinal)
-                    ? $"name {GoQuote.Quote(extension.Name)} is not a built-in extension"
-                : extension.Name == "builtin/lua" && LuaFaults(extension).ToList() is { Count: > 0 } faults
-                    ? MultiError.Format(faults)
-                : null;
-            if (fault is not null)
-            {
-                yield return string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"invalid EnvoyExtensions[{at}][{extension.Name}]: {fault}"
-                );
-            }
-        }
-    }
+    /// <summary>Labels may have any characters, so that a host can have a port.</summary>
+    public static bool IsHostName(string host) =>
+        Encoding.UTF8.GetByteCount(host) <= HostBytesMax
+        && (host.EndsWith('.') ? host[..^1] : host)
+            .Split('.')
+            .All(static label => Encoding.UTF8.GetByteCount(label) is > 0 and <= LabelBytesMax);
 
-    private static IEnumerable<string> LuaFaults(EnvoyExtension extension)
-    {
-        if (Argument("Script").Length == 0)
-        {
-            yield return "missing Script value";
-        }
+    /// <summary>Whether a host has a wildcard that is not a whole first label before others.</summary>
+    public static bool HasInnerWildcard(string host) => host.AsSpan(host is ['*', '.', ..] ? 1 : 0).Contains('*');
 
-        // Empty is connect-proxy.
-        if (Argument("ProxyType") is var proxy and not ("" or "connect-proxy" or "api-gateway"))
-        {
-            yield return $"unexpected ProxyType {GoQuote.Quote(proxy)}";
-        }
+    public static bool IsHttpMethod(string method) =>
+        method is "GET" or "HEAD" or "POST" or "PUT" or "PATCH" or "DELETE" or "CONNECT" or "OPTIONS" or "TRACE";
 
-        if (Argument("Listener") is var listener and not ("inbound" or "outbound"))
-        {
-            yield return $"unexpected Listener {GoQuote.Quote(listener)}";
-        }
-
-        string Argument(string name) =>
-            extension.Arguments?.FirstOrDefault(it => it.Key.Equals(name, StringComparison.OrdinalIgnoreCase)).Value
-                as string
-            ?? "";
-    }
+    public static string? FaultOfHeaderSize(uint? kibibytes) =>
+        kibibytes is 0 or > HeadersKBMax ? $"MaxRequestHeadersKB must be between 1 and {HeadersKBMax}" : null;
 }

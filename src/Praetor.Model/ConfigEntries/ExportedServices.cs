@@ -23,7 +23,11 @@ public sealed partial record ExportedServices : ConfigEntryRecord, IConfigEntryR
     public IReadOnlyList<ExportedService>? Services { get; init; }
 
     /// <inheritdoc/>
-    public ExportedServices Normalize() => this;
+    public ExportedServices Normalize() =>
+        this with
+        {
+            Services = Services?.Select(static it => it with { Namespace = "" }).ToList(),
+        };
 
     /// <inheritdoc/>
     public string? Fault()
@@ -104,8 +108,8 @@ public sealed partial record ServiceConsumer
     public string SamenessGroup { get; init; } = "";
 
     internal string? Fault() =>
-        Peer == "*" ? "exporting to all peers (wildcard) is not supported"
-        : EntryRules.CountSet(Partition, Peer, SamenessGroup) > 1
-            ? "must define at most one of Peer, Partition, or SamenessGroup"
+        Partition.Length > 0 ? "partitions are an enterprise-only feature"
+        : SamenessGroup.Length > 0 ? "sameness-groups are an enterprise-only feature"
+        : Peer == "*" ? "exporting to all peers (wildcard) is not supported"
         : null;
 }

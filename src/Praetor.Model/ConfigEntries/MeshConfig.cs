@@ -38,7 +38,11 @@ public sealed partial record MeshConfig : ConfigEntryRecord, IConfigEntryRecord<
     public string? Fault() =>
         EntryRules.FaultOfMeta(Meta)
         ?? EntryRules.After("error in incoming TLS configuration: ", Tls?.Incoming?.Fault())
-        ?? EntryRules.After("error in outgoing TLS configuration: ", Tls?.Outgoing?.Fault());
+        ?? EntryRules.After("error in outgoing TLS configuration: ", Tls?.Outgoing?.Fault())
+        ?? EntryRules.After(
+            "error in HTTP.Incoming.RequestNormalization: ",
+            Http?.Incoming?.RequestNormalization?.Fault()
+        );
 }
 
 /// <summary>Settings of all transparent proxies.</summary>
@@ -93,6 +97,11 @@ public sealed partial record MeshHttp
 {
     /// <summary>Whether proxies remove the header <c>X-Forwarded-Client-Cert</c>.</summary>
     public bool SanitizeXForwardedClientCert { get; init; }
+
+    /// <summary>For the listeners that take requests. From Consul 1.20.1.</summary>
+    [WireField(OmitEmpty = true)]
+    [JsonField(OmitEmpty = true)]
+    public MeshIncomingHttp? Incoming { get; init; }
 }
 
 /// <summary>Settings of all peerings.</summary>

@@ -1,6 +1,7 @@
 using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
+using Praetor.Model.Extensions;
 using Praetor.Model.Proxies;
 
 namespace Praetor.Model.ConfigEntries;
@@ -71,7 +72,7 @@ public sealed partial record ProxyDefaults : ConfigEntryRecord, IConfigEntryReco
         return EntryRules.FaultOfAccessLogs(AccessLogs)
             ?? EntryRules.FaultOfMutualTls(MutualTlsMode)
             ?? EntryRules.FaultOfMeta(Meta)
-            ?? EntryRules.FaultOfAll(EntryRules.ExtensionFaults(EnvoyExtensions))
+            ?? EntryRules.FaultOfAll(EnvoyExtensionRules.Faults(EnvoyExtensions))
             ?? FailoverPolicy?.Fault()
             ?? PrioritizeByLocality?.Fault();
     }
@@ -106,6 +107,8 @@ public sealed partial record LocalityPriority
     [JsonField(OmitEmpty = true)]
     public string Mode { get; init; } = "";
 
-    /// <summary>Consul's text ends with a blank.</summary>
-    internal string? Fault() => Mode.Length > 0 ? "Prioritize-by-locality requires Consul Enterprise " : null;
+    internal string? Fault() =>
+        Mode is "" or "none" or "failover"
+            ? null
+            : "Prioritize-by-locality mode must be one of '', 'none', or 'failover'";
 }

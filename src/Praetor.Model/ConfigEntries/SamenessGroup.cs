@@ -1,3 +1,4 @@
+using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries;
@@ -8,7 +9,8 @@ namespace Praetor.Model.ConfigEntries;
 /// </summary>
 [WireRecord]
 [JsonRecord]
-public sealed partial record SamenessGroup : ConfigEntryRecord
+[ShapedRecord]
+public sealed partial record SamenessGroup : ConfigEntryRecord, IConfigEntryRecord<SamenessGroup>
 {
     public string Kind { get; init; } = ConfigEntryKinds.SamenessGroup;
 
@@ -24,11 +26,16 @@ public sealed partial record SamenessGroup : ConfigEntryRecord
 
     /// <summary>In the order of preference.</summary>
     public IReadOnlyList<SamenessGroupMember>? Members { get; init; }
+
+    public SamenessGroup Normalize() => this;
+
+    public string? Fault() => "sameness-groups are an enterprise-only feature";
 }
 
 /// <summary>One cluster of a <see cref="SamenessGroup"/>. Exactly one field is set.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record SamenessGroupMember
 {
     [JsonField(OmitEmpty = true)]

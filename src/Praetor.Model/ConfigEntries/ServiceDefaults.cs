@@ -1,6 +1,7 @@
 using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Filters;
 using Praetor.Foundation.Wire;
+using Praetor.Model.Extensions;
 using Praetor.Model.Proxies;
 
 namespace Praetor.Model.ConfigEntries;
@@ -67,6 +68,18 @@ public sealed partial record ServiceDefaults : ConfigEntryRecord, IConfigEntryRe
     [FilterField(Ignore = true)]
     public IReadOnlyList<EnvoyExtension>? EnvoyExtensions { get; init; }
 
+    /// <summary>Only for HTTP protocols. From Consul 1.17.</summary>
+    [WireField(OmitEmpty = true)]
+    [JsonField(OmitEmpty = true)]
+    [FilterField(Ignore = true)]
+    public RateLimits? RateLimits { get; init; }
+
+    /// <summary>The most KiB of headers in a request; null for the proxy's default. From Consul 1.21.</summary>
+    [WireField(OmitEmpty = true)]
+    [JsonField(OmitEmpty = true)]
+    [FilterField(Ignore = true)]
+    public uint? MaxRequestHeadersKB { get; init; }
+
     /// <inheritdoc/>
     public ServiceDefaults Normalize() =>
         this with
@@ -90,7 +103,9 @@ public sealed partial record ServiceDefaults : ConfigEntryRecord, IConfigEntryRe
         }
 
         return EntryRules.FaultOfMutualTls(MutualTlsMode)
-            ?? EntryRules.FaultOfAll(EntryRules.MetaFaults(Meta).Concat(SettingFaults()));
+            ?? EntryRules.FaultOfAll(EntryRules.MetaFaults(Meta).Concat(SettingFaults()))
+            ?? EntryRules.After("invalid RateLimits.InstanceLevel: ", RateLimits?.InstanceLevel.Fault())
+            ?? EntryRules.FaultOfHeaderSize(MaxRequestHeadersKB);
     }
 
     private List<string> SettingFaults()
@@ -105,7 +120,7 @@ public sealed partial record ServiceDefaults : ConfigEntryRecord, IConfigEntryRe
                 .. faults,
                 .. UpstreamConfig?.Faults() ?? [],
                 .. Destination?.Faults() ?? [],
-                .. EntryRules.ExtensionFaults(EnvoyExtensions),
+                .. EnvoyExtensionRules.Faults(EnvoyExtensions),
             ];
     }
 }

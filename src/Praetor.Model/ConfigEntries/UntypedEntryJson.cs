@@ -6,7 +6,7 @@ using Praetor.Model.Json;
 namespace Praetor.Model.ConfigEntries;
 
 /// <summary>
-/// The JSON of entries whose kind cannot be written, and of fields that no record has. It is made from the msgpack alone, which does not
+/// The JSON of entries whose kind has no record, and of fields that no record has. It is made from the msgpack alone, which does not
 /// say which members Consul leaves out when they are empty, so all empty ones are left out.
 /// </summary>
 internal static class UntypedEntryJson

@@ -32,7 +32,10 @@ public sealed partial record UpstreamConfiguration
     {
         foreach (var upstream in Overrides ?? [])
         {
-            var fault = upstream.Name.Length == 0 ? "Name is required" : upstream.Fault();
+            var fault =
+                upstream.Name.Length == 0 ? "Name is required"
+                : upstream.Name == "*" ? "Wildcard name is not supported"
+                : upstream.Fault();
             if (fault is not null)
             {
                 // Consul writes the partition and the namespace before the name, with colons between them; both are empty.
@@ -134,11 +137,16 @@ public sealed partial record UpstreamConfig
         };
 
     internal string? Fault() =>
-        PassiveHealthCheck is { } check && check.Interval.Nanoseconds < 0
-            ? "passive health check interval cannot be negative"
-        : BalanceOutboundConnections is not ("" or "exact_balance")
-            ? $"invalid value for balance_outbound_connections: {BalanceOutboundConnections}"
-        : null;
+        EntryRules.FaultOfAll(
+            new[]
+            {
+                EntryRules.After("passive health check ", PassiveHealthCheck?.Fault()),
+                Limits?.Fault(),
+                BalanceOutboundConnections is "" or "exact_balance"
+                    ? null
+                    : $"invalid value for balance_outbound_connections: {BalanceOutboundConnections}",
+            }.OfType<string>()
+        );
 }
 
 /// <summary>The limits of a proxy for the connections and requests to a service. Null is Envoy's default, and 0 allows none.</summary>
@@ -156,6 +164,12 @@ public sealed partial record UpstreamLimits
 
     [JsonField(OmitEmpty = true)]
     public int? MaxConcurrentRequests { get; init; }
+
+    internal string? Fault() =>
+        MaxConnections < 0 ? "max connections cannot be negative"
+        : MaxPendingRequests < 0 ? "max pending requests cannot be negative"
+        : MaxConcurrentRequests < 0 ? "max concurrent requests cannot be negative"
+        : null;
 }
 
 /// <summary>When a proxy stops sending to an instance that fails.</summary>
@@ -184,4 +198,11 @@ public sealed partial record PassiveHealthCheck
     /// <summary>For how long an instance is ejected at first.</summary>
     [JsonField(OmitEmpty = true)]
     public GoDuration? BaseEjectionTime { get; init; }
+
+    internal string? Fault() =>
+        Interval < GoDuration.Zero ? "interval cannot be negative"
+        : EnforcingConsecutive5xx > 100 ? "enforcing_consecutive_5xx must be a percentage between 0 and 100"
+        : MaxEjectionPercent > 100 ? "max_ejection_percent must be a percentage between 0 and 100"
+        : BaseEjectionTime?.Nanoseconds < 0 ? "base_ejection_time cannot be negative"
+        : null;
 }

@@ -13,6 +13,12 @@ public static class VerificationMethods
         StateComparison
     >("Praetor.CompareStates");
 
+    /// <summary>What in the state bars the way back to Consul 1.16. Praetor's own.</summary>
+    public static readonly RpcMethod<DCSpecificRequest, DowngradeReport> DowngradeReport = Family.Add<
+        DCSpecificRequest,
+        DowngradeReport
+    >("Praetor.DowngradeReport");
+
     /// <summary>The checksum of a range of the server's Raft log. Praetor's own.</summary>
     public static readonly RpcMethod<LogChecksumRequest, LogChecksumReply> LogChecksum = Family.Add<
         LogChecksumRequest,

@@ -38,6 +38,7 @@ public static class ServerMethods
         .. PreparedQueryMethods.Family.Methods,
         .. SessionMethods.Family.Methods,
         .. StatusMethods.Family.Methods,
+        .. TopologyMethods.Family.Methods,
         .. TxnMethods.Family.Methods,
         .. VerificationMethods.Family.Methods,
     ];

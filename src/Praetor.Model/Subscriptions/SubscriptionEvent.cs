@@ -1,4 +1,5 @@
 using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
 
 namespace Praetor.Model.Subscriptions;
 
@@ -16,6 +17,16 @@ public sealed record InstancesChanged(ulong Index, IReadOnlyList<InstanceChange>
     /// <summary>Whether the changes are sent as a batch. A batch stays one when the caller may read only one of its instances.</summary>
     public bool IsBatch { get; init; } = Changes.Count > 1;
 }
+
+/// <summary>Configuration entries that were written or deleted. Of a deleted one only the name is known.</summary>
+public sealed record EntriesChanged(ulong Index, IReadOnlyList<(ConfigEntry Entry, bool IsGone)> Changes)
+    : SubscriptionEvent;
+
+/// <summary>Names of ordinary services that got their first instance, or lost their last.</summary>
+public sealed record NamesChanged(ulong Index, IReadOnlyList<(string Name, bool IsGone)> Changes) : SubscriptionEvent;
+
+/// <summary>An event of a server that has entries or names, as its protobuf message. No agent reads it; a server forwards it to its subscriber.</summary>
+public sealed record UnreadEvent(ReadOnlyMemory<byte> Message) : SubscriptionEvent;
 
 /// <summary>The instances so far are all there were at this index.</summary>
 public sealed record SnapshotEnd(ulong Index) : SubscriptionEvent;

@@ -1,6 +1,9 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
+using Praetor.Server.ConfigEntries;
 using Praetor.State;
 using Praetor.State.Catalog;
 
@@ -65,7 +68,8 @@ internal readonly struct CatalogWriteRights(Authorizer rights, StateView view)
 
     public RpcError? WriteService(string node, NodeService service) =>
         rights.RequireWrite(service)
-        ?? (view.FindService(node, service.ID) is { } replaced ? rights.RequireServiceWrite(replaced.Service) : null);
+        ?? (view.FindService(node, service.ID) is { } replaced ? rights.RequireServiceWrite(replaced.Service) : null)
+        ?? rights.RequireForCode(NewCodeOf(view, node, service));
 
     /// <param name="check">
     /// The check of the request. Its <c>ServiceName</c> counts only if no service has its <c>ServiceID</c>. A check of a node keeps that name,
@@ -76,6 +80,41 @@ internal readonly struct CatalogWriteRights(Authorizer rights, StateView view)
         WriteOwner(check, registered)
         ?? (check is { ServiceID: "", ServiceName: not "" } ? rights.RequireServiceWrite(check.ServiceName) : null)
         ?? (view.FindCheck(check.Node, check.CheckID) is { } replaced ? WriteStored(replaced) : null);
+
+    /// <summary>
+    /// An agent registers a proxy with what it has merged from the configuration entries, and registers it again with the proxy's token. So code
+    /// needs its right only if neither the entries nor the stored instance have it.
+    /// </summary>
+    private static IEnumerable<string> NewCodeOf(StateView view, string node, NodeService service)
+    {
+        if (!ProxyCode.In(service.Proxy).Any())
+        {
+            yield break;
+        }
+
+        var central = ServiceConfigResolution.Resolve(
+            view,
+            null,
+            ServiceConfigRequest.For(service.Service, service.Proxy)
+        );
+        var stored =
+            view.FindService(node, service.ID) is { } present
+            && present.Service == service.Service
+            && present.ProxiedName == service.ProxiedName
+                ? present.Proxy
+                : ConnectProxyConfig.Empty;
+        foreach (
+            var code in ProxyCode
+                .In(service.Proxy)
+                .Except(
+                    ProxyCode.In(stored).Concat(ProxyCode.In(central ?? ServiceConfigResponse.Empty)),
+                    StringComparer.Ordinal
+                )
+        )
+        {
+            yield return code;
+        }
+    }
 
     private RpcError? WriteStored(HealthCheck check) => WriteOwner(check, registered: null);
 

@@ -81,8 +81,11 @@ internal sealed class DumpHandlers(BlockingQuery queries)
             caller,
             (view, watch, rights, filter) =>
             {
-                var (index, instances) = view.AllInstances(watch, request.PeerName);
                 var isOwn = request.PeerName.Length == 0;
+                var (index, instances) =
+                    isOwn && request.UseServiceKind
+                        ? view.InstancesOfKind(watch, request.ServiceKind)
+                        : view.AllInstances(watch, request.PeerName);
                 var links = isOwn && !request.NodesOnly ? new GatewayLinks(view, watch).All() : new(0, []);
                 var readable = rights.Readable(instances, CatalogRights.CanRead);
                 var wanted = filter.Apply(

@@ -29,6 +29,18 @@ internal static class StoredNameRights
                     : null
             );
 
+        /// <summary>The right to read which services a gateway serves.</summary>
+        public RpcError? RequireGatewayRead(StateView view, string gateway) =>
+            (
+                (string[])
+                    [ConfigEntryKinds.IngressGateway, ConfigEntryKinds.TerminatingGateway, ConfigEntryKinds.ApiGateway]
+            )
+                .Select(kind =>
+                    rights.RequireEntryRead(kind, view.ConfigEntry(null, kind, gateway).Value?.Name ?? gateway)
+                )
+                .Prepend(rights.Require(AclResource.Service, AclAccess.Read, gateway))
+                .FirstOrDefault(static denial => denial is not null);
+
         /// <summary>The right to read the discovery chain of a service, and to send requests to it from another service's entry.</summary>
         public RpcError? RequireChainRead(StateView view, string service) =>
             rights.RequireDefaultsRead(view, service)

@@ -75,6 +75,9 @@ internal sealed class CommandMetrics
             meter.CreateHistogram<double>(name, "s", $"How long the state machine took for {what}");
     }
 
+    /// <summary>The clock by which entries are measured. Nothing that is stored may depend on it.</summary>
+    public TimeProvider Time => _time;
+
     /// <summary>Measures the time until it is disposed.</summary>
     public Application Begin(MessageType type)
     {

@@ -30,6 +30,9 @@ internal abstract record CommandResult : ApplyResult
         : outcome.IsDone ? Done
         : NotDone;
 
+    /// <summary>Another answer, to an entry that took longer than <see cref="Requests.WritePace.CheapMax"/>.</summary>
+    internal sealed record Costly(CommandResult Answer, TimeSpan Took) : CommandResult;
+
     internal sealed record Applied : CommandResult;
 
     internal sealed record ConditionFailed : CommandResult;

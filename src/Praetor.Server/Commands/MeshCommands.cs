@@ -1,5 +1,4 @@
 using Praetor.Model.ConfigEntries;
-using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Encoded;
 using Praetor.Model.Mesh;
 using Praetor.State;
@@ -40,7 +39,7 @@ internal static class MeshCommands
 
         if (request.Mutation is { } mutation)
         {
-            return Mutate(transaction, request.Op, mutation);
+            return transaction.MutateIntention(request.Op, mutation);
         }
 
         var intention = request.Intention ?? StoredRecord<Intention>.Empty;
@@ -85,27 +84,6 @@ internal static class MeshCommands
                 return new CommandResult.Serial(transaction.TakeCertificateSerial());
             default:
                 return new CommandResult.Refused($"Invalid CA operation '{request.Op}'");
-        }
-    }
-
-    private static WriteOutcome Mutate(StateTransaction transaction, string op, IntentionMutation mutation)
-    {
-        var (id, destination) = (mutation.ID, mutation.Destination.Name);
-        var source = mutation.Value ?? StoredRecord<IntentionSource>.Empty;
-        switch (op)
-        {
-            case IntentionRequest.Create:
-                return transaction.CreateIntention(destination, source);
-            case IntentionRequest.Update:
-                return transaction.UpdateIntention(id, source);
-            case IntentionRequest.Upsert:
-                return transaction.UpsertIntention(destination, source);
-            case IntentionRequest.Delete when id.Length > 0:
-                return transaction.DeleteIntention(id);
-            case IntentionRequest.Delete:
-                return transaction.DeleteIntention(destination, mutation.Source.Name);
-            default:
-                return WriteOutcome.Refused($"Invalid Intention operation '{op}'");
         }
     }
 }

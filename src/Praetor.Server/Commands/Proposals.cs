@@ -2,9 +2,11 @@ using Praetor.Consensus.Driver;
 using Praetor.Consensus.Log;
 using Praetor.Foundation;
 using Praetor.Foundation.Wire;
+using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Model.Transactions;
+using Praetor.Server.Requests;
 
 namespace Praetor.Server.Commands;
 
@@ -93,6 +95,25 @@ internal sealed class Proposals(RaftNode raft)
             cancellationToken
         );
 
+    /// <summary>Proposes the addresses that an operator gives a service.</summary>
+    public ValueTask<RpcResult<ManualVirtualIPsReply>> ProposeAddressesAsync(
+        ServiceVirtualIP addresses,
+        CancellationToken cancellationToken
+    ) =>
+        ProposeAsync(
+            MessageType.UpdateVirtualIP,
+            Command.Encode(MessageType.UpdateVirtualIP, addresses),
+            static result =>
+                result is CommandResult.AddressesTaken taken
+                    ? new ManualVirtualIPsReply
+                    {
+                        Found = true,
+                        UnassignedFrom = taken.From.Count > 0 ? taken.From : null,
+                    }
+                    : ManualVirtualIPsReply.Empty,
+            cancellationToken
+        );
+
     private static EmptyReply NothingOf(ApplyResult? result) =>
         result is CommandResult.Applied ? Nothing : throw Unexpected(result);
 
@@ -112,9 +133,11 @@ internal sealed class Proposals(RaftNode raft)
             return RpcError.Invalid(fault);
         }
 
+        // A caller must not escape the cost of its write by disconnecting.
+        var ended = WritePace.IsCharging ? CancellationToken.None : cancellationToken;
         var outcome =
             command.Length <= CommandChunks.BytesMax
-                ? await raft.ProposeAsync(command, LogEntryType.Command, cancellationToken)
+                ? Charged(await raft.ProposeAsync(command, LogEntryType.Command, ended))
                 : await ProposeChunksAsync(command);
         return outcome.Status switch
         {
@@ -141,7 +164,7 @@ internal sealed class Proposals(RaftNode raft)
         var proposals = parts.Select(part =>
             raft.ProposeAsync(part.Data, part.Extensions, LogEntryType.Command, CancellationToken.None).AsTask()
         );
-        foreach (var outcome in await Task.WhenAll(proposals))
+        foreach (var outcome in (await Task.WhenAll(proposals)).Select(Charged))
         {
             if (!outcome.IsApplied || outcome.Response is not CommandResult.PartStored)
             {
@@ -151,6 +174,18 @@ internal sealed class Proposals(RaftNode raft)
 
         // The parts came into different terms and were discarded.
         return new ProposeOutcome(ProposeStatus.LeadershipLost, default, null);
+    }
+
+    /// <summary>Charges the caller for a costly entry, and returns the outcome with the answer itself.</summary>
+    private static ProposeOutcome Charged(ProposeOutcome outcome)
+    {
+        if (outcome.Response is not CommandResult.Costly costly)
+        {
+            return outcome;
+        }
+
+        WritePace.Charge(costly.Took);
+        return outcome with { Response = costly.Answer };
     }
 
     private static RpcError NoLeader(string text) => new(RpcErrorKind.NoLeader, text);

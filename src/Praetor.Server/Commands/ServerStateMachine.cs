@@ -13,6 +13,7 @@ using Praetor.Model.Operations;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Sessions;
 using Praetor.Model.Transactions;
+using Praetor.Server.Requests;
 using Praetor.Server.Sessions;
 using Praetor.Server.Snapshots;
 using Praetor.Server.Verification;
@@ -38,7 +39,14 @@ internal sealed partial class ServerStateMachine(
     /// <summary>How the extensions of a checkpoint of Consul's log verifier begin; a range and its checksum follow. No chunk begins so.</summary>
     private static ReadOnlySpan<byte> VerifierMark => [0x03, 0xa5, 0x92, 0x03, 0xd6, 0xf9, 0xd1, 0xaf];
 
-    ApplyResult IStateMachine.Apply(LogEntry entry) => Apply(entry);
+    ApplyResult IStateMachine.Apply(LogEntry entry)
+    {
+        var began = metrics.Time.GetTimestamp();
+        var answer = Apply(entry);
+        return metrics.Time.GetElapsedTime(began) is var took && took > WritePace.CheapMax
+            ? new CommandResult.Costly(answer, took)
+            : answer;
+    }
 
     public CommandResult Apply(LogEntry entry)
     {

@@ -3,6 +3,7 @@ using Praetor.Model.ConfigEntries;
 using Praetor.Model.Operations;
 using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
+using Praetor.Server.Requests;
 using Praetor.State;
 
 namespace Praetor.Server.ConfigEntries;
@@ -14,6 +15,7 @@ namespace Praetor.Server.ConfigEntries;
 internal sealed partial class ConfigEntryBootstrap(
     StateStore store,
     Proposals proposals,
+    ServerDirectory servers,
     ServerSettings settings,
     ILogger<ConfigEntryBootstrap> logger
 )
@@ -38,12 +40,14 @@ internal sealed partial class ConfigEntryBootstrap(
         var view = store.View();
         foreach (var entry in entries.Where(it => view.ConfigEntry(null, it.Kind, it.Name).Value is null))
         {
-            var result = await proposals.ProposeConditionalAsync(
-                MessageType.ConfigEntry,
-                // Only if it still does not exist.
-                new ConfigEntryRequest(entry, ConfigEntryOp.UpsertCas, settings.Datacenter),
-                cancellationToken
-            );
+            var result =
+                EntryLimits.FaultOfNewerFields(entry, servers.ConsulServer(inAnyDatacenter: true))
+                ?? await proposals.ProposeConditionalAsync(
+                    MessageType.ConfigEntry,
+                    // Only if it still does not exist.
+                    new ConfigEntryRequest(entry, ConfigEntryOp.UpsertCas, settings.Datacenter),
+                    cancellationToken
+                );
             if (result.Error is { } error)
             {
                 LogNotWritten(logger, entry.Kind, entry.Name, error.Text);

@@ -2,6 +2,7 @@ using Praetor.Acl.Authorizer;
 using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Operations;
+using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
 using Praetor.Server.Catalog;
 using Praetor.Server.Commands;
@@ -19,6 +20,7 @@ internal sealed class ConfigEntryHandlers(
     StateStore store,
     RequestForwarding forwarding,
     IntentionMigration intentions,
+    EntryTurns turns,
     ServerSettings settings
 )
 {
@@ -40,29 +42,47 @@ internal sealed class ConfigEntryHandlers(
     {
         if (!settings.IsPrimary)
         {
-            return await ToPrimaryAsync(ConfigEntryMethods.Apply, request, cancellationToken);
+            return FaultOfSecondary(request)
+                ?? await ToPrimaryAsync(ConfigEntryMethods.Apply, request, cancellationToken);
         }
 
-        if (
-            (
+        return (
                 DenialOfWrite(request.Entry, caller.Rights)
                 ?? await intentions.FaultOfChangeAsync(request.Entry.Kind, cancellationToken)
-            ) is
-            { } denial
-        )
-        {
-            return denial;
-        }
+            )
+            ?? await turns.RunAsync(
+                caller.Rights,
+                (view, limits) => WriteAsync(request, caller.Rights, view, limits),
+                cancellationToken
+            );
+    }
 
-        if (!EntryDecision.OfWrite(request.Entry, store.View()).TryGet(out var entry, out var refusal))
+    /// <summary>Exports are not replicated, so a client that means its own datacenter would change those of another one.</summary>
+    private static RpcError? FaultOfSecondary(ConfigEntryRequest request) =>
+        request.Entry.Kind != ConfigEntryKinds.ExportedServices
+            ? null
+            : RpcError.Invalid(
+                request.Datacenter.Length > 0
+                    ? "exported-services writes must not target secondary datacenters."
+                    : "exported-services writes in secondary datacenters must target the primary datacenter explicitly."
+            );
+
+    private async ValueTask<RpcResult<bool>> WriteAsync(
+        ConfigEntryRequest request,
+        Authorizer rights,
+        StateView view,
+        EntryLimits limits
+    )
+    {
+        if (!EntryDecision.OfWrite(request.Entry, view).TryGet(out var entry, out var refusal))
         {
             return refusal;
         }
 
-        // Only now is the entry known to be decodable.
-        if (DenialOfNamedServices(request.Entry, caller.Rights) is { } unreadable)
+        // Only now is the entry known to be decodable, and the stored one may be another than before the turn.
+        if ((DenialOfWrite(request.Entry, rights) ?? DenialOfContent(request.Entry, rights, view)) is { } denial)
         {
-            return unreadable;
+            return denial;
         }
 
         // As Consul does: an entry that says the same is neither written nor compared with the caller's index.
@@ -72,7 +92,15 @@ internal sealed class ConfigEntryHandlers(
         }
 
         var op = request.Op == ConfigEntryOp.UpsertCas ? ConfigEntryOp.UpsertCas : ConfigEntryOp.Upsert;
-        return await ProposeAsync(request with { Entry = entry, Op = op }, cancellationToken);
+        if (limits.FaultOf(entry) is not { } fault)
+        {
+            return await ProposeAsync(request with { Entry = entry, Op = op });
+        }
+
+        // As in the log, a condition that fails comes before the checks.
+        return op == ConfigEntryOp.UpsertCas && entry.ModifyIndex != (Stored(entry.Kind, entry.Name)?.ModifyIndex ?? 0)
+            ? false
+            : fault;
     }
 
     private async ValueTask<RpcResult<ConfigEntryDeleteResponse>> DeleteAsync(
@@ -86,27 +114,32 @@ internal sealed class ConfigEntryHandlers(
             return await ToPrimaryAsync(ConfigEntryMethods.Delete, request, cancellationToken);
         }
 
-        if (
-            (
+        return (
                 DenialOfWrite(request.Entry, caller.Rights)
                 ?? await intentions.FaultOfChangeAsync(request.Entry.Kind, cancellationToken)
-            ) is
-            { } denial
-        )
-        {
-            return denial;
-        }
+            ) ?? await turns.RunAsync(caller.Rights, (_, _) => RemoveAsync(request, caller.Rights), cancellationToken);
+    }
 
+    private async ValueTask<RpcResult<ConfigEntryDeleteResponse>> RemoveAsync(
+        ConfigEntryRequest request,
+        Authorizer rights
+    )
+    {
         // Also with a condition. So no kind reaches the log that Consul's servers do not know: they would stop at it.
-        if (Stored(request.Entry.Kind, request.Entry.Name) is null)
+        if (Stored(request.Entry.Kind, request.Entry.Name) is not { } stored)
         {
             return new ConfigEntryDeleteResponse { Deleted = true };
+        }
+
+        if (rights.RequireWrite(stored) is { } denial)
+        {
+            return denial;
         }
 
         // Nor do other fields of the caller, which they might not be able to decode.
         var named = ConfigEntry.ForDeletion(request.Entry.Kind, request.Entry.Name, request.Entry.ModifyIndex);
         var op = request.Op == ConfigEntryOp.DeleteCas ? ConfigEntryOp.DeleteCas : ConfigEntryOp.Delete;
-        var result = await ProposeAsync(request with { Entry = named, Op = op }, cancellationToken);
+        var result = await ProposeAsync(request with { Entry = named, Op = op });
         return result.TryGet(out var held, out var error) ? new ConfigEntryDeleteResponse { Deleted = held } : error;
     }
 
@@ -219,24 +252,24 @@ internal sealed class ConfigEntryHandlers(
         rights.RequireWrite(entry)
         ?? (Stored(entry.Kind, entry.Name) is { } replaced ? rights.RequireWrite(replaced) : null);
 
-    private RpcError? DenialOfNamedServices(ConfigEntry entry, Authorizer rights)
-    {
-        var view = store.View();
-        return RoutingEntries
-            .ServicesNamedBy(entry)
-            .Select(service => rights.RequireChainRead(view, service))
-            .FirstOrDefault(static denial => denial is not null);
-    }
+    /// <summary>An entry needs the right to read the services that it names, and <c>mesh:write</c> for code.</summary>
+    private static RpcError? DenialOfContent(ConfigEntry entry, Authorizer rights, StateView view) =>
+        entry.Kind == ConfigEntryKinds.ServiceDefaults
+            ? rights.RequireForCode(ProxyCode.In(entry.As<ServiceDefaults>()))
+            : RoutingEntries
+                .ServicesNamedBy(entry)
+                .Select(service => rights.RequireChainRead(view, service))
+                .FirstOrDefault(static denial => denial is not null);
 
     /// <summary>Entries are found without regard to case, and rules match exact names: the stored name decides too.</summary>
     private ConfigEntry? Stored(string kind, string name) => store.View().ConfigEntry(null, kind, name).Value;
 
-    /// <summary>Whether Consul 1.16 knows the kind, or a newer Consul has left entries of it.</summary>
+    /// <summary>Whether this version knows the kind, or a newer Consul has left entries of it.</summary>
     private bool IsKind(string kind) =>
         ConfigEntryKinds.All.Contains(kind) || store.View().ConfigEntries(null, kind).Value.Count > 0;
 
-    private ValueTask<RpcResult<bool>> ProposeAsync(ConfigEntryRequest request, CancellationToken cancellationToken) =>
-        proposals.ProposeConditionalAsync(MessageType.ConfigEntry, request, cancellationToken);
+    private ValueTask<RpcResult<bool>> ProposeAsync(ConfigEntryRequest request) =>
+        proposals.ProposeConditionalAsync(MessageType.ConfigEntry, request, CancellationToken.None);
 
     private ValueTask<RpcResult<TReply>> ToPrimaryAsync<TReply>(
         RpcMethod<ConfigEntryRequest, TReply> method,

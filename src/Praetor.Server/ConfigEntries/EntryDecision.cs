@@ -14,7 +14,7 @@ internal static class EntryDecision
     {
         if (ConfigEntryKinds.FindWritable(entry.Kind) is not { } kind)
         {
-            return RpcError.Of(ConfigEntryKinds.WriteRefusalText(entry.Kind));
+            return RpcError.Invalid(ConfigEntryKinds.InvalidKindText(entry.Kind));
         }
 
         // In its command the entry is a raw string, so the check of all proposals does not see its levels.

@@ -20,6 +20,7 @@ internal sealed partial class EntryReplication(
     Proposals proposals,
     RequestForwarding forwarding,
     IntentionMigration intentions,
+    ServerDirectory servers,
     ServerSettings settings,
     AgentTokens tokens,
     ReplicationMetrics metrics,
@@ -28,6 +29,12 @@ internal sealed partial class EntryReplication(
     ILogger<EntryReplication> logger
 )
 {
+    // Exports belong to their datacenter, and each datacenter's controller binds its own gateways.
+    private static readonly string[] Kinds =
+    [
+        .. ConfigEntryKinds.All.Except([ConfigEntryKinds.ExportedServices, ConfigEntryKinds.BoundApiGateway]),
+    ];
+
     public void AddTo(LeaderTasks tasks)
     {
         if (!settings.IsPrimary)
@@ -58,7 +65,7 @@ internal sealed partial class EntryReplication(
         {
             Token = token,
             Datacenter = settings.PrimaryDatacenter,
-            Kinds = ConfigEntryKinds.All,
+            Kinds = Kinds,
             AllowStale = true,
             MinQueryIndex = index,
             MaxQueryTime = ReplicationLoop.WaitMax,
@@ -76,16 +83,22 @@ internal sealed partial class EntryReplication(
 
         var local = store.View().ConfigEntries(null).Value;
         RpcError? failure = null;
-        foreach (var change in EntryDifference.Between(local, primary.Entries, ConfigEntryKinds.All))
+        foreach (var change in EntryDifference.Between(local, primary.Entries, Kinds))
         {
-            var written = await proposals.ProposeConditionalAsync(
-                MessageType.ConfigEntry,
-                change with
-                {
-                    Datacenter = settings.Datacenter,
-                },
-                cancellationToken
-            );
+            var fault =
+                change.Op == ConfigEntryOp.Upsert
+                    ? EntryLimits.FaultOfNewerFields(change.Entry, servers.ConsulServer(inAnyDatacenter: false))
+                    : null;
+            var written =
+                fault
+                ?? await proposals.ProposeConditionalAsync(
+                    MessageType.ConfigEntry,
+                    change with
+                    {
+                        Datacenter = settings.Datacenter,
+                    },
+                    cancellationToken
+                );
             // A refused entry may need one that comes later in this round. The next round then writes it.
             failure ??= written.Error;
         }

@@ -97,6 +97,7 @@ internal static class ServiceConfigResolution
         config.SetPositive("max_inbound_connections", service.MaxInboundConnections);
         config.SetPositive("local_connect_timeout_ms", service.LocalConnectTimeoutMs);
         config.SetPositive("local_request_timeout_ms", service.LocalRequestTimeoutMs);
+        config.SetPositive("max_request_headers_kb", int.CreateSaturating(service.MaxRequestHeadersKB ?? 0));
         return config.Count == 0 ? null : config;
     }
 

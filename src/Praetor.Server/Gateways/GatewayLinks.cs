@@ -80,18 +80,15 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
     private IEnumerable<string> CandidatesFor(GatewayService wildcard) =>
         wildcard.GatewayKind == ConfigEntryKinds.IngressGateway
             ? view.MeshServiceNames()
-            : view.Services(null)
-                .Value.Keys.Concat(Entries.OfKind(ConfigEntryKinds.ServiceDefaults).Select(static it => it.Name));
+            : view.NamesOfKind(null, ServiceKinds.Typical).Value.Concat(view.DestinationNames(null).Value);
 
     /// <summary>An ingress gateway takes services in the mesh with the listener's protocol; a terminating gateway takes those outside of it.</summary>
     private bool Fits(GatewayService wildcard, string service) =>
-        !NameCase.Same(service, ConsulService)
-        && (
-            wildcard.GatewayKind == ConfigEntryKinds.IngressGateway
-                ? view.CheckConnectServiceNodes(null, service).Value.Count > 0
-                    && Protocols.Of(Entries, service) == wildcard.Protocol
-                : IsDestination(service) || InstancesOf(service).Any(static it => !it.Connect.Native)
-        );
+        wildcard.GatewayKind == ConfigEntryKinds.IngressGateway
+            ? !NameCase.Same(service, ConsulService)
+                && view.IsInMesh(service)
+                && Protocols.Of(Entries, service) == wildcard.Protocol
+            : view.IsOutsideMesh(service);
 
     private string KindOf(string service) =>
         InstancesOf(service).Any() ? "service"

@@ -1,11 +1,14 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Ids;
 using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
 using Praetor.Mesh.Intentions;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
+using Praetor.Server.Catalog;
+using Praetor.Server.Gateways;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
 using Praetor.State;
@@ -18,6 +21,9 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
     // Proxies and the command line ask for one name. Each name can cost a pass over all intentions, and repeats those of the wildcard.
     private const int MatchNamesMax = 64;
 
+    // Some 180,000 intentions. Each repeats a part of its entry, and a match may repeat each, so a reply can be far longer than the state.
+    private const int ReplyBytesMax = 64 * 1024 * 1024;
+
     private RpcError? Disabled => settings.IsMeshEnabled ? null : RpcError.Invalid(WellKnownErrors.MeshDisabled);
 
     public void AddTo(MethodTable table)
@@ -26,6 +32,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
         table.Add(IntentionMethods.List, AnsweredBy.UpToDateServer, ListAsync);
         table.Add(IntentionMethods.Match, AnsweredBy.UpToDateServer, MatchAsync);
         table.Add(IntentionMethods.Check, AnsweredBy.UpToDateServer, CheckAsync);
+        table.Add(TopologyMethods.GatewayIntentions, AnsweredBy.UpToDateServer, OfGatewayAsync);
     }
 
     private async ValueTask<RpcResult<IndexedIntentions>> GetAsync(
@@ -47,6 +54,23 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
             return RpcError.Invalid(fault);
         }
 
+        // Decided on the names alone, so that the answer does not tell whether the intention exists.
+        if (
+            request.Exact is { } asked
+            && !CanRead(
+                caller.Rights,
+                new Intention
+                {
+                    SourceName = asked.SourceName,
+                    SourcePeer = asked.SourcePeer,
+                    DestinationName = asked.DestinationName,
+                }
+            )
+        )
+        {
+            return RpcError.PermissionDenied;
+        }
+
         var result = await queries.RunAsync(
             request,
             caller,
@@ -64,7 +88,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
             cancellationToken
         );
         return !result.TryGet(out var reply, out _) || reply.Intentions is [_] ? result
-            : reply.Intentions is null ? RpcError.Of(WellKnownErrors.IntentionNotFound)
+            : reply.Intentions is null || request.Exact is not null ? RpcError.Of(WellKnownErrors.IntentionNotFound)
             : RpcError.PermissionDenied;
     }
 
@@ -74,25 +98,74 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
         CancellationToken cancellationToken
     ) =>
         Disabled
-        ?? await queries.RunFilteredAsync<Intention, IndexedIntentions>(
-            request,
-            caller,
-            (view, watch, rights, filter) =>
-            {
-                var (index, intentions) = request.Legacy
-                    ? view.LegacyIntentions(watch)
-                    : new Indexed<IReadOnlyList<Intention>>(view.IntentionsIndex, view.Intentions(watch));
-                var readable = rights.Readable(intentions, CanRead);
-                return new IndexedIntentions
+        ?? UnlessTooLong(
+            await queries.RunFilteredAsync<Intention, IndexedIntentions>(
+                request,
+                caller,
+                (view, watch, rights, filter) =>
                 {
-                    Index = index,
-                    Intentions = filter.Apply(readable),
-                    DataOrigin = request.Legacy || view.HasLegacyIntentions ? "legacy" : "config",
-                    ResultsFilteredByAcls = readable.Count < intentions.Count,
-                };
-            },
-            cancellationToken
+                    var found = request.Legacy
+                        ? view.LegacyIntentions(watch)
+                        : new Indexed<IReadOnlyList<Intention>>(view.IntentionsIndex, view.Intentions(watch));
+                    return Readable(found, rights, filter.Apply) with
+                    {
+                        DataOrigin = request.Legacy || view.HasLegacyIntentions ? "legacy" : "config",
+                    };
+                },
+                cancellationToken
+            )
         );
+
+    private async ValueTask<RpcResult<IndexedIntentions>> OfGatewayAsync(
+        IntentionQueryRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        if (request.Match?.Entries is not [{ Name: var gateway }])
+        {
+            return RpcError.Invalid($"Expected 1 gateway name, got {request.Match?.Entries?.Count ?? 0}");
+        }
+
+        return UnlessTooLong(
+            await queries.RunCheckedAsync(
+                request,
+                caller,
+                view => caller.Rights.RequireGatewayRead(view, gateway),
+                (view, watch, rights) =>
+                {
+                    var (index, links) = new GatewayLinks(view, watch).OfGateway(gateway);
+                    var services = links.Select(static it => it.Service.Name);
+                    return Readable(
+                        links.Count == 0
+                            ? new(index, [])
+                            : new(Math.Max(index, view.IntentionsIndex), view.IntentionsTo(watch, services)),
+                        rights,
+                        static all => all
+                    );
+                },
+                cancellationToken
+            )
+        );
+    }
+
+    private static IndexedIntentions Readable(
+        Indexed<IReadOnlyList<Intention>> found,
+        Authorizer rights,
+        Func<IReadOnlyList<Intention>, IReadOnlyList<Intention>> filter
+    )
+    {
+        var readable = rights.Readable(found.Value, CanRead);
+        var wanted = filter(readable);
+        return IsTooLong(wanted, rights)
+            ? new() { Index = ulong.MaxValue }
+            : new()
+            {
+                Index = found.Index,
+                Intentions = wanted,
+                ResultsFilteredByAcls = readable.Count < found.Value.Count,
+            };
+    }
 
     private async ValueTask<RpcResult<IndexedIntentionMatches>> MatchAsync(
         IntentionQueryRequest request,
@@ -102,26 +175,45 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
     {
         var match = request.Match ?? IntentionQueryMatch.Empty;
         return (Disabled ?? FaultOf(match))
-            ?? await queries.RunCheckedAsync(
-                request,
-                caller,
-                view => DenialOf(match, view, caller.Rights),
-                (view, watch, _) =>
-                    new IndexedIntentionMatches
+            ?? UnlessTooLong(
+                await queries.RunCheckedAsync(
+                    request,
+                    caller,
+                    view => DenialOf(match, view, caller.Rights),
+                    (view, watch, rights) =>
                     {
-                        Index = view.IntentionsIndex,
-                        Matches =
-                        [
-                            .. (match.Entries ?? []).Select(it =>
+                        List<IReadOnlyList<Intention>> matches = [];
+                        var intentions = (match.Entries ?? []).SelectMany(it =>
+                        {
+                            matches.Add(
                                 match.Type == IntentionQueryMatch.BySource
                                     ? view.IntentionsFrom(watch, it.Name)
                                     : view.IntentionsTo(watch, it.Name)
-                            ),
-                        ],
+                            );
+                            return matches[^1];
+                        });
+                        return IsTooLong(intentions, rights)
+                            ? new IndexedIntentionMatches { Index = ulong.MaxValue }
+                            : new IndexedIntentionMatches { Index = view.IntentionsIndex, Matches = matches };
                     },
-                cancellationToken
+                    cancellationToken
+                )
             );
     }
+
+    /// <summary>Reads all intentions, or stops at the limit. A caller that may do everything has none.</summary>
+    private static bool IsTooLong(IEnumerable<Intention> intentions, Authorizer rights)
+    {
+        var length = 0L;
+        return intentions.Any(it => !rights.AllowsEverything && (length += WireRecords.LengthOf(it)) > ReplyBytesMax);
+    }
+
+    /// <summary>The largest index marks a reply that is too long, and ends a wait.</summary>
+    private static RpcResult<T> UnlessTooLong<T>(RpcResult<T> result)
+        where T : QueryMeta =>
+        result.TryGet(out var reply, out _) && reply.Index == ulong.MaxValue
+            ? RpcError.Invalid($"The intentions are longer than {ReplyBytesMax} bytes; ask for fewer")
+            : result;
 
     private static RpcError? FaultOf(IntentionQueryMatch match) =>
         match.Type is not (IntentionQueryMatch.BySource or IntentionQueryMatch.ByDestination)

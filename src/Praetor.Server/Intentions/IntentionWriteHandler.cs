@@ -6,6 +6,7 @@ using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Acl.Objects;
 using Praetor.Server.Commands;
+using Praetor.Server.ConfigEntries;
 using Praetor.Server.Requests;
 using Praetor.State;
 
@@ -14,7 +15,7 @@ namespace Praetor.Server.Intentions;
 /// <summary>Changes single intentions: <c>Intention.Apply</c>. The primary datacenter takes all changes.</summary>
 internal sealed class IntentionWriteHandler(
     Proposals proposals,
-    StateStore store,
+    EntryTurns turns,
     RequestForwarding forwarding,
     IntentionMigration migration,
     ServerSettings settings,
@@ -51,9 +52,23 @@ internal sealed class IntentionWriteHandler(
             return RpcError.Invalid("Mutation field is internal only and must not be set via RPC");
         }
 
+        return await turns.RunAsync(
+            caller.Rights,
+            (view, limits) => WriteAsync(request, caller, view, limits),
+            cancellationToken
+        );
+    }
+
+    private async ValueTask<RpcResult<string>> WriteAsync(
+        IntentionRequest request,
+        Caller caller,
+        StateView view,
+        EntryLimits limits
+    )
+    {
         var asked = request.Intention?.Value ?? Intention.Empty;
         var id = request.Op == IntentionRequest.Create ? ids.NewUuid() : asked.ID;
-        var decision = new IntentionDecision(store.View(), caller.Rights, GoTime.From(time.GetUtcNow()));
+        var decision = new IntentionDecision(view, caller.Rights, GoTime.From(time.GetUtcNow()));
         if (!decision.Of(request.Op, asked, id).TryGet(out var mutation, out var refusal))
         {
             return refusal;
@@ -67,7 +82,11 @@ internal sealed class IntentionWriteHandler(
         };
         return
             mutation is not null
-            && await proposals.WriteAsync(MessageType.Intention, command, cancellationToken) is { } error
+            && (
+                limits.FaultOf(request.Op, mutation)
+                ?? await proposals.WriteAsync(MessageType.Intention, command, CancellationToken.None)
+            )
+                is { } error
             ? error
             : id;
     }

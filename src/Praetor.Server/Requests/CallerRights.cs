@@ -10,7 +10,7 @@ namespace Praetor.Server.Requests;
 /// A query that waits is ended when its token gets other rules, expires or is deleted, and its answer is dropped if that happened just before
 /// it. The whole method then runs again without waiting, so no method has to repeat its own checks.
 /// </remarks>
-internal sealed class CallerRights(TokenResolver tokens, StateStore store, CallTurns turns)
+internal sealed class CallerRights(TokenResolver tokens, StateStore store, CallTurns turns, WritePace pace)
 {
     public ValueTask<RpcResult<TReply>> RunAsync<TRequest, TReply>(
         MethodEntry<TRequest, TReply> method,
@@ -59,6 +59,11 @@ internal sealed class CallerRights(TokenResolver tokens, StateStore store, CallT
         }
 
         var caller = unresolved with { Rights = rights };
+        if (method is { Method.IsRead: false, AnsweredBy: AnsweredBy.Leader } && !rights.AllowsEverything)
+        {
+            return await RunPacedAsync(method, request, caller, cancellationToken);
+        }
+
         if (request is not QueryOptions { MinQueryIndex: > 0 } query)
         {
             return await RunInTurnAsync(method, request, caller, cancellationToken);
@@ -72,6 +77,19 @@ internal sealed class CallerRights(TokenResolver tokens, StateStore store, CallT
                 cancellationToken
             );
     }
+
+    private ValueTask<RpcResult<TReply>> RunPacedAsync<TRequest, TReply>(
+        MethodEntry<TRequest, TReply> method,
+        TRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    ) =>
+        pace.RunAsync(
+            method.Method,
+            caller,
+            () => RunInTurnAsync(method, request, caller, cancellationToken),
+            cancellationToken
+        );
 
     private ValueTask<RpcResult<TReply>> RunInTurnAsync<TRequest, TReply>(
         MethodEntry<TRequest, TReply> method,

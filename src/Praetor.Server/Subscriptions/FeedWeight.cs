@@ -9,8 +9,8 @@ namespace Praetor.Server.Subscriptions;
 /// <remarks>It runs in the loop that applies the log. Instances share their node and its list of checks, so each of these is looked at once.</remarks>
 internal static class FeedWeight
 {
-    // An entry with its task and its lists, and a change.
-    private const int ChangeBytes = 512;
+    /// <summary>An entry with its task and its lists, and a change.</summary>
+    public const int ChangeBytes = 512;
 
     // A tag of one letter has 2 bytes on the wire and 32 in memory.
     private const int BytesPerEncodedByte = 16;

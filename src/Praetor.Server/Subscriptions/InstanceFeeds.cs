@@ -92,11 +92,16 @@ internal sealed class InstanceFeeds(TimeProvider time) : IRecordObserver<CheckSe
         return snapshot;
     }
 
-    public void Changed(ulong index, StateVersion version, IReadOnlyList<RecordWrite<CheckServiceNode>> changes)
+    public void Changed(
+        ulong index,
+        StateVersion version,
+        IReadOnlyList<RecordWrite<CheckServiceNode>> changes,
+        StateChange? whole
+    )
     {
         lock (_gate)
         {
-            var concerned = new List<(InstanceFeed Feed, List<InstanceChange> Changes)>();
+            var concerned = new OrderedDictionary<InstanceFeed, List<InstanceChange>>();
             var followed = new List<RecordWrite<CheckServiceNode>>();
             foreach (var write in changes)
             {
@@ -108,10 +113,24 @@ internal sealed class InstanceFeeds(TimeProvider time) : IRecordObserver<CheckSe
                 }
             }
 
-            AddWeightLocked(FeedWeight.Of(followed));
+            var linked = 0;
+            foreach (var gateway in whole is null ? [] : GatewayChanges.In(whole, changes))
+            {
+                linked += Sort(gateway, concerned, followed);
+            }
+
+            AddWeightLocked(FeedWeight.Of(followed) + ((long)FeedWeight.ChangeBytes * linked));
             foreach (var (feed, its) in concerned)
             {
-                feed.Append(new FeedEntry(_weight, index, version, its));
+                // An instance can leave as a gateway and come as a proxy in one log entry.
+                feed.Append(
+                    new FeedEntry(
+                        _weight,
+                        index,
+                        version,
+                        linked == 0 ? its : [.. its.OrderByDescending(static it => it.IsGone)]
+                    )
+                );
                 if (feed.Snapshot is { } snapshot && !IsRecent(snapshot))
                 {
                     // It keeps all entries since then in memory.
@@ -154,7 +173,7 @@ internal sealed class InstanceFeeds(TimeProvider time) : IRecordObserver<CheckSe
         RecordWrite<CheckServiceNode> write,
         Func<CheckServiceNode, string?> nameOf,
         bool isConnect,
-        List<(InstanceFeed Feed, List<InstanceChange> Changes)> concerned
+        OrderedDictionary<InstanceFeed, List<InstanceChange>> concerned
     )
     {
         var (before, after) = write;
@@ -163,27 +182,55 @@ internal sealed class InstanceFeeds(TimeProvider time) : IRecordObserver<CheckSe
         if (old is not null && old != present)
         {
             // Not null: a feed was found for it.
-            Add(old, new InstanceChange(before!, IsGone: true));
+            Add(concerned, old, new InstanceChange(before!, IsGone: true));
         }
 
         if (present is not null)
         {
-            Add(present, new InstanceChange(after!, IsGone: false));
+            Add(concerned, present, new InstanceChange(after!, IsGone: false));
         }
 
         return old is not null || present is not null;
+    }
 
-        void Add(InstanceFeed feed, InstanceChange change)
+    /// <summary>Adds the changes of a terminating gateway to the feeds of the services that it serves or has served, and returns their number.</summary>
+    private int Sort(
+        GatewayChanges gateway,
+        OrderedDictionary<InstanceFeed, List<InstanceChange>> concerned,
+        List<RecordWrite<CheckServiceNode>> followed
+    )
+    {
+        var feeds =
+            gateway
+                .Services?.Select(name => _feeds.GetValueOrDefault(new FeedSubject(isConnect: true, "", name)))
+                .OfType<InstanceFeed>()
+            ?? _feeds.Values.Where(static feed => feed.Subject is { IsConnect: true, Peer: "" });
+        var count = 0;
+        foreach (var feed in feeds)
         {
-            var its = concerned.Find(it => it.Feed == feed).Changes;
-            if (its is null)
+            foreach (var change in gateway.For(feed.Subject.Service))
             {
-                its = [];
-                concerned.Add((feed, its));
+                Add(concerned, feed, change);
+                count++;
             }
-
-            its.Add(change);
         }
+
+        followed.AddRange(count > 0 ? gateway.Writes : []);
+        return count;
+    }
+
+    private static void Add(
+        OrderedDictionary<InstanceFeed, List<InstanceChange>> concerned,
+        InstanceFeed feed,
+        InstanceChange change
+    )
+    {
+        if (!concerned.TryGetValue(feed, out var changes))
+        {
+            concerned[feed] = changes = [];
+        }
+
+        changes.Add(change);
     }
 
     private InstanceFeed? FeedOf(CheckServiceNode instance, string? name, bool isConnect) =>

@@ -13,12 +13,13 @@ using Praetor.State;
 namespace Praetor.Server.Subscriptions;
 
 /// <summary>
-/// Serves subscriptions to the health of a service. Any server answers from its own state, as for a stale read, so that client agents spread
+/// Serves subscriptions to the health of a service, and passes those to other topics on. Any server answers from its own state, as for a stale read, so that client agents spread
 /// over the servers.
 /// </summary>
 internal sealed partial class ServiceSubscriptions(
     StateStore store,
     InstanceFeeds feeds,
+    ListSubscriptions lists,
     TokenResolver tokens,
     RaftNode raft,
     RequestForwarding forwarding,
@@ -30,7 +31,7 @@ internal sealed partial class ServiceSubscriptions(
     CancellationToken stopping
 ) : ISubscriptions
 {
-    private static readonly CallStatus ShuttingDown = new(
+    public static readonly CallStatus ShuttingDown = new(
         CallCode.Unknown,
         "subscription closed by server, server is shutting down"
     );
@@ -65,6 +66,16 @@ internal sealed partial class ServiceSubscriptions(
         if (!await HasStateAsync(cancellationToken))
         {
             yield return new SubscriptionEnd(new CallStatus(CallCode.Unavailable, WellKnownErrors.NoLeader));
+            yield break;
+        }
+
+        if (request.Topic is not (SubscriptionTopic.ServiceHealth or SubscriptionTopic.ServiceHealthConnect))
+        {
+            await foreach (var it in lists.FollowAsync(request, cancellationToken))
+            {
+                yield return it;
+            }
+
             yield break;
         }
 

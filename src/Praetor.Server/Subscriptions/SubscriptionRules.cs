@@ -1,3 +1,4 @@
+using Praetor.Model.ConfigEntries;
 using Praetor.Model.Subscriptions;
 
 namespace Praetor.Server.Subscriptions;
@@ -12,7 +13,9 @@ internal static class SubscriptionRules
         if (request.IsWildcard)
         {
             return topic is SubscriptionTopic.ServiceHealth or SubscriptionTopic.ServiceHealthConnect
-                ? new CallStatus(CallCode.Unknown, $"topic {topic} does not support wildcard subscriptions")
+                    ? new CallStatus(CallCode.Unknown, $"topic {topic} does not support wildcard subscriptions")
+                : topic is SubscriptionTopic.ServiceList or SubscriptionTopic.IPRateLimit || KindOf(topic) is not null
+                    ? null
                 : new CallStatus(CallCode.Unknown, $"unknown topic {topic}");
         }
 
@@ -25,13 +28,28 @@ internal static class SubscriptionRules
         {
             SubscriptionTopic.ServiceHealth or SubscriptionTopic.ServiceHealthConnect => null,
             SubscriptionTopic.ServiceList => Invalid($"topic {topic} can only be consumed using WildcardSubject"),
-            SubscriptionTopic.Unknown or SubscriptionTopic.IPRateLimit => Invalid(NoSubject(topic)),
-            _ when !Enum.IsDefined(topic) => Invalid(NoSubject(topic)),
-            _ => new CallStatus(CallCode.Unknown, $"unknown topic {topic}"),
+            _ => KindOf(topic) is null ? Invalid($"cannot construct subject for topic {topic}") : null,
         };
     }
 
-    private static string NoSubject(SubscriptionTopic topic) => $"cannot construct subject for topic {topic}";
+    /// <summary>The kind of the configuration entries of a topic; null if it is about something else.</summary>
+    public static string? KindOf(SubscriptionTopic topic) =>
+        topic switch
+        {
+            SubscriptionTopic.MeshConfig => ConfigEntryKinds.Mesh,
+            SubscriptionTopic.ServiceResolver => ConfigEntryKinds.ServiceResolver,
+            SubscriptionTopic.IngressGateway => ConfigEntryKinds.IngressGateway,
+            SubscriptionTopic.ServiceIntentions => ConfigEntryKinds.ServiceIntentions,
+            SubscriptionTopic.ServiceDefaults => ConfigEntryKinds.ServiceDefaults,
+            SubscriptionTopic.APIGateway => ConfigEntryKinds.ApiGateway,
+            SubscriptionTopic.TCPRoute => ConfigEntryKinds.TcpRoute,
+            SubscriptionTopic.HTTPRoute => ConfigEntryKinds.HttpRoute,
+            SubscriptionTopic.InlineCertificate => ConfigEntryKinds.InlineCertificate,
+            SubscriptionTopic.BoundAPIGateway => ConfigEntryKinds.BoundApiGateway,
+            SubscriptionTopic.SamenessGroup => ConfigEntryKinds.SamenessGroup,
+            SubscriptionTopic.JWTProvider => ConfigEntryKinds.JwtProvider,
+            _ => null,
+        };
 
     private static CallStatus Invalid(string text) => new(CallCode.InvalidArgument, text);
 }

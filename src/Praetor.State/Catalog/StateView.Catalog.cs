@@ -108,7 +108,7 @@ public sealed partial class StateView
         return new(IndexTable.Max(_view, IndexTable.Scoped(peer, IndexTable.Services)), [.. instances.Values]);
     }
 
-    /// <summary>The instances that take mesh traffic for a service: its proxies, and itself if it is native.</summary>
+    /// <summary>The instances that take mesh traffic for a service: its proxies, itself if it is native, and its terminating gateways.</summary>
     public Indexed<IReadOnlyList<ServiceNode>> ConnectServiceNodes(WatchSet? watch, string service, string peer = "")
     {
         var (index, instances) = ConnectInstances(watch, service, peer, withChecks: false);

@@ -115,6 +115,19 @@ public sealed partial class StateView
         bool withChecks
     )
     {
+        var (index, instances) = ProxyInstances(watch, service, peer, withChecks);
+        var gateways = peer.Length == 0 ? TerminatingInstances(watch, service) : new(0, []);
+        instances.AddRange(gateways.Value);
+        return (Math.Max(index, gateways.Index), instances);
+    }
+
+    private (ulong Index, List<CheckServiceNode> Instances) ProxyInstances(
+        WatchSet? watch,
+        string service,
+        string peer,
+        bool withChecks
+    )
+    {
         watch?.AddPrefix(this, Schema.ServicesByProxied.Tree, Keys.Of(peer, service));
         var instances = new List<CheckServiceNode>();
         var names = new SortedSet<string>(StringComparer.Ordinal);

@@ -43,24 +43,21 @@ public sealed partial class StateView
         FindIntentions(watch, [ends.DestinationName], it => it.Name == ends.SourceName && it.Peer == ends.SourcePeer)
             .FirstOrDefault();
 
-    /// <summary>The intentions of a destination, which is found without regard to case, and those of the wildcard.</summary>
-    public IReadOnlyList<Intention> IntentionsTo(WatchSet? watch, string destination) =>
+    /// <summary>The intentions of destinations, which are found without regard to case, and those of the wildcard.</summary>
+    public IReadOnlyList<Intention> IntentionsTo(WatchSet? watch, params IEnumerable<string> destinations) =>
         FindIntentions(
             watch,
-            destination == ServiceIntentions.Wildcard ? [destination] : [destination, ServiceIntentions.Wildcard],
+            [.. destinations.Append(ServiceIntentions.Wildcard).Distinct(NameCase.Comparer)],
             static _ => true
         );
 
     /// <summary>The intentions that apply to a calling service of this cluster. As in Consul, destinations outside the catalog are left out.</summary>
     public IReadOnlyList<Intention> IntentionsFrom(WatchSet? watch, string source) =>
-        [
-            .. FindIntentions(
-                    watch,
-                    destinations: null,
-                    it => it.Peer.Length == 0 && IntentionSet.Covers(it.Name, source)
-                )
-                .Where(it => !IsOutsideCatalog(watch, it.DestinationName)),
-        ];
+        [.. AllIntentionsFrom(watch, source).Where(it => !IsOutsideCatalog(watch, it.DestinationName))];
+
+    /// <summary>The same with the destinations outside the catalog.</summary>
+    public IReadOnlyList<Intention> AllIntentionsFrom(WatchSet? watch, string source) =>
+        FindIntentions(watch, destinations: null, it => it.Peer.Length == 0 && IntentionSet.Covers(it.Name, source));
 
     private bool IsOutsideCatalog(WatchSet? watch, string service) =>
         ConfigEntry(watch, ConfigEntryKinds.ServiceDefaults, service).Value?.As<ServiceDefaults>().Destination

@@ -14,7 +14,8 @@ public interface IRecordObserver<T>
     /// <param name="index">The entry's index.</param>
     /// <param name="version">The first version of the state that has the changes.</param>
     /// <param name="changes">The changed records, in the order of the table's keys; never empty.</param>
-    void Changed(ulong index, StateVersion version, IReadOnlyList<RecordWrite<T>> changes);
+    /// <param name="whole">The state around the entry, for what is derived from other tables too; null if the observer has named none.</param>
+    void Changed(ulong index, StateVersion version, IReadOnlyList<RecordWrite<T>> changes, StateChange? whole);
 
     /// <summary>The whole state was replaced by a snapshot.</summary>
     void Replaced();
@@ -32,3 +33,6 @@ public readonly record struct StateVersion(long Epoch, long Number)
     /// <summary>Whether this version has everything that the other has.</summary>
     public bool Includes(StateVersion other) => Epoch > other.Epoch || (Epoch == other.Epoch && Number >= other.Number);
 }
+
+/// <summary>The state before and after one entry of the log. An observer must not keep it: it holds a whole version.</summary>
+public sealed record StateChange(StateView Before, StateView After);

@@ -13,17 +13,22 @@ internal sealed class StoreObservers
     private readonly List<Observation> _observations = [];
 
     /// <summary>Adds an observer, before the first entry is applied. A table may have several.</summary>
-    public void Add<T>(Table<T> table, IRecordObserver<T> observer)
+    /// <remarks>With a related tree, the observer is called for the changes of that tree too, even if none of its records has changed.</remarks>
+    public void Add<T>(Table<T> table, IRecordObserver<T> observer, int? relatedTree = null)
         where T : class =>
         _observations.Add(
             new Observation(
                 () => observer.IsObserving,
-                write => write.Tree == table.Tree,
+                write => write.Tree == table.Tree || write.Tree == relatedTree,
                 (index, writes, after) =>
                 {
-                    if (WritesTo(table, writes, after.Root) is { } changes)
+                    var changes = WritesTo(table, writes, after.Root);
+                    if (changes is not null || (relatedTree is { } related && Touches(writes, related)))
                     {
-                        observer.Changed(index, after.Version, changes);
+                        var whole = relatedTree is null
+                            ? null
+                            : new StateChange(new StateView(writes.Origin, after.Watches), after);
+                        observer.Changed(index, after.Version, changes ?? [], whole);
                     }
                 },
                 observer.Replaced
@@ -61,6 +66,9 @@ internal sealed class StoreObservers
 
     /// <summary>Reports that a snapshot has replaced the whole state.</summary>
     public void Replaced() => _observations.ForEach(static observation => observation.Replaced());
+
+    private static bool Touches(StoreTransaction writes, int tree) =>
+        writes.Touched.Exists(write => write.Tree == tree);
 
     /// <summary>The records that differ between the transaction's origin and its result, by key; null if none does.</summary>
     private static List<RecordWrite<T>>? WritesTo<T>(Table<T> table, StoreTransaction writes, StoreView after)

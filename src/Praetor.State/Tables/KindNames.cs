@@ -28,8 +28,15 @@ internal static class KindNames
         }
 
         var key = KeyOf(service);
-        var count = (Schema.KindNames.Find(store, key)?.Count ?? 0) + change;
-        _ = count > 0 ? Schema.KindNames.Put(store, new KindName(key, count)) : Schema.KindNames.Remove(store, key);
+        var present = Schema.KindNames.Find(store, key);
+        var count = (present?.Count ?? 0) + change;
+        _ =
+            count > 0
+                ? Schema.KindNames.Put(
+                    store,
+                    new KindName(key, service.Kind, change > 0 ? service.Service : present?.Name ?? "", count)
+                )
+                : Schema.KindNames.Remove(store, key);
     }
 
     private static byte[] KeyOf(NodeService service)
@@ -42,5 +49,5 @@ internal static class KindNames
     }
 }
 
-/// <summary>How many instances have one peer, name and kind; never 0.</summary>
-internal sealed record KindName(byte[] Key, int Count);
+/// <summary>How many instances have one peer, name and kind; never 0. The name is spelt as in the newest instance.</summary>
+internal sealed record KindName(byte[] Key, string Kind, string Name, int Count);

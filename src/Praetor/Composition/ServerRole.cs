@@ -242,7 +242,7 @@ internal sealed class ServerRole : IAgentRole
             NodeName = config.Node.Name,
             Datacenter = config.Node.Datacenter,
             PrimaryDatacenter = config.Node.PrimaryDatacenter,
-            IsMeshEnabled = config.Connect.Enabled,
+
             Acl = config.Acl.Settings,
             BootstrapEntries = config.BootstrapEntries,
             Authority = config.Connect.Enabled ? config.Connect.Authority : null,

@@ -198,7 +198,7 @@ public sealed partial class ConsoleApiTests
         }
     }
 
-    /// <summary>Entries of terminating gateways cannot be written yet; a snapshot of Consul has some.</summary>
+    /// <summary>A snapshot of Consul has gateways and the services behind them.</summary>
     private static async Task StartWithMeshStateAsync(AgentProcess agent)
     {
         await agent.StartAsync();

@@ -30,6 +30,7 @@ internal static class EntryRecords
         [ConfigEntryKinds.TcpRoute] = Of<TcpRoute>(),
         [ConfigEntryKinds.InlineCertificate] = Of<InlineCertificate>(),
         [ConfigEntryKinds.JwtProvider] = Of<JwtProvider>(),
+[ConfigEntryKinds.FileSystemCertificate] = Of<FileSystemCertificate>(),
     };
 
     private static (Func<ConfigEntry, ConfigEntry>, Func<string, string>) Of<T>()

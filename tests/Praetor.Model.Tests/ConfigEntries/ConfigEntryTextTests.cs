@@ -106,14 +106,14 @@ public sealed class ConfigEntryTextTests
     {
         var sent = new ConfigEntry(
             ConfigEntryKinds.ServiceDefaults,
-            EncodedRecord.Empty.With("Name"u8, "web").With("Protocol"u8, "HTTP").With("RateLimits"u8, "later")
+            EncodedRecord.Empty.With("Name"u8, "web").With("Protocol"u8, "HTTP").With("Later"u8, "later")
         );
         var kind = ConfigEntryKinds.FindWritable(sent.Kind);
         Assert.NotNull(kind);
         var stored = kind.Normalize(sent);
-        Assert.Equal("later", stored.Content.Text("RateLimits"u8));
+        Assert.Equal("later", stored.Content.Text("Later"u8));
         Assert.Equal("http", stored.Content.Text("Protocol"u8));
-        Assert.Contains("\"RateLimits\":\"later\"", Show(stored), StringComparison.Ordinal);
+        Assert.Contains("\"Later\":\"later\"", Show(stored), StringComparison.Ordinal);
     }
 
     [Fact]

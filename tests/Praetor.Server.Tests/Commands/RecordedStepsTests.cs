@@ -1,9 +1,14 @@
 using System.Text.Json;
+using Praetor.Acl.Authorizer;
 using Praetor.Consensus;
 using Praetor.Consensus.Log;
 using Praetor.Foundation.Wire;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
+using Praetor.Server.ConfigEntries;
 using Praetor.State;
 using Xunit;
 
@@ -16,9 +21,6 @@ namespace Praetor.Server.Tests.Commands;
 /// </summary>
 public sealed class RecordedStepsTests
 {
-    // Consul refuses these entries by the validation of intentions, which this state machine does not repeat. They are left out.
-    private static readonly ulong[] RefusedByTheMesh = [65, 66];
-
     private readonly StateStore _store = new();
     private readonly SortedDictionary<string, string> _expected = new(StringComparer.Ordinal);
 
@@ -30,7 +32,7 @@ public sealed class RecordedStepsTests
         foreach (var row in ConsulLog.Rows("raft-log-whole.jsonl"))
         {
             var entry = ConsulLog.EntryOf(row);
-            if (entry.Type != LogEntryType.Command || RefusedByTheMesh.Contains(entry.Index.Value))
+            if (entry.Type != LogEntryType.Command)
             {
                 continue;
             }
@@ -48,19 +50,55 @@ public sealed class RecordedStepsTests
             }
         }
 
-        Assert.Equal(86, steps);
+        Assert.Equal(88, steps);
     }
 
+    /// <summary>A leader of Praetor checks a change before it proposes it. It must refuse what Consul refuses in the log, with that text, and no more.</summary>
     [Fact]
-    public void Only_entries_that_Consul_refused_are_left_out_of_the_replay() =>
-        Assert.Subset(
-            ConsulLog
+    public void Leader_decides_each_change_of_an_entry_as_applying_it_does()
+    {
+        var (machine, refusals) = (ConsulLogTests.Machine(_store), 0);
+        foreach (
+            var entry in ConsulLog
                 .Rows("raft-log-whole.jsonl")
-                .Where(row => row.TryGetProperty("step", out var step) && step.TryGetProperty("refusal", out _))
-                .Select(row => row.GetProperty("index").GetUInt64())
-                .ToHashSet(),
-            RefusedByTheMesh.ToHashSet()
-        );
+                .Select(ConsulLog.EntryOf)
+                .Where(static it => it.Type == LogEntryType.Command)
+        )
+        {
+            var (isDecided, decided) = Decide(
+                entry.Data.Span,
+                new EntryLimits(_store.View(), Authorizer.DenyAll, consulServer: "consul")
+            );
+            var applied = (machine.ApplyAlone(entry) as CommandResult.Refused)?.Text;
+            Assert.True(
+                !isDecided || decided?.Text == applied,
+                $"Entry {entry.Index.Value}: {decided} instead of {applied}"
+            );
+            refusals += decided is null ? 0 : 1;
+        }
+
+        Assert.InRange(refusals, 10, 100);
+
+        (bool IsDecided, RpcError? Fault) Decide(ReadOnlySpan<byte> command, EntryLimits limits) =>
+            (MessageType)command[0] switch
+            {
+                MessageType.Intention
+                    when WireRecords.Decode<IntentionRequest>(command[1..]) is { Mutation: { } mutation } request => (
+                    true,
+                    limits.FaultOf(request.Op, mutation)
+                ),
+
+                // The state alone refuses a missing name and a protocol of another type, before any costly check.
+                MessageType.ConfigEntry
+                    when WireRecords.Decode<ConfigEntryRequest>(command[1..])
+                        is { Op: ConfigEntryOp.Upsert, Entry: { Name: not "" } written }
+                        && ProxyProtocol.TryCopy(written, out _, out _) => (
+                    true,
+                    EntryDecision.OfWrite(written, _store.View()).Error ?? limits.FaultOf(written)
+                ),
+                _ => (false, null),
+            };
+    }
 
     [Fact]
     public void Recorded_log_of_a_secondary_datacenter_is_applied_without_a_failed_condition()

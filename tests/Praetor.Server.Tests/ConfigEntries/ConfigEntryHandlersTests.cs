@@ -169,7 +169,7 @@ public sealed class ConfigEntryHandlersTests
     }
 
     [Theory]
-    [InlineData("api-gateway", "config entries of the kind \"api-gateway\" cannot be written yet")]
+    [InlineData("bound-api-gateway", "Permission denied: only writeable by controller")]
     [InlineData("sameness-group", "sameness-groups are an enterprise-only feature")]
     [InlineData("nope", "invalid config entry kind: nope")]
     public async Task A_kind_that_cannot_be_written_is_named(string kind, string refusal)

@@ -20,7 +20,7 @@ public sealed class IntentionHandlersTests
     [Fact]
     public async Task Leader_converts_the_table_of_an_old_Consul_to_entries()
     {
-        await using var server = await RunningServer.StartAsync();
+        await using var server = await StartAsync();
         await using var archive = File.OpenRead(
             Path.Combine(AppContext.BaseDirectory, "Captures", "consul-1.7.3-intentions.snap")
         );
@@ -58,7 +58,7 @@ public sealed class IntentionHandlersTests
     [InlineData(IntentionRequest.Delete)]
     public async Task Change_of_a_local_source_never_touches_that_of_a_peer(string op)
     {
-        await using var server = await RunningServer.StartAsync();
+        await using var server = await StartAsync();
         await server.CallAsync(
             ConfigEntryMethods.Apply,
             EntryOf(
@@ -83,7 +83,7 @@ public sealed class IntentionHandlersTests
     [Fact]
     public async Task Caller_cannot_send_what_only_the_leader_may_write()
     {
-        await using var server = await RunningServer.StartAsync();
+        await using var server = await StartAsync();
         var deleteAll = await server.TryAsync(
             IntentionMethods.Apply,
             new IntentionRequest { Op = IntentionRequest.DeleteAll }
@@ -104,7 +104,7 @@ public sealed class IntentionHandlersTests
     [Fact]
     public async Task Waiting_match_is_answered_when_the_wildcard_gets_an_intention()
     {
-        await using var server = await RunningServer.StartAsync();
+        await using var server = await StartAsync();
         var request = new IntentionQueryRequest
         {
             Match = new() { Type = IntentionQueryMatch.ByDestination, Entries = [new() { Name = "db" }] },
@@ -130,7 +130,7 @@ public sealed class IntentionHandlersTests
     public async Task Default_policy_decides_a_check_without_an_intention(string policy, bool isAllowed)
     {
         await using var server = await RunningServer.StartAsync(
-            RunningServer.Settings with
+            RunningServer.WithMesh with
             {
                 Acl = new() { DefaultIntentionPolicy = policy },
             }
@@ -150,7 +150,7 @@ public sealed class IntentionHandlersTests
     [Fact]
     public async Task Server_without_the_mesh_refuses_intentions()
     {
-        await using var server = await RunningServer.StartAsync(RunningServer.Settings with { IsMeshEnabled = false });
+        await using var server = await RunningServer.StartAsync(RunningServer.Settings);
         RpcError?[] errors =
         [
             (await server.TryAsync(IntentionMethods.List, new IntentionListRequest())).Error,
@@ -180,4 +180,11 @@ public sealed class IntentionHandlersTests
             "",
             ""
         );
+
+    private static async Task<RunningServer> StartAsync()
+    {
+        var server = await RunningServer.StartAsync(RunningServer.WithMesh);
+        await server.AwaitFirstRoundAsync();
+        return server;
+    }
 }

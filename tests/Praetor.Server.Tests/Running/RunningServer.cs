@@ -98,6 +98,9 @@ internal sealed class RunningServer : IAsyncDisposable
             CoordinatePeriod = TimeSpan.FromMilliseconds(1),
         };
 
+    /// <summary>The same with the service mesh.</summary>
+    public static ServerSettings WithMesh { get; } = Settings with { Authority = new() { Provider = "consul" } };
+
     /// <summary>Starts one, and waits until it has done what a new leader does.</summary>
     /// <param name="servers">What the pool between datacenters knows.</param>
     public static async Task<RunningServer> StartAsync(params ServerCoordinate[] servers)

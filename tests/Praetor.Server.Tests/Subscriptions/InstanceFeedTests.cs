@@ -31,7 +31,12 @@ public sealed class InstanceFeedTests
     public async Task Replaced_records_of_all_feeds_count_but_an_idle_subscriber_stays()
     {
         var (stalled, idle, current) = (Enter("db"), Enter("cache"), Enter("web"));
-        _feeds.Changed(1, default, [new(null, new CheckServiceNode { Service = new() { Service = "db" } })]);
+        _feeds.Changed(
+            1,
+            default,
+            [new(null, new CheckServiceNode { Service = new() { Service = "db" } })],
+            whole: null
+        );
         var large = new CheckServiceNode { Service = Web with { Tags = [new string('x', 1 << 20)] } };
 
         await ChangeAsync(current, large, large with { Checks = [] }, count: 20);
@@ -62,8 +67,8 @@ public sealed class InstanceFeedTests
     {
         var cursor = Enter("web");
 
-        _feeds.Changed(1, default, [new(Huge(), null)]);
-        _feeds.Changed(2, default, [new(Huge(), null)]);
+        _feeds.Changed(1, default, [new(Huge(), null)], whole: null);
+        _feeds.Changed(2, default, [new(Huge(), null)], whole: null);
 
         Assert.NotNull(cursor.Position);
     }
@@ -97,7 +102,7 @@ public sealed class InstanceFeedTests
     {
         for (var entry = 0; entry < count; entry++)
         {
-            _feeds.Changed(1, default, [new(before, after)]);
+            _feeds.Changed(1, default, [new(before, after)], whole: null);
             Assert.True(current.TryMoveTo(await current.Position!.Next));
         }
     }

@@ -61,8 +61,12 @@ public sealed class StoreObserversTests
 
         public bool IsObserving { get; set; } = true;
 
-        public void Changed(ulong index, StateVersion version, IReadOnlyList<RecordWrite<T>> changes) =>
-            Seen.AddRange(changes.Select(change => $"{index}: {NameOf(change.Before)}>{NameOf(change.After)}"));
+        public void Changed(
+            ulong index,
+            StateVersion version,
+            IReadOnlyList<RecordWrite<T>> changes,
+            StateChange? whole
+        ) => Seen.AddRange(changes.Select(change => $"{index}: {NameOf(change.Before)}>{NameOf(change.After)}"));
 
         public void Replaced() => Seen.Add("replaced");
 

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries.Gateways;
@@ -5,6 +6,7 @@ namespace Praetor.Model.ConfigEntries.Gateways;
 /// <summary>What the controller has found out about a gateway or a route. Clients cannot write it.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record EntryStatus
 {
     /// <summary>One for each type and resource.</summary>
@@ -14,6 +16,7 @@ public sealed partial record EntryStatus
 /// <summary>One statement of an <see cref="EntryStatus"/>.</summary>
 [WireRecord]
 [JsonRecord]
+[ShapedRecord]
 public sealed partial record EntryCondition
 {
     /// <summary>Such as <c>Accepted</c> or <c>Bound</c>.</summary>

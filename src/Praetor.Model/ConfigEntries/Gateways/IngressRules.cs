@@ -1,4 +1,3 @@
-using System.Text;
 using Praetor.Foundation.Text;
 using static Praetor.Model.ConfigEntries.EntryRules;
 
@@ -8,10 +7,6 @@ namespace Praetor.Model.ConfigEntries.Gateways;
 internal static class IngressRules
 {
     private const string ClusterRequired = "TLS.SDS.ClusterName is required if CertResource is set";
-
-    // RFC 1035, section 2.3.4.
-    private const int LabelBytesMax = 63;
-    private const int HostBytesMax = 255;
 
     public static string? FaultOf(IngressGateway gateway)
     {
@@ -108,16 +103,9 @@ internal static class IngressRules
                     : null
             )
         : !IsHostName(host) ? $"Host {GoQuote.Quote(host)} must be a valid DNS hostname"
-        : host.AsSpan(host is ['*', '.', ..] ? 1 : 0).Contains('*')
+        : HasInnerWildcard(host)
             ? $"Host {GoQuote.Quote(host)} is not valid, a wildcard specifier is only allowed as the leftmost label"
         : null;
-
-    /// <summary>Labels may have any characters, so that a host can have a port.</summary>
-    private static bool IsHostName(string host) =>
-        Encoding.UTF8.GetByteCount(host) <= HostBytesMax
-        && (host.EndsWith('.') ? host[..^1] : host)
-            .Split('.')
-            .All(static label => Encoding.UTF8.GetByteCount(label) is > 0 and <= LabelBytesMax);
 
     private static string? At(IngressListener listener, string? fault) =>
         fault is null ? null : $"{fault} (listener on port {listener.Port})";

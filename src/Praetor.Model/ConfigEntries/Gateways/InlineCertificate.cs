@@ -1,3 +1,4 @@
+using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries.Gateways;
@@ -5,7 +6,8 @@ namespace Praetor.Model.ConfigEntries.Gateways;
 /// <summary>The entry <c>inline-certificate</c>: a certificate that listeners of api gateways serve.</summary>
 [WireRecord]
 [JsonRecord]
-public sealed partial record InlineCertificate : ConfigEntryRecord
+[ShapedRecord]
+public sealed partial record InlineCertificate : ConfigEntryRecord, IConfigEntryRecord<InlineCertificate>
 {
     public string Kind { get; init; } = ConfigEntryKinds.InlineCertificate;
 
@@ -16,4 +18,8 @@ public sealed partial record InlineCertificate : ConfigEntryRecord
 
     /// <summary>In PEM. A token that may read the entry sees it.</summary>
     public string PrivateKey { get; init; } = "";
+
+    public InlineCertificate Normalize() => this with { Kind = ConfigEntryKinds.InlineCertificate };
+
+    public string? Fault() => EntryRules.FaultOfMeta(Meta) ?? InlineCertificateRules.FaultOf(this);
 }

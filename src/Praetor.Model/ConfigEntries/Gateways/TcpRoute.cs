@@ -1,3 +1,4 @@
+using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 
@@ -6,7 +7,8 @@ namespace Praetor.Model.ConfigEntries.Gateways;
 /// <summary>The entry <c>tcp-route</c>: the service to which the TCP listeners of an api gateway lead.</summary>
 [WireRecord]
 [JsonRecord]
-public sealed partial record TcpRoute : ConfigEntryRecord
+[ShapedRecord]
+public sealed partial record TcpRoute : ConfigEntryRecord, IConfigEntryRecord<TcpRoute>, IGatewayRoute
 {
     public string Kind { get; init; } = ConfigEntryKinds.TcpRoute;
 
@@ -19,4 +21,15 @@ public sealed partial record TcpRoute : ConfigEntryRecord
     public IReadOnlyList<ServiceName>? Services { get; init; }
 
     public EntryStatus Status { get; init; } = EntryStatus.Empty;
+
+    public IEnumerable<string> ServiceNames() => (Services ?? []).Select(static it => it.Name);
+
+    public TcpRoute Normalize() =>
+        this with
+        {
+            Kind = ConfigEntryKinds.TcpRoute,
+            Parents = EntryReference.WithKind(Parents, ConfigEntryKinds.ApiGateway),
+        };
+
+    public string? Fault() => RouteRules.FaultOf(this);
 }

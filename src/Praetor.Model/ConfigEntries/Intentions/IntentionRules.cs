@@ -115,8 +115,12 @@ public static class IntentionRules
 
     private static string? FaultOfHeader(HeaderMatch header, int at) =>
         header.Name.Length == 0 ? $"HTTP.Header[{at}] missing required Name field"
-        : (header.Present ? 1 : 0) + EntryRules.CountSet(header.Exact, header.Prefix, header.Suffix, header.Regex) != 1
+        : (header.Present ? 1 : 0)
+            + EntryRules.CountSet(header.Exact, header.Prefix, header.Suffix, header.Regex, header.Contains)
+        != 1
             ? $"HTTP.Header[{at}] should only contain one of Present, Exact, Prefix, Suffix, or Regex"
+        : header is { IgnoreCase: true } and ({ Present: true } or { Regex: not "" })
+            ? $"HTTP.Header[{at}] can have IgnoreCase only with Exact, Prefix, Suffix, or Contains"
         : null;
 
     private static string? FaultOfMethods(IReadOnlyList<string> methods)
@@ -124,10 +128,7 @@ public static class IntentionRules
         var seen = new HashSet<string>(StringComparer.Ordinal);
         foreach (var method in methods)
         {
-            if (
-                method
-                is not ("GET" or "HEAD" or "POST" or "PUT" or "PATCH" or "DELETE" or "CONNECT" or "OPTIONS" or "TRACE")
-            )
+            if (!EntryRules.IsHttpMethod(method))
             {
                 return $"HTTP.Methods contains an invalid method {GoQuote.Quote(method)}";
             }
@@ -141,7 +142,7 @@ public static class IntentionRules
         return null;
     }
 
-    private static string? FaultOfProviders(JwtRequirement? jwt) =>
+    internal static string? FaultOfProviders(JwtRequirement? jwt) =>
         ListOf(
             (jwt?.Providers ?? []).Select(static it => it.Name.Length == 0 ? "JWT provider name is required" : null)
         );

@@ -83,7 +83,7 @@ internal static class ResolverRules
             _ when subset != "*" && resolver.Subsets?.ContainsKey(subset) != true => "not a valid subset subset",
             { Service: "", ServiceSubset: "", Targets: null or [], Datacenters: null or [] } =>
                 "one of Service, ServiceSubset, Namespace, Targets, SamenessGroup, or Datacenters is required",
-            { Policy.Mode.Length: > 0 } => "Setting failover policies requires Consul Enterprise",
+            _ when failover.Policy?.Fault() is { } policy => policy,
             _ => FaultOfOwnSubset(resolver, (failover.Service, failover.ServiceSubset), failover.Service),
         };
 

@@ -6,19 +6,6 @@ namespace Praetor.Model.ConfigEntries.Routing;
 /// <summary>What a <see cref="ServiceRouter"/> must satisfy by itself. The texts and their order are Consul's.</summary>
 internal static class RouterRules
 {
-    private static readonly string[] Methods =
-    [
-        "GET",
-        "HEAD",
-        "POST",
-        "PUT",
-        "PATCH",
-        "DELETE",
-        "CONNECT",
-        "OPTIONS",
-        "TRACE",
-    ];
-
     private static readonly string[] RetryConditions =
     [
         "5xx",
@@ -71,6 +58,8 @@ internal static class RouterRules
 
     private static string? FaultOf(HeaderMatch header) =>
         header.Name.Length == 0 ? "missing required Name field"
+        : header.Contains.Length > 0 || header.IgnoreCase
+            ? "cannot have Contains or IgnoreCase, which are for intentions"
         : CountSet(header.Exact, header.Prefix, header.Suffix, header.Regex) != (header.Present ? 0 : 1)
             ? "should only contain one of Present, Exact, Prefix, Suffix, or Regex"
         : null;
@@ -87,7 +76,7 @@ internal static class RouterRules
         return FaultOfFirst(
             methods,
             (method, _) =>
-                !Methods.Contains(method) ? $"Methods contains an invalid method {GoQuote.Quote(method)}"
+                !IsHttpMethod(method) ? $"Methods contains an invalid method {GoQuote.Quote(method)}"
                 : !seen.Add(method) ? $"Methods contains {GoQuote.Quote(method)} more than once"
                 : null
         );
@@ -96,7 +85,10 @@ internal static class RouterRules
     private static string? FaultOf(ServiceRouteDestination destination, HttpRequestMatch match) =>
         destination.PrefixRewrite.Length > 0 && CountSet(match.PathExact, match.PathPrefix) == 0
             ? "cannot make use of PrefixRewrite without configuring either PathExact or PathPrefix"
-        : destination.RetryOn?.FirstOrDefault(static it => !RetryConditions.Contains(it)) is { } unknown
+            : FaultOfRetries(destination.RetryOn);
+
+    public static string? FaultOfRetries(IReadOnlyList<string>? conditions) =>
+        conditions?.FirstOrDefault(static it => !RetryConditions.Contains(it)) is { } unknown
             ? $"contains an invalid retry condition: {GoQuote.Quote(unknown)}"
-        : null;
+            : null;
 }

@@ -1,0 +1,44 @@
+using Praetor.Cli.Output;
+using Praetor.Cli.Running;
+
+namespace Praetor.Cli.Operators;
+
+/// <summary>Lists what bars the way back to Consul 1.16: <c>operator downgrade-check</c>.</summary>
+internal sealed class DowngradeCheckCommand : AgentAskingCommand
+{
+    public DowngradeCheckCommand()
+        : base(HttpFlagKinds.Server) { }
+
+    protected override string Usage => "consul operator downgrade-check [options]";
+
+    protected override string Description =>
+        "Lists the records that a server of Consul 1.16 would stop at, or would serve without some of their fields. Change or delete them before "
+        + "such a server joins. The exit code is 1 if the command failed, and 2 if there are such records.";
+
+    protected override Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    ) =>
+        AskAsync(
+            context,
+            "Error checking the state",
+            async client =>
+            {
+                var obstacles = await client.Operator.DowngradeObstaclesAsync(Reading, cancellationToken);
+                if (obstacles.Count == 0)
+                {
+                    context.Output.WriteLine("Nothing in the state bars the way back to Consul 1.16");
+                    return ExitCodes.Success;
+                }
+
+                context.Output.Write(
+                    Columns.Of([
+                        ["Kind", "Name", "Uses"],
+                        .. obstacles.Select(static it => (string[])[it.Kind, it.Name, it.Uses]),
+                    ])
+                );
+                return ExitCodes.FailedRemotely;
+            }
+        );
+}

@@ -1,0 +1,23 @@
+using Praetor.Http.Exchanges;
+using Praetor.Http.Requests;
+using Praetor.Http.Routing;
+using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Http.Operations;
+
+/// <summary>What bars the way back to Consul 1.16: <c>/v1/praetor/downgrade-check</c>, which Consul does not have.</summary>
+internal sealed class DowngradeEndpoints(ApiAgent agent)
+{
+    public IEnumerable<Route> Routes => [new Route("/v1/praetor/downgrade-check", ["GET"], ReadAsync)];
+
+    private ValueTask ReadAsync(ApiExchange exchange) =>
+        Reads.ReadAsync(
+            exchange,
+            agent,
+            VerificationMethods.DowngradeReport,
+            static datacenter => new DCSpecificRequest { Datacenter = datacenter },
+            MetaHeaders.Set,
+            static (it, reply) => it.AnswerJsonListAsync(reply.Obstacles ?? [])
+        );
+}

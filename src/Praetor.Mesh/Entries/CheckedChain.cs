@@ -1,0 +1,92 @@
+using System.Runtime.CompilerServices;
+using Praetor.Foundation.Text;
+using Praetor.Mesh.Chains;
+using Praetor.Model.Chains;
+using Praetor.Model.ConfigEntries;
+
+namespace Praetor.Mesh.Entries;
+
+/// <summary>What the checks between entries need to know of the chain of one service.</summary>
+/// <remarks>
+/// Nearly every change checks the chains of all destinations of intentions, and touches few of them. So the result is kept with the entries
+/// that it was computed from, and used again while a set has exactly those. It decides nothing that compiling again would not.
+/// </remarks>
+internal sealed class CheckedChain
+{
+    // Consul checks with this name, whatever the datacenter is called. Errors show it.
+    private const string Datacenter = "dc1";
+
+    // By the first routing entry of the service, so that a result is freed with that entry. From any thread.
+    private static readonly ConditionalWeakTable<ConfigEntry, CheckedChain> Kept = [];
+
+    private readonly Dictionary<(string Kind, string Name), ConfigEntry?> _inputs = [];
+    private readonly string _service;
+
+    private CheckedChain(EntrySet entries, string service)
+    {
+        _service = service;
+        var (chain, compilation) = Compile(
+            new EntrySet((kind, name) => _inputs[(kind, name)] = entries.Find(kind, name), entries.OfKind),
+            service
+        );
+        (Fault, Bytes, StopsConsul) = (compilation.Fault, compilation.Bytes, compilation.StopsConsul);
+        (Protocol, IsRouted) = chain is null
+            ? ("", false)
+            : (chain.Protocol, chain.Nodes?[chain.StartNode].Resolver is null);
+    }
+
+    /// <summary>Why the chain cannot be compiled; null if it can.</summary>
+    public string? Fault { get; }
+
+    public string Protocol { get; }
+
+    /// <summary>Whether the chain starts with a router or a splitter.</summary>
+    public bool IsRouted { get; }
+
+    /// <inheritdoc cref="Compilation.Bytes"/>
+    public long Bytes { get; }
+
+    /// <inheritdoc cref="Compilation.StopsConsul"/>
+    public bool StopsConsul { get; }
+
+    /// <summary>The result for a service; null if it has no router, splitter or resolver, since such a chain cannot fail.</summary>
+    /// <param name="entries">With the change.</param>
+    /// <param name="service">The service of the chain.</param>
+    /// <param name="changed">The entry that is written or deleted, if any. A result that depends on it is not kept: the change may be refused.</param>
+    public static CheckedChain? Of(EntrySet entries, string service, ConfigEntry? changed)
+    {
+        if (
+            RoutingEntries.Kinds.Select(kind => entries.Find(kind, service)).FirstOrDefault(static it => it is not null)
+            is not { } first
+        )
+        {
+            return null;
+        }
+
+        if (Kept.TryGetValue(first, out var kept) && kept._service == service && kept.HoldsIn(entries))
+        {
+            return kept;
+        }
+
+        var chain = new CheckedChain(entries, service);
+        if (changed is null || !chain.DependsOn(changed))
+        {
+            Kept.AddOrUpdate(first, chain);
+        }
+
+        return chain;
+    }
+
+    public static (DiscoveryChain? Chain, Compilation Compilation) Compile(EntrySet entries, string service) =>
+        ChainCompiler.Run(entries, new() { Name = service, EvaluateInDatacenter = Datacenter }, trustDomain: "");
+
+    /// <summary>Whether the compiler has looked for the entry of this kind and name.</summary>
+    public bool DependsOn(ConfigEntry entry)
+    {
+        var name = entry.Name;
+        return _inputs.Keys.Any(input => input.Kind == entry.Kind && NameCase.Same(input.Name, name));
+    }
+
+    private bool HoldsIn(EntrySet entries) =>
+        _inputs.All(input => ReferenceEquals(entries.Find(input.Key.Kind, input.Key.Name), input.Value));
+}

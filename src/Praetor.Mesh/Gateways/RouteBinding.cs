@@ -1,0 +1,130 @@
+using Praetor.Foundation.Text;
+using Praetor.Mesh.Chains;
+using Praetor.Mesh.Entries;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.Model.ConfigEntries.Intentions;
+
+namespace Praetor.Mesh.Gateways;
+
+/// <summary>Whether one route is valid, and to which listeners of its gateways it binds. The conditions have Consul's texts.</summary>
+internal sealed class RouteBinding
+{
+    private readonly EntrySet _entries;
+    private readonly HttpRoute? _http;
+    private readonly EntryCondition _accepted;
+
+    /// <param name="entries">All entries of the datacenter.</param>
+    /// <param name="entry">An HTTP route or a TCP route.</param>
+    /// <param name="chainOf">The protocol of the chain of a service, or why it has none.</param>
+    public RouteBinding(EntrySet entries, ConfigEntry entry, Func<string, (string Protocol, string? Fault)> chainOf)
+    {
+        (_entries, Entry) = (entries, entry);
+        _http = entry.Kind == ConfigEntryKinds.HttpRoute ? entry.As<HttpRoute>() : null;
+        Route = (IGatewayRoute?)_http ?? entry.As<TcpRoute>();
+        Reference = new EntryReference { Kind = entry.Kind, Name = Route.Name };
+
+        // Any service with a fault decides. In Consul 1.16 only the last one does, and a gateway then gets a chain that it cannot serve.
+        var fault = Route
+            .ServiceNames()
+            .Select(chainOf)
+            .Select(chain =>
+                chain.Fault
+                ?? (chain.Protocol == Protocol ? null : "route protocol does not match targeted service protocol")
+            )
+            .FirstOrDefault(static it => it is not null);
+        _accepted =
+            !Route.ServiceNames().Any()
+                ? Conditions.False(
+                    Conditions.Accepted,
+                    ("NoUpstreamServicesTargeted", "route must target at least one upstream service")
+                )
+            : fault is not null ? Conditions.False(Conditions.Accepted, ("InvalidDiscoveryChain", fault))
+            : Conditions.True(Conditions.Accepted, ("Accepted", "route is valid"));
+    }
+
+    public ConfigEntry Entry { get; }
+
+    public IGatewayRoute Route { get; }
+
+    /// <summary>How a bound gateway names the route.</summary>
+    public EntryReference Reference { get; }
+
+    private string Protocol => _http is null ? Protocols.Tcp : "http";
+
+    /// <summary>The first provider of the requirements that has no entry; null if all have one.</summary>
+    public static string? MissingProviderOf(EntrySet entries, IEnumerable<JwtRequirement?> requirements) =>
+        requirements
+            .SelectMany(static it => it?.Providers ?? [])
+            .Select(static it => it.Name)
+            .FirstOrDefault(name => entries.Find(ConfigEntryKinds.JwtProvider, name) is null);
+
+    /// <summary>Adds the route to the listeners that take it, and returns its conditions.</summary>
+    public List<EntryCondition> BindTo(IReadOnlyDictionary<string, GatewayBinding> gateways) =>
+        [
+            _accepted,
+            .. (Route.Parents ?? []).Select(parent =>
+                BindTo(gateways.GetValueOrDefault(parent.Name), parent.SectionName) with
+                {
+                    Resource = parent,
+                }
+            ),
+        ];
+
+    private EntryCondition BindTo(GatewayBinding? gateway, string section)
+    {
+        if (gateway is null)
+        {
+            return Conditions.False(Conditions.Bound, ("GatewayNotFound", "gateway was not found"));
+        }
+
+        if (MissingProviderOf(_entries, _http?.AllFilters().Select(static it => it.Jwt) ?? []) is { } provider)
+        {
+            return Conditions.False(
+                Conditions.Bound,
+                ("JWTProvidersNotFound", $"JWT provider {GoQuote.Quote(provider)} not found")
+            );
+        }
+
+        var (faults, isBound) = (new List<string>(), false);
+        foreach (
+            var listener in (gateway.Gateway.Listeners ?? []).Where(it => section.Length == 0 || it.Name == section)
+        )
+        {
+            if (FaultOf(gateway, listener, isNamed: section.Length > 0) is { } fault)
+            {
+                faults.Add(fault);
+            }
+            else if (listener.Protocol == Protocol)
+            {
+                gateway.Add(listener, this);
+                isBound = true;
+            }
+        }
+
+        return faults.Count == 0 && isBound
+            ? Conditions.True(Conditions.Bound, ("Bound", "successfully bound route"))
+            : Conditions.False(
+                Conditions.Bound,
+                (
+                    "FailedToBind",
+                    faults.LastOrDefault(
+                        $"failed to bind route {Route.Name} to gateway {gateway.Gateway.Name} with listener '{section}'"
+                    )
+                )
+            );
+    }
+
+    /// <summary>A listener of the other protocol is no fault unless the route names it.</summary>
+    private string? FaultOf(GatewayBinding gateway, ApiGatewayListener listener, bool isNamed)
+    {
+        var name = gateway.Gateway.Name;
+        return !gateway.IsAccepted ? $"failed to bind route to gateway {name}: gateway has not been accepted"
+            : _accepted.Status != "True" ? $"failed to bind route to gateway {name}: route has not been accepted"
+            : _http?.HostsAt(listener).Any() == false
+                ? $"failed to bind route to gateway {name}: listener {listener.Name} is does not have any hostnames that match the route"
+            : isNamed && listener.Protocol != Protocol
+                ? $"failed to bind route {Route.Name} to gateway {name}: listener {listener.Name} is not a {Protocol} listener"
+            : null;
+    }
+}

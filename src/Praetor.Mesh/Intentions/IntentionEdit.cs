@@ -1,0 +1,136 @@
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Mesh.Entries;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Intentions;
+using Praetor.Model.Encoded;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Mesh.Intentions;
+
+/// <summary>
+/// What the change of one intention does to the entry of its destination. Every server computes it when it applies the log, as Consul's servers
+/// do, and our leader also before it proposes the change. Pure.
+/// </summary>
+/// <param name="Entry">The entry to write, or to delete; null if the change is refused or changes nothing.</param>
+/// <param name="IsDeleted">Whether the entry has lost its last source.</param>
+/// <param name="Fault">Why the change is refused, in Consul's words; null if it is not.</param>
+public readonly record struct IntentionEdit(ConfigEntry? Entry, bool IsDeleted, string? Fault)
+{
+    public static IntentionEdit Of(EntrySet entries, string op, IntentionMutation mutation)
+    {
+        var source = mutation.Value ?? StoredRecord<IntentionSource>.Empty;
+        var stored = entries.Find(ConfigEntryKinds.ServiceIntentions, mutation.Destination.Name);
+        return op switch
+        {
+            IntentionRequest.Create => Create(
+                stored ?? StoredSources.NewEntry(mutation.Destination.Name),
+                mutation.Destination.Name,
+                source
+            ),
+            IntentionRequest.Upsert => Upsert(stored ?? StoredSources.NewEntry(mutation.Destination.Name), source),
+            IntentionRequest.Update => Find(entries, mutation.ID) is var (entry, place)
+                ? Update(entry, place, source)
+                : Refused(WellKnownErrors.IntentionNotFound),
+            IntentionRequest.Delete when mutation.ID.Length > 0 => Find(entries, mutation.ID) is var (entry, place)
+                ? With(entry, SourcesWithout(entry, place), hasIds: true)
+                : default,
+            IntentionRequest.Delete => stored is not null && IndexOf(stored, mutation.Source.Name) is var place and >= 0
+                ? WithoutIds(stored, SourcesWithout(stored, place))
+                : default,
+            _ => Refused($"Invalid Intention operation '{op}'"),
+        };
+    }
+
+    private static IntentionEdit Refused(string fault) => new(null, IsDeleted: false, fault);
+
+    /// <summary>Adds a source of the old interface to a destination that has only such sources.</summary>
+    private static IntentionEdit Create(ConfigEntry entry, string destination, StoredRecord<IntentionSource> source)
+    {
+        var sources = StoredSources.Of(entry);
+        return sources.Exists(static it => it.Value.LegacyID.Length == 0)
+            ? Refused(
+                $"cannot use legacy intention API to edit intentions with a destination of {GoQuote.Quote(destination)}"
+                    + " after editing them via a service-intentions config entry"
+            )
+            : With(entry, [.. sources, WithLegacyMeta(source)], hasIds: true);
+    }
+
+    /// <summary>Adds a source, or replaces the one of that name.</summary>
+    private static IntentionEdit Upsert(ConfigEntry entry, StoredRecord<IntentionSource> source)
+    {
+        var sources = StoredSources.Of(entry);
+        if (IndexOf(entry, source.Value.Name) is var place and >= 0)
+        {
+            sources[place] = source;
+        }
+        else
+        {
+            sources.Add(source);
+        }
+
+        return WithoutIds(entry, sources);
+    }
+
+    /// <summary>Replaces a source of the old interface. Its time of creation stays.</summary>
+    private static IntentionEdit Update(ConfigEntry entry, int place, StoredRecord<IntentionSource> source)
+    {
+        var sources = StoredSources.Of(entry);
+        var created = sources[place].Value.LegacyCreateTime;
+        sources[place] = WithLegacyMeta(source.With(source.Value with { LegacyCreateTime = created }));
+        return With(entry, sources, hasIds: true);
+    }
+
+    private static List<StoredRecord<IntentionSource>> SourcesWithout(ConfigEntry entry, int place) =>
+        [.. StoredSources.Of(entry).Where((_, at) => at != place)];
+
+    /// <summary>A source of the old interface has a map of metadata also when it came without one.</summary>
+    private static StoredRecord<IntentionSource> WithLegacyMeta(StoredRecord<IntentionSource> source) =>
+        source.With(source.Value with { LegacyMeta = source.Value.LegacyMeta ?? WireMap<string>.Empty });
+
+    /// <summary>A change by the newer interface removes the IDs and times from all sources.</summary>
+    private static IntentionEdit WithoutIds(ConfigEntry entry, List<StoredRecord<IntentionSource>> sources) =>
+        With(entry, sources.ConvertAll(static it => it.With(it.Value.WithoutId())), hasIds: false);
+
+    /// <summary>Normalizes, sorts and validates the sources. An entry ends with its last source.</summary>
+    private static IntentionEdit With(ConfigEntry entry, List<StoredRecord<IntentionSource>> sources, bool hasIds)
+    {
+        if (sources.Count == 0)
+        {
+            return new(entry, IsDeleted: true, null);
+        }
+
+        var destination = entry.Name;
+        var changed = StoredSources.Replace(
+            entry,
+            sources
+                .Select(it => it.With(it.Value.Normalize(destination)))
+                .OrderByDescending(static it => it.Value.Precedence)
+        );
+        return IntentionRules.FaultOf(changed.As<ServiceIntentions>(), hasIds) is { } fault
+            ? Refused(fault)
+            : new(changed, IsDeleted: false, null);
+    }
+
+    private static (ConfigEntry Entry, int Place)? Find(EntrySet entries, string id)
+    {
+        foreach (var entry in entries.OfKind(ConfigEntryKinds.ServiceIntentions))
+        {
+            var sources = entry.As<ServiceIntentions>().Sources ?? [];
+            for (var place = 0; place < sources.Count; place++)
+            {
+                if (id.Length > 0 && NameCase.Same(sources[place].LegacyID, id))
+                {
+                    return (entry, place);
+                }
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>By name alone, as Consul 1.16 does: a change of a single intention can replace the source of a peer.</summary>
+    private static int IndexOf(ConfigEntry entry, string name) =>
+        (entry.As<ServiceIntentions>().Sources ?? []).ToList().FindIndex(it => it.Name == name);
+}

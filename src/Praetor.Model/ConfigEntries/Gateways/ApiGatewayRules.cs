@@ -1,0 +1,69 @@
+using Praetor.Foundation.Text;
+using Praetor.Model.ConfigEntries.Intentions;
+using static Praetor.Model.ConfigEntries.EntryRules;
+
+namespace Praetor.Model.ConfigEntries.Gateways;
+
+/// <summary>What an <see cref="ApiGateway"/> must satisfy by itself. The texts and their order are Consul's.</summary>
+internal static class ApiGatewayRules
+{
+    public static string? FaultOf(ApiGateway gateway)
+    {
+        var names = new HashSet<string>(StringComparer.Ordinal);
+        var byPort = new Dictionary<int, ApiGatewayListener>();
+        return FaultOfMeta(gateway.Meta)
+            ?? (gateway.Listeners is null or [] ? "api gateway must have at least one listener" : null)
+            ?? FaultOfFirst(
+                gateway.Listeners,
+                (it, _) =>
+                    !it.Name.Split('.').All(IsLabel)
+                        ? $"listener name {GoQuote.Quote(it.Name)} is invalid, must be at least 1 character and contain only letters, numbers, or dashes"
+                    : !names.Add(it.Name) ? $"found multiple listeners with the name {GoQuote.Quote(it.Name)}"
+                    : null
+            )
+            ?? FaultOfFirst(
+                gateway.Listeners,
+                (it, _) => byPort.TryAdd(it.Port, it) ? null : FaultOfSharedPort((byPort[it.Port], it))
+            )
+            ?? FaultOfFirst(gateway.Listeners, static (it, _) => FaultOf(it));
+    }
+
+    private static bool IsLabel(string label) =>
+        label is not ("" or ['-', ..] or [.., '-'])
+        && label.All(static it => it is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-');
+
+    private static string? FaultOfSharedPort((ApiGatewayListener First, ApiGatewayListener Later) pair) =>
+        (pair.First.Hostname, pair.First.Protocol) == (pair.Later.Hostname, pair.Later.Protocol)
+            ? null
+            : $"listeners {GoQuote.Quote(pair.First.Name)} and {GoQuote.Quote(pair.Later.Name)} cannot be merged";
+
+    private static string? FaultOf(ApiGatewayListener listener) =>
+        listener switch
+        {
+            { Protocol: not ("tcp" or "http") } =>
+                $"unsupported listener protocol {GoQuote.Quote(listener.Protocol)}, must be one of 'tcp', or 'http'",
+            { Protocol: "tcp", Hostname: not "" } => "hostname specification is not supported when using TCP",
+            { Port: < 1 or > ushort.MaxValue } => $"listener port {listener.Port} not in the range 1-65535",
+            _ when HasInnerWildcard(listener.Hostname) =>
+                $"host {GoQuote.Quote(listener.Hostname)} is not valid, a wildcard specifier is only allowed as the left-most label",
+            { Protocol: "tcp" } and ({ Default.Jwt.Providers.Count: > 0 } or { Override.Jwt.Providers.Count: > 0 }) =>
+                "JWT policies are not supported when using TCP",
+            _ => FaultOfFirst(listener.Tls.Certificates, static (it, _) => FaultOfCertificate(it))
+                ?? TlsParameterRules.FaultOf(
+                    (listener.Tls.MinVersion, listener.Tls.MaxVersion),
+                    listener.Tls.CipherSuites
+                )
+                ?? IntentionRules.FaultOfProviders(listener.Default?.Jwt)
+                ?? IntentionRules.FaultOfProviders(listener.Override?.Jwt)
+                ?? FaultOfHeaderSize(listener.MaxRequestHeadersKB),
+        };
+
+    private static string? FaultOfCertificate(EntryReference certificate) =>
+        certificate switch
+        {
+            { Kind: not (ConfigEntryKinds.InlineCertificate or ConfigEntryKinds.FileSystemCertificate) } =>
+                $"unsupported certificate kind: {GoQuote.Quote(certificate.Kind)}, must be 'inline-certificate' or 'file-system-certificate'",
+            { Name: "" } => "certificate reference must have a name",
+            _ => null,
+        };
+}

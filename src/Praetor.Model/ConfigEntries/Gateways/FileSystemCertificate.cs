@@ -1,0 +1,32 @@
+using Praetor.Foundation.Decoding;
+using Praetor.Foundation.Wire;
+
+namespace Praetor.Model.ConfigEntries.Gateways;
+
+/// <summary>The entry <c>file-system-certificate</c>, from Consul 1.19: a certificate that api gateways read from their own disks. Servers never do.</summary>
+[WireRecord]
+[JsonRecord]
+[ShapedRecord]
+public sealed partial record FileSystemCertificate : ConfigEntryRecord, IConfigEntryRecord<FileSystemCertificate>
+{
+    public string Kind { get; init; } = ConfigEntryKinds.FileSystemCertificate;
+
+    public string Name { get; init; } = "";
+
+    /// <summary>The path of a PEM file on the gateway's machine.</summary>
+    public string Certificate { get; init; } = "";
+
+    /// <summary>The path of a PEM file on the gateway's machine.</summary>
+    public string PrivateKey { get; init; } = "";
+
+    public FileSystemCertificate Normalize() => this with { Kind = ConfigEntryKinds.FileSystemCertificate };
+
+    public string? Fault() =>
+        EntryRules.FaultOfName(Name)
+        ?? EntryRules.FaultOfMeta(Meta)
+        ?? (
+            EntryRules.CountSet(Certificate, PrivateKey) == 2
+                ? null
+                : "Certificate and PrivateKey must both be paths of files"
+        );
+}

@@ -1,0 +1,61 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+
+namespace Praetor.Model.ConfigEntries.Gateways;
+
+/// <summary>
+/// That the certificate and the key of an <see cref="InlineCertificate"/> can be served. Nothing here trusts the certificate, and it may have
+/// expired. The texts and their order are Consul's.
+/// </summary>
+internal static class InlineCertificateRules
+{
+    // Envoy refuses a shorter key.
+    private const int RsaBitsMin = 2048;
+
+    private const string AlternativeNamesOid = "2.5.29.17";
+
+    public static string? FaultOf(InlineCertificate entry)
+    {
+        if (!PemEncoding.TryFind(entry.PrivateKey, out _))
+        {
+            return "failed to parse private key PEM";
+        }
+
+        if (!PemEncoding.TryFind(entry.Certificate, out _))
+        {
+            return "failed to parse certificate PEM";
+        }
+
+        try
+        {
+            using var certificate = X509Certificate2.CreateFromPem(entry.Certificate);
+            using var rsa = certificate.GetRSAPublicKey();
+            return (rsa?.KeySize < RsaBitsMin ? $"key length must be at least {RsaBitsMin} bits" : null)
+                ?? FaultOfKey(entry)
+                ?? EntryRules.FaultOfFirst(HostsOf(certificate), static (host, _) => RouteRules.FaultOfHostName(host));
+        }
+        catch (CryptographicException malformed)
+        {
+            return $"failed to parse certificate: {malformed.Message}";
+        }
+    }
+
+    private static string? FaultOfKey(InlineCertificate entry)
+    {
+        try
+        {
+            using var pair = X509Certificate2.CreateFromPem(entry.Certificate, entry.PrivateKey);
+            return null;
+        }
+        catch (Exception other) when (other is ArgumentException or CryptographicException)
+        {
+            return "tls: private key does not match public key";
+        }
+    }
+
+    private static IEnumerable<string> HostsOf(X509Certificate2 certificate) =>
+        certificate
+            .Extensions.Where(static it => it.Oid?.Value == AlternativeNamesOid)
+            .SelectMany(static it => new X509SubjectAlternativeNameExtension(it.RawData).EnumerateDnsNames())
+            .Prepend(certificate.GetNameInfo(X509NameType.SimpleName, forIssuer: false));
+}

@@ -1,0 +1,71 @@
+using Praetor.Foundation.Decoding;
+using Praetor.Foundation.Wire;
+
+namespace Praetor.Model.ConfigEntries;
+
+/// <summary>How many HTTP requests a service takes. From Consul 1.17.</summary>
+[WireRecord]
+[JsonRecord]
+[ShapedRecord]
+public sealed partial record RateLimits
+{
+    /// <summary>The proxy of each instance counts for itself.</summary>
+    public InstanceRateLimits InstanceLevel { get; init; } = InstanceRateLimits.Empty;
+}
+
+/// <summary>The token bucket of one proxy. A request that finds it empty gets the status 429.</summary>
+[WireRecord]
+[JsonRecord]
+[ShapedRecord]
+public sealed partial record InstanceRateLimits
+{
+    /// <summary>The rate at which the bucket fills; 0 for no limit.</summary>
+    public int RequestsPerSecond { get; init; }
+
+    /// <summary>The size of the bucket; 0 for <see cref="RequestsPerSecond"/>.</summary>
+    public int RequestsMaxBurst { get; init; }
+
+    /// <summary>The first one that matches a request replaces the two values above.</summary>
+    public IReadOnlyList<RouteRateLimits>? Routes { get; init; }
+
+    internal string? Fault() =>
+        FaultOfBucket((RequestsPerSecond, RequestsMaxBurst))
+        ?? EntryRules.FaultOfFirst(Routes, static (route, at) => EntryRules.After($"Routes[{at}]: ", FaultOf(route)));
+
+    private static string? FaultOf(RouteRateLimits route) =>
+        route switch
+        {
+            _ when EntryRules.CountSet(route.PathExact, route.PathPrefix, route.PathRegex) != 1 =>
+                "exactly one of PathExact, PathPrefix, or PathRegex is required",
+            { PathExact: [not '/', ..] } or { PathPrefix: [not '/', ..] } => "the path must start with '/'",
+            { RequestsPerSecond: 0 } => "RequestsPerSecond is required",
+            _ => FaultOfBucket((route.RequestsPerSecond, route.RequestsMaxBurst)),
+        };
+
+    private static string? FaultOfBucket((int Rate, int Size) bucket) =>
+        bucket switch
+        {
+            (< 0, _) or (_, < 0) => "RequestsPerSecond and RequestsMaxBurst cannot be negative",
+            (_, 0) => null,
+            (0, _) => "RequestsPerSecond is required with RequestsMaxBurst",
+            _ => bucket.Size < bucket.Rate ? "RequestsMaxBurst cannot be less than RequestsPerSecond" : null,
+        };
+}
+
+/// <summary>The token bucket for the requests with a path. Exactly one of the three paths is set.</summary>
+[WireRecord]
+[JsonRecord]
+[ShapedRecord]
+public sealed partial record RouteRateLimits
+{
+    public string PathExact { get; init; } = "";
+
+    public string PathPrefix { get; init; } = "";
+
+    public string PathRegex { get; init; } = "";
+
+    public int RequestsPerSecond { get; init; }
+
+    /// <summary>The size of the bucket; 0 for <see cref="RequestsPerSecond"/>.</summary>
+    public int RequestsMaxBurst { get; init; }
+}

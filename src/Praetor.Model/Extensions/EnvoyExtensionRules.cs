@@ -1,0 +1,97 @@
+using System.Text.RegularExpressions;
+using Praetor.Foundation.Decoding;
+using Praetor.Foundation.Hcl;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Proxies;
+
+namespace Praetor.Model.Extensions;
+
+/// <summary>The built-in extensions of Envoy's configuration: their names, the records of their arguments, and what makes them valid.</summary>
+public static partial class EnvoyExtensionRules
+{
+    public const string Lambda = "builtin/aws/lambda";
+    public const string ExtAuthz = "builtin/ext-authz";
+    public const string Lua = "builtin/lua";
+    public const string PropertyOverride = "builtin/property-override";
+    public const string Wasm = "builtin/wasm";
+
+    /// <summary>From Consul 1.17. Its arguments have no record, and are not checked.</summary>
+    public const string OtelAccessLogging = "builtin/otel-access-logging";
+
+    /// <summary>The arguments of an extension as the record of its name. Keys are found without regard to case, and unknown ones are ignored.</summary>
+    /// <param name="extension">From an entry or a registration; it need not be valid.</param>
+    /// <param name="fault">What is wrong, in Consul's words; null if nothing is.</param>
+    /// <returns>Null if there is a fault, and for <see cref="OtelAccessLogging"/>.</returns>
+    public static IExtensionArguments? ArgumentsOf(EnvoyExtension extension, out string? fault)
+    {
+        var text = UntypedValue.ObjectOf(extension.Arguments ?? WireMap<object?>.Empty);
+        (var arguments, fault) = extension.Name switch
+        {
+            Lambda => Decoded<LambdaArguments>(text),
+            ExtAuthz => Decoded<ExtAuthzArguments>(text),
+            Lua => Decoded<LuaArguments>(text),
+            PropertyOverride => Decoded<PropertyOverrideArguments>(text),
+            Wasm => Decoded<WasmArguments>(text),
+            OtelAccessLogging => (null, null),
+            _ => (null, $"name {GoQuote.Quote(extension.Name)} is not a built-in extension"),
+        };
+        return fault is null ? arguments : null;
+    }
+
+    /// <summary>At most one fault for each extension of an entry.</summary>
+    internal static IEnumerable<string> Faults(IReadOnlyList<EnvoyExtension>? extensions) =>
+        (extensions ?? [])
+            .Select(static (it, at) => EntryRules.After($"invalid EnvoyExtensions[{at}]", FaultOf(it)))
+            .OfType<string>();
+
+    /// <summary>The faults that are not null as one list in Consul's form; null if there are none.</summary>
+    internal static string? ListOf(params string?[] faults) => EntryRules.FaultOfAll(faults.OfType<string>());
+
+    internal static string? FaultOfProxyType(string type) =>
+        type is "" or "connect-proxy"
+            ? null
+            : $"unsupported ProxyType {GoQuote.Quote(type)}, only \"connect-proxy\" is supported";
+
+    internal static string? FaultOfListenerType(string type) =>
+        type is "inbound" or "outbound"
+            ? null
+            : $"unsupported ListenerType {GoQuote.Quote(type)}, expected \"inbound\" or \"outbound\"";
+
+    /// <summary>The text continues the position of the extension.</summary>
+    private static string? FaultOf(EnvoyExtension extension) =>
+        (extension.Name.Length == 0 ? ": Name is required" : null)
+        ?? EntryRules.After(".EnvoyVersion: ", FaultOfConstraints(extension.EnvoyVersion))
+        ?? EntryRules.After(".ConsulVersion: ", FaultOfConstraints(extension.ConsulVersion))
+        ?? (ArgumentsOf(extension, out var fault) is null ? EntryRules.After($"[{extension.Name}]: ", fault) : null);
+
+    private static string? FaultOfConstraints(string constraints) =>
+        constraints.Length == 0
+            ? null
+            : EntryRules.After(
+                "Malformed constraint: ",
+                constraints.Split(',').FirstOrDefault(static it => !Constraint().IsMatch(it))
+            );
+
+    private static (IExtensionArguments? Arguments, string? Fault) Decoded<T>(ObjectNode text)
+        where T : IWireRecord<T>, IShapedRecord, IExtensionArguments
+    {
+        try
+        {
+            var arguments = WeakDecoder.Read<T>(text, out var errors);
+            return (arguments, errors.WrongValuesText is { Length: > 0 } wrong ? wrong : arguments.Fault());
+        }
+        catch (WireFormatException)
+        {
+            // The arguments are converted by way of msgpack, and their depth is all that its reader can refuse.
+            return (null, StoredValues.TooDeep);
+        }
+    }
+
+    /// <summary>One constraint of https://pkg.go.dev/github.com/hashicorp/go-version. No group gives back what it has matched, so the time is linear.</summary>
+    [GeneratedRegex(
+        @"^(?>\s*)(?:!=|>=|<=|~>|[=<>])?(?>\s*)v?(?>[0-9]+(?:\.[0-9]+)*)(?>[-+A-Za-z~][-+.0-9A-Za-z~]*)?(?>\s*)$"
+    )]
+    private static partial Regex Constraint();
+}

@@ -1,0 +1,62 @@
+using Praetor.Model.Catalog;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Model.Mesh;
+
+/// <summary>The methods that say which service reaches which, and through which gateways. Proxies are configured from them.</summary>
+public static class TopologyMethods
+{
+    internal static readonly MethodFamily Family = new();
+
+    /// <summary>The services that intentions allow a service to call: the upstreams of its transparent proxy.</summary>
+    public static readonly RpcMethod<ServiceSpecificRequest, IndexedServiceList> IntentionUpstreams = Family.Add<
+        ServiceSpecificRequest,
+        IndexedServiceList
+    >("Internal.IntentionUpstreams");
+
+    /// <summary>The same for the destinations outside of the catalog, which <c>service-defaults</c> describe.</summary>
+    public static readonly RpcMethod<ServiceSpecificRequest, IndexedServiceList> IntentionDestinations = Family.Add<
+        ServiceSpecificRequest,
+        IndexedServiceList
+    >("Internal.IntentionUpstreamsDestination");
+
+    /// <summary>The instances of the gateways of <see cref="ServiceSpecificRequest.ServiceKind"/> that serve a service.</summary>
+    public static readonly RpcMethod<ServiceSpecificRequest, IndexedCheckServiceNodes> ServiceGateways = Family.Add<
+        ServiceSpecificRequest,
+        IndexedCheckServiceNodes
+    >("Internal.ServiceGateways");
+
+    /// <summary>The intentions of the services behind the gateway that the match names.</summary>
+    public static readonly RpcMethod<IntentionQueryRequest, IndexedIntentions> GatewayIntentions = Family.Add<
+        IntentionQueryRequest,
+        IndexedIntentions
+    >("Internal.GatewayIntentions");
+
+    /// <summary>The services that a service calls, and those that call it.</summary>
+    public static readonly RpcMethod<ServiceSpecificRequest, IndexedServiceTopology> ServiceTopology = Family.Add<
+        ServiceSpecificRequest,
+        IndexedServiceTopology
+    >("Internal.ServiceTopology");
+
+    /// <summary>Replaces the virtual addresses that an operator has given a service.</summary>
+    public static readonly RpcMethod<ManualVirtualIPsRequest, ManualVirtualIPsReply> AssignManualVirtualIPs =
+        Family.Add<ManualVirtualIPsRequest, ManualVirtualIPsReply>("Internal.AssignManualServiceVIPs");
+
+    /// <summary>The mesh gateways of all datacenters, as the stored federation states have them.</summary>
+    public static readonly RpcMethod<DCSpecificRequest, DatacenterGateways> ListMeshGateways = Family.Add<
+        DCSpecificRequest,
+        DatacenterGateways
+    >("FederationState.ListMeshGateways");
+
+    /// <summary>The services that are imported from peers. Consul's agents ask for each transparent proxy.</summary>
+    public static readonly RpcMethod<DCSpecificRequest, IndexedPeeredServices> PeeredUpstreams = Family.Add<
+        DCSpecificRequest,
+        IndexedPeeredServices
+    >("Internal.PeeredUpstreams");
+
+    /// <summary>The services that are exported, by peer. Consul's agents ask for each mesh gateway.</summary>
+    public static readonly RpcMethod<DCSpecificRequest, IndexedExportedServices> ExportedPeeredServices = Family.Add<
+        DCSpecificRequest,
+        IndexedExportedServices
+    >("Internal.ExportedPeeredServices");
+}

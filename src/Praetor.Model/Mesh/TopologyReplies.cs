@@ -1,0 +1,95 @@
+using Praetor.Foundation.Wire;
+using Praetor.Model.Catalog;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Model.Mesh;
+
+/// <summary>Answers <c>Internal.ServiceTopology</c>.</summary>
+[WireRecord]
+public sealed partial record IndexedServiceTopology : QueryMeta
+{
+    public ServiceTopology? ServiceTopology { get; init; }
+
+    /// <summary>Repeats <see cref="QueryMeta.ResultsFilteredByAcls"/>, and is told to anonymous callers too.</summary>
+    [FieldName("FilteredByACLs")]
+    public bool FilteredByAcls { get; init; }
+}
+
+/// <summary>The neighbours of one service. The keys of the maps are their names.</summary>
+[WireRecord]
+public sealed partial record ServiceTopology
+{
+    /// <summary>The instances and proxies of the services that it calls.</summary>
+    public IReadOnlyList<CheckServiceNode>? Upstreams { get; init; }
+
+    public IReadOnlyList<CheckServiceNode>? Downstreams { get; init; }
+
+    public IReadOnlyDictionary<string, IntentionSummary>? UpstreamDecisions { get; init; }
+
+    public IReadOnlyDictionary<string, IntentionSummary>? DownstreamDecisions { get; init; }
+
+    /// <summary>Why each is a neighbour: one of <see cref="TopologySources"/>.</summary>
+    public IReadOnlyDictionary<string, string>? UpstreamSources { get; init; }
+
+    public IReadOnlyDictionary<string, string>? DownstreamSources { get; init; }
+
+    /// <summary>The protocol of the service; empty for a gateway without an entry.</summary>
+    public string MetricsProtocol { get; init; } = "";
+
+    /// <summary>Whether the service has proxies, and all of them are transparent.</summary>
+    public bool TransparentProxy { get; init; }
+}
+
+/// <summary>Why a service is the neighbour of another, in Consul's words.</summary>
+public static class TopologySources
+{
+    public const string Registration = "proxy-registration";
+    public const string SpecificIntention = "specific-intention";
+    public const string WildcardIntention = "wildcard-intention";
+    public const string DefaultAllow = "default-allow";
+
+    /// <summary>An upstream without instances that has a router, splitter or resolver.</summary>
+    public const string RoutingConfig = "routing-config";
+}
+
+/// <summary>What intentions say about the connections from one service to another.</summary>
+[WireRecord]
+[JsonRecord]
+public sealed partial record IntentionSummary
+{
+    /// <summary>False if the intention has permissions.</summary>
+    public bool Allowed { get; init; }
+
+    public bool HasPermissions { get; init; }
+
+    /// <summary>The metadata <c>external-source</c> of the intention.</summary>
+    public string ExternalSource { get; init; } = "";
+
+    /// <summary>Whether an intention without a wildcard decides.</summary>
+    public bool HasExact { get; init; }
+
+    public bool DefaultAllow { get; init; }
+}
+
+/// <summary>Answers <c>FederationState.ListMeshGateways</c>.</summary>
+[WireRecord]
+public sealed partial record DatacenterGateways : QueryMeta
+{
+    /// <summary>By datacenter; one without gateways is left out.</summary>
+    public IReadOnlyDictionary<string, IReadOnlyList<CheckServiceNode>?>? DatacenterNodes { get; init; }
+}
+
+/// <summary>Answers <c>Internal.PeeredUpstreams</c>.</summary>
+[WireRecord]
+public sealed partial record IndexedPeeredServices : QueryMeta
+{
+    public IReadOnlyList<PeeredServiceName>? Services { get; init; }
+}
+
+/// <summary>Answers <c>Internal.ExportedPeeredServices</c>.</summary>
+[WireRecord]
+public sealed partial record IndexedExportedServices : QueryMeta
+{
+    /// <summary>By the name of the peer.</summary>
+    public IReadOnlyDictionary<string, IReadOnlyList<ServiceName>?>? Services { get; init; }
+}

@@ -1,0 +1,26 @@
+using Praetor.Foundation.Wire;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Model.Operations;
+
+/// <summary>What the state has that a server of Consul 1.16 would stop at, drop or ignore (<c>Praetor.DowngradeReport</c>).</summary>
+[WireRecord]
+public sealed partial record DowngradeReport : QueryMeta
+{
+    public IReadOnlyList<DowngradeObstacle>? Obstacles { get; init; }
+}
+
+/// <summary>One record of a <see cref="DowngradeReport"/>.</summary>
+[WireRecord]
+[JsonRecord(IgnoresUnknown = true)]
+public sealed partial record DowngradeObstacle
+{
+    /// <summary>The kind of a configuration entry, or <c>token</c>, <c>role</c>, <c>binding-rule</c> or <c>auth-method</c>.</summary>
+    public string Kind { get; init; } = "";
+
+    /// <summary>Its name, or the ID by which commands name it.</summary>
+    public string Name { get; init; } = "";
+
+    /// <summary>What it has that Consul 1.16 lacks.</summary>
+    public string Uses { get; init; } = "";
+}

@@ -1,0 +1,92 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Mesh.Entries;
+using Praetor.Mesh.Intentions;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Intentions;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+using Praetor.State;
+
+namespace Praetor.Server.ConfigEntries;
+
+/// <summary>
+/// What our leader refuses before it proposes a change of an entry, and Consul does not: what would cost every server much time or memory,
+/// and what servers of Consul in the cluster could not keep. Applying the log stays as it is, so the log of a leader of Consul is decided as
+/// Consul decides it. Pure.
+/// </summary>
+/// <param name="view">The state on which the change will be applied.</param>
+/// <param name="rights">With <c>mesh:write</c> the cost is not limited: that right can stop the whole mesh anyway.</param>
+/// <param name="consulServer">The name of a server of Consul that will get the entry; null if there is none.</param>
+internal sealed class EntryLimits(StateView view, Authorizer rights, string? consulServer)
+{
+    /// <summary>As it is stored: some 6,000 sources of intentions. Each change of one source encodes all of them again.</summary>
+    public const int EntryBytesMax = 1024 * 1024;
+
+    /// <summary>For the JWT requirement and the metadata of an entry, which each of its intentions repeats when it is read.</summary>
+    public const int RepeatedBytesMax = 2 * 1024 * 1024;
+
+    private readonly ChainLimits _limits = new(
+        BoundsCost: !rights.Allows(AclResource.Mesh, AclAccess.Write, ""),
+        HasConsulServers: consulServer is not null
+    );
+
+    /// <summary>Why a server of Consul must not get an entry; null if it may, or if there is no such server.</summary>
+    public static RpcError? FaultOfNewerFields(ConfigEntry entry, string? consulServer)
+    {
+        try
+        {
+            return consulServer is not null && NewerFields.In(entry) is { Count: > 0 } fields
+                ? RpcError.Invalid(
+                    $"{entry.Kind} {GoQuote.Quote(entry.Name)} uses {string.Join(", ", fields)}, which Consul 1.16 does not have, and the server {GoQuote.Quote(consulServer)} runs Consul"
+                )
+                : null;
+        }
+        catch (WireFormatException malformed)
+        {
+            // An entry from another datacenter is first decoded here.
+            return RpcError.Invalid(malformed.Message);
+        }
+    }
+
+    /// <summary>Why a normalized, valid entry is not proposed; null if it is. It includes the checks that applying it would fail.</summary>
+    public RpcError? FaultOf(ConfigEntry entry) =>
+        _limits == default
+            ? null
+            : FaultOfNewerFields(entry, consulServer)
+                ?? ErrorOf(FaultOfSize(entry) ?? EntryChecks.FaultOfWrite(view.EntrySet(null).Value, entry, _limits));
+
+    /// <summary>The same for the entry that the change of one intention leaves.</summary>
+    public RpcError? FaultOf(string op, IntentionMutation mutation) =>
+        _limits == default
+            ? null
+            : IntentionEdit.Of(view.EntrySet(null).Value, op, mutation) switch
+            {
+                { Fault: { } fault } => ErrorOf(fault),
+                { Entry: { } entry, IsDeleted: false } => FaultOf(entry),
+                _ => null,
+            };
+
+    /// <summary>An entry that an operator or Consul has made larger than a limit may still be changed, as long as it does not grow.</summary>
+    private string? FaultOfSize(ConfigEntry entry)
+    {
+        var stored = view.ConfigEntry(null, entry.Kind, entry.Name).Value;
+        return Exceeds(static it => it.WithIndexes(0, 0).Content.Encoded.Length, EntryBytesMax)
+                ? $"The entry would be larger than {EntryBytesMax} bytes, which needs mesh:write"
+            : Exceeds(RepeatedBytesOf, RepeatedBytesMax)
+                ? $"JWT and Meta, repeated for each source, would be larger than {RepeatedBytesMax} bytes, which needs mesh:write"
+            : null;
+
+        bool Exceeds(Func<ConfigEntry, long> sizeOf, int max) =>
+            _limits.BoundsCost && sizeOf(entry) is var size && size > max && (stored is null || size > sizeOf(stored));
+    }
+
+    private static long RepeatedBytesOf(ConfigEntry entry) =>
+        entry.Kind == ConfigEntryKinds.ServiceIntentions
+        && entry.As<ServiceIntentions>() is { Sources: { } sources } intentions
+            ? sources.Count * WireRecords.LengthOf(intentions with { Sources = null })
+            : 0;
+
+    private static RpcError? ErrorOf(string? fault) => fault is null ? null : RpcError.Invalid(fault);
+}

@@ -1,0 +1,224 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Text;
+using Praetor.Mesh.Chains;
+using Praetor.Mesh.Entries;
+using Praetor.Mesh.Intentions;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.Model.ConfigEntries.Intentions;
+using Praetor.Model.Mesh;
+using Praetor.Server.Gateways;
+using Praetor.State;
+using Praetor.State.Watches;
+
+namespace Praetor.Server.Mesh;
+
+/// <summary>Which services one service calls and is called by, derived for one query from registrations, entries and intentions. Pure.</summary>
+/// <param name="view">The version of the state that is read.</param>
+/// <param name="watch">Gets everything that the answers depend on.</param>
+/// <param name="service">The name of the service, or of a gateway.</param>
+/// <param name="allowsByDefault">What holds where no intention decides.</param>
+internal sealed class Topology(StateView view, WatchSet? watch, string service, bool allowsByDefault)
+{
+    private readonly EntrySet _entries = view.EntrySet(watch).Value;
+    private ulong _index = view.IntentionsIndex;
+
+    /// <summary>The names that intentions allow the service to call.</summary>
+    /// <param name="areDestinations">Whether the destinations outside the catalog are meant.</param>
+    public Indexed<IReadOnlyList<string>> AllowedUpstreams(bool areDestinations)
+    {
+        var candidates = Read(areDestinations ? view.DestinationNames(watch) : view.ReachableNames(watch));
+        var intentions = areDestinations ? view.AllIntentionsFrom(watch, service) : view.IntentionsFrom(watch, service);
+        return new(
+            _index,
+            [.. Allowed(candidates, IntentionSet.DecidingAmong(intentions, static it => it.DestinationName))]
+        );
+    }
+
+    /// <summary>The neighbours of the service that the caller may read.</summary>
+    /// <param name="kind">That of an ordinary service, an ingress gateway or an api gateway.</param>
+    /// <param name="rights">Those of the caller.</param>
+    public IndexedServiceTopology Neighbours(string kind, Authorizer rights)
+    {
+        var mesh = Read(view.MeshInstances(watch)).ToLookup(static it => it.ProxiedName, NameCase.Comparer);
+        var pairs = Pairs(mesh.SelectMany(static it => it));
+        var targeting = ChainsTargeting();
+        var toUpstream = IntentionSet.DecidingAmong(
+            view.AllIntentionsFrom(watch, service),
+            static it => it.DestinationName
+        );
+        var toDownstream = IntentionSet.DecidingAmong(view.IntentionsTo(watch, service), static it => it.SourceName);
+        var upstreams = SideOf(
+            pairs.Where(it => NameCase.Same(it.From, service)).Select(static it => it.To),
+            mesh[service].Any(NeedsNoUpstreams) ? Read(view.ReachableNames(watch)) : [],
+            toUpstream,
+            rights
+        );
+        var downstreams = SideOf(
+            pairs.Where(it => targeting.Contains(it.To)).Select(static it => it.From),
+            Read(view.NamesOfKind(watch, ServiceKinds.Typical)).Where(name => mesh[name].Any(NeedsNoUpstreams)),
+            toDownstream,
+            rights
+        );
+        foreach (var name in upstreams.Sources.Keys.Where(IsOnlyRouted).ToList())
+        {
+            upstreams.Sources[name] = TopologySources.RoutingConfig;
+        }
+
+        var proxies = mesh[service].Where(static it => it.Kind == ServiceKinds.ConnectProxy).ToList();
+        var isFiltered = upstreams.IsFiltered || downstreams.IsFiltered;
+        return new IndexedServiceTopology
+        {
+            Index = _index,
+            FilteredByAcls = isFiltered,
+            ResultsFilteredByAcls = isFiltered,
+            ServiceTopology = new ServiceTopology
+            {
+                Upstreams = upstreams.Instances.Count > 0 ? upstreams.Instances : null,
+                UpstreamDecisions = upstreams.Decisions,
+                UpstreamSources = upstreams.Sources,
+                Downstreams = downstreams.Instances.Count > 0 ? downstreams.Instances : null,
+                DownstreamDecisions = downstreams.Decisions,
+                DownstreamSources = downstreams.Sources,
+                MetricsProtocol = ProtocolOf(kind),
+                TransparentProxy = proxies.Count > 0 && proxies.TrueForAll(NeedsNoUpstreams),
+            },
+        };
+    }
+
+    private T Read<T>(Indexed<T> found)
+    {
+        _index = Math.Max(_index, found.Index);
+        return found.Value;
+    }
+
+    private IEnumerable<string> Allowed(IEnumerable<string> candidates, Func<string, Intention?> decidingOf) =>
+        candidates.Where(name =>
+            name is not ("consul" or ServiceIntentions.Wildcard)
+            && !NameCase.Same(name, service)
+            && IntentionSet.AllowsAnyRequest(decidingOf(name), allowsByDefault)
+        );
+
+    /// <summary>A transparent proxy and a native instance call whatever intentions allow.</summary>
+    private static bool NeedsNoUpstreams(NodeService instance) =>
+        instance.Connect.Native || instance.Proxy.Mode == CentralConfig.Transparent;
+
+    /// <summary>The calls that proxies, ingress gateways and the routes of api gateways declare.</summary>
+    private List<(string From, string To)> Pairs(IEnumerable<NodeService> proxies) =>
+        [
+            .. from proxy in proxies
+            from upstream in proxy.Proxy.Upstreams ?? []
+            where upstream is { DestinationType: not "prepared_query", DestinationName: not ServiceIntentions.Wildcard }
+            select (proxy.Proxy.DestinationServiceName, upstream.DestinationName),
+            .. from link in Read(new GatewayLinks(view, watch).All())
+            where link.GatewayKind == ConfigEntryKinds.IngressGateway
+            select (link.Gateway.Name, link.Service.Name),
+            .. from bound in _entries
+                .OfKind(ConfigEntryKinds.BoundApiGateway)
+                .Select(static it => it.As<BoundApiGateway>())
+            from name in bound.Services?.Keys ?? []
+            select (bound.Name, name),
+        ];
+
+    /// <summary>The service, and those whose entries lead to it. No chain is compiled: that would cost a query the time of all of them.</summary>
+    private HashSet<string> ChainsTargeting()
+    {
+        var naming = (
+            from entry in RoutingEntries.Kinds.SelectMany(_entries.OfKind)
+            let source = (entry.Name, IsFirstStep: entry.Kind == ConfigEntryKinds.ServiceRouter)
+            from target in RoutingEntries.ServicesNamedBy(entry)
+            select (target, source)
+        ).ToLookup(static it => it.target, static it => it.source, NameCase.Comparer);
+        var reached = new HashSet<string>([service], NameCase.Comparer);
+        List<string> followed = [service];
+        for (var at = 0; at < followed.Count; at++)
+        {
+            followed.AddRange(
+                naming[followed[at]].Where(static it => !it.IsFirstStep).Select(static it => it.Name).Where(reached.Add)
+            );
+        }
+
+        reached.UnionWith(followed.SelectMany(name => naming[name]).Select(static it => it.Name));
+        return reached;
+    }
+
+    private Side SideOf(
+        IEnumerable<string> declared,
+        IEnumerable<string> candidates,
+        Func<string, Intention?> decidingOf,
+        Authorizer rights
+    )
+    {
+        var side = new Side();
+        var neighbours = declared
+            .Where(name => !NameCase.Same(name, service))
+            .Select(static name => (Name: name, IsDeclared: true))
+            .Concat(Allowed(candidates, decidingOf).Select(static name => (Name: name, IsDeclared: false)));
+        foreach (var (name, isDeclared) in neighbours.DistinctBy(static it => it.Name, NameCase.Comparer))
+        {
+            if (!rights.CanReadService(name))
+            {
+                side.IsFiltered = true;
+                continue;
+            }
+
+            var decision = side.Decisions[name] = SummaryOf(decidingOf(name));
+            side.Sources[name] =
+                isDeclared ? TopologySources.Registration
+                : decision.HasExact ? TopologySources.SpecificIntention
+                : allowsByDefault ? TopologySources.DefaultAllow
+                : TopologySources.WildcardIntention;
+            var proxies = Read(view.CheckConnectServiceNodes(watch, name))
+                .Where(static it => it.Service?.Kind == ServiceKinds.ConnectProxy);
+            List<CheckServiceNode> instances = [.. Read(view.CheckServiceNodes(watch, name)), .. proxies];
+            side.IsFiltered |= instances.RemoveAll(it => !rights.CanRead(it)) > 0;
+            side.Instances.AddRange(instances);
+        }
+
+        return side;
+    }
+
+    private IntentionSummary SummaryOf(Intention? deciding) =>
+        new()
+        {
+            Allowed = IntentionSet.AllowsConnection(deciding, allowsByDefault),
+            HasPermissions = deciding?.Permissions?.Count > 0,
+            HasExact =
+                deciding
+                    is { SourceName: not ServiceIntentions.Wildcard, DestinationName: not ServiceIntentions.Wildcard },
+            ExternalSource = deciding?.Meta?.GetValueOrDefault("external-source") ?? "",
+            DefaultAllow = allowsByDefault,
+        };
+
+    private bool IsOnlyRouted(string name) =>
+        view.CheckServiceNodes(null, name).Value.Count == 0
+        && RoutingEntries.Kinds.Any(kind => _entries.Find(kind, name) is not null);
+
+    private string ProtocolOf(string kind)
+    {
+        var listeners =
+            kind == ServiceKinds.IngressGateway
+                ? _entries.Find(kind, service)?.As<IngressGateway>().Listeners?.Select(static it => it.Protocol)
+                : _entries
+                    .Find(ConfigEntryKinds.ApiGateway, service)
+                    ?.As<ApiGateway>()
+                    .Listeners?.Select(static it => it.Protocol);
+        return kind == ServiceKinds.Typical ? Protocols.Of(_entries, service)
+            : listeners is null ? ""
+            : listeners.All(Protocols.IsHttp) ? "http"
+            : Protocols.Tcp;
+    }
+
+    /// <summary>The upstreams, or the downstreams.</summary>
+    private sealed class Side
+    {
+        public List<CheckServiceNode> Instances { get; } = [];
+
+        public SortedDictionary<string, IntentionSummary> Decisions { get; } = new(StringComparer.Ordinal);
+
+        public SortedDictionary<string, string> Sources { get; } = new(StringComparer.Ordinal);
+
+        public bool IsFiltered { get; set; }
+    }
+}

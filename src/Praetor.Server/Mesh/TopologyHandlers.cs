@@ -1,0 +1,215 @@
+using System.Net;
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Catalog;
+using Praetor.Model.Mesh;
+using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
+using Praetor.Server.Catalog;
+using Praetor.Server.Commands;
+using Praetor.Server.Gateways;
+using Praetor.Server.Queries;
+using Praetor.Server.Requests;
+
+namespace Praetor.Server.Mesh;
+
+/// <summary>Answers <see cref="TopologyMethods"/>, but for the intentions of gateways, which are read like other intentions.</summary>
+internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposals, ServerSettings settings)
+{
+    // As in Consul.
+    private const int ManualAddressesMax = 8;
+
+    // An empty answer would make a proxy of Consul's agent drop the peers. After an error the agent keeps what it has, and asks again.
+    private static readonly RpcError NoPeering = RpcError.Invalid(
+        "this cluster has peerings, which this server cannot serve"
+    );
+
+    public void AddTo(MethodTable table)
+    {
+        table.Add(
+            TopologyMethods.IntentionUpstreams,
+            AnsweredBy.UpToDateServer,
+            (request, caller, ended) => UpstreamsAsync(request, caller, areDestinations: false, ended)
+        );
+        table.Add(
+            TopologyMethods.IntentionDestinations,
+            AnsweredBy.UpToDateServer,
+            (request, caller, ended) => UpstreamsAsync(request, caller, areDestinations: true, ended)
+        );
+        table.Add(TopologyMethods.ServiceGateways, AnsweredBy.UpToDateServer, GatewaysAsync);
+        table.Add(TopologyMethods.ServiceTopology, AnsweredBy.UpToDateServer, TopologyAsync);
+        table.Add(TopologyMethods.ListMeshGateways, AnsweredBy.UpToDateServer, MeshGatewaysAsync);
+        table.Add(TopologyMethods.AssignManualVirtualIPs, AnsweredBy.Leader, AssignAsync);
+        table.Add(TopologyMethods.PeeredUpstreams, AnsweredBy.UpToDateServer, WithoutPeersAsync<IndexedPeeredServices>);
+        table.Add(
+            TopologyMethods.ExportedPeeredServices,
+            AnsweredBy.UpToDateServer,
+            WithoutPeersAsync<IndexedExportedServices>
+        );
+    }
+
+    private ValueTask<RpcResult<IndexedServiceList>> UpstreamsAsync(
+        ServiceSpecificRequest request,
+        Caller caller,
+        bool areDestinations,
+        CancellationToken cancellationToken
+    ) =>
+        queries.RunCheckedAsync(
+            request,
+            caller,
+            _ => FaultOfName(request),
+            (view, watch, rights) =>
+            {
+                var (index, names) = new Topology(
+                    view,
+                    watch,
+                    request.ServiceName,
+                    settings.Acl.AllowsWithoutIntention
+                ).AllowedUpstreams(areDestinations);
+                var readable = rights.Readable(names, static (it, name) => it.CanReadService(name));
+                return new IndexedServiceList
+                {
+                    Index = index,
+                    Services = [.. readable.Select(static name => new ServiceName { Name = name })],
+                    ResultsFilteredByAcls = readable.Count < names.Count,
+                };
+            },
+            cancellationToken
+        );
+
+    private ValueTask<RpcResult<IndexedCheckServiceNodes>> GatewaysAsync(
+        ServiceSpecificRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    ) =>
+        queries.RunCheckedAsync(
+            request,
+            caller,
+            view => FaultOfName(request) ?? caller.Rights.RequireDefaultsRead(view, request.ServiceName),
+            (view, watch, rights) =>
+            {
+                var (index, instances) = request.ServiceKind switch
+                {
+                    ServiceKinds.TerminatingGateway => view.TerminatingInstances(watch, request.ServiceName),
+                    ServiceKinds.IngressGateway => new GatewayLinks(view, watch).IngressInstances(request.ServiceName),
+                    _ => new(0, []),
+                };
+                var readable = rights.Readable(instances, CatalogRights.CanRead);
+                return new IndexedCheckServiceNodes
+                {
+                    Index = index,
+                    Nodes = readable,
+                    ResultsFilteredByAcls = readable.Count < instances.Count,
+                };
+            },
+            cancellationToken
+        );
+
+    private ValueTask<RpcResult<IndexedServiceTopology>> TopologyAsync(
+        ServiceSpecificRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    ) =>
+        queries.RunCheckedAsync(
+            request,
+            caller,
+            view =>
+                FaultOfName(request)
+                ?? (
+                    request.ServiceKind
+                        is ServiceKinds.Typical
+                            or ServiceKinds.IngressGateway
+                            or ServiceKinds.ApiGateway
+                        ? null
+                        : RpcError.Invalid($"unsupported kind {GoQuote.Quote(request.ServiceKind)}")
+                )
+                ?? caller.Rights.RequireDefaultsRead(view, request.ServiceName)
+                ?? caller.Rights.RequireGatewayRead(view, request.ServiceName),
+            (view, watch, rights) =>
+                new Topology(view, watch, request.ServiceName, settings.Acl.AllowsWithoutIntention).Neighbours(
+                    request.ServiceKind,
+                    rights
+                ),
+            cancellationToken
+        );
+
+    private static RpcError? FaultOfName(ServiceSpecificRequest request) =>
+        request.ServiceName.Length == 0 ? RpcError.Invalid("Must provide a service name") : null;
+
+    private ValueTask<RpcResult<DatacenterGateways>> MeshGatewaysAsync(
+        DCSpecificRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    ) =>
+        queries.RunAsync(
+            request,
+            caller,
+            (view, watch, rights) =>
+            {
+                var (index, states) = view.FederationStates(watch);
+                var readable =
+                    from state in states
+                    let gateways = rights.Readable(state.MeshGateways ?? [], CatalogRights.CanRead)
+                    where gateways.Count > 0
+                    select KeyValuePair.Create<string, IReadOnlyList<CheckServiceNode>?>(state.Datacenter, gateways);
+                return new DatacenterGateways
+                {
+                    Index = index,
+                    DatacenterNodes = WireMap.From(readable),
+                    ResultsFilteredByAcls = !states.SelectMany(static it => it.MeshGateways ?? []).All(rights.CanRead),
+                };
+            },
+            cancellationToken
+        );
+
+    private async ValueTask<RpcResult<ManualVirtualIPsReply>> AssignAsync(
+        ManualVirtualIPsRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        var addresses = request.ManualVIPs ?? [];
+        var fault =
+            caller.Rights.Require(AclResource.Mesh, AclAccess.Write)
+            ?? (
+                addresses.Count > ManualAddressesMax
+                    ? RpcError.Invalid(
+                        $"cannot associate more than {ManualAddressesMax} manual virtual IPs with the same service"
+                    )
+                    : null
+            )
+            ?? addresses.Select(FaultOfAddress).FirstOrDefault(static it => it is not null);
+        var command = new ServiceVirtualIP
+        {
+            Service = new() { ServiceName = new() { Name = request.Service } },
+            ManualIPs = [.. addresses.Distinct(StringComparer.Ordinal)],
+        };
+        return fault ?? await proposals.ProposeAddressesAsync(command, cancellationToken);
+    }
+
+    /// <summary>.NET also reads forms that Go refuses, such as <c>1</c>. Consul's text has <c>&lt;nil&gt;</c> for what is no address.</summary>
+    private static RpcError? FaultOfAddress(string text) =>
+        IPAddress.TryParse(text, out var address) && text.Contains(':', StringComparison.Ordinal)
+            ? RpcError.Invalid($"\"{address}\" is not a valid IPv4 address")
+        : address?.ToString() != text ? RpcError.Invalid("\"<nil>\" is not a valid IPv4 address")
+        : null;
+
+    /// <summary>The empty answer of a cluster without peers, for the proxies and mesh gateways that Consul's agents serve.</summary>
+    private ValueTask<RpcResult<TReply>> WithoutPeersAsync<TReply>(
+        DCSpecificRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+        where TReply : QueryMeta, new() =>
+        queries.RunCheckedAsync(
+            request,
+            caller,
+            view =>
+                !caller.Rights.AllowsAny(AclResource.Service, AclAccess.Write) ? RpcError.PermissionDenied
+                : view.HasPeerings(null).Value ? NoPeering
+                : null,
+            static (view, watch, _) => new TReply { Index = view.HasPeerings(watch).Index },
+            cancellationToken
+        );
+}

@@ -1,0 +1,77 @@
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Subscriptions;
+using Praetor.State;
+using Praetor.State.Observers;
+
+namespace Praetor.Server.Subscriptions;
+
+/// <summary>What one log entry does to the instances of one terminating gateway, as the subscribers to a service's mesh traffic see it. Pure.</summary>
+internal sealed class GatewayChanges
+{
+    private readonly StateChange _state;
+    private readonly ConfigEntry? _before;
+    private readonly ConfigEntry? _after;
+
+    private GatewayChanges(StateChange state, string name, IReadOnlyList<RecordWrite<CheckServiceNode>> writes)
+    {
+        _state = state;
+        _before = state.Before.ConfigEntry(null, ConfigEntryKinds.TerminatingGateway, name).Value;
+        _after = state.After.ConfigEntry(null, ConfigEntryKinds.TerminatingGateway, name).Value;
+        Writes = [.. writes.Where(write => IsInstance(write.Before) || IsInstance(write.After))];
+
+        // Without instances it is the change of an entry, which may have added or removed a destination.
+        var hasWildcard = _after is not null && StateView.HasWildcard(_after);
+        Services =
+            Writes.Count > 0 || !ReferenceEquals(_before, _after) || (hasWildcard && writes.Count == 0) ? null
+            : hasWildcard
+                ? writes
+                    .Select(static write => (write.After ?? write.Before)?.Service?.Service ?? "")
+                    .Distinct(NameCase.Comparer)
+            : [];
+
+        bool IsInstance(CheckServiceNode? instance) =>
+            instance?.Service is { Kind: ServiceKinds.TerminatingGateway, PeerName: "" } service
+            && NameCase.Same(service.Service, name);
+    }
+
+    /// <summary>The changes of the gateway's own instances.</summary>
+    public IReadOnlyList<RecordWrite<CheckServiceNode>> Writes { get; }
+
+    /// <summary>The services for which something may have changed; null for any.</summary>
+    public IEnumerable<string>? Services { get; }
+
+    /// <summary>One for each gateway that has an entry before or after.</summary>
+    public static IEnumerable<GatewayChanges> In(
+        StateChange state,
+        IReadOnlyList<RecordWrite<CheckServiceNode>> writes
+    ) =>
+        state
+            .Before.ConfigEntries(null, ConfigEntryKinds.TerminatingGateway)
+            .Value.Concat(state.After.ConfigEntries(null, ConfigEntryKinds.TerminatingGateway).Value)
+            .Select(static it => it.Name)
+            .Distinct(NameCase.Comparer)
+            .Select(name => new GatewayChanges(state, name, writes));
+
+    public IEnumerable<InstanceChange> For(string service) =>
+        (IfLinked(_state.Before, _before, service), IfLinked(_state.After, _after, service)) switch
+        {
+            (not null, not null) => Writes.Select(static write =>
+                write.After is { Service.Kind: ServiceKinds.TerminatingGateway } after
+                    ? new InstanceChange(after, IsGone: false)
+                    // Not null: it was an instance of the gateway, since it is none now.
+                    : new InstanceChange(write.Before!, IsGone: true)
+            ),
+            ({ } old, null) => _state
+                .Before.InstancesOfGateway(old)
+                .Select(static it => new InstanceChange(it, IsGone: true)),
+            (null, { } present) => _state
+                .After.InstancesOfGateway(present)
+                .Select(static it => new InstanceChange(it, IsGone: false)),
+            _ => [],
+        };
+
+    private static ConfigEntry? IfLinked(StateView view, ConfigEntry? gateway, string service) =>
+        gateway is not null && view.IsLinked(gateway, service) ? gateway : null;
+}

@@ -1,0 +1,210 @@
+using System.Runtime.CompilerServices;
+using Praetor.Acl.Authorizer;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Rpc;
+using Praetor.Model.Subscriptions;
+using Praetor.Server.Queries;
+using Praetor.Server.Requests;
+
+namespace Praetor.Server.Subscriptions;
+
+/// <summary>
+/// Serves the topics of configuration entries and of the names of services. Each subscription is a blocking query whose answers are compared, so
+/// rights, turns and restores are handled as for any read. Changes in quick succession can become one event.
+/// </summary>
+internal sealed class ListSubscriptions(CallerRights callers, BlockingQuery queries, CancellationToken stopping)
+{
+    private readonly MethodEntry<ConfigEntryQuery, IndexedConfigEntries> _entries = new(
+        ConfigEntryMethods.List,
+        AnsweredBy.AnyServer,
+        (request, caller, ended) =>
+            queries.RunAsync(
+                request,
+                caller,
+                (view, watch, rights) =>
+                {
+                    var (index, named) = view.ConfigEntry(watch, request.Kind, request.Name);
+                    var entries =
+                        request.Name.Length == 0 ? view.ConfigEntries(watch, request.Kind).Value
+                        : named is null ? []
+                        : [named];
+                    return new IndexedConfigEntries
+                    {
+                        Index = index,
+                        Entries = rights.Readable(entries, ConfigEntryRights.CanRead),
+                    };
+                },
+                ended
+            ),
+        ResolvesToken: true,
+        Redirect: null
+    );
+
+    private readonly MethodEntry<DCSpecificRequest, IndexedServiceList> _names = new(
+        CatalogMethods.ServiceList,
+        AnsweredBy.AnyServer,
+        (request, caller, ended) =>
+            queries.RunAsync(
+                request,
+                caller,
+                static (view, watch, rights) =>
+                {
+                    var (index, names) = view.NamesOfKind(watch, ServiceKinds.Typical);
+                    return new IndexedServiceList
+                    {
+                        Index = index,
+                        Services =
+                        [
+                            .. names
+                                .Where(rights.CanReadService)
+                                .Select(static name => new ServiceName { Name = name }),
+                        ],
+                    };
+                },
+                ended
+            ),
+        ResolvesToken: true,
+        Redirect: null
+    );
+
+    /// <summary>The events of a valid request for one of these topics. It always begins with a snapshot.</summary>
+    public async IAsyncEnumerable<SubscriptionEvent> FollowAsync(
+        SubscribeRequest request,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        var seen = new Seen();
+        while (!stopping.IsCancellationRequested)
+        {
+            var isFirst = seen.Index == 0;
+            var (next, error) =
+                request.Topic == SubscriptionTopic.ServiceList
+                    ? await NextNamesAsync(request, seen, cancellationToken)
+                    : await NextEntriesAsync(request, seen, cancellationToken);
+            if (error is not null)
+            {
+                yield return new SubscriptionEnd(new CallStatus(CallCode.Unknown, error.Text));
+                yield break;
+            }
+
+            if (isFirst && request.Index > 0)
+            {
+                yield return new SnapshotBegin();
+            }
+
+            if (next is not null)
+            {
+                yield return next;
+            }
+
+            if (isFirst)
+            {
+                yield return new SnapshotEnd(seen.Index);
+            }
+        }
+
+        yield return new SubscriptionEnd(ServiceSubscriptions.ShuttingDown);
+    }
+
+    private async ValueTask<(SubscriptionEvent? Next, RpcError? Error)> NextEntriesAsync(
+        SubscribeRequest request,
+        Seen seen,
+        CancellationToken cancellationToken
+    )
+    {
+        var kind = SubscriptionRules.KindOf(request.Topic) ?? "";
+        var query = new ConfigEntryQuery
+        {
+            Kind = kind,
+            Name = request.IsWildcard ? "" : request.Key,
+            Token = request.Token,
+            AllowStale = true,
+            MinQueryIndex = seen.Index,
+        };
+        if (
+            !(await callers.RunAsync(_entries, query, isStateConfirmed: false, cancellationToken)).TryGet(
+                out var reply,
+                out var error
+            )
+        )
+        {
+            return (null, error);
+        }
+
+        var changes = seen.Advance(
+            reply.Index,
+            reply.Entries,
+            static it => (it.Name, (it.ModifyIndex, it.Hash)),
+            name => ConfigEntry.ForDeletion(kind, name, 0)
+        );
+        return (changes.Count > 0 ? new EntriesChanged(reply.Index, changes) : null, null);
+    }
+
+    private async ValueTask<(SubscriptionEvent? Next, RpcError? Error)> NextNamesAsync(
+        SubscribeRequest request,
+        Seen seen,
+        CancellationToken cancellationToken
+    )
+    {
+        var query = new DCSpecificRequest
+        {
+            Token = request.Token,
+            AllowStale = true,
+            MinQueryIndex = seen.Index,
+        };
+        if (
+            !(await callers.RunAsync(_names, query, isStateConfirmed: false, cancellationToken)).TryGet(
+                out var reply,
+                out var error
+            )
+        )
+        {
+            return (null, error);
+        }
+
+        var changes = seen.Advance(
+            reply.Index,
+            (reply.Services ?? []).Select(static it => it.Name),
+            static name => (name, default),
+            static name => name
+        );
+        return (changes.Count > 0 ? new NamesChanged(reply.Index, changes) : null, null);
+    }
+
+    /// <summary>What a subscriber has. Only names and versions: one that reads nothing must not keep replaced entries in memory.</summary>
+    private sealed class Seen
+    {
+        private Dictionary<string, (ulong, ulong)> _versions = [];
+
+        /// <summary>That of the last answer; 0 before the first.</summary>
+        public ulong Index { get; private set; }
+
+        /// <summary>Takes the records of an answer, and returns those that are gone and then those that are new or have changed.</summary>
+        public List<(T, bool IsGone)> Advance<T>(
+            ulong index,
+            IEnumerable<T> records,
+            Func<T, (string Name, (ulong, ulong) Version)> describe,
+            Func<string, T> named
+        )
+        {
+            var (before, written) = (_versions, new List<(T, bool)>());
+            (Index, _versions) = (index, new(before.Count, StringComparer.Ordinal));
+            foreach (var record in records)
+            {
+                var (name, version) = describe(record);
+                _versions[name] = version;
+                if (!before.TryGetValue(name, out var known) || known != version)
+                {
+                    written.Add((record, false));
+                }
+            }
+
+            return
+            [
+                .. before.Keys.Where(name => !_versions.ContainsKey(name)).Select(name => (named(name), true)),
+                .. written,
+            ];
+        }
+    }
+}

@@ -1,0 +1,81 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Wire;
+using Praetor.Mesh.Entries;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
+using Praetor.Server.Queries;
+using Praetor.Server.Requests;
+using Praetor.State;
+
+namespace Praetor.Server.Verification;
+
+/// <summary><c>Praetor.DowngradeReport</c>: lists what in the state bars the way back to Consul 1.16.</summary>
+internal static class DowngradeHandler
+{
+    private const string Templated = "templated policies";
+
+    /// <summary>It needs the right of a snapshot: a list that left out what the caller may not read would say that nothing is in the way.</summary>
+    public static void AddTo(MethodTable table, BlockingQuery queries) =>
+        table.Add(
+            VerificationMethods.DowngradeReport,
+            AnsweredBy.UpToDateServer,
+            (request, caller, cancellationToken) =>
+                queries.RunCheckedAsync(
+                    request with
+                    {
+                        MinQueryIndex = 0,
+                    },
+                    caller,
+                    _ => caller.Rights.Require(AclResource.Acl, AclAccess.Write),
+                    static (view, _, _) => new DowngradeReport { Obstacles = [.. ObstaclesIn(view)] },
+                    cancellationToken
+                )
+        );
+
+    private static IEnumerable<DowngradeObstacle> ObstaclesIn(StateView view)
+    {
+        IEnumerable<(string Kind, string Name, string Uses)> found =
+        [
+            .. view.ConfigEntries(null).Value.Select(static it => (it.Kind, it.Name, NewerIn(it))),
+            .. EntryChecks
+                .ChainsThatStopConsul(view.EntrySet(null).Value)
+                .Select(static name =>
+                    (ConfigEntryKinds.ServiceSplitter, name, "nested header changes, at which Consul stops")
+                ),
+            .. view.AclTokens()
+                .Where(static it => it.TemplatedPolicies?.Count > 0)
+                .Select(static it => ("token", it.AccessorID, Templated)),
+            .. view.AclRoles()
+                .Where(static it => it.TemplatedPolicies?.Count > 0)
+                .Select(static it => ("role", it.Name, Templated)),
+            .. view.AclBindingRules()
+                .Where(static it => it.BindType is "policy" or "templated-policy")
+                .Select(static it => ("binding-rule", it.ID, $"the bind type {it.BindType}")),
+            .. view.AclAuthMethods()
+                .Where(static it => it.Type == "oidc")
+                .Select(static it => ("auth-method", it.Name, "the type oidc")),
+        ];
+        return found
+            .Where(static it => it.Uses.Length > 0)
+            .Select(static it => new DowngradeObstacle
+            {
+                Kind = it.Kind,
+                Name = it.Name,
+                Uses = it.Uses,
+            });
+    }
+
+    private static string NewerIn(ConfigEntry entry)
+    {
+        try
+        {
+            return string.Join(", ", NewerFields.In(entry));
+        }
+        catch (WireFormatException)
+        {
+            // An entry from a snapshot is first decoded here. It must not hide the others.
+            return "fields that cannot be decoded";
+        }
+    }
+}

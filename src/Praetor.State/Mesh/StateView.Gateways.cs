@@ -1,0 +1,71 @@
+using System.Runtime.CompilerServices;
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.State.Tables;
+using Praetor.State.Watches;
+
+namespace Praetor.State;
+
+/// <summary>Which terminating gateway takes the mesh traffic of which service. It is derived for each query, and not stored.</summary>
+public sealed partial class StateView
+{
+    private const string Wildcard = "*";
+
+    // A gateway may list thousands of names, and each query for a service's proxies looks for one of them.
+    private static readonly ConditionalWeakTable<ConfigEntry, HashSet<string>> ListedNames = [];
+
+    /// <summary>Whether the entry of a terminating gateway has the name <c>*</c>.</summary>
+    public static bool HasWildcard(ConfigEntry gateway) => NamesOf(gateway).Contains(Wildcard);
+
+    /// <summary>Whether a terminating gateway serves a service, by its name or by the wildcard.</summary>
+    public bool IsLinked(ConfigEntry gateway, string service) =>
+        service != Wildcard && (NamesOf(gateway).Contains(service) || (HasWildcard(gateway) && IsOutsideMesh(service)));
+
+    /// <summary>Whether the wildcard of a terminating gateway takes a service: it has an instance that is not native, or is a destination.</summary>
+    public bool IsOutsideMesh(string service) =>
+        !NameCase.Same(service, "consul")
+        && (
+            CheckServiceNodes(null, service)
+                .Value.Any(static it => it.Service is { Kind: ServiceKinds.Typical, Connect.Native: false })
+            || ConfigEntry(null, ConfigEntryKinds.ServiceDefaults, service).Value?.As<ServiceDefaults>().Destination
+                is not null
+        );
+
+    /// <summary>The instances of a terminating gateway. An instance of another kind with its name is none.</summary>
+    public IEnumerable<CheckServiceNode> InstancesOfGateway(ConfigEntry gateway) =>
+        CheckServiceNodes(null, gateway.Name)
+            .Value.Where(static it => it.Service?.Kind == ServiceKinds.TerminatingGateway);
+
+    /// <summary>The instances of the terminating gateways that serve one of our own services.</summary>
+    public Indexed<IReadOnlyList<CheckServiceNode>> TerminatingInstances(WatchSet? watch, string service)
+    {
+        var (entriesIndex, gateways) = ConfigEntries(watch, ConfigEntryKinds.TerminatingGateway);
+        var index = GatewayServicesIndex(null);
+        if (gateways.Any(HasWildcard))
+        {
+            ConfigEntry(watch, ConfigEntryKinds.ServiceDefaults, service);
+            index = Math.Max(index, Math.Max(entriesIndex, CheckServiceNodes(watch, service).Index));
+        }
+
+        var instances = new List<CheckServiceNode>();
+        foreach (var gateway in gateways.Where(it => IsLinked(it, service)))
+        {
+            index = Math.Max(index, CheckServiceNodes(watch, gateway.Name).Index);
+            instances.AddRange(InstancesOfGateway(gateway));
+        }
+
+        return new(index, instances);
+    }
+
+    private static HashSet<string> NamesOf(ConfigEntry gateway) =>
+        ListedNames.GetValue(
+            gateway,
+            static it =>
+                new(
+                    (it.As<TerminatingGateway>().Services ?? []).Select(static service => service.Name),
+                    NameCase.Comparer
+                )
+        );
+}

@@ -1,0 +1,84 @@
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Mesh;
+using Praetor.State.Tables;
+using Praetor.State.Watches;
+
+namespace Praetor.State;
+
+public sealed partial class StateView
+{
+    /// <summary>The names of our own services of a kind, in the order of their lower case.</summary>
+    public Indexed<IReadOnlyList<string>> NamesOfKind(WatchSet? watch, string kind)
+    {
+        WatchIndex(watch, IndexTable.OfKindNames(kind));
+        var names = ListOf(Schema.KindNames.Prefix(_view, Keys.Of(""))).Where(it => it.Kind == kind);
+        return new(IndexTable.Max(_view, IndexTable.OfKindNames(kind)), [.. names.Select(static it => it.Name)]);
+    }
+
+    /// <summary>The instances of our own services of a kind, by service, node and ID. Changes of other kinds wake no query.</summary>
+    public Indexed<IReadOnlyList<CheckServiceNode>> InstancesOfKind(WatchSet? watch, string kind)
+    {
+        var changes = IndexTable.Scoped("", IndexTable.OfKind(kind));
+        WatchIndex(watch, changes);
+        var instances = NamesOfKind(null, kind).Value.SelectMany(name => CheckServiceNodes(null, name).Value);
+        return new(IndexTable.Max(_view, changes), [.. instances.Where(it => it.Service?.Kind == kind)]);
+    }
+
+    /// <summary>The names of the services outside of the mesh that <c>service-defaults</c> describe.</summary>
+    public Indexed<IReadOnlyList<string>> DestinationNames(WatchSet? watch)
+    {
+        var changes = IndexTable.OfKindNames(IndexTable.KindDestination);
+        WatchIndex(watch, changes);
+        var defaults = ConfigEntries(null, ConfigEntryKinds.ServiceDefaults)
+            .Value.Select(static it => it.As<ServiceDefaults>());
+        return new(
+            IndexTable.Max(_view, changes),
+            [.. defaults.Where(static it => it.Destination is not null).Select(static it => it.Name)]
+        );
+    }
+
+    /// <summary>The names that a transparent proxy can reach: those of ordinary services, and all that have a virtual address.</summary>
+    public Indexed<IReadOnlyList<string>> ReachableNames(WatchSet? watch)
+    {
+        WatchIndex(watch, IndexTable.VirtualIPs);
+        var (index, typical) = NamesOfKind(watch, ServiceKinds.Typical);
+        var addressed = ListOf(Schema.VirtualIPs.Prefix(_view, Keys.Of("")))
+            .Select(static it => it.Service.ServiceName.Name);
+        return new(
+            Math.Max(index, IndexTable.Max(_view, IndexTable.VirtualIPs)),
+            [.. typical.Union(addressed, NameCase.Comparer)]
+        );
+    }
+
+    /// <summary>All proxies and native instances of our own services. The index is that of all services.</summary>
+    public Indexed<IReadOnlyList<NodeService>> MeshInstances(WatchSet? watch)
+    {
+        watch?.AddPrefix(this, Schema.ServicesByProxied.Tree, Keys.Of(""));
+        return new(
+            IndexTable.Max(_view, IndexTable.Scoped("", IndexTable.Services)),
+            ListOf(Schema.ServicesByProxied.Prefix(_view, Keys.Of(""))).ConvertAll(static it => it.Service)
+        );
+    }
+
+    /// <summary>Whether one of our own services has a proxy or a native instance. It changes with <see cref="ServiceNamesIndex"/>.</summary>
+    public bool IsInMesh(string service) => Schema.ServicesByProxied.Any(_view, Keys.Of("", service));
+
+    /// <summary>The federation states that leaders of Consul have written, by datacenter.</summary>
+    public Indexed<IReadOnlyList<FederationState>> FederationStates(WatchSet? watch)
+    {
+        WatchIndex(watch, IndexTable.FederationStates);
+        return new(
+            IndexTable.Max(_view, IndexTable.FederationStates),
+            ListOf(Schema.FederationStates.Prefix(_view, [])).ConvertAll(static it => it.Value)
+        );
+    }
+
+    /// <summary>Whether a leader of Consul has stored a peering.</summary>
+    public Indexed<bool> HasPeerings(WatchSet? watch)
+    {
+        WatchIndex(watch, IndexTable.Peerings);
+        return new(IndexTable.Max(_view, IndexTable.Peerings), Schema.Peerings.Count(_view) > 0);
+    }
+}

@@ -1,0 +1,75 @@
+using Praetor.Foundation.Wire;
+using Praetor.Mesh.Gateways;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
+using Xunit;
+using static Praetor.Mesh.Tests.Entries.TestEntries;
+
+namespace Praetor.Mesh.Tests.Gateways;
+
+/// <summary>What the recordings of Consul 1.16 (<c>config_entries_api_gateway</c>) do not show.</summary>
+public sealed class ApiGatewayPlanTests
+{
+    private static readonly ConfigEntry Gateway = Entry(
+        "api-gateway",
+        "gw",
+        "'Listeners':[{'Name':'l','Port':1,'Protocol':'http'}]"
+    );
+
+    [Theory]
+    [InlineData("{'Services':[{'Name':'web'}]}", "Accepted Bound")]
+    [InlineData("{'Services':[{'Name':'raw'},{'Name':'web'}]}", "InvalidDiscoveryChain FailedToBind")]
+    [InlineData(
+        "{'Services':[{'Name':'web','Filters':{'JWT':{'Providers':[{'Name':'p'}]}}}]}",
+        "Accepted JWTProvidersNotFound"
+    )]
+    public void Route_binds_only_if_all_its_services_and_providers_fit(string rule, string reasons)
+    {
+        var settled = Settle(AllHttp, Entry("service-defaults", "raw"), Gateway, Route(rule));
+
+        Assert.Equal(reasons, ReasonsOf(Find<HttpRoute>(settled, "http-route").Status));
+        Assert.Equal(
+            reasons == "Accepted Bound",
+            Find<BoundApiGateway>(settled, "bound-api-gateway").Services?.ContainsKey("web")
+        );
+    }
+
+    [Fact]
+    public void Gateway_without_the_provider_of_its_policy_takes_no_route()
+    {
+        var guarded = Entry(
+            "api-gateway",
+            "gw",
+            "'Listeners':[{'Name':'l','Port':1,'Protocol':'http','Override':{'JWT':{'Providers':[{'Name':'p'}]}}}]"
+        );
+
+        var settled = Settle(AllHttp, guarded, Route("{'Services':[{'Name':'web'}]}"));
+
+        Assert.Equal(
+            "InvalidJWTProviders NoConflict InvalidJWTProviderRef",
+            ReasonsOf(Find<ApiGateway>(settled, "api-gateway").Status)
+        );
+        Assert.Null(Find<BoundApiGateway>(settled, "bound-api-gateway").Listeners?[0].Routes);
+    }
+
+    private static ConfigEntry Route(string rule) =>
+        Entry("http-route", "r", $"'Parents':[{{'Name':'GW'}}],'Rules':[{rule}]");
+
+    /// <summary>The entries after the plan's writes, which must leave nothing to do at a later time.</summary>
+    private static List<ConfigEntry> Settle(params ConfigEntry[] entries)
+    {
+        List<ConfigEntry> settled =
+        [
+            .. ApiGatewayPlan.Changes(SetOf(entries), new GoTime(1, 0, GoTime.Utc)).Select(static it => it.Entry),
+            .. entries,
+        ];
+        Assert.Empty(ApiGatewayPlan.Changes(SetOf(settled), new GoTime(2, 0, GoTime.Utc)));
+        return settled;
+    }
+
+    private static T Find<T>(List<ConfigEntry> entries, string kind)
+        where T : class, IWireRecord<T> => entries.First(it => it.Kind == kind).As<T>();
+
+    private static string ReasonsOf(EntryStatus status) =>
+        string.Join(' ', (status.Conditions ?? []).Select(static it => it.Reason));
+}

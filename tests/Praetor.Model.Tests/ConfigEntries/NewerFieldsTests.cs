@@ -1,0 +1,134 @@
+using System.Text;
+using Praetor.Foundation.Hcl;
+using Praetor.Model.ConfigEntries;
+using Xunit;
+
+namespace Praetor.Model.Tests.ConfigEntries;
+
+/// <summary>The fields that came after Consul 1.16. No recording has them. Entries are JSON with single quotes.</summary>
+public sealed class NewerFieldsTests
+{
+    [Theory]
+    [InlineData(
+        "service-defaults",
+        "'RateLimits':{'InstanceLevel':{'RequestsPerSecond':5,'Routes':[{'PathPrefix':'/a','RequestsPerSecond':1}]}}",
+        "RateLimits"
+    )]
+    [InlineData("service-defaults", "'max_request_headers_kb':96", "MaxRequestHeadersKB")]
+    [InlineData(
+        "service-resolver",
+        "'PrioritizeByLocality':{'Mode':'failover'},'Failover':{'*':{'Service':'b','Policy':{'Mode':'order-by-locality'}}}",
+        "PrioritizeByLocality Policy"
+    )]
+    [InlineData("mesh", "'http':{'incoming':{'request_normalization':{'merge_slashes':true}}}", "HTTP.Incoming")]
+    [InlineData(
+        "service-intentions",
+        "'Sources':[{'Name':'b','Permissions':[{'Action':'deny','HTTP':{'Header':[{'Name':'h','Contains':'x','ignore_case':true}]}}]}]",
+        "Contains IgnoreCase"
+    )]
+    [InlineData(
+        "api-gateway",
+        "'Listeners':[{'Name':'l','Port':1,'Protocol':'http','Default':{'JWT':{'Providers':[{'Name':'p'}]}},'TLS':{'Certificates':[{'Kind':'file-system-certificate','Name':'c'}]}}]",
+        "Default file-system-certificate"
+    )]
+    [InlineData(
+        "http-route",
+        "'Rules':[{'Filters':{'TimeoutFilter':{'RequestTimeout':5000000000}},'Services':[{'Name':'b','Filters':{'JWT':{},'RetryFilter':{'RetryOnStatusCodes':[503]}},'ResponseFilters':{'Headers':[{'Remove':['h']}]}}]}]",
+        "RetryFilter TimeoutFilter JWT ResponseFilters"
+    )]
+    [InlineData("file-system-certificate", "'certificate':'/c','private_key':'/k'", "the kind file-system-certificate")]
+    [InlineData(
+        "http-route",
+        "'Rules':[{'Filters':{'RetryFilter':null,'JWT':null,'ExtProc':null,'ExtAuthz':null},'ResponseFilters':{'Headers':null}}]",
+        ""
+    )]
+    [InlineData(
+        "api-gateway",
+        "'TLS':{'Enabled':false},'Listeners':[{'Name':'l','Port':1,'Protocol':'tcp','Default':null}]",
+        ""
+    )]
+    public void Valid_entry_names_what_Consul_1_16_lacks(string kind, string fields, string newer)
+    {
+        var (entry, fault) = Read(kind, fields);
+
+        Assert.Null(fault);
+        Assert.Equal(newer, string.Join(' ', NewerFields.In(entry!))); // Without a fault there is an entry.
+    }
+
+    [Theory]
+    [InlineData(
+        "service-defaults",
+        "'RateLimits':{'InstanceLevel':{'RequestsMaxBurst':5}}",
+        "RequestsPerSecond is required"
+    )]
+    [InlineData(
+        "service-defaults",
+        "'RateLimits':{'InstanceLevel':{'RequestsPerSecond':5,'RequestsMaxBurst':4}}",
+        "cannot be less than"
+    )]
+    [InlineData(
+        "service-defaults",
+        "'RateLimits':{'InstanceLevel':{'Routes':[{'RequestsPerSecond':1}]}}",
+        "Routes[0]: exactly one of"
+    )]
+    [InlineData("service-defaults", "'MaxRequestHeadersKB':0", "between 1 and 8192")]
+    [InlineData(
+        "service-defaults",
+        "'UpstreamConfig':{'Defaults':{'Limits':{'MaxConnections':-1}}}",
+        "max connections cannot be negative"
+    )]
+    [InlineData(
+        "service-defaults",
+        "'EnvoyExtensions':[{'Name':'builtin/aws/lambda','EnvoyVersion':'>= 1.25, < 1.27.0-rc1','Arguments':{}}]",
+        "ARN is required"
+    )]
+    [InlineData(
+        "mesh",
+        "'HTTP':{'Incoming':{'RequestNormalization':{'HeadersWithUnderscoresAction':'drop'}}}",
+        "must be one of ALLOW"
+    )]
+    [InlineData(
+        "service-intentions",
+        "'Sources':[{'Name':'b','Permissions':[{'Action':'deny','HTTP':{'Header':[{'Name':'h','Regex':'x','IgnoreCase':true}]}}]}]",
+        "IgnoreCase only with"
+    )]
+    [InlineData(
+        "service-router",
+        "'Routes':[{'Match':{'HTTP':{'Header':[{'Name':'h','Exact':'x','IgnoreCase':true}]}}}]",
+        "which are for intentions"
+    )]
+    [InlineData("service-resolver", "'PrioritizeByLocality':{'Mode':'near'}", "must be one of")]
+    [InlineData(
+        "api-gateway",
+        "'TLS':{'Enabled':true},'Listeners':[{'Name':'l','Port':1,'Protocol':'tcp'}]",
+        "invalid config key"
+    )]
+    [InlineData(
+        "api-gateway",
+        "'Listeners':[{'Name':'l','Port':1,'Protocol':'tcp','Override':{'JWT':{'Providers':[{'Name':'p'}]}}}]",
+        "not supported when using TCP"
+    )]
+    [InlineData("http-route", "'Rules':[{'Filters':{'ExtAuthz':{'Service':'a'}}}]", "invalid config key")]
+    [InlineData(
+        "http-route",
+        "'Rules':[{'Filters':{'RetryFilter':{'RetryOn':['always']}}}]",
+        "invalid retry condition"
+    )]
+    [InlineData("file-system-certificate", "'Certificate':'/c'", "must both be paths")]
+    public void Invalid_entry_is_refused(string kind, string fields, string fault) =>
+        Assert.Contains(fault, Read(kind, fields).Fault, StringComparison.Ordinal);
+
+    private static (ConfigEntry? Entry, string? Fault) Read(string name, string fields)
+    {
+        var json = (name == ConfigEntryKinds.Mesh ? $"{{{fields}}}" : $"{{'Name':'a',{fields}}}").Replace('\'', '"');
+        var kind = ConfigEntryKinds.Of(name);
+        return ConfigEntryText.TryRead(
+            kind,
+            (ObjectNode)JsonTree.ReadFirst(Encoding.UTF8.GetBytes(json)),
+            out var entry,
+            out var fault
+        )
+            ? (kind.Normalize(entry), kind.FaultOf(kind.Normalize(entry)))
+            : (null, fault);
+    }
+}

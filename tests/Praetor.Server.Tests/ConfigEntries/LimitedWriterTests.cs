@@ -1,0 +1,314 @@
+using Praetor.Model.Acl;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Intentions;
+using Praetor.Model.Mesh;
+using Praetor.Model.Operations;
+using Praetor.Model.Proxies;
+using Praetor.Model.Rpc;
+using Praetor.Model.Transactions;
+using Praetor.Server.Tests.Running;
+using Xunit;
+using static Praetor.Server.Tests.Running.MeshCalls;
+
+namespace Praetor.Server.Tests.ConfigEntries;
+
+/// <summary>What the token of one service can make the servers store, compute and tell. The server announces itself as Consul 1.16.</summary>
+public sealed class LimitedWriterTests : IAsyncLifetime
+{
+    private const string Root = "11111111-2222-4333-8444-555555555555";
+    private const string Lua =
+        "'EnvoyExtensions':[{'Name':'builtin/lua','Arguments':{'Listener':'inbound','Script':'x'}}]";
+
+    private RunningServer _server = null!; // Set by InitializeAsync.
+    private string _web = "";
+
+    public async ValueTask InitializeAsync()
+    {
+        _server = await RunningServer.StartAsync(
+            RunningServer.WithMesh with
+            {
+                Acl = new()
+                {
+                    Enabled = true,
+                    DefaultPolicy = "deny",
+                    InitialManagement = Root,
+                },
+                RpcHoldTimeout = TimeSpan.FromSeconds(60),
+            }
+        );
+        const string Rules =
+            """service_prefix "web" { policy = "write" intentions = "write" } node "n" { policy = "write" }""";
+        var policy = await _server.CallAsync(
+            AclMethods.PolicySet,
+            new AclPolicySetRequest
+            {
+                Token = Root,
+                Policy = new() { Name = "web", Rules = Rules },
+            }
+        );
+        var token = new AclToken { Policies = [new() { ID = policy.ID }] };
+        _web = (
+            await _server.CallAsync(
+                AclMethods.TokenSet,
+                new AclTokenSetRequest
+                {
+                    Token = Root,
+                    Create = true,
+                    AclToken = token,
+                }
+            )
+        ).SecretID;
+    }
+
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
+
+    /// <summary>Bug: an entry grew to 30 MB by single intentions, and each later one took every server two seconds.</summary>
+    [Fact]
+    public async Task Entry_does_not_grow_beyond_its_limit_by_concurrent_intentions()
+    {
+        await _server.WriteAsync("service-defaults", "web", "'Protocol':'http'", _web);
+        PermissionRule[] large =
+        [
+            new()
+            {
+                Action = "deny",
+                Http = new() { PathExact = "/" + new string('x', 400_000) },
+            },
+        ];
+
+        var results = await Task.WhenAll(
+            Enumerable.Range(0, 4).Select(n => UpsertAsync(new() { SourceName = $"s{n}", Permissions = large }))
+        );
+
+        Assert.Equal(2, results.Count(static error => error is null));
+        Assert.Equal(
+            2,
+            results.Count(static error =>
+                error?.Text.StartsWith("The entry would be larger", StringComparison.Ordinal) == true
+            )
+        );
+    }
+
+    /// <summary>Bug: refused changes stood in the log, and cost each restart their time again.</summary>
+    [Fact]
+    public async Task Changes_that_applying_would_refuse_reach_no_log()
+    {
+        var before = await LastIndexAsync();
+        for (var round = 0; round < 50; round++)
+        {
+            Assert.Equal(
+                "Sources[0].Action must be set to 'allow' or 'deny'",
+                (await UpsertAsync(new() { SourceName = "a" }))?.Text
+            );
+            Assert.Contains(
+                "does not permit advanced routing",
+                (await _server.TryWriteAsync(Entry("service-router", "web"), _web))?.Text,
+                StringComparison.Ordinal
+            );
+        }
+
+        // A new leader writes a few entries of its own meanwhile.
+        Assert.InRange(await LastIndexAsync(), before, before + 40);
+    }
+
+    /// <summary>Bug: 450 KB of an entry became 2 GB in a list of intentions.</summary>
+    [Fact]
+    public async Task What_each_source_repeats_is_limited_in_an_entry_and_in_a_reply()
+    {
+        var meta = string.Join(',', Enumerable.Range(0, 64).Select(static n => $"'{n}':'{new string('v', 500)}'"));
+        var sources = string.Join(
+            ',',
+            Enumerable.Range(0, 100).Select(static n => $"{{'Name':'s{n}','Action':'deny'}}")
+        );
+        var entry = Entry("service-intentions", "web", $"'Meta':{{{meta}}},'Sources':[{sources}]");
+        var match = new IntentionQueryMatch
+        {
+            Type = "destination",
+            Entries = [.. Enumerable.Repeat(new IntentionMatchEntry { Name = "web" }, 64)],
+        };
+
+        Assert.StartsWith(
+            "JWT and Meta, repeated",
+            (await _server.TryWriteAsync(entry, _web))?.Text,
+            StringComparison.Ordinal
+        );
+        Assert.Null(await _server.TryWriteAsync(entry, Root));
+        Assert.StartsWith(
+            "The intentions are longer",
+            (await _server.TryAsync(IntentionMethods.Match, new() { Token = _web, Match = match })).Error?.Text,
+            StringComparison.Ordinal
+        );
+    }
+
+    /// <summary>Bug: 403 and 404 told a caller without rights which intentions exist.</summary>
+    [Fact]
+    public async Task Read_by_names_does_not_tell_whether_a_hidden_intention_exists()
+    {
+        await _server.WriteAsync("service-intentions", "db", "'Sources':[{'Name':'a','Action':'deny'}]", Root);
+        await _server.WriteAsync("service-intentions", "WEB", "'Sources':[{'Name':'a','Action':'deny'}]", Root);
+
+        Assert.Equal(await ReadAsync(("b", "db")), await ReadAsync(("a", "db")));
+        Assert.Equal(await ReadAsync(("b", "web")), await ReadAsync(("a", "web")));
+
+        async Task<RpcError?> ReadAsync((string Source, string Destination) ends) =>
+            (
+                await _server.TryAsync(
+                    IntentionMethods.Get,
+                    new()
+                    {
+                        Token = _web,
+                        Exact = new() { SourceName = ends.Source, DestinationName = ends.Destination },
+                    }
+                )
+            ).Error;
+    }
+
+    [Theory]
+    [InlineData(Lua)]
+    [InlineData("'upstream_config':{'defaults':{'ENVOY_CLUSTER_JSON':'{}'}}")]
+    public async Task Code_in_an_entry_needs_mesh_write(string fields)
+    {
+        var entry = Entry("service-defaults", "web", fields);
+
+        Assert.Contains("'mesh:write'", (await _server.TryWriteAsync(entry, _web))?.Text, StringComparison.Ordinal);
+        Assert.Null(await _server.TryWriteAsync(entry, Root));
+    }
+
+    [Theory]
+    [InlineData("envoy_public_listener_json")]
+    [InlineData("Envoy_Local_Cluster_J\u017fON")]
+    public async Task Code_in_a_registration_needs_mesh_write_on_every_path(string key)
+    {
+        var config = new SortedList<string, object?> { [key] = "{}" };
+        var proxy = ProxyOf("web");
+        var own = proxy with { Proxy = proxy.Proxy with { Config = config } };
+        var upstream = proxy with
+        {
+            Proxy = proxy.Proxy with
+            {
+                Upstreams =
+                [
+                    new()
+                    {
+                        DestinationName = "db",
+                        LocalBindPort = 1,
+                        Config = config,
+                    },
+                ],
+            },
+        };
+        Assert.Null(await RegisterAsync(proxy));
+
+        var txn = await _server.CallAsync(
+            TxnMethods.Apply,
+            new()
+            {
+                Token = _web,
+                Ops =
+                [
+                    new()
+                    {
+                        Service = new()
+                        {
+                            Verb = TxnVerb.Set,
+                            Node = "n",
+                            Service = own,
+                        },
+                    },
+                ],
+            }
+        );
+
+        Assert.Contains("'mesh:write'", txn.Errors?[0].What, StringComparison.Ordinal);
+        Assert.Contains("'mesh:write'", (await RegisterAsync(own))?.Text, StringComparison.Ordinal);
+        Assert.Contains("'mesh:write'", (await RegisterAsync(upstream))?.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Agent_may_register_the_code_that_it_has_merged_from_entries_and_no_other()
+    {
+        await _server.WriteAsync("service-defaults", "web", Lua, Root);
+        var proxy = ProxyOf("web");
+        var merged = CentralConfig.Merge(
+            proxy.Proxy,
+            await _server.CallAsync(ConfigEntryMethods.ResolveServiceConfig, new() { Token = _web, Name = "web" })
+        );
+        EnvoyExtension[] other =
+        [
+            new()
+            {
+                Name = "builtin/lua",
+                Arguments = new SortedList<string, object?> { ["Script"] = "y" },
+            },
+        ];
+
+        Assert.Null(await RegisterAsync(proxy with { Proxy = merged }));
+        Assert.NotNull(await RegisterAsync(proxy with { Proxy = merged with { EnvoyExtensions = other } }));
+    }
+
+    [Fact]
+    public async Task Fields_that_Consul_lacks_are_refused_beside_its_servers()
+    {
+        await _server.WriteAsync("service-defaults", "web", "'Protocol':'http'", _web);
+        PermissionRule[] contains =
+        [
+            new()
+            {
+                Action = "deny",
+                Http = new() { Header = [new() { Name = "h", Contains = "x" }] },
+            },
+        ];
+
+        Assert.Contains(
+            "uses MaxRequestHeadersKB, which Consul 1.16 does not have",
+            (await _server.TryWriteAsync(Entry("service-defaults", "web", "'MaxRequestHeadersKB':96"), Root))?.Text,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "uses Contains,",
+            (await UpsertAsync(new() { SourceName = "a", Permissions = contains }))?.Text,
+            StringComparison.Ordinal
+        );
+        Assert.Empty((await _server.CallAsync(VerificationMethods.DowngradeReport, new() { Token = Root })).Obstacles!); // A server always lists.
+    }
+
+    private async Task<RpcError?> UpsertAsync(Intention intention) =>
+        (
+            await _server.TryAsync(
+                IntentionMethods.Apply,
+                new()
+                {
+                    Token = _web,
+                    Op = IntentionRequest.Upsert,
+                    Intention = new(intention with { DestinationName = "web" }),
+                }
+            )
+        ).Error;
+
+    private async Task<RpcError?> RegisterAsync(NodeService service) =>
+        (
+            await _server.TryAsync(
+                CatalogMethods.Register,
+                new()
+                {
+                    Token = _web,
+                    Node = "n",
+                    Address = "10.0.0.1",
+                    Service = service,
+                }
+            )
+        ).Error;
+
+    private async Task<ulong> LastIndexAsync() =>
+        (
+            await _server.CallAsync(
+                AclMethods.PolicySet,
+                new()
+                {
+                    Token = Root,
+                    Policy = new() { Name = $"p{Guid.NewGuid():N}" },
+                }
+            )
+        ).CreateIndex;
+}

@@ -1,0 +1,187 @@
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+using Praetor.Model.Subscriptions;
+using Praetor.Server.Tests.Running;
+using Xunit;
+using static Praetor.Server.Tests.Running.MeshCalls;
+
+namespace Praetor.Server.Tests.Gateways;
+
+/// <summary>What the proxies of an agent learn about other services and gateways, by calls and by subscriptions.</summary>
+public sealed class TopologyTests : IAsyncLifetime
+{
+    private const string Destination = "'Destination':{'Addresses':['10.9.9.9'],'Port':1}";
+    private static readonly NodeService Gateway = new()
+    {
+        Kind = ServiceKinds.TerminatingGateway,
+        Service = "out",
+        Port = 1,
+    };
+
+    private RunningServer _server = null!; // Set by InitializeAsync.
+
+    public async ValueTask InitializeAsync()
+    {
+        _server = await RunningServer.StartAsync(
+            RunningServer.WithMesh with
+            {
+                Acl = new() { DefaultIntentionPolicy = "deny" },
+            }
+        );
+        await _server.AwaitFirstRoundAsync();
+    }
+
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
+
+    [Fact]
+    public async Task Upstreams_are_the_services_to_which_any_request_is_allowed()
+    {
+        foreach (var name in (string[])["web", "denied", "partly", "other"])
+        {
+            await _server.AddAsync(new() { Service = name });
+        }
+
+        await _server.WriteAsync("proxy-defaults", "global", "'Config':{'protocol':'http'}");
+        await _server.WriteAsync("service-defaults", "far", Destination);
+        await _server.WriteAsync("service-intentions", "*", "'Sources':[{'Name':'web','Action':'allow'}]");
+        await _server.WriteAsync("service-intentions", "denied", "'Sources':[{'Name':'*','Action':'deny'}]");
+        await _server.WriteAsync(
+            "service-intentions",
+            "partly",
+            "'Sources':[{'Name':'web','Permissions':[{'Action':'allow','HTTP':{'PathExact':'/'}}]}]"
+        );
+
+        Assert.Equal("other partly far", await UpstreamsAsync(TopologyMethods.IntentionUpstreams, "web"));
+        Assert.Equal("far", await UpstreamsAsync(TopologyMethods.IntentionDestinations, "web"));
+        Assert.Equal("", await UpstreamsAsync(TopologyMethods.IntentionUpstreams, "other"));
+    }
+
+    [Fact]
+    public async Task Downstreams_are_the_callers_of_every_chain_that_leads_to_the_service_and_transparent_proxies()
+    {
+        var (caller, transparent) = (ProxyOf("caller"), ProxyOf("free"));
+        await _server.AddAsync(
+            caller with
+            {
+                Proxy = caller.Proxy with { Upstreams = [new() { DestinationName = "alias", LocalBindPort = 1 }] },
+            }
+        );
+        await _server.AddAsync(transparent with { Proxy = transparent.Proxy with { Mode = "transparent" } });
+        await _server.AddAsync(new() { Service = "free" });
+        await _server.WriteAsync("service-resolver", "alias", "'Redirect':{'Service':'db'}");
+        await _server.WriteAsync("service-intentions", "db", "'Sources':[{'Name':'free','Action':'allow'}]");
+
+        var db = await _server.CallAsync(TopologyMethods.ServiceTopology, new() { ServiceName = "db" });
+        var ofCaller = await _server.CallAsync(TopologyMethods.ServiceTopology, new() { ServiceName = "caller" });
+
+        Assert.Equal(
+            "[caller, proxy-registration][free, specific-intention]",
+            string.Concat(db.ServiceTopology?.DownstreamSources?.ToList() ?? [])
+        );
+        Assert.Equal(
+            "[alias, routing-config]",
+            string.Concat(ofCaller.ServiceTopology?.UpstreamSources?.ToList() ?? [])
+        );
+    }
+
+    [Fact]
+    public async Task Subscriber_to_mesh_traffic_follows_the_links_and_instances_of_a_terminating_gateway()
+    {
+        await _server.AddAsync(Gateway);
+        await using var events = Subscribe(new() { Topic = SubscriptionTopic.ServiceHealthConnect, Key = "db" });
+        Assert.Equal("end", await NextAsync(events));
+
+        await _server.WriteAsync("terminating-gateway", "out", "'Services':[{'Name':'DB'}]");
+        Assert.Equal("+out", await NextAsync(events));
+        Assert.Single(
+            (
+                await _server.CallAsync(
+                    TopologyMethods.ServiceGateways,
+                    new() { ServiceName = "db", ServiceKind = Gateway.Kind }
+                )
+            ).Nodes
+                ?? []
+        );
+        await _server.AddAsync(Gateway with { ID = "second" });
+        Assert.Equal("+second", await NextAsync(events));
+        await _server.WriteAsync("terminating-gateway", "out", "'Services':[{'Name':'*'}]");
+        Assert.Equal("-out -second", await NextAsync(events));
+        await _server.WriteAsync("service-defaults", "db", Destination);
+        Assert.Equal("+out +second", await NextAsync(events));
+        await _server.WriteAsync("service-defaults", "db");
+        Assert.Equal("-out -second", await NextAsync(events));
+        await _server.AddAsync(new() { Service = "db" });
+        Assert.Equal("+out +second", await NextAsync(events));
+        await _server.CallAsync(CatalogMethods.Deregister, new() { Node = "n", ServiceID = "second" });
+        Assert.Equal("-second", await NextAsync(events));
+    }
+
+    [Fact]
+    public async Task Subscribers_to_entries_and_names_get_a_snapshot_and_then_the_changes()
+    {
+        await _server.WriteAsync("service-defaults", "a");
+        await using var all = Subscribe(new() { Topic = SubscriptionTopic.ServiceDefaults, IsWildcard = true });
+        await using var one = Subscribe(
+            new()
+            {
+                Topic = SubscriptionTopic.ServiceDefaults,
+                Key = "b",
+                Index = 1,
+            }
+        );
+        await using var names = Subscribe(new() { Topic = SubscriptionTopic.ServiceList, IsWildcard = true });
+        Assert.Equal(
+            ["+a", "end", "begin", "end", "+consul", "end"],
+            [
+                await NextAsync(all),
+                await NextAsync(all),
+                await NextAsync(one),
+                await NextAsync(one),
+                await NextAsync(names),
+                await NextAsync(names),
+            ]
+        );
+
+        await _server.CallAsync(ConfigEntryMethods.Delete, new(Entry("service-defaults", "a")));
+        await _server.WriteAsync("service-defaults", "b");
+        await _server.AddAsync(ProxyOf("web"));
+        await _server.AddAsync(new() { Service = "web" });
+
+        Assert.Equal(["-a +b", "+b", "+web"], [await NextAsync(all), await NextAsync(one), await NextAsync(names)]);
+    }
+
+    private async Task<string> UpstreamsAsync(
+        RpcMethod<ServiceSpecificRequest, IndexedServiceList> method,
+        string service
+    ) =>
+        string.Join(
+            ' ',
+            ((await _server.CallAsync(method, new() { ServiceName = service })).Services ?? []).Select(static it =>
+                it.Name
+            )
+        );
+
+    private IAsyncEnumerator<SubscriptionEvent> Subscribe(SubscribeRequest request) =>
+        _server.Subscriptions.SubscribeAsync(request, CancellationToken.None).GetAsyncEnumerator();
+
+    private static async Task<string> NextAsync(IAsyncEnumerator<SubscriptionEvent> events)
+    {
+        Assert.True(await events.MoveNextAsync().AsTask().WaitAsync(TimeSpan.FromMinutes(1)));
+        return events.Current switch
+        {
+            SnapshotBegin => "begin",
+            SnapshotEnd => "end",
+            InstancesChanged it => TextOf(
+                it.Changes.Select(static change => (change.Instance.Service?.ID ?? "", change.IsGone))
+            ),
+            EntriesChanged it => TextOf(it.Changes.Select(static change => (change.Entry.Name, change.IsGone))),
+            NamesChanged it => TextOf(it.Changes),
+            var other => $"{other}",
+        };
+
+        static string TextOf(IEnumerable<(string Name, bool IsGone)> changes) =>
+            string.Join(' ', changes.Select(static it => (it.IsGone ? "-" : "+") + it.Name));
+    }
+}

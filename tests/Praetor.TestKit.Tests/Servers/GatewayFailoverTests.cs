@@ -1,0 +1,132 @@
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.Simulation.Servers;
+using Xunit;
+
+namespace Praetor.TestKit.Tests.Servers;
+
+/// <summary>
+/// Goal: whenever a leader is lost, each datacenter ends up with the entries of the primary one and binds its routes, and then writes no more.
+/// Method: two simulated datacenters. A route changes its service, and a leader crashes after 0, 1 or 2 of its entries for that have reached the log.
+/// </summary>
+public sealed class GatewayFailoverTests
+{
+    private static readonly int[] Steps =
+        Environment.GetEnvironmentVariable("PRAETOR_TESTS") == "full" ? [0, 1, 2] : [1];
+
+    private readonly ServerWorld _world = new(seed: 1, datacenters: 2)
+    {
+        Configure = static settings => settings with { PrimaryDatacenter = "dc1" },
+    };
+
+    [Fact]
+    public void Routes_are_replicated_and_bound_whenever_a_leader_is_lost() =>
+        _world.Run(async () =>
+        {
+            foreach (var slot in _world.Slots)
+            {
+                await slot.StartAsync();
+            }
+
+            await WriteAsync(
+                ConfigEntry.Of(ConfigEntryKinds.ExportedServices, new ExportedServices { Name = "default" })
+            );
+            await WriteAsync(
+                ConfigEntry.Of(
+                    ConfigEntryKinds.ApiGateway,
+                    new ApiGateway
+                    {
+                        Name = "gw",
+                        Listeners =
+                        [
+                            new()
+                            {
+                                Name = "l",
+                                Port = 1,
+                                Protocol = "tcp",
+                            },
+                        ],
+                    }
+                )
+            );
+            await WriteAsync(RouteTo("first"));
+            await BoundEverywhereAsync("first");
+            foreach (
+                var (datacenter, step) in from name in (string[])["dc1", "dc2"]
+                from step in Steps
+                select (name, step)
+            )
+            {
+                var (leader, service) = (LeaderOf(datacenter)!, $"{datacenter}-{step}"); // It has just answered.
+                var server = leader.Running!.Server; // A leader runs.
+                var crashAt = server.Raft.LastLog.Value + (ulong)step;
+                var write = WriteAsync(RouteTo(service));
+                while (server.Raft.LastLog.Value < crashAt)
+                {
+                    await _world.Pools.PassAsync(TimeSpan.FromMilliseconds(1));
+                }
+
+                await leader.CrashAsync(losesPower: true);
+                await leader.StartAsync();
+                await write;
+                await BoundEverywhereAsync(service);
+            }
+
+            var atRest = await ReadAsync("dc2", ConfigEntryKinds.ExportedServices, "default");
+            await _world.Pools.PassAsync(TimeSpan.FromSeconds(10));
+            Assert.Equal(
+                (null, atRest?.Index),
+                (atRest?.Entry, (await ReadAsync("dc2", ConfigEntryKinds.TcpRoute, "r"))?.Index)
+            );
+        });
+
+    private static ConfigEntry RouteTo(string service) =>
+        ConfigEntry.Of(
+            ConfigEntryKinds.TcpRoute,
+            new TcpRoute
+            {
+                Name = "r",
+                Parents = [new() { Name = "gw" }],
+                Services = [new() { Name = service }],
+            }
+        );
+
+    private ServerSlot? LeaderOf(string datacenter) =>
+        _world.Slots.FirstOrDefault(slot =>
+            slot.Datacenter == datacenter && slot.Running?.Server.Raft.IsReadyLeader == true
+        );
+
+    private Task WriteAsync(ConfigEntry entry) =>
+        _world.UntilAsync(
+            $"{entry.Kind} is written",
+            async () =>
+                LeaderOf("dc1")?.Running is { } server
+                && (await server.CallAsync(ConfigEntryMethods.Apply, new(entry), CancellationToken.None)).Error is null
+        );
+
+    private async Task<ConfigEntryResponse?> ReadAsync(string datacenter, string kind, string name) =>
+        LeaderOf(datacenter)?.Running is { } server
+        && (
+            await server.CallAsync(ConfigEntryMethods.Get, new() { Kind = kind, Name = name }, CancellationToken.None)
+        ).TryGet(out var reply, out _)
+            ? reply
+            : null;
+
+    private async Task BoundEverywhereAsync(string service)
+    {
+        foreach (var datacenter in (string[])["dc1", "dc2"])
+        {
+            await _world.UntilAsync(
+                $"{datacenter} has bound the route to {service}",
+                async () =>
+                    (await ReadAsync(datacenter, ConfigEntryKinds.BoundApiGateway, "gw"))
+                        ?.Entry?.As<BoundApiGateway>()
+                        .Services?.Keys.SequenceEqual([service]) == true
+                    && (await ReadAsync(datacenter, ConfigEntryKinds.TcpRoute, "r"))
+                        ?.Entry?.As<TcpRoute>()
+                        .Status.Conditions
+                        is [_, { Reason: "Bound" }]
+            );
+        }
+    }
+}
