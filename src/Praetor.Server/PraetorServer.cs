@@ -3,7 +3,9 @@ using Microsoft.Extensions.Logging;
 using Praetor.Acl.Tokens;
 using Praetor.Consensus.Driver;
 using Praetor.Consensus.Transport;
+using Praetor.Foundation.Aws;
 using Praetor.Foundation.Backups;
+using Praetor.Foundation.Files;
 using Praetor.Foundation.Ids;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
@@ -212,8 +214,14 @@ public sealed record ServerSeams
     /// </summary>
     public required Func<IReadOnlyList<ServerCoordinate>> Servers { get; init; }
 
-    /// <summary>Reaches the identity providers of auth methods.</summary>
+    /// <summary>Reaches the identity providers of auth methods, and Vault.</summary>
     public required IWebClient Web { get; init; }
+
+    /// <summary>Reads the files that the configuration of Vault names; null for a server that has none.</summary>
+    public IConfigFiles? Files { get; init; }
+
+    /// <summary>Signs a login with this machine's credentials of AWS, as <see cref="AwsLoginFormat"/> says; null for none.</summary>
+    public Func<AwsLoginOptions, CancellationToken, Task<string>>? AwsLogin { get; init; }
 
     /// <summary>Makes the keys and certificates of the mesh's authority.</summary>
     public required ICertificateIssuer Certificates { get; init; }

@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using Praetor.Consensus.Driver;
 using Praetor.Gossip.Pool;
+using Praetor.Server.Authority;
 using Praetor.Server.Autopilot;
 using Praetor.Server.Backups;
 using Praetor.Server.Commands;
@@ -70,8 +71,15 @@ internal sealed class ServerMetrics : IDisposable
     public VerifierMetrics CreateVerifier() => new(_meter);
 
     /// <summary>Reports levels of the server's parts.</summary>
-    public void Observe(StateStore store, RaftNode raft, GossipPool lan, AutopilotDuty autopilot)
+    public void Observe(
+        StateStore store,
+        RaftNode raft,
+        GossipPool lan,
+        AutopilotDuty autopilot,
+        CertificateAuthority authority
+    )
     {
+        authority.Observe(_meter);
         _ = new StateMetrics(_meter, store, _datacenter);
         BackupMetrics.Observe(_meter, store, _time);
         _ = new GroupMetrics(_meter, raft, lan, autopilot, _datacenter);

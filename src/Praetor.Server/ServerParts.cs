@@ -86,7 +86,7 @@ internal sealed partial class ServerParts
         _progress = new ProgressReader(Raft, _local, _directory, seams.Remote, settings, seams.Time);
         _autopilot = CreateAutopilot();
         LeaderTasks = new LeaderTasks(seams.Threads, seams.Time);
-        Metrics.Observe(_store, Raft, seams.Lan, _autopilot);
+        Metrics.Observe(_store, Raft, seams.Lan, _autopilot, _authority);
     }
 
     public ServerMetrics Metrics { get; }

@@ -74,6 +74,8 @@ internal sealed class ChainCertificate
 
     public DateTimeOffset NotAfter { get; }
 
+    public string Pem => PemEncoding.WriteString("CERTIFICATE", _encoded) + "\n";
+
     public PublicKey Key { get; }
 
     public CertificateSignature Signature { get; }
@@ -113,7 +115,9 @@ internal sealed class ChainCertificate
     public bool Permits(Oid purpose) =>
         _purposes.Length == 0 || _purposes.Contains(AnyPurpose) || _purposes.Contains(purpose.Value);
 
-    private static void CheckCurve(PublicKey key)
+    /// <exception cref="CryptographicException">It is an ECDSA key on a curve that Go does not know.</exception>
+    /// <exception cref="AsnContentException">Its curve has no name.</exception>
+    public static void CheckCurve(PublicKey key)
     {
         if (
             key.Oid.Value == EllipticCurveKey

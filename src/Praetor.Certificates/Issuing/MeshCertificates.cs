@@ -1,5 +1,7 @@
+using System.Formats.Asn1;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Praetor.Certificates.Chains;
 using Praetor.Certificates.Pem;
 using Praetor.Certificates.Trust;
 
@@ -31,6 +33,20 @@ public static class MeshCertificates
             new X509EnhancedKeyUsageExtension([CertificatePurpose.Client, CertificatePurpose.Server], critical: false),
             new X509BasicConstraintsExtension(false, false, 0, critical: true),
         ];
+
+    /// <summary>Refuses an ECDSA key that peers would refuse. The system also knows weak curves, and takes any that is given by its numbers.</summary>
+    /// <exception cref="CryptographicException">Its curve is not one of P-224, P-256, P-384 and P-521.</exception>
+    public static void CheckCurve(PublicKey key)
+    {
+        try
+        {
+            ChainCertificate.CheckCurve(key);
+        }
+        catch (AsnContentException unnamed)
+        {
+            throw new CryptographicException("unsupported elliptic curve", unnamed);
+        }
+    }
 
     /// <summary>The ID of a key: the whole SHA-256 of its SubjectPublicKeyInfo.</summary>
     public static byte[] KeyIdOf(PublicKey key) => SHA256.HashData(key.ExportSubjectPublicKeyInfo());

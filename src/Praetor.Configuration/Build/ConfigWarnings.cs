@@ -65,10 +65,11 @@ internal static class ConfigWarnings
         }
 
         if (
-            config.Node.Server && config.Connect is { Enabled: true, Authority.Provider: not "consul" and var provider }
+            config.Node.Server
+            && config.Connect is { Enabled: true, Authority.Provider: not ("consul" or "vault") and var provider }
         )
         {
-            yield return $"connect.ca_provider: Praetor has only the provider \"consul\", and signs no certificates with {GoQuote.Quote(provider)}";
+            yield return $"connect.ca_provider: Praetor has only the providers \"consul\" and \"vault\", and signs no certificates with {GoQuote.Quote(provider)}";
         }
 
         if (config.AutoEncrypt.AllowTls && !config.Tls.Rpc.VerifiesIncoming)

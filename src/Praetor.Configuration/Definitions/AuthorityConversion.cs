@@ -7,7 +7,7 @@ namespace Praetor.Configuration.Definitions;
 /// <summary>Turns <c>connect.ca_provider</c> and <c>connect.ca_config</c> into the configuration that a first leader stores.</summary>
 internal static class AuthorityConversion
 {
-    /// <summary>The keys of the built-in provider get the spelling of the API. The leader checks the values.</summary>
+    /// <summary>The keys of the providers get the spelling of the API. The leader checks the values.</summary>
     public static CAConfiguration Of(string provider, ObjectNode given)
     {
         var config = new SortedList<string, object?>(StringComparer.Ordinal)
@@ -18,7 +18,7 @@ internal static class AuthorityConversion
         };
         foreach (var (key, value) in UntypedValue.Map(given))
         {
-            config[CAProviderConfig.Shape.Find(key)?.Name ?? key] = value;
+            config[(CAProviderConfig.Shape.Find(key) ?? VaultConfig.Shape.Find(key))?.Name ?? key] = value;
         }
 
         return new CAConfiguration

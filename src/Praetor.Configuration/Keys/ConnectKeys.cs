@@ -19,13 +19,13 @@ internal static class ConnectKeys
     public static readonly ConfigKey<string> CaProvider = Keys.Text(
             "connect.ca_provider",
             "consul",
-            "The provider of the certificate authority, until one is stored. Only consul works yet; vault and aws-pca do not."
+            "The provider of the certificate authority, until one is stored: consul or vault."
         )
         .HasEffect();
 
     public static readonly ConfigKey<ObjectNode> CaConfig = Keys.Opaque(
             "connect.ca_config",
-            "The settings of that provider, until some are stored."
+            "The settings of that provider, until some are stored. Files with credentials for Vault are read only if they are named here."
         )
         .Secret()
         .HasEffect();

@@ -13,6 +13,9 @@ public sealed class AwsLoginOptions
     /// <summary>Names the cluster that the token is for, so that it cannot be used at another one.</summary>
     public required string ServerId { get; init; }
 
+    /// <summary>The header that carries <see cref="ServerId"/>. Vault has another than Consul.</summary>
+    public string ServerIdHeader { get; init; } = AwsLoginFormat.ServerIdHeader;
+
     public required string AccessKeyId { get; init; }
 
     public required string SecretAccessKey { get; init; }

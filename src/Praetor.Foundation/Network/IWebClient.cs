@@ -11,15 +11,27 @@ public interface IWebClient
     Task<WebAnswer> SendAsync(WebCall request, CancellationToken cancellationToken);
 }
 
-/// <summary>A POST if it has a body, otherwise a GET.</summary>
+/// <summary>A request, with the rules for its TLS connection.</summary>
 public sealed record WebCall(Uri Url)
 {
+    /// <summary>Null for a POST if there is a body, and otherwise a GET.</summary>
+    public string? Method { get; init; }
+
     public IReadOnlyList<(string Name, string Value)> Headers { get; init; } = [];
 
     public string? Body { get; init; }
 
     /// <summary>The only certificate authorities to trust, as PEM; empty for those of the machine.</summary>
     public string Authorities { get; init; } = "";
+
+    /// <summary>Whether the server's certificate is not verified, where the operator has asked for that.</summary>
+    public bool TrustsAnyServer { get; init; }
+
+    /// <summary>The name that the server's certificate must have, which is also sent as its host; empty for the host of the URL.</summary>
+    public string ServerName { get; init; } = "";
+
+    /// <summary>What is shown to a server that asks for a certificate, in PEM; null for nothing.</summary>
+    public (string Chain, string Key)? Certificate { get; init; }
 }
 
 /// <summary>The status code and the whole body of an answer.</summary>

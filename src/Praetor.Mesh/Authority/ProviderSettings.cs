@@ -8,11 +8,14 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Mesh.Authority;
 
-/// <summary>Reads and checks the configuration of the built-in provider, with Consul's defaults and error texts.</summary>
+/// <summary>Reads and checks the keys of the built-in provider and those that all providers have, with Consul's defaults and error texts.</summary>
 public static class ProviderSettings
 {
     /// <summary>The name of the built-in provider.</summary>
     public const string BuiltIn = "consul";
+
+    /// <summary>The name of the provider that keeps its keys in Vault, and has <see cref="VaultSettings"/> too.</summary>
+    public const string Vault = "vault";
 
     private static readonly GoDuration LeafTtlMin = GoDuration.From(TimeSpan.FromHours(1));
     private static readonly GoDuration LeafTtlMax = GoDuration.From(TimeSpan.FromDays(365));
@@ -31,27 +34,59 @@ public static class ProviderSettings
     /// <summary>The settings of a configuration, or why they cannot be used. Unknown keys are ignored, also those in snake case.</summary>
     public static RpcResult<CAProviderConfig> Of(CAConfiguration configuration)
     {
-        if (configuration.Provider != BuiltIn)
+        var name = GoQuote.Quote(configuration.Provider);
+        var refusal = configuration.Provider switch
         {
-            var name = GoQuote.Quote(configuration.Provider);
-            return RpcError.Invalid(
-                configuration.Provider is "vault" or "aws-pca"
-                    ? $"could not initialize provider: Praetor does not have the CA provider {name} yet"
-                    : $"could not initialize provider: unknown CA provider {name}"
-            );
+            BuiltIn => null,
+            Vault => VaultSettings.Of(configuration).Error,
+            "aws-pca" => RpcError.Invalid(
+                $"could not initialize provider: Praetor does not have the CA provider {name}"
+            ),
+            _ => RpcError.Invalid($"could not initialize provider: unknown CA provider {name}"),
+        };
+        if (refusal is not null)
+        {
+            return refusal;
         }
 
-        var given = (configuration.Config ?? new SortedList<string, object?>())
-            .Where(static pair => !pair.Key.Contains('_', StringComparison.Ordinal))
-            .Select(WithoutContent);
         var settings = WeakDecoder.Read<CAProviderConfig>(
-            UntypedValue.ObjectOf([.. Defaults, .. given]),
+            UntypedValue.ObjectOf([.. Defaults, .. KeysOf(configuration)]),
             out var errors
         );
-        var fault = errors.WrongValuesText is { Length: > 0 } wrong
-            ? $"error decoding config: {wrong}"
-            : FaultOf(settings);
-        return fault is null ? settings : RpcError.Invalid($"error configuring provider: {fault}");
+        return Checked(
+            configuration.Provider == BuiltIn
+                ? settings
+                : settings with
+                {
+                    PrivateKey = "",
+                    RootCert = "",
+                    DisableCrossSigning = false,
+                },
+            errors,
+            FaultOf
+        );
+    }
+
+    /// <summary>Why one valid configuration cannot follow another; null if it can. Vault would keep the root that it has.</summary>
+    public static string? FaultOfChange(CAConfiguration stored, CAConfiguration wanted)
+    {
+        if (
+            (stored.Provider, wanted.Provider) != (Vault, Vault)
+            || !Of(stored).TryGet(out var old, out _)
+            || !Of(wanted).TryGet(out var next, out _)
+            || VaultSettings.Of(stored).Value.RootPKIPath != VaultSettings.Of(wanted).Value.RootPKIPath
+        )
+        {
+            return null;
+        }
+
+        var field =
+            old.PrivateKeyType != "ec" && old.PrivateKeyType != next.PrivateKeyType ? nameof(old.PrivateKeyType)
+            : old.PrivateKeyBits != 256 && old.PrivateKeyBits != next.PrivateKeyBits ? nameof(old.PrivateKeyBits)
+            : null;
+        return field is null
+            ? null
+            : $"new configuration is incompatible with previous configuration: cannot update the {field} field without changing RootPKIPath";
     }
 
     /// <summary>
@@ -73,6 +108,27 @@ public static class ProviderSettings
             HashOf($"{settings.PrivateKey},{settings.RootCert},{TextOf(isPrimary)}"),
             $"{settings.PrivateKey},{settings.RootCert}",
         ];
+
+    internal static IEnumerable<KeyValuePair<string, object?>> KeysOf(CAConfiguration configuration) =>
+        (configuration.Config ?? new SortedList<string, object?>())
+            .Where(static pair => !pair.Key.Contains('_', StringComparison.Ordinal))
+            .Select(static pair =>
+                NameCase.Same(pair.Key, nameof(VaultConfig.AuthMethod)) ? pair : WithoutContent(pair)
+            );
+
+    /// <summary>The settings, unless the decoder or the given check has found a fault.</summary>
+    internal static RpcResult<T> Checked<T>(T settings, DecodeErrors errors, Func<T, string?> faultOf)
+    {
+        var fault = errors.WrongValuesText is { Length: > 0 } wrong
+            ? $"error decoding config: {wrong}"
+            : faultOf(settings);
+        if (fault is not null)
+        {
+            return RpcError.Invalid($"error configuring provider: {fault}");
+        }
+
+        return settings;
+    }
 
     /// <summary>The decoder quotes a value of the wrong type, which could be a key in a list or a map.</summary>
     private static KeyValuePair<string, object?> WithoutContent(KeyValuePair<string, object?> pair) =>

@@ -9,14 +9,15 @@ namespace Praetor.Mesh.Authority;
 public static class RootList
 {
     /// <summary>The record of a root that signs leaves itself.</summary>
-    public static CARoot RecordOf(string pem, CertificateFacts facts, string clusterId) =>
+    public static CARoot RecordOf(string pem, CertificateFacts facts, CAConfiguration configuration) =>
         new()
         {
             ID = facts.Fingerprint,
-            Name = "Consul CA Primary Cert",
+            Name =
+                configuration.Provider == ProviderSettings.Vault ? "Vault CA Primary Cert" : "Consul CA Primary Cert",
             SerialNumber = facts.Terms.Serial,
             SigningKeyID = facts.KeyId,
-            ExternalTrustDomain = clusterId,
+            ExternalTrustDomain = configuration.ClusterID,
             NotBefore = GoTime.From(facts.Terms.NotBefore),
             NotAfter = GoTime.From(facts.Terms.NotAfter),
             RootCert = pem.TrimEnd() + "\n",

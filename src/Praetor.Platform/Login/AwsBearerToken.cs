@@ -23,7 +23,7 @@ public static class AwsBearerToken
         var (endpoint, region) = StsOf(options);
         var sts = new AwsSignature(credentials, region, "sts");
         List<(string Name, string Value)> headers =
-            options.ServerId.Length > 0 ? [(AwsLoginFormat.ServerIdHeader, options.ServerId)] : [];
+            options.ServerId.Length > 0 ? [(options.ServerIdHeader, options.ServerId)] : [];
         if (options.IncludesEntity)
         {
             var caller = await CallerAsync(

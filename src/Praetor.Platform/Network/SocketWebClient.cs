@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text;
 using Praetor.Certificates.Connections;
 using Praetor.Certificates.Trust;
@@ -5,7 +6,7 @@ using Praetor.Foundation.Network;
 
 namespace Praetor.Platform.Network;
 
-/// <summary>Sends each request on a connection of its own: logins are rare, and nothing stays in memory between them.</summary>
+/// <summary>Sends each request on a connection of its own: logins and signatures are rare, and nothing stays in memory between them.</summary>
 /// <param name="time">Measures the time limit.</param>
 public sealed class SocketWebClient(TimeProvider time) : IWebClient
 {
@@ -51,12 +52,28 @@ public sealed class SocketWebClient(TimeProvider time) : IWebClient
                 ? CertificateTrust.Machine
                 : CertificateTrust.FromPem(request.Authorities)
                     ?? throw new IOException("the CA certificate cannot be used");
-        var handler = new TlsClient { Trust = trust }.Handler();
-        handler.AllowAutoRedirect = request is { Body: null, Headers: [] };
+        var handler = new TlsClient
+        {
+            Trust = request.TrustsAnyServer ? null : trust,
+            Certificate = CertificateOf(request),
+        }.Handler();
+        handler.AllowAutoRedirect = request is { Method: null, Body: null, Headers: [] };
         handler.MaxAutomaticRedirections = RedirectsMax;
         handler.UseCookies = false;
         handler.ActivityHeadersPropagator = null;
         return handler;
+    }
+
+    private static OwnCertificate? CertificateOf(WebCall request)
+    {
+        try
+        {
+            return request.Certificate is var (chain, key) ? OwnCertificate.FromPem(chain, key) : null;
+        }
+        catch (CryptographicException wrong)
+        {
+            throw new IOException($"the client's certificate cannot be used: {wrong.Message}", wrong);
+        }
     }
 
     private static HttpRequestMessage MessageOf(WebCall request)
@@ -67,12 +84,24 @@ public sealed class SocketWebClient(TimeProvider time) : IWebClient
             throw new IOException("a header has an invalid character");
         }
 
-        var message = new HttpRequestMessage(request.Body is null ? HttpMethod.Get : HttpMethod.Post, request.Url)
+        if (request.ServerName.Length > 0 && Uri.CheckHostName(request.ServerName) == UriHostNameType.Unknown)
+        {
+            throw new IOException("the server's name is no host name");
+        }
+
+        var method = HttpMethod.Parse(request.Method ?? (request.Body is null ? "GET" : "POST"));
+        var message = new HttpRequestMessage(method, request.Url)
         {
             Content = request.Body is null ? null : new ByteArrayContent(Encoding.UTF8.GetBytes(request.Body)),
         };
         // The firewalls of some providers refuse requests without it.
         message.Headers.TryAddWithoutValidation("User-Agent", "praetor");
+        if (request.ServerName.Length > 0)
+        {
+            // The handler takes the name of the handshake from this header.
+            message.Headers.TryAddWithoutValidation("Host", request.ServerName);
+        }
+
         foreach (var (name, value) in request.Headers)
         {
             if (!message.Headers.TryAddWithoutValidation(name, value))

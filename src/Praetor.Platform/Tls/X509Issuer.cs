@@ -134,6 +134,7 @@ public sealed class X509Issuer : ICertificateIssuer
 
     private static SubjectKey KeyOf(PublicKey key)
     {
+        MeshCertificates.CheckCurve(key);
         using var algorithm =
             key.GetECDsaPublicKey()
             ?? (AsymmetricAlgorithm?)key.GetRSAPublicKey()

@@ -5,6 +5,7 @@ using Praetor.Mesh.Authority;
 using Praetor.Model.Encoded;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
+using Praetor.Server.Authority.Vault;
 using static Praetor.Server.Authority.AuthorityException;
 
 namespace Praetor.Server.Authority;
@@ -15,6 +16,7 @@ namespace Praetor.Server.Authority;
 /// </summary>
 internal sealed partial class AuthorityChanges(
     AuthorityStore store,
+    AuthorityProviders providers,
     PrimaryAuthority primary,
     SecondaryAuthority secondary,
     ServerSettings settings,
@@ -29,29 +31,9 @@ internal sealed partial class AuthorityChanges(
     private readonly AsyncSlots _turn = new(1);
     private long _pruned = seams.Time.GetTimestamp();
 
-    /// <summary>Gives the primary datacenter a root if it has none. Answers the index of the roots.</summary>
+    /// <summary>Gives the primary datacenter a root if it has none, and Vault a current intermediate. Answers the index of the roots.</summary>
     public ValueTask<RpcResult<ulong>> SettlePrimaryAsync(CAConfiguration first, CancellationToken cancellationToken) =>
-        ChangeAsync(
-            first,
-            async (state, stored) =>
-            {
-                if (state.Active is null)
-                {
-                    await primary.ActivateAsync(state, stored, cancellationToken);
-                }
-                else if (state.Signer is null)
-                {
-                    // Another root would cut off every proxy at once, so that is left to an operator.
-                    throw new AuthorityException(
-                        ProviderSettings.Of(stored).Error
-                            ?? RpcError.Invalid(
-                                $"the state has no key for the active root ({state.Active.ID}); set a configuration with ForceWithoutCrossSigning to replace it"
-                            )
-                    );
-                }
-            },
-            cancellationToken
-        );
+        ChangeAsync(first, (state, stored) => primary.SettleAsync(state, stored, cancellationToken), cancellationToken);
 
     /// <summary>Gives a secondary datacenter a current intermediate under the active one of these roots.</summary>
     public ValueTask<RpcResult<ulong>> SettleSecondaryAsync(
@@ -61,10 +43,14 @@ internal sealed partial class AuthorityChanges(
     ) =>
         ChangeAsync(
             first,
-            (state, stored) =>
-                secondary.IsCurrent(state, roots)
-                    ? ValueTask.CompletedTask
-                    : secondary.RenewAsync(state, stored, roots, cancellationToken),
+            async (state, stored) =>
+            {
+                var provider = providers.Of(state, stored);
+                if (!await provider.IsInUseAsync(state, cancellationToken) || !secondary.IsCurrent(state, roots))
+                {
+                    await secondary.RenewAsync(state, provider, stored, roots, cancellationToken);
+                }
+            },
             cancellationToken
         );
 
@@ -79,6 +65,13 @@ internal sealed partial class AuthorityChanges(
             (state, stored) => ConfigureAsync(state, stored, given, CancellationToken.None),
             cancellationToken
         );
+
+    /// <summary>Completes when the changes that have begun are over.</summary>
+    public async ValueTask EndedAsync(CancellationToken cancellationToken)
+    {
+        await _turn.AcquireAsync(cancellationToken);
+        _turn.Release();
+    }
 
     private async ValueTask ConfigureAsync(
         AuthorityState state,
@@ -97,7 +90,14 @@ internal sealed partial class AuthorityChanges(
             throw new AuthorityException(WellKnownErrors.CAStateReadOnly);
         }
 
-        var provider = ValueOf(ProviderSettings.Of(given));
+        // A provider that was kept may not know what a later one has done to its mount.
+        providers.Forget();
+        var provider = providers.Of(state, given);
+        if (ProviderSettings.FaultOfChange(stored, given) is { } fault)
+        {
+            throw new AuthorityException(fault);
+        }
+
         var wanted = given with
         {
             ClusterID = stored.ClusterID,
@@ -105,7 +105,7 @@ internal sealed partial class AuthorityChanges(
             CreateIndex = 0,
             ModifyIndex = stored.ModifyIndex,
         };
-        if (state is { Signer: not null, Settings: { } current } && IdOf(current) == IdOf(provider))
+        if (await provider.IsInUseAsync(state, cancellationToken))
         {
             if (!IsSame(stored, wanted))
             {
@@ -114,16 +114,40 @@ internal sealed partial class AuthorityChanges(
         }
         else if (settings.IsPrimary)
         {
-            await primary.ActivateAsync(state, wanted, cancellationToken);
+            await primary.ActivateAsync(state, provider, wanted, cancellationToken);
         }
         else
         {
             var roots = await secondary.PrimaryRootsAsync(0, cancellationToken);
-            await secondary.RenewAsync(state, wanted, roots, cancellationToken);
+            await secondary.RenewAsync(state, provider, wanted, roots, cancellationToken);
+        }
+
+        if (stored.Provider == ProviderSettings.Vault && state.Active is not null)
+        {
+            await CleanUpAsync(state, stored, provider, cancellationToken);
         }
     }
 
-    private string IdOf(CAProviderConfig provider) => ProviderSettings.StateIdOf(provider, settings.IsPrimary);
+    /// <summary>The change is done, and stays so if the old Vault cannot be reached: that may be the reason for it.</summary>
+    private async ValueTask CleanUpAsync(
+        AuthorityState before,
+        CAConfiguration old,
+        IAuthorityProvider next,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            if (providers.Of(before, old) is VaultProvider vault)
+            {
+                await vault.CleanUpAsync(next, cancellationToken);
+            }
+        }
+        catch (AuthorityException failed)
+        {
+            LogNotCleanedUp(logger, failed.Message);
+        }
+    }
 
     private static bool IsSame(CAConfiguration one, CAConfiguration other) =>
         new StoredRecord<CAConfiguration>(one).SameContent(new(other));
@@ -145,7 +169,7 @@ internal sealed partial class AuthorityChanges(
                 var before = store.ReadNewest();
                 if (before.Configuration is null)
                 {
-                    await store.SetAsync(FirstOf(first), CancellationToken.None);
+                    await store.SetAsync(FirstOf(before, first), CancellationToken.None);
                     before = store.Read();
                 }
 
@@ -174,9 +198,9 @@ internal sealed partial class AuthorityChanges(
     }
 
     /// <summary>A configuration that cannot work is not stored, so that repairing the agent's file is enough.</summary>
-    private CAConfiguration FirstOf(CAConfiguration given)
+    private CAConfiguration FirstOf(AuthorityState state, CAConfiguration given)
     {
-        ValueOf(ProviderSettings.Of(given));
+        providers.Of(state, given);
         var cluster = given.ClusterID.Length > 0 ? NameCase.Lower(given.ClusterID) : seams.Ids.NewUuid();
         return new CAConfiguration
         {
@@ -189,7 +213,7 @@ internal sealed partial class AuthorityChanges(
     /// <summary>Deletes the keys of earlier providers, and the roots whose leaves have all expired.</summary>
     private async ValueTask RemoveUnusedAsync(AuthorityState state, CancellationToken cancellationToken)
     {
-        if (state is not { Signer: not null, Provider.ID: var used, Settings: { } provider })
+        if (state is not { CanSign: true, Settings: { } provider })
         {
             return;
         }
@@ -197,7 +221,8 @@ internal sealed partial class AuthorityChanges(
         // A root's key stays in a secondary datacenter: it was the primary one, and may have been demoted by mistake.
         foreach (
             var unused in state.Providers.Where(it =>
-                it.ID != used && (settings.IsPrimary || it is not { RootCert: not "", IntermediateCert: "" })
+                it.ID != state.Provider?.ID
+                && (settings.IsPrimary || it is not { RootCert: not "", IntermediateCert: "" })
             )
         )
         {
@@ -223,4 +248,11 @@ internal sealed partial class AuthorityChanges(
         Message = "the certificate authority signs with a new certificate: root={Root} signing_key_id={KeyId}"
     )]
     private static partial void LogSigningKey(ILogger logger, string root, string keyId);
+
+    [LoggerMessage(
+        EventId = 5503,
+        Level = LogLevel.Warning,
+        Message = "could not delete the mount of the old intermediate in Vault; delete it by hand: error={Error}"
+    )]
+    private static partial void LogNotCleanedUp(ILogger logger, string error);
 }

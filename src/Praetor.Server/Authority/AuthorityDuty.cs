@@ -2,22 +2,21 @@ using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Links;
+using Praetor.Mesh.Authority;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 using Praetor.Server.Leadership;
-using Praetor.State;
-using Praetor.State.Watches;
 
 namespace Praetor.Server.Authority;
 
 /// <summary>
 /// The leader's task that keeps the certificate authority able to sign. In the primary datacenter it runs when roots or configuration change
-/// and once an hour; in a secondary one when the primary's roots change and once a minute.
+/// and once an hour, or with Vault once a minute; in a secondary one when the primary's roots change and once a minute.
 /// </summary>
 internal sealed partial class AuthorityDuty(
     AuthorityChanges changes,
     SecondaryAuthority secondary,
-    StateStore store,
+    AuthorityStore store,
     ServerSettings settings,
     Jitter jitter,
     TimeProvider time,
@@ -26,6 +25,9 @@ internal sealed partial class AuthorityDuty(
 {
     // Those of replication: a secondary datacenter cannot sign before it has reached the primary one.
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(8));
+
+    // Vault can lose or replace its intermediate without a change of the state. A look costs two requests.
+    private static readonly TimeSpan VaultInterval = TimeSpan.FromMinutes(1);
 
     // The first failure of a secondary datacenter often says only that the WAN pool is not joined yet, which must not hide the next cause.
     private readonly RateLimitedLog _failures = new(time, TimeSpan.FromMinutes(5), burst: 2);
@@ -48,14 +50,21 @@ internal sealed partial class AuthorityDuty(
     }
 
     /// <summary>As in Consul, the root exists before the leader registers the members, which clients wait for. The loop reports errors.</summary>
+    /// <remarks>Not with Vault, which may be away: the leader's other tasks must not wait for it.</remarks>
     private async ValueTask FirstRoundAsync(CAConfiguration first, CancellationToken term)
     {
         if (!_hasHadRound)
         {
             _hasHadRound = true;
-            await changes.SettlePrimaryAsync(first, term);
+            if (!UsesVault(first))
+            {
+                await changes.SettlePrimaryAsync(first, term);
+            }
         }
     }
+
+    private bool UsesVault(CAConfiguration first) =>
+        (store.Read().Configuration ?? first).Provider == ProviderSettings.Vault;
 
     private async ValueTask<RpcResult<ulong>> RunOnceAsync(CAConfiguration first, ulong index, CancellationToken term)
     {
@@ -72,15 +81,11 @@ internal sealed partial class AuthorityDuty(
 
     private async ValueTask<RpcResult<ulong>> SettleAndWaitAsync(CAConfiguration first, CancellationToken term)
     {
-        // Before the comparison, so that no change is missed.
-        using var watch = new WatchSet();
-        store.View().CARoots(watch);
+        using var watch = store.Watch();
         var result = await changes.SettlePrimaryAsync(first, term);
         if (result.Error is null)
         {
-            using var due = new CancellationTokenSource(AuthorityChanges.PruningInterval, time);
-            using var ended = CancellationTokenSource.CreateLinkedTokenSource(due.Token, term);
-            await watch.WaitAsync(ended.Token);
+            await store.WaitAsync(watch, UsesVault(first) ? VaultInterval : AuthorityChanges.PruningInterval, term);
         }
 
         return result;

@@ -17,16 +17,19 @@ internal sealed class AuthorityState
         Providers = view.CAProviderStates;
         Active = Roots.Select(static root => root.Value).FirstOrDefault(static root => root.Active);
         Settings = Configuration is { } stored && ProviderSettings.Of(stored).TryGet(out var read, out _) ? read : null;
-        Provider = (Settings is null ? [] : ProviderSettings.StateIdsOf(Settings, isPrimary))
+        var isVault = Configuration?.Provider == ProviderSettings.Vault;
+        Provider = (Settings is null || isVault ? [] : ProviderSettings.StateIdsOf(Settings, isPrimary))
             .Select(id => Providers.FirstOrDefault(provider => provider.ID == id))
             .FirstOrDefault(static provider => provider is not null);
         Signer = SignerOf(Provider, Active, isPrimary);
+        Intermediate = (isVault || !isPrimary) && Active?.IntermediateCerts is [.., var newest] ? newest : null;
+        CanSign = isVault ? Settings is not null && Intermediate is not null : Signer is not null;
     }
 
     /// <summary>Null until a leader has stored one.</summary>
     public CAConfiguration? Configuration { get; }
 
-    /// <summary>Null unless the configuration is a valid one of the built-in provider.</summary>
+    /// <summary>Null unless the configuration is valid.</summary>
     public CAProviderConfig? Settings { get; }
 
     public IReadOnlyList<StoredRecord<CARoot>> Roots { get; }
@@ -42,8 +45,14 @@ internal sealed class AuthorityState
     /// <summary>The record that belongs to the configuration.</summary>
     public CAProviderState? Provider { get; }
 
-    /// <summary>The key and certificate that sign in this datacenter; null unless the active root publishes that certificate.</summary>
+    /// <summary>The built-in provider's key and certificate; null unless the active root publishes that certificate.</summary>
     public Signer? Signer { get; }
+
+    /// <summary>The certificate that signs this datacenter's leaves, in PEM; null where the root does, or nothing.</summary>
+    public string? Intermediate { get; }
+
+    /// <summary>Whether leaves can be signed, as far as the state knows.</summary>
+    public bool CanSign { get; }
 
     public string TrustDomain => SpiffeId.TrustDomainOf(Configuration?.ClusterID ?? "");
 

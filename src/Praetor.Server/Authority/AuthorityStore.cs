@@ -5,6 +5,7 @@ using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
 using Praetor.State;
+using Praetor.State.Watches;
 using static Praetor.Server.Authority.AuthorityException;
 
 namespace Praetor.Server.Authority;
@@ -21,6 +22,22 @@ internal sealed class AuthorityStore(StateStore store, Proposals proposals, Serv
     /// <summary>The state with all entries of earlier leaders. A change must begin with it, because keys are deleted without a condition.</summary>
     public AuthorityState ReadNewest() =>
         proposals.HasNewestState ? Read() : throw new AuthorityException(RpcError.NoLeader);
+
+    /// <summary>Begins to watch roots and configuration. A task calls it before it reads them, so that it misses no change.</summary>
+    public WatchSet Watch()
+    {
+        var watch = new WatchSet();
+        store.View().CARoots(watch);
+        return watch;
+    }
+
+    /// <summary>Waits until they have changed, the time is over or the term has ended.</summary>
+    public async ValueTask WaitAsync(WatchSet watch, TimeSpan max, CancellationToken term)
+    {
+        using var due = new CancellationTokenSource(max, time);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(due.Token, term);
+        await watch.WaitAsync(ended.Token);
+    }
 
     /// <summary>Writes the configuration, if its <see cref="CAConfiguration.ModifyIndex"/> is 0 or the stored one.</summary>
     public ValueTask SetAsync(CAConfiguration configuration, CancellationToken cancellationToken) =>

@@ -1,40 +1,70 @@
-using System.Globalization;
 using Praetor.Foundation.Signing;
 using Praetor.Foundation.Text;
 using Praetor.Mesh.Authority;
 using Praetor.Model.Mesh;
-using static Praetor.Server.Authority.AuthorityException;
+using Praetor.Server.Authority.Vault;
 
 namespace Praetor.Server.Authority;
 
-/// <summary>Makes and replaces the root in the primary datacenter, and signs the intermediates of the others.</summary>
+/// <summary>Makes and replaces the root in the primary datacenter, and with Vault the intermediate under it.</summary>
 /// <remarks>
-/// A rotation is: 1. the record of the new provider, with its key and root; 2. the old provider cross-signs that root; 3. one entry
-/// replaces roots and configuration. Nothing uses the new provider before step 3, so a leader may be lost at any point.
+/// A rotation is: 1. the new provider makes its root; 2. the old provider cross-signs that root; 3. Vault gets an intermediate; 4. one entry
+/// replaces roots and configuration. Nothing uses the new root before step 4, so a leader may be lost at any point.
 /// </remarks>
-internal sealed class PrimaryAuthority(AuthorityStore store, ServerSeams seams)
+internal sealed class PrimaryAuthority(AuthorityStore store, AuthorityProviders providers, ServerSeams seams)
 {
     private const string NoCrossSigning =
         "The current CA Provider does not support cross-signing. You can try again with ForceWithoutCrossSigningSet but this may cause disruption - see documentation for more.";
 
-    // As in Consul: by then every proxy has long had the new root.
-    private static readonly TimeSpan CrossSignedLifetime = TimeSpan.FromDays(7);
+    private const string ByForce = "set a configuration with ForceWithoutCrossSigning to replace it";
 
     private readonly ICertificateIssuer _issuer = seams.Certificates;
+    private readonly Intermediates _intermediates = new(seams.Certificates, seams.Time);
 
-    /// <summary>Makes the root of a configuration the active one, and stores that configuration in the same entry.</summary>
+    /// <summary>Makes the first root, or gives Vault a new intermediate if it has not the stored one or half of that one's life is over.</summary>
+    /// <exception cref="AuthorityException">Among others: the root's key is lost. Another root would cut off every proxy, so that is left to an operator.</exception>
+    public async ValueTask SettleAsync(
+        AuthorityState state,
+        CAConfiguration stored,
+        CancellationToken cancellationToken
+    )
+    {
+        var provider = providers.Of(state, stored);
+        if (state.Active is not { } active)
+        {
+            await ActivateAsync(state, provider, stored, cancellationToken);
+            return;
+        }
+
+        var isInUse = await provider.IsInUseAsync(state, cancellationToken);
+        if (provider is not VaultProvider vault)
+        {
+            Require(isInUse, $"the state has no key for the active root ({active.ID}); {ByForce}");
+        }
+        else if (!isInUse || !_intermediates.IsYoung(state))
+        {
+            var id = await vault.RootIdAsync(cancellationToken);
+            Require(
+                id == active.ID,
+                $"stored CA root {GoQuote.Quote(id)} is not the active root ({active.ID}); {ByForce}"
+            );
+            var renewed = await WithIntermediateAsync(state, vault, active, cancellationToken);
+            await StoreAsync(state, renewed, configuration: null, cancellationToken);
+        }
+    }
+
+    /// <summary>Makes the root of a provider the active one, and stores its configuration in the same entry.</summary>
     public async ValueTask ActivateAsync(
         AuthorityState state,
+        IAuthorityProvider provider,
         CAConfiguration wanted,
         CancellationToken cancellationToken
     )
     {
-        var crossSigner =
-            state.Active is null || wanted.ForceWithoutCrossSigning ? null
-            : state is { Signer: { } signer, Settings.DisableCrossSigning: false } ? signer
-            : throw new AuthorityException(NoCrossSigning);
-        var pem = await RootOfAsync(state, ValueOf(ProviderSettings.Of(wanted)), cancellationToken);
-        var root = RootList.RecordOf(pem, _issuer.FactsOf(pem), wanted.ClusterID);
+        var isCrossSigned = state.Active is not null && !wanted.ForceWithoutCrossSigning;
+        Require(!isCrossSigned || state is { CanSign: true, Settings.DisableCrossSigning: false }, NoCrossSigning);
+        var pem = await provider.RootAsync(state, cancellationToken);
+        var root = RootList.RecordOf(pem, _issuer.FactsOf(pem), wanted);
         if (root.ID == state.Active?.ID)
         {
             // The operator has given the same root in another way.
@@ -43,102 +73,58 @@ internal sealed class PrimaryAuthority(AuthorityStore store, ServerSeams seams)
                 IntermediateCerts = state.Active.IntermediateCerts,
             };
         }
-        else if (crossSigner is not null)
+        else if (isCrossSigned && state is { Active: { } old, Configuration: { } stored })
         {
-            var terms = await store.NewTermsAsync(CrossSignedLifetime, cancellationToken);
-            root = root with { IntermediateCerts = [_issuer.CrossSign(pem, terms, crossSigner)] };
-        }
-
-        var roots = RootList.WithActive(state.Roots, root, seams.Time.GetUtcNow());
-        await store.SetAsync(state, roots, wanted, cancellationToken);
-    }
-
-    /// <summary>Signs the key of a secondary datacenter as an authority for leaves.</summary>
-    public async ValueTask<string> SignIntermediateAsync(
-        ReadyAuthority authority,
-        SigningRequest request,
-        CancellationToken cancellationToken
-    )
-    {
-        var names = AuthorityNames.OfIntermediate(authority.TrustDomain, seams.Ids);
-        var fault = request.Names.Uris switch
-        {
-            { Count: > 1 } uris => string.Create(
-                CultureInfo.InvariantCulture,
-                $"incoming CSR has unexpected number of URIs: {uris.Count}"
-            ),
-            [var uri] when !NameCase.Same(uri, names.Uris[0]) =>
-                $"incoming CSR domain {GoQuote.Quote(uri)} is not valid for our domain {GoQuote.Quote(names.Uris[0])}",
-            _ => LeafRules.FaultOf(request.Key),
-        };
-        if (fault is not null)
-        {
-            throw new AuthorityException(fault);
-        }
-
-        var terms = await store.NewTermsAsync(authority.Settings.IntermediateCertTTL.ToTimeSpan(), cancellationToken);
-        return _issuer.Sign(
-            new CertificatePlan(CertificateRole.Intermediate, request.Key, names, terms),
-            authority.Signer
-        );
-    }
-
-    /// <summary>The root of the provider with these settings. What an earlier attempt has stored is used again.</summary>
-    private async ValueTask<string> RootOfAsync(
-        AuthorityState state,
-        CAProviderConfig settings,
-        CancellationToken cancellationToken
-    )
-    {
-        var id = ProviderSettings.StateIdOf(settings, isPrimary: true);
-        var stored = state.Providers.FirstOrDefault(provider => provider.ID == id);
-        if (stored is { RootCert.Length: > 0 })
-        {
-            return stored.RootCert;
-        }
-
-        var key =
-            settings.PrivateKey.Length > 0
-                ? settings.PrivateKey
-                : _issuer.NewKey(settings.PrivateKeyType, settings.PrivateKeyBits);
-        var publicKey = _issuer.PublicKeyOf(key);
-        var root = settings.RootCert;
-        if ((LeafRules.FaultOf(publicKey) ?? (root.Length > 0 ? FaultOfGiven(root, publicKey) : null)) is { } fault)
-        {
-            throw new AuthorityException(fault);
-        }
-
-        if (root.Length == 0)
-        {
-            // The count of serial numbers begins at the index of this entry.
-            await store.SetAsync(new CAProviderState { ID = id }, cancellationToken);
-            var terms = await store.NewTermsAsync(settings.RootCertTTL.ToTimeSpan(), cancellationToken);
-            var names = AuthorityNames.OfRoot(state.TrustDomain, seams.Ids);
-            root = _issuer.Sign(
-                new CertificatePlan(CertificateRole.Root, publicKey, names, terms),
-                new Signer(key, null)
+            var crossSigned = await providers.Of(state, stored).CrossSignAsync(pem, cancellationToken);
+            // Vault signs with whatever root its mount has by now.
+            Require(
+                stored.Provider != ProviderSettings.Vault
+                    || _issuer.FaultOfChain(crossSigned, old.RootCert, seams.Time.GetUtcNow()) is null,
+                $"Vault cannot cross-sign with the active root ({old.ID}); {ByForce}"
             );
+            root = root with { IntermediateCerts = [crossSigned] };
         }
 
-        await store.SetAsync(
-            new CAProviderState
-            {
-                ID = id,
-                PrivateKey = key,
-                RootCert = root,
-            },
+        if (provider is VaultProvider vault)
+        {
+            root = await WithIntermediateAsync(state, vault, root, cancellationToken);
+        }
+
+        await StoreAsync(state, root, wanted, cancellationToken);
+    }
+
+    private static void Require(bool condition, string fault)
+    {
+        if (!condition)
+        {
+            throw new AuthorityException(fault);
+        }
+    }
+
+    private async ValueTask<CARoot> WithIntermediateAsync(
+        AuthorityState state,
+        VaultProvider vault,
+        CARoot root,
+        CancellationToken cancellationToken
+    )
+    {
+        var names = AuthorityNames.OfPrimary(vault.Name, state.TrustDomain, seams.Ids);
+        var pending = await vault.NewIntermediateAsync(state, names, cancellationToken);
+        var request = new CheckedRequest(pending.Request, _issuer.RequestOf(pending.Request).Key, names);
+        var pem = await vault.SignIntermediateAsync(request, cancellationToken);
+        return await _intermediates.InstallAsync(pending, pem, root, names.Uris[0]);
+    }
+
+    private ValueTask StoreAsync(
+        AuthorityState state,
+        CARoot active,
+        CAConfiguration? configuration,
+        CancellationToken cancellationToken
+    ) =>
+        store.SetAsync(
+            state,
+            RootList.WithActive(state.Roots, active, seams.Time.GetUtcNow()),
+            configuration,
             cancellationToken
         );
-        return root;
-    }
-
-    /// <summary>Consul takes such a root, and no leaf is valid from then on.</summary>
-    private string? FaultOfGiven(string root, SubjectKey key) =>
-        _issuer.FactsOf(root) switch
-        {
-            { IsAuthority: false } => "the root cert is not a CA certificate",
-            var facts when facts.Key != key => "the root cert is for a different private key",
-            var facts when facts.Terms.NotAfter < seams.Time.GetUtcNow() => "the root cert has expired",
-            _ => null,
-        };
 }

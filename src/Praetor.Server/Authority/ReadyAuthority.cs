@@ -1,43 +1,53 @@
 using Praetor.Foundation.Signing;
 using Praetor.Mesh.Authority;
 using Praetor.Model.Mesh;
-using Praetor.Model.Rpc;
 
 namespace Praetor.Server.Authority;
 
 /// <summary>A certificate authority that can sign, as of one version of the state.</summary>
-internal sealed record ReadyAuthority(Signer Signer, CARoot Root, CAProviderConfig Settings, string TrustDomain)
+internal sealed record ReadyAuthority(
+    IAuthorityProvider Provider,
+    CARoot Root,
+    CAProviderConfig Settings,
+    string TrustDomain
+)
 {
     private const string Unready = "CA is uninitialized and unable to sign certificates yet";
 
-    /// <summary>The authority of a state, or why it cannot sign at this time.</summary>
-    public static RpcResult<ReadyAuthority> Of(AuthorityState state, ICertificateIssuer issuer, DateTimeOffset now)
+    /// <exception cref="AuthorityException">The authority of this state cannot sign at this time.</exception>
+    public static ReadyAuthority Of(
+        AuthorityState state,
+        AuthorityProviders providers,
+        ICertificateIssuer issuer,
+        DateTimeOffset now
+    )
     {
-        if (state is not { Signer: { Certificate: { } own } signer, Active: { } root, Settings: { } settings })
+        if (state is not { CanSign: true, Active: { } root, Settings: { } settings, Configuration: { } configuration })
         {
             var unusable = state.Configuration is { } stored ? ProviderSettings.Of(stored).Error?.Text : null;
-            return RpcError.Invalid(
+            throw new AuthorityException(
                 $"{Unready}: {unusable ?? (state.Active is null ? "no root certificate" : "provider is nil")}"
             );
         }
 
-        if (root.NotAfter.ToDateTimeOffset() < now)
+        RequireValid("root", root.NotAfter.ToDateTimeOffset(), now);
+        if (state.Intermediate is { } intermediate)
         {
-            return Expired("root", root.NotAfter.ToDateTimeOffset());
+            RequireValid("intermediate", issuer.FactsOf(intermediate).Terms.NotAfter, now);
         }
 
-        return
-            state.Provider is { IntermediateCert.Length: > 0 }
-            && issuer.FactsOf(own).Terms.NotAfter is var end
-            && end < now
-            ? Expired("intermediate", end)
-            : new ReadyAuthority(signer, root, settings, state.TrustDomain);
+        return new ReadyAuthority(providers.Of(state, configuration), root, settings, state.TrustDomain);
     }
 
-    private static RpcError Expired(string what, DateTimeOffset end) =>
-        RpcError.Invalid(
-            FormattableString.Invariant(
-                $"{what} expired: certificate expired, expiration date: {end:yyyy-MM-dd HH:mm:ss} +0000 UTC "
-            )
-        );
+    private static void RequireValid(string what, DateTimeOffset end, DateTimeOffset now)
+    {
+        if (end < now)
+        {
+            throw new AuthorityException(
+                FormattableString.Invariant(
+                    $"{what} expired: certificate expired, expiration date: {end:yyyy-MM-dd HH:mm:ss} +0000 UTC "
+                )
+            );
+        }
+    }
 }

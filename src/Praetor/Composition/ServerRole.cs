@@ -21,6 +21,8 @@ using Praetor.Grpc.Serving;
 using Praetor.Links;
 using Praetor.Links.Snapshots;
 using Praetor.Model.Operations;
+using Praetor.Platform.Files;
+using Praetor.Platform.Login;
 using Praetor.Platform.Loops;
 using Praetor.Platform.Network;
 using Praetor.Platform.ObjectStores;
@@ -190,6 +192,8 @@ internal sealed class ServerRole : IAgentRole
             Threads = new DedicatedThreads(),
             Servers = () => ServerCoordinates.Of(pools),
             Web = new SocketWebClient(TimeProvider.System),
+            Files = new ConfigFiles(),
+            AwsLogin = AwsBearerToken.CreateAsync,
             Certificates = new X509Issuer(),
             BackupStore = config.Backups is { } plan ? BackupStores.Of(plan.Place) : null,
             Remote = _outgoing.Connections,

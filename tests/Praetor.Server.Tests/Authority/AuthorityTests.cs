@@ -1,20 +1,15 @@
-using System.Security.Cryptography.X509Certificates;
-using Praetor.Certificates.Trust;
-using Praetor.Foundation.Signing;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
-using Praetor.Platform.Tls;
 using Praetor.Server.Tests.Running;
 using Xunit;
+using static Praetor.Server.Tests.Authority.TestAuthorities;
 
 namespace Praetor.Server.Tests.Authority;
 
 /// <summary>The certificate authority of one server, with real keys and certificates.</summary>
 public sealed class AuthorityTests
 {
-    private static readonly X509Issuer Issuer = new();
-
     [Fact]
     public async Task Methods_are_refused_while_the_mesh_is_off()
     {
@@ -115,39 +110,10 @@ public sealed class AuthorityTests
         Assert.Contains("is not valid for our domain", other.Error?.Text, StringComparison.Ordinal);
     }
 
-    private static CAConfiguration Config(params (string Key, object? Value)[] settings) =>
-        new() { Provider = "consul", Config = settings.ToDictionary() };
-
-    private static CARequest Set(CAConfiguration configuration) => new() { Config = new(configuration) };
-
     private static async Task<RunningServer> StartAsync(CAConfiguration first)
     {
         var server = await RunningServer.StartAsync(RunningServer.Settings with { Authority = first });
         await server.AwaitFirstRoundAsync();
         return server;
-    }
-
-    private static async Task<CARoot> ActiveAsync(RunningServer server) =>
-        Assert.Single(
-            (await server.CallAsync(CAMethods.Roots, new DCSpecificRequest())).Roots ?? [],
-            static root => root.Active
-        );
-
-    private static CASignRequest RequestFor(string uri) =>
-        new() { CSR = Issuer.NewRequest(Issuer.NewKey("ec", 256), new SubjectNames { Uris = [uri] }) };
-
-    private static async Task<RpcResult<IssuedCert>> SignAsync(RunningServer server) =>
-        await server.TryAsync(
-            CAMethods.Sign,
-            RequestFor($"spiffe://{(await ActiveAsync(server)).ExternalTrustDomain}.consul/ns/default/dc/dc1/svc/web")
-        );
-
-    private static string? FaultOf(IssuedCert leaf, CARoot root)
-    {
-        var chain = new X509Certificate2Collection();
-        chain.ImportFromPem(leaf.CertPEM);
-        return CertificateTrust
-            .FromPem(root.RootCert)!
-            .FaultOf(chain[0], chain.Skip(1), CertificatePurpose.Client, null, DateTimeOffset.UtcNow);
     }
 }

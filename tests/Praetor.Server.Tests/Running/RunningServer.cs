@@ -128,9 +128,9 @@ internal sealed class RunningServer : IAsyncDisposable
     }
 
     /// <summary>Starts one whose loops and timers run in a simulated world.</summary>
-    public static async Task<RunningServer> StartAsync(SimWorld world, IDisk disk)
+    public static async Task<RunningServer> StartAsync(SimWorld world, IDisk disk, ServerSettings? settings = null)
     {
-        var server = new RunningServer(Settings, static () => [], disk: disk, world: world);
+        var server = new RunningServer(settings ?? Settings, static () => [], disk: disk, world: world);
         await server.StartAsync();
         return server;
     }

@@ -3,6 +3,7 @@ using Praetor.Model.Rpc;
 using Praetor.Server;
 using Praetor.TestKit.Consensus;
 using Praetor.TestKit.Metrics;
+using Praetor.TestKit.Network;
 using Praetor.TestKit.Pools;
 using Praetor.TestKit.Signing;
 using Praetor.TestKit.Simulation;
@@ -42,6 +43,9 @@ internal sealed class ServerWorld
 
     /// <summary>One for all servers, so that no two make the same key.</summary>
     public SimulatedIssuer Issuer { get; } = new();
+
+    /// <summary>What is outside of the cluster, for all servers.</summary>
+    public SimulatedWeb Web { get; } = new();
 
     public PoolWorld Pools { get; }
 

@@ -78,7 +78,7 @@ internal sealed class SimulatedServer
                 Remote = new SimulatedCalls(world, this),
                 RaftDialer = new SimulatedDialer(_port, world),
                 SnapshotDialer = new SimulatedDialer(_port, world),
-                Web = new SimulatedWeb(),
+                Web = world.Web,
                 Certificates = world.Issuer,
                 RemoteSubscriptions = new SimulatedDialer(_port, world),
                 Loggers = Log,

@@ -2,6 +2,7 @@ using Praetor.Foundation.Signing;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 using Praetor.Simulation.Servers;
+using Praetor.TestKit.Signing;
 using Xunit;
 
 namespace Praetor.TestKit.Tests.Servers;
@@ -20,6 +21,7 @@ public sealed class AuthorityFailoverTests
 
     private readonly ServerWorld _world = new(seed: 1, datacenters: 2)
     {
+        Measurements = new(),
         Configure = static settings => settings with { PrimaryDatacenter = "dc1", Authority = Config(256) },
     };
 
@@ -55,6 +57,88 @@ public sealed class AuthorityFailoverTests
                 Assert.Null(_world.Issuer.FaultOfChain(trusted ?? "", before.RootCert, _world.Time.GetUtcNow()));
             }
         });
+
+    /// <summary>The leader is cut off from Vault at its first request, at its second and so on, and then crashes.</summary>
+    [Fact]
+    public void Leader_may_be_lost_at_each_request_of_a_rotation_in_Vault() =>
+        _world.Run(async () =>
+        {
+            var vault = new SimulatedVault(_world.Issuer, _world.Time);
+            _world.Web.Answer = vault.Answer;
+            foreach (var slot in _world.Slots)
+            {
+                await slot.StartAsync();
+            }
+
+            await AgreedRootAsync();
+            Assert.Null((await SetAsync("dc1", Vault("root", "dc1"))).Error);
+            Assert.Null((await SetAsync("dc2", Vault("root", "dc2"))).Error);
+            // The last step loses the answer to the request that makes the new intermediate sign.
+            for (var (step, isDone) = (IsFull ? 0 : int.MaxValue, false); !isDone; step++)
+            {
+                var (before, leader, left) = (await AgreedRootAsync(), LeaderOf("dc1")!, step); // It has just signed.
+                _world.Web.Answer = call =>
+                {
+                    var answer = left >= 0 ? vault.Answer(call) : null;
+                    isDone |= left >= 0 && call.Url.AbsolutePath == "/v1/dc1/config/issuers";
+                    left = isDone ? -1 : left - 1;
+                    return left >= 0 ? answer! : throw new IOException("Connection reset");
+                };
+                Assert.NotNull((await SetAsync("dc1", Vault($"root-{step}", "dc1"))).Error);
+                await leader.CrashAsync(losesPower: true);
+                _world.Web.Answer = vault.Answer;
+                await leader.StartAsync();
+
+                Assert.Equal(before.ID, (await AgreedRootAsync()).ID);
+            }
+        });
+
+    [Fact]
+    public void Secondary_datacenter_renews_its_intermediate_after_half_its_life_and_reports_its_end() =>
+        _world.Run(async () =>
+        {
+            foreach (var slot in _world.Slots)
+            {
+                await slot.StartAsync();
+            }
+
+            await AgreedRootAsync();
+            // Its life begins a minute before it is signed.
+            var settings = new SortedList<string, object?>
+            {
+                ["IntermediateCertTTL"] = "150s",
+                ["SkipValidate"] = true,
+                ["PrivateKeyBits"] = 384L,
+            };
+            Assert.Null((await SetAsync("dc1", Config(384) with { Config = settings })).Error);
+            await AgreedRootAsync();
+            var first = (await SigningRootAsync("dc2"))?.SigningKeyID;
+
+            await _world.Pools.PassAsync(TimeSpan.FromSeconds(70));
+
+            Assert.NotEqual(first, Assert.IsType<CARoot>(await SigningRootAsync("dc2")).SigningKeyID);
+            var (roots, signers) = (Gauges("mesh.active-root-ca.expiry"), Gauges("mesh.active-signing-ca.expiry"));
+            Assert.Equal(6, roots.Count(static seconds => seconds > TimeSpan.FromDays(3649).TotalSeconds));
+            Assert.Equal(3, signers.Count(static seconds => seconds is > 0 and < 150));
+        });
+
+    private IReadOnlyList<double> Gauges(string name) => _world.Measurements?.Gauges(name) ?? [];
+
+    private static CAConfiguration Vault(string root, string intermediate) =>
+        new()
+        {
+            Provider = "vault",
+            Config = new SortedList<string, object?>
+            {
+                ["Token"] = SimulatedVault.RootToken,
+                ["RootPKIPath"] = root,
+                ["IntermediatePKIPath"] = intermediate,
+            },
+        };
+
+    private async Task<RpcResult<EmptyReply>> SetAsync(string datacenter, CAConfiguration next) =>
+        await LeaderOf(datacenter)!
+            .Running!.CallAsync(CAMethods.ConfigurationSet, new CARequest { Config = new(next) }, default);
 
     private static CAConfiguration Config(long bits) =>
         new()
@@ -95,7 +179,8 @@ public sealed class AuthorityFailoverTests
         var root = Assert.Single(roots.Roots ?? [], static it => it.Active);
         var names = new SubjectNames { Uris = [$"spiffe://{roots.TrustDomain}/ns/default/dc/{datacenter}/svc/web"] };
         var request = new CASignRequest { CSR = issuer.NewRequest(issuer.NewKey("ec", 256), names) };
-        var signer = datacenter == "dc1" ? root.RootCert : root.IntermediateCerts![^1]; // A secondary stores no root without one.
+        var signer =
+            issuer.FactsOf(root.RootCert).KeyId == root.SigningKeyID ? root.RootCert : root.IntermediateCerts![^1];
         return
             (await leader.CallAsync(CAMethods.Sign, request, default)).TryGet(out var leaf, out _)
             && (issuer.FaultOfChain(leaf.CertPEM, signer, now) ?? issuer.FaultOfChain(signer, root.RootCert, now))

@@ -1,0 +1,42 @@
+using System.Diagnostics.Metrics;
+using System.Security.Cryptography;
+using Praetor.Foundation.Signing;
+
+namespace Praetor.Server.Authority;
+
+/// <summary>Reports when the certificates of the authority expire. Every server does, so that a change of the leader leaves no gap.</summary>
+internal static class AuthorityMetrics
+{
+    public static void Observe(Meter meter, AuthorityStore store, ICertificateIssuer issuer, TimeProvider time)
+    {
+        meter.CreateObservableGauge(
+            "mesh.active-root-ca.expiry",
+            () => SecondsUntil(RootEnd(store.Read())),
+            "s",
+            "Seconds until the active root of the mesh expires, which is never renewed by itself; not a number without one"
+        );
+        meter.CreateObservableGauge(
+            "mesh.active-signing-ca.expiry",
+            () => SecondsUntil(SignerEnd(store.Read(), issuer)),
+            "s",
+            "Seconds until the certificate that signs this datacenter's leaves expires; not a number without one"
+        );
+
+        double SecondsUntil(DateTimeOffset? end) => (end - time.GetUtcNow())?.TotalSeconds ?? double.NaN;
+    }
+
+    private static DateTimeOffset? RootEnd(AuthorityState state) => state.Active?.NotAfter.ToDateTimeOffset();
+
+    private static DateTimeOffset? SignerEnd(AuthorityState state, ICertificateIssuer issuer)
+    {
+        try
+        {
+            return state.Intermediate is { } pem ? issuer.FactsOf(pem).Terms.NotAfter : RootEnd(state);
+        }
+        catch (CryptographicException)
+        {
+            // The leader's task logs it.
+            return null;
+        }
+    }
+}
