@@ -9,7 +9,7 @@ namespace Praetor.Configuration;
 
 /// <summary>
 /// Loads a configuration: flags that are lists, then files in the order of the command line, then flags with one value,
-/// then <c>-hcl</c> pieces, each laid over what came before; defaults fill the rest.
+/// then <c>-hcl</c> pieces, each laid over what came before; the values of <c>auto_config</c> and then defaults fill the rest.
 /// </summary>
 public static class AgentConfigLoader
 {
@@ -41,6 +41,11 @@ public static class AgentConfigLoader
             {
                 raw.Merge(fragment, AgentKeys.Schema);
             }
+        }
+
+        if (input.FromServers is { } values)
+        {
+            ServerValues.AddTo(raw, values);
         }
 
         // What could not be read would only make a second, misleading complaint about what is then missing.

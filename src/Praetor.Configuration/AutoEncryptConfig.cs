@@ -15,6 +15,18 @@ public sealed record AutoEncryptConfig
     /// <summary>Hand certificates to clients.</summary>
     public required bool AllowTls { get; init; }
 
+    /// <summary>Further names in this client's certificate.</summary>
+    public required IReadOnlyList<string> DnsNames { get; init; }
+
+    /// <summary>Further IP addresses in this client's certificate.</summary>
+    public required IReadOnlyList<string> Addresses { get; init; }
+
     internal static AutoEncryptConfig Read(ConfigReader read) =>
-        new() { Tls = read.Get(AutoEncryptKeys.Tls), AllowTls = read.Get(AutoEncryptKeys.AllowTls) };
+        new()
+        {
+            Tls = read.Get(AutoEncryptKeys.Tls),
+            AllowTls = read.Get(AutoEncryptKeys.AllowTls),
+            DnsNames = read.Get(AutoEncryptKeys.DnsSan),
+            Addresses = read.Get(AutoEncryptKeys.IPSan),
+        };
 }

@@ -17,6 +17,7 @@ using Praetor.Links;
 using Praetor.Links.Snapshots;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Membership;
+using Praetor.Server.AutoConfig;
 using Praetor.Server.ConfigEntries;
 using Praetor.Server.Coordinates;
 using Praetor.Server.Group;
@@ -73,6 +74,12 @@ public sealed partial class PraetorServer : IAsyncDisposable
 
     /// <summary>Resolves tokens from this server's state, also for the agent in the same process.</summary>
     public TokenResolver Tokens => _parts.Tokens;
+
+    /// <summary>Why this server must not start; null if it may.</summary>
+    public string? FaultOfSettings => _parts.IntroTokens?.Error?.Text;
+
+    /// <summary>The roots of the mesh in this server's state, in PEM. From any thread.</summary>
+    public string MeshRoots() => _parts.MeshRoots();
 
     /// <summary>Replaces the limits of how many requests this server takes. From any thread.</summary>
     public void LimitRequests(RequestLimits limits) => _limits.Apply(limits);
@@ -180,7 +187,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     [LoggerMessage(
         EventId = 5061,
         Level = LogLevel.Warning,
-        Message = "A server of Consul is in this datacenter. Calls for the service mesh, peering, auto_encrypt and auto_config that reach this Praetor server fail and are not forwarded; a cluster that uses them cannot move yet: server={Server}"
+        Message = "A server of Consul is in this datacenter. Calls for the service mesh and peering that reach this Praetor server fail and are not forwarded; a cluster that uses them cannot move yet: server={Server}"
     )]
     private static partial void LogConsulJoined(ILogger logger, string server);
 }
@@ -225,6 +232,9 @@ public sealed record ServerSeams
 
     /// <summary>Makes the keys and certificates of the mesh's authority.</summary>
     public required ICertificateIssuer Certificates { get; init; }
+
+    /// <summary>The TLS of the server port as it is now. From any thread.</summary>
+    public Func<ServerTlsFacts> Tls { get; init; } = static () => new(new(), []);
 
     /// <summary>The place of <see cref="ServerSettings.Backups"/>; null without them.</summary>
     public IBackupStore? BackupStore { get; init; }

@@ -3,6 +3,7 @@ using Praetor.Server.Acl;
 using Praetor.Server.Acl.Login;
 using Praetor.Server.Acl.Replication;
 using Praetor.Server.Acl.Resolution;
+using Praetor.Server.AutoConfig;
 using Praetor.Server.Catalog;
 using Praetor.Server.ConfigEntries;
 using Praetor.Server.Coordinates;
@@ -112,6 +113,8 @@ internal sealed partial class ServerParts
         new KeyringHandlers(_seams.Lan, _seams.Wan, _directory, _forwarding, _settings).AddTo(methods);
         new OperatorHandlers(Raft, _store, _proposals, _directory, _progress, _autopilot).AddTo(methods);
         new StateHashHandlers(Raft, _local, _proposals, Hashes, _directory, _seams.Remote, _seams.Time).AddTo(methods);
+        var introTokens = IntroTokens is { Error: null } valid ? valid.Value : null;
+        new AutoConfigHandlers(_authority.Leaves, _acl.Writer, introTokens, _store, _settings, _seams).AddTo(methods);
         LogChecksums.AddTo(methods, Raft);
         DowngradeHandler.AddTo(methods, _queries);
         FollowerReads.AddTo(methods);

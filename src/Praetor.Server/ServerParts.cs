@@ -3,9 +3,12 @@ using Praetor.Acl.Tokens;
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Loops;
+using Praetor.Model.Rpc;
+using Praetor.Server.Acl.Login;
 using Praetor.Server.Acl.Objects;
 using Praetor.Server.Acl.Resolution;
 using Praetor.Server.Authority;
+using Praetor.Server.AutoConfig;
 using Praetor.Server.Autopilot;
 using Praetor.Server.Catalog;
 using Praetor.Server.Commands;
@@ -83,6 +86,10 @@ internal sealed partial class ServerParts
             settings,
             seams
         );
+        var login = new LoginSeams(seams.Web, seams.Time, seams.Ids, Logger<IntroTokens>());
+        IntroTokens = settings.AutoConfig is { } own
+            ? AutoConfig.IntroTokens.Of(own, login)
+            : default(RpcResult<IntroTokens>?);
         _progress = new ProgressReader(Raft, _local, _directory, seams.Remote, settings, seams.Time);
         _autopilot = CreateAutopilot();
         LeaderTasks = new LeaderTasks(seams.Threads, seams.Time);
@@ -102,6 +109,12 @@ internal sealed partial class ServerParts
     public LeaderTasks LeaderTasks { get; }
 
     public StateHashes Hashes { get; } = new();
+
+    /// <summary>Null without <c>auto_config.authorization</c>; an error if its settings are invalid.</summary>
+    public RpcResult<IntroTokens>? IntroTokens { get; }
+
+    public string MeshRoots() =>
+        string.Join('\n', _store.View().StoredCARoots().Roots.Select(static it => it.Value.RootCert));
 
     private RaftNode CreateRaft(RaftOptions options) =>
         new(

@@ -5,6 +5,7 @@ using Praetor.Model.ConfigEntries;
 using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
+using Praetor.Server.AutoConfig;
 using Praetor.Server.Requests;
 
 namespace Praetor.Server;
@@ -78,6 +79,12 @@ public sealed record ServerSettings
 
     /// <summary>The configuration of the certificate authority that the first leader stores; null if the mesh is turned off.</summary>
     public CAConfiguration? Authority { get; init; }
+
+    /// <summary>Whether client agents get their certificates here with a token (<c>auto_encrypt.allow_tls</c>).</summary>
+    public bool AllowsAutoEncrypt { get; init; }
+
+    /// <summary>How client agents with a JWT are answered; null if they are refused.</summary>
+    public AutoConfigSettings? AutoConfig { get; init; }
 
     /// <summary>The DNS domain of the agents, which is part of the names in the certificates of servers.</summary>
     public string Domain { get; init; } = "consul";

@@ -150,7 +150,7 @@ public sealed class EveryKeyTests
     private static bool IsDefaultOfRole(string path, bool isServer) =>
         path == (isServer ? "skip_leave_on_interrupt" : "leave_on_terminate");
 
-    /// <summary>What is said of keys that are known, and refused wherever they are set.</summary>
+    /// <summary>What is said of keys that are known, and refused wherever they are set, or without others.</summary>
     private static string? RefusalOf(string path) =>
         path switch
         {
@@ -158,9 +158,11 @@ public sealed class EveryKeyTests
             _ when path.StartsWith("segments[]", StringComparison.Ordinal) =>
                 "Network segments are not supported in this version of Consul",
             "auto_encrypt.tls" =>
-                "auto_encrypt.tls does not work yet, and the agent would run without a certificate: set tls.defaults.cert_file and key_file instead",
+                "auto_encrypt.tls needs the authority of the servers' certificates: set tls.defaults.ca_file or ca_path",
             "auto_config.enabled" =>
-                "auto_config.enabled does not work yet, and the agent would run without access control and encryption: set acl, encrypt and tls instead",
+                "auto_config.enabled cannot be set without configuring TLS for server communications",
+            "auto_config.authorization.enabled" =>
+                "auto_config.authorization.enabled cannot be set to true for client agents",
             "tls.grpc.verify_outgoing" => "verify_outgoing is not valid in the tls.grpc stanza",
             "tls.https.verify_server_hostname" or "tls.grpc.verify_server_hostname" =>
                 "verify_server_hostname is only valid in the tls.defaults or tls.internal_rpc stanza",

@@ -133,7 +133,6 @@ public sealed class WatchTests
 
     /// <summary>Bug: the agent did not start with these, and Consul does.</summary>
     [Theory]
-    [InlineData("""type = "connect_roots", args = ["x"]""", "the type connect_roots needs the service mesh")]
     [InlineData(
         """type = "nodes", handler_type = "http", http_handler_config { path = "localhost:8008/x" }""",
         "http_handler_config.path"

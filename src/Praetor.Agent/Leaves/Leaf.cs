@@ -48,4 +48,12 @@ internal sealed record Leaf
 /// <param name="TrustDomain">The host of the SPIFFE IDs that the servers sign.</param>
 /// <param name="SigningKeyId">The ID of the key that signs new leaves.</param>
 /// <param name="Since">When the agent learned of this key.</param>
-internal sealed record KnownRoots(ulong Index, string TrustDomain, string SigningKeyId, DateTimeOffset Since);
+internal sealed record KnownRoots(ulong Index, string TrustDomain, string SigningKeyId, DateTimeOffset Since)
+{
+    /// <summary>What a reply adds to what was known before. It has an active root.</summary>
+    public static KnownRoots Of(IndexedCARoots reply, KnownRoots? before, DateTimeOffset now)
+    {
+        var key = (reply.Roots ?? []).First(static root => root.Active).SigningKeyID;
+        return new(reply.Index, reply.TrustDomain, key, before?.SigningKeyId == key ? before.Since : now);
+    }
+}

@@ -233,26 +233,15 @@ public sealed partial class LeafCache
 
     private async ValueTask<RpcResult<KnownRoots>> FetchRootsAsync(ulong index, CancellationToken cancellationToken)
     {
-        if (!(await _source.RootsAsync(index, cancellationToken)).TryGet(out var reply, out var error))
+        if (!(await _source.RootsAsync(index, WaitMax, cancellationToken)).TryGet(out var reply, out var error))
         {
             return error;
-        }
-
-        // A server of Consul answers so while it sets up its authority.
-        if (reply.Roots?.FirstOrDefault(static root => root.Active) is not { SigningKeyID: var key })
-        {
-            return RpcError.Invalid(WellKnownErrors.CANotInitialized);
         }
 
         lock (_gate)
         {
             var before = _roots;
-            var roots = new KnownRoots(
-                reply.Index,
-                reply.TrustDomain,
-                key,
-                before?.SigningKeyId == key ? before.Since : _time.GetUtcNow()
-            );
+            var roots = KnownRoots.Of(reply, before, _time.GetUtcNow());
             _roots = roots;
             if (before is null)
             {

@@ -18,44 +18,66 @@ internal sealed class LeafSource(
     Jitter jitter
 )
 {
-    private static readonly GoDuration RootsWaitMax = GoDuration.FromSeconds(600);
+    private const int RootsWaitSecondsMax = 600;
 
     // As in Consul: at the default rate the leader signs 1,500 leaves in this time.
     private static readonly TimeSpan Spread = TimeSpan.FromSeconds(30);
 
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(2), TimeSpan.FromMinutes(1));
 
-    /// <summary>The roots, once their index has passed the given one or after ten minutes. They are public, so no token is sent.</summary>
-    public ValueTask<RpcResult<IndexedCARoots>> RootsAsync(ulong index, CancellationToken cancellationToken) =>
-        link.CallAsync(
-            CAMethods.Roots,
-            new DCSpecificRequest
+    /// <summary>The roots with an active one, once their index has passed the given one or after a time. They are public, so no token is sent.</summary>
+    public async ValueTask<RpcResult<IndexedCARoots>> RootsAsync(
+        ulong index,
+        TimeSpan wait,
+        CancellationToken cancellationToken
+    )
+    {
+        var request = new DCSpecificRequest
+        {
+            Datacenter = datacenter,
+            MinQueryIndex = index,
+            MaxQueryTime = GoDuration.FromSeconds((long)Math.Clamp(wait.TotalSeconds + 1, 1, RootsWaitSecondsMax)),
+        };
+        var result = await link.CallAsync(CAMethods.Roots, request, cancellationToken);
+        // A server of Consul answers so while it sets up its authority.
+        return result.TryGet(out var reply, out _) && reply.Roots?.Any(static root => root.Active) != true
+            ? RpcError.Invalid(WellKnownErrors.CANotInitialized)
+            : result;
+    }
+
+    /// <summary>Makes a key for a service, which is P-256 whatever the authority has, and has it signed with the caller's token.</summary>
+    public ValueTask<RpcResult<Leaf>> SignAsync(
+        LeafQuery query,
+        KnownRoots roots,
+        CancellationToken cancellationToken
+    ) =>
+        SignAsync(
+            () => issuer.NewKey("ec", 256),
+            query.Names with
             {
-                Datacenter = datacenter,
-                MinQueryIndex = index,
-                MaxQueryTime = RootsWaitMax,
+                Uris = [new ServiceSpiffeId(roots.TrustDomain, datacenter, query.Service).ToString()],
             },
+            query.Token,
+            roots,
             cancellationToken
         );
 
-    /// <summary>Makes a key, which is P-256 whatever the authority has, and has it signed with the caller's token.</summary>
+    /// <summary>Makes a key, and has it signed for these names.</summary>
     public async ValueTask<RpcResult<Leaf>> SignAsync(
-        LeafQuery query,
+        Func<string> newKey,
+        SubjectNames names,
+        string token,
         KnownRoots roots,
         CancellationToken cancellationToken
     )
     {
         try
         {
-            var key = issuer.NewKey("ec", 256);
-            var names = query.Names with
-            {
-                Uris = [new ServiceSpiffeId(roots.TrustDomain, datacenter, query.Service).ToString()],
-            };
+            var key = newKey();
             var request = new CASignRequest
             {
                 Datacenter = datacenter,
-                Token = query.Token,
+                Token = token,
                 CSR = issuer.NewRequest(key, names),
             };
             return (await link.CallAsync(CAMethods.Sign, request, cancellationToken)).TryGet(
@@ -82,7 +104,8 @@ internal sealed class LeafSource(
         return leaf with { Failures = failures, KeptUntil = time.GetUtcNow() + pause };
     }
 
-    private Leaf LeafOf(IssuedCert certificate, KnownRoots roots)
+    /// <summary>A certificate with its random times.</summary>
+    public Leaf LeafOf(IssuedCert certificate, KnownRoots roots)
     {
         var (start, now) = (certificate.ValidAfter.ToDateTimeOffset(), time.GetUtcNow());
         // Between 60 % and 90 % of its life.

@@ -13,6 +13,9 @@ public sealed record TlsServer
     /// <summary>The authorities of the certificates that clients must show; null asks for none.</summary>
     public required CertificateTrust? ClientTrust { get; init; }
 
+    /// <summary>Gives further authorities, or null. It is called only for a client that <see cref="ClientTrust"/> does not vouch for.</summary>
+    public Func<CertificateTrust?>? FurtherTrust { get; init; }
+
     /// <summary>The options of a handshake. The caller may add versions, suites and protocols.</summary>
     /// <param name="refused">Called with the reason before the handshake with a client that is not trusted fails.</param>
     public SslServerAuthenticationOptions Options(Action<UntrustedPeerException> refused) =>
@@ -39,6 +42,10 @@ public sealed record TlsServer
         ClientTrust is null ? null
         : certificate is null || chain is null ? new("tls: client didn't provide a certificate")
         : ClientTrust.FaultOf(certificate, chain, CertificatePurpose.Client, host: null) is { } fault
+        && (
+            FurtherTrust?.Invoke() is not { } further
+            || further.FaultOf(certificate, chain, CertificatePurpose.Client, host: null) is not null
+        )
             ? new(fault, certificate)
         : null;
 }

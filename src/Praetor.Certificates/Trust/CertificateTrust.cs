@@ -23,6 +23,9 @@ public sealed class CertificateTrust
     /// <summary>The authorities of this machine. They are read when the first certificate is verified.</summary>
     public static CertificateTrust Machine { get; } = new(MachineAuthorities);
 
+    /// <summary>Each authority in PEM, without whatever else its file has.</summary>
+    public IReadOnlyList<string> Pems => [.. Authorities.Select(static it => it.Pem)];
+
     /// <summary>The authorities; for <see cref="Machine"/> this reads them.</summary>
     internal IReadOnlyList<ChainCertificate> Authorities => _authorities.Value;
 

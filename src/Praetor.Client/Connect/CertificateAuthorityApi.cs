@@ -25,4 +25,24 @@ public sealed class CertificateAuthorityApi
         var request = ApiRequest.Put(Configuration, GoJson.Encode(configuration, GoJson.Compact));
         (await _transport.SendAsync(request, cancellationToken)).RequireOk();
     }
+
+    /// <summary>The roots, from the agent's cache.</summary>
+    internal async Task<ReadAnswer<WatchedRoots>> RootsAsync(
+        ReadOptions options,
+        CancellationToken cancellationToken
+    ) =>
+        (
+            await _transport.SendAsync(ApiRequest.Get("/v1/agent/connect/ca/roots", options), cancellationToken)
+        ).Record<WatchedRoots>();
+
+    /// <summary>The leaf of a service, with its key.</summary>
+    internal async Task<ReadAnswer<IssuedCert>> LeafAsync(
+        string service,
+        ReadOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        var request = ApiRequest.Get("/v1/agent/connect/ca/leaf/" + GoUrl.Segment(service), options);
+        return (await _transport.SendAsync(request, cancellationToken)).Record<IssuedCert>();
+    }
 }

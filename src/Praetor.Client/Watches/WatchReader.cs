@@ -96,6 +96,8 @@ public sealed class WatchReader(
             "nodes" => WatchedData.NodesAsync(client, reading, cancellationToken),
             "service" => WatchedData.ServiceAsync(client, query, reading, cancellationToken),
             "checks" => WatchedData.ChecksAsync(client, query.Service, query.State, reading, cancellationToken),
+            "connect_roots" => WatchedData.RootsAsync(client, reading, cancellationToken),
+            "connect_leaf" => WatchedData.LeafAsync(client, query.Service, reading, cancellationToken),
             "event" => NewEventsAsync(reading, cancellationToken),
             "agent_service" => WatchedData.AgentServiceAsync(
                 client,

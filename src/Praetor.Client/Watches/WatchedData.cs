@@ -138,6 +138,29 @@ public sealed record WatchedData(Action<Utf8JsonWriter> Write, ulong Index)
         return new WatchedData(json => JsonWrite.List(json, checks, WatchedHealth.Write), index);
     }
 
+    /// <summary>The roots of the mesh.</summary>
+    internal static async Task<WatchedData> RootsAsync(
+        ApiClient client,
+        ReadOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        var (roots, index) = await client.CertificateAuthority.RootsAsync(options, cancellationToken);
+        return new WatchedData(roots.WriteJson, index);
+    }
+
+    /// <summary>The leaf of a service, with its key.</summary>
+    internal static async Task<WatchedData> LeafAsync(
+        ApiClient client,
+        string service,
+        ReadOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        var (leaf, index) = await client.CertificateAuthority.LeafAsync(service, options, cancellationToken);
+        return new WatchedData(leaf.WriteJson, index);
+    }
+
     internal static WatchedData Events(IReadOnlyList<UserEvent> events, ulong index) =>
         new(json => JsonWrite.List(json, events, static (it, fired) => fired.WriteJson(it)), index);
 

@@ -44,7 +44,7 @@ internal static class ConfigBuild
         }
 
         warnings.AddRange(read.Warnings);
-        warnings.AddRange(ConfigWarnings.All(config));
+        warnings.AddRange(ConfigWarnings.All(config).Concat(AutoConfigChecks.Warnings(config)));
         warnings.AddRange(DefinitionBuild.Warnings(config));
         warnings.AddRange(IgnoredKeys.OfOtherRole([PerformanceKeys.RpcEnableStreaming], config));
 

@@ -149,12 +149,7 @@ internal static partial class ConfigChecks
             yield return new($"encrypt has invalid key: {error}", "encrypt");
         }
 
-        if (config.AutoEncrypt.AllowTls && !config.Node.Server)
-        {
-            yield return new("auto_encrypt.allow_tls can only be used on a server.", "auto_encrypt.allow_tls");
-        }
-
-        foreach (var problem in SecretsFromServers(config))
+        foreach (var problem in AutoConfigChecks.All(config))
         {
             yield return problem;
         }
@@ -180,30 +175,6 @@ internal static partial class ConfigChecks
         foreach (var problem in TlsChecks.All(config).Concat(UiChecks.All(config)))
         {
             yield return problem;
-        }
-    }
-
-    /// <summary>Other keys without effect are only warned of. Without these two, a client would be less protected than its operator believes.</summary>
-    private static IEnumerable<ConfigProblem> SecretsFromServers(AgentConfig config)
-    {
-        if (config.AutoEncrypt.Tls)
-        {
-            yield return new(
-                config.Node.Server
-                    ? "auto_encrypt.tls can only be used on a client."
-                    : "auto_encrypt.tls does not work yet, and the agent would run without a certificate: set tls.defaults.cert_file and key_file instead",
-                "auto_encrypt.tls"
-            );
-        }
-
-        if (config.AutoConfig.Enabled)
-        {
-            yield return new(
-                config.Node.Server
-                    ? "auto_config.enabled cannot be set to true for server agents"
-                    : "auto_config.enabled does not work yet, and the agent would run without access control and encryption: set acl, encrypt and tls instead",
-                "auto_config.enabled"
-            );
         }
     }
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Praetor.Configuration.Keys;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration.Build;
@@ -47,7 +48,10 @@ internal static class ConfigWarnings
             yield return "use_streaming_backend = true requires rpc.enable_streaming on servers to work properly";
         }
 
-        if (config.Ports.Https > 0 && !config.Tls.Https.HasCertificate)
+        if (
+            config.Ports.Https > 0
+            && config.Tls.Https is { HasCertificate: false, AutoCertificate: AutoCertificateUse.Never }
+        )
         {
             yield return "ports.https: no client can connect, because tls.https.cert_file and tls.https.key_file are not set";
         }
@@ -61,7 +65,7 @@ internal static class ConfigWarnings
 
         if (config.Node.Server && config.Connect.Enabled && config.Raw.Has(ConnectKeys.Enabled))
         {
-            yield return "the service mesh does not work yet: a cluster that uses proxies, intentions, peering or certificates from its servers cannot move to Praetor";
+            yield return "the service mesh does not work yet: a cluster that uses proxies or peering cannot move to Praetor";
         }
 
         if (

@@ -49,6 +49,7 @@ internal static class TlsBuild
     public static TlsProtocolSettings Protocol(ConfigReader read, TlsStanza own)
     {
         var verifiesName = own == TlsKeys.Rpc && Value(static stanza => stanza.VerifyServerHostname);
+        var isEnrolled = read.Get(AutoEncryptKeys.Tls) || read.Get(AutoConfigKeys.Enabled);
         return new TlsProtocolSettings
         {
             AuthorityFile = Value(static stanza => stanza.AuthorityFile),
@@ -58,9 +59,14 @@ internal static class TlsBuild
             Versions = VersionsFrom(Value(static stanza => stanza.MinVersion)),
             CipherSuites = CipherSuites(Value(static stanza => stanza.CipherSuites), out _),
             VerifiesIncoming = Value(static stanza => stanza.VerifyIncoming),
-            // A name can only be verified in a certificate.
-            VerifiesOutgoing = verifiesName || Value(static stanza => stanza.VerifyOutgoing),
+            // A name can only be verified in a certificate. An agent that asks for its own sends a secret first.
+            VerifiesOutgoing =
+                verifiesName || (isEnrolled && own == TlsKeys.Rpc) || Value(static stanza => stanza.VerifyOutgoing),
             VerifiesServerName = verifiesName,
+            AutoCertificate =
+                !isEnrolled ? AutoCertificateUse.Never
+                : own == TlsKeys.Rpc ? AutoCertificateUse.Always
+                : AutoCertificateUse.WithoutFile,
         };
 
         T Value<T>(Func<TlsStanza, ConfigKey<T>> key) => Inherited(read, own, key);

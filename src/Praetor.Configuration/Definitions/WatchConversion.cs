@@ -42,8 +42,6 @@ internal static class WatchConversion
     private static string? FaultOfHandler(WatchDefinition watch) =>
         watch switch
         {
-            { Query.Type: "connect_roots" or "connect_leaf" } =>
-                $"the type {watch.Query.Type} needs the service mesh, which does not work yet",
             { Webhook: null } => null,
             { Webhook.Url: not { IsAbsoluteUri: true, Scheme: "http" or "https" } } =>
                 "http_handler_config.path is no URL that begins with http:// or https://",

@@ -12,26 +12,30 @@ internal static class AutoEncryptKeys
             false,
             "Get the certificate of this client from the servers."
         )
-        .ClientOnly();
+        .ClientOnly()
+        .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> DnsSan = Keys.List(
             "auto_encrypt.dns_san",
             "DNS names for the certificate."
         )
-        .ClientOnly();
+        .ClientOnly()
+        .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> IPSan = Keys.List(
             "auto_encrypt.ip_san",
             "IP addresses for the certificate."
         )
-        .ClientOnly();
+        .ClientOnly()
+        .HasEffect();
 
     public static readonly ConfigKey<bool> AllowTls = Keys.Bool(
             "auto_encrypt.allow_tls",
             false,
             "Hand certificates to clients."
         )
-        .ServerOnly();
+        .ServerOnly()
+        .HasEffect();
 
     /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;

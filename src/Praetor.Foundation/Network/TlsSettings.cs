@@ -30,6 +30,15 @@ public sealed record TlsProtocolSettings
     /// <summary>The versions that are spoken.</summary>
     public SslProtocols Versions { get; init; } = SslProtocols.Tls12 | SslProtocols.Tls13;
 
+#pragma warning disable SYSLIB0039, CA5397 // They are only named.
+    /// <summary>The lowest of them, as the digit after <c>1.</c>.</summary>
+    public char MinorVersionMin =>
+        Versions.HasFlag(SslProtocols.Tls) ? '0'
+        : Versions.HasFlag(SslProtocols.Tls11) ? '1'
+        : Versions.HasFlag(SslProtocols.Tls12) ? '2'
+        : '3';
+#pragma warning restore SYSLIB0039, CA5397
+
     /// <summary>The suites that are used up to TLS 1.2; empty for the library's choice. Those of TLS 1.3 cannot be chosen.</summary>
     public IReadOnlyList<TlsCipherSuite> CipherSuites { get; init; } = [];
 
@@ -42,9 +51,24 @@ public sealed record TlsProtocolSettings
     /// <summary>Whether servers must have a certificate for the name of all servers of their datacenter.</summary>
     public bool VerifiesServerName { get; init; }
 
+    /// <summary>When a client agent shows the certificate that it has from the servers.</summary>
+    public AutoCertificateUse AutoCertificate { get; init; }
+
     /// <summary>Whether peers' certificates can be verified.</summary>
     public bool HasAuthorities => AuthorityFile.Length > 0 || AuthorityFolder.Length > 0;
 
-    /// <summary>Whether there is a certificate to show: without one no connection with TLS can be accepted.</summary>
+    /// <summary>Whether a file has a certificate to show. A server accepts no connection with TLS without one.</summary>
     public bool HasCertificate => CertificateFile.Length > 0;
+}
+
+/// <summary>Whether a protocol uses the certificate of <c>auto_encrypt</c> or <c>auto_config</c>.</summary>
+public enum AutoCertificateUse
+{
+    Never,
+
+    /// <summary>Only if no file has a certificate.</summary>
+    WithoutFile,
+
+    /// <summary>Instead of that of a file, once there is one.</summary>
+    Always,
 }

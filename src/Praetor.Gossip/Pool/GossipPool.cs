@@ -56,6 +56,9 @@ public sealed class GossipPool : IAsyncDisposable
     /// <summary>What this member is called.</summary>
     public string Name => _options.Member.Name;
 
+    /// <summary>The key that encrypts at this moment, in base64; null without keys. From any thread.</summary>
+    public string? PrimaryKey => _options.Layers.Keyring is { } keys ? Convert.ToBase64String(keys.Primary) : null;
+
     /// <summary>
     /// Events in order, for one reader, which must not wait. Changes of members are also in <see cref="View"/>, so a reader that
     /// compares the view with its own state misses nothing when events are dropped.

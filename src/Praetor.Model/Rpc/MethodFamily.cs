@@ -16,9 +16,16 @@ internal sealed class MethodFamily
 
     /// <summary>Declares a method whose reply is a text, a number or a list.</summary>
     public RpcMethod<TRequest, TReply> Add<TRequest, TReply>(string name, WireCodec<TReply> reply)
-        where TRequest : IWireRecord<TRequest>
+        where TRequest : IWireRecord<TRequest> => Add(name, WireCodecs.Record<TRequest>(), reply);
+
+    /// <summary>Declares a method whose request is no record either.</summary>
+    public RpcMethod<TRequest, TReply> Add<TRequest, TReply>(
+        string name,
+        WireCodec<TRequest> request,
+        WireCodec<TReply> reply
+    )
     {
-        var method = new RpcMethod<TRequest, TReply>(name, WireCodecs.Record<TRequest>(), reply);
+        var method = new RpcMethod<TRequest, TReply>(name, request, reply);
         _methods.Add(method);
         return method;
     }

@@ -1,4 +1,5 @@
 using Praetor.Model.Acl;
+using Praetor.Model.AutoConfig;
 using Praetor.Model.Catalog;
 using Praetor.Model.Chains;
 using Praetor.Model.ConfigEntries;
@@ -24,6 +25,7 @@ public static class ServerMethods
     public static IReadOnlyList<RpcMethod> All { get; } =
     [
         .. AclMethods.Family.Methods,
+        .. AutoConfigMethods.Family.Methods,
         .. CAMethods.Family.Methods,
         .. CatalogMethods.Family.Methods,
         .. ConfigEntryMethods.Family.Methods,

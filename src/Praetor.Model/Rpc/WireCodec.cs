@@ -1,3 +1,4 @@
+using Google.Protobuf;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Rpc;
@@ -45,6 +46,24 @@ internal static class WireCodecs
     public static WireCodec<T> Record<T>()
         where T : IWireRecord<T> =>
         new(static (ref MsgPackWriter writer, T value) => value.WriteMsgPack(ref writer), T.ReadMsgPack);
+
+    /// <summary>A message of protobuf, as a string of msgpack.</summary>
+    public static WireCodec<T> Message<T>(MessageParser<T> parser)
+        where T : IMessage<T> =>
+        new(
+            static (ref MsgPackWriter writer, T value) => writer.WriteRaw(value.ToByteArray()),
+            (ref MsgPackReader reader) =>
+            {
+                try
+                {
+                    return parser.WithDiscardUnknownFields(true).ParseFrom(reader.ReadRaw());
+                }
+                catch (InvalidProtocolBufferException malformed)
+                {
+                    throw new WireFormatException(reader.Position, malformed.Message);
+                }
+            }
+        );
 
     public static WireCodec<IReadOnlyList<T>?> List<T>(WireCodec<T> element) =>
         new(

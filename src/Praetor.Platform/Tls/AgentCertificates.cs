@@ -143,7 +143,7 @@ public sealed partial class AgentCertificates(
 
     private TlsProfiles Load(TlsSettings settings, TlsFiles files)
     {
-        var (current, next) = (Current, TlsProfiles.Load(settings, files));
+        var (current, next) = (Current, TlsProfiles.Load(settings, files, Current.Mesh));
         RefuseIfWorse(current.Rpc.Expiry, next.Rpc.Expiry);
         RefuseIfWorse(current.Https.Expiry, next.Https.Expiry);
         return next;

@@ -8,7 +8,7 @@ using Praetor.Foundation.Network;
 
 namespace Praetor.Platform.Tls;
 
-/// <summary>The loaded certificates and the rules for the TLS connections of one protocol. Immutable; from any thread.</summary>
+/// <summary>The loaded certificates and the rules for the TLS connections of one protocol. Immutable but for its <see cref="MeshTls"/>; from any thread.</summary>
 public sealed class TlsProfile
 {
     private static readonly TlsCipherSuite[] NewestSuites =
@@ -18,21 +18,23 @@ public sealed class TlsProfile
         TlsCipherSuite.TLS_CHACHA20_POLY1305_SHA256,
     ];
 
+    private readonly MeshTls _mesh;
+    private readonly OwnCertificate? _ofFile;
     private readonly CipherSuitesPolicy? _suites;
     private readonly List<string> _skipped = [];
 
     /// <exception cref="TlsFileException">A file is missing or wrong, or one is needed that is not configured.</exception>
-    internal TlsProfile(TlsProtocolSettings settings, TlsFiles files)
+    internal TlsProfile(TlsProtocolSettings settings, TlsFiles files, MeshTls mesh)
     {
         if (FaultOf(settings) is { } fault)
         {
             throw new TlsFileException(fault);
         }
 
-        Settings = settings;
-        Certificate = CertificateOf(settings, files);
+        (Settings, _mesh) = (settings, mesh);
+        _ofFile = CertificateOf(settings, files);
         Authorities = AuthoritiesOf(settings, files, _skipped);
-        Expiry = ChainExpiry.Of(Certificate, Authorities);
+        Expiry = ChainExpiry.Of(_ofFile, Authorities);
         _suites = settings.CipherSuites.Count > 0 ? PolicyOf(settings.CipherSuites) : null;
     }
 
@@ -40,7 +42,13 @@ public sealed class TlsProfile
     public TlsProtocolSettings Settings { get; }
 
     /// <summary>The certificate that peers see, with its key; null for none.</summary>
-    public OwnCertificate? Certificate { get; }
+    public OwnCertificate? Certificate =>
+        Settings.AutoCertificate switch
+        {
+            AutoCertificateUse.Always => _mesh.Certificate ?? _ofFile,
+            AutoCertificateUse.WithoutFile => _ofFile ?? _mesh.Certificate,
+            _ => _ofFile,
+        };
 
     /// <summary>The authorities that peers' certificates must be signed by; null if none are configured.</summary>
     public CertificateTrust? Authorities { get; }
@@ -51,7 +59,10 @@ public sealed class TlsProfile
     /// <summary>The damaged certificates in the files of the authorities, each with file and reason. They are not trusted.</summary>
     internal IReadOnlyList<string> Skipped => _skipped;
 
-    /// <summary>Does the server's side of a handshake.</summary>
+    /// <summary>Whether the client of a connection from <see cref="AcceptAsync"/> is trusted only by the mesh's authority, and so is no server.</summary>
+    public static bool IsOfMesh(SslStream connection) => connection is not AcceptedStream { IsOfMesh: false };
+
+    /// <summary>Does the server's side of a handshake on the server port, where <see cref="MeshTls"/> may vouch for a client too.</summary>
     /// <param name="connection">Owned by the result, and closed if the handshake fails.</param>
     /// <param name="protocols">What the client may choose by ALPN; a client that asks for none is accepted too.</param>
     /// <param name="cancellationToken">Ends the handshake.</param>
@@ -63,8 +74,17 @@ public sealed class TlsProfile
     )
     {
         string? fault = null;
-        var options = ServerOptions(protocols, reason => fault = reason);
-        var tls = new SslStream(connection);
+        var tls = new AcceptedStream(connection);
+        var options = ServerOptions(
+            protocols,
+            reason => fault = reason,
+            Settings.VerifiesIncoming,
+            () =>
+            {
+                tls.IsOfMesh = true;
+                return _mesh.ClientTrust();
+            }
+        );
         await CompleteAsync(tls, tls.AuthenticateAsServerAsync(options, cancellationToken), () => fault);
         return tls;
     }
@@ -96,7 +116,7 @@ public sealed class TlsProfile
         {
             // As in Consul: without verify_outgoing a connection is encrypted, but the server is not authenticated.
             Trust = Settings.VerifiesOutgoing ? Authorities : null,
-            VerifiesHost = Settings.VerifiesServerName,
+            VerifiesHost = Settings.VerifiesServerName || _mesh.VerifiesServerName,
             Certificate = Certificate,
         };
         var options = client.Options(serverName);
@@ -119,13 +139,15 @@ public sealed class TlsProfile
     private SslServerAuthenticationOptions ServerOptions(
         IReadOnlyList<SslApplicationProtocol>? protocols,
         Action<string> refused,
-        bool verifiesClient
+        bool verifiesClient,
+        Func<CertificateTrust?>? furtherTrust = null
     )
     {
         var server = new TlsServer
         {
             Certificate = Certificate ?? throw new AuthenticationException("cert_file and key_file are not configured"),
             ClientTrust = verifiesClient ? Authorities : null,
+            FurtherTrust = furtherTrust,
         };
         var options = server.Options(refusal => refused(refusal.Details));
         options.ApplicationProtocols = protocols is null ? null : [.. protocols];
@@ -158,7 +180,8 @@ public sealed class TlsProfile
         settings switch
         {
             { VerifiesIncoming: true, HasAuthorities: false } => "VerifyIncoming set, and no CA certificate provided!",
-            { VerifiesIncoming: true, HasCertificate: false } => "VerifyIncoming set, and no Cert/Key pair provided!",
+            { VerifiesIncoming: true, HasCertificate: false, AutoCertificate: AutoCertificateUse.Never } =>
+                "VerifyIncoming set, and no Cert/Key pair provided!",
             { VerifiesOutgoing: true, HasAuthorities: false } => "VerifyOutgoing set, and no CA certificate provided!",
             _ => null,
         };
@@ -224,5 +247,11 @@ public sealed class TlsProfile
         }
 
         return new CipherSuitesPolicy([.. NewestSuites, .. suites]);
+    }
+
+    private sealed class AcceptedStream(Stream connection) : SslStream(connection)
+    {
+        /// <summary>Set during the handshake if the authorities of the files do not vouch for the client.</summary>
+        public bool IsOfMesh { get; set; }
     }
 }

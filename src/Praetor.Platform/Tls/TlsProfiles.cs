@@ -5,12 +5,12 @@ namespace Praetor.Platform.Tls;
 /// <summary>All certificates of the agent, loaded from their files at one time. Immutable; replaced as a whole.</summary>
 public sealed class TlsProfiles
 {
-    private TlsProfiles(TlsSettings settings, TlsFiles files)
+    private TlsProfiles(TlsSettings settings, TlsFiles files, MeshTls mesh)
     {
-        Settings = settings;
+        (Settings, Mesh) = (settings, mesh);
         Fingerprint = files.Fingerprint;
-        Rpc = new TlsProfile(settings.Rpc, files);
-        Https = new TlsProfile(settings.Https, files);
+        Rpc = new TlsProfile(settings.Rpc, files, mesh);
+        Https = new TlsProfile(settings.Https, files, mesh);
     }
 
     /// <summary>For connections to the server port, in both directions.</summary>
@@ -19,6 +19,9 @@ public sealed class TlsProfiles
     /// <summary>For the HTTPS listener.</summary>
     public TlsProfile Https { get; }
 
+    /// <summary>The same object in the profiles that replace these.</summary>
+    public MeshTls Mesh { get; }
+
     internal TlsSettings Settings { get; }
 
     /// <summary>The content of the files, see <see cref="TlsFiles.Fingerprint"/>.</summary>
@@ -26,7 +29,7 @@ public sealed class TlsProfiles
 
     /// <summary>Reads the certificates and keys that the settings name.</summary>
     /// <exception cref="TlsFileException">A file is missing or wrong, or one is needed that is not configured.</exception>
-    public static TlsProfiles Load(TlsSettings settings) => Load(settings, TlsFiles.Read(settings));
+    public static TlsProfiles Load(TlsSettings settings) => Load(settings, TlsFiles.Read(settings), new MeshTls());
 
-    internal static TlsProfiles Load(TlsSettings settings, TlsFiles files) => new(settings, files);
+    internal static TlsProfiles Load(TlsSettings settings, TlsFiles files, MeshTls mesh) => new(settings, files, mesh);
 }

@@ -3,11 +3,14 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Rpc.Calls;
 
 /// <summary>
-/// The memory that the calls on all connections of the server port may hold. There are three parts, so that reads which wait for minutes, and
+/// The memory that the calls on all connections of the server port may hold. There are several parts, so that reads which wait for minutes, and
 /// replies that are not taken, leave room for writes. One client gets half of what the others leave of a part.
 /// </summary>
 internal sealed record CallBudgets
 {
+    /// <summary>What the connection of a client without a certificate holds at most: TLS, its buffer, and the request after decoding.</summary>
+    public const int FirstCallBytes = 6 * CallLimits.FirstCallBytesMax;
+
     /// <summary>Requests that arrive, and writes until they are answered. Half is the largest request, or nearly 200 of the largest values.</summary>
     public ByteBudget Requests { get; init; } = new(384 * 1024 * 1024);
 
@@ -20,4 +23,10 @@ internal sealed record CallBudgets
     /// <summary>What all replies have beyond <see cref="CallLimits.ReplyChargeMax"/>: the longest reply, unless that is more than a quarter of the memory.</summary>
     public ByteBudget LongReplies { get; init; } =
         new(Math.Min(CallLimits.ReplyBytesMax, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4));
+
+    /// <summary>
+    /// Connections of clients without a certificate, each counted as <see cref="FirstCallBytes"/> from before its handshake. These are 512 at
+    /// once: ten seconds of signing at the default rate.
+    /// </summary>
+    public ByteBudget FirstCalls { get; init; } = new(512L * FirstCallBytes);
 }

@@ -10,9 +10,15 @@ public static class CallLimits
     public const int RequestBytesMax = 64 * 1024 * 1024;
 
     /// <summary>
-    /// A request of an unknown method, which is read only so that the client receives the error. Clients without a certificate can
-    /// send one too (<see cref="Port.ConnectionKind.TlsInsecure"/>), and must not fill the memory.
+    /// Header and request of a client without a certificate (<see cref="Port.ConnectionKind.TlsInsecure"/>), each. A signing request and a
+    /// JWT have some kilobytes together.
     /// </summary>
+    public const int FirstCallBytesMax = 64 * 1024;
+
+    /// <summary>For the answer to such a call, which may wait for an election, an identity provider and Vault.</summary>
+    public static readonly TimeSpan FirstAnswerTimeMax = TimeSpan.FromSeconds(30);
+
+    /// <summary>A request of an unknown method, which is read only so that the client receives the error.</summary>
     public const int SkippedRequestBytesMax = 1024 * 1024;
 
     /// <summary>A larger reply counts as this for <see cref="CallBudgets.Replies"/>, so that the largest list can still be sent; the rest counts for <see cref="CallBudgets.LongReplies"/>.</summary>

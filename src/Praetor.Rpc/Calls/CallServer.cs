@@ -25,6 +25,9 @@ internal sealed class CallServer(
 
     private static readonly byte[] EmptyMap = [0x80];
 
+    /// <summary>Set for a client without a certificate, which gets one small call. Called when its request has arrived.</summary>
+    public Action? FirstCallArrived { get; init; }
+
     /// <summary>Answers until the stream ends or stopping. A call whose caller disconnects is cancelled.</summary>
     /// <exception cref="IOException">The stream failed, or a request or reply took too long or too much memory.</exception>
     /// <exception cref="WireFormatException">The peer does not speak the protocol.</exception>
@@ -40,13 +43,14 @@ internal sealed class CallServer(
         var reply = new ReplyBuffer(ofReply, ofLongReply);
         while (await messages.BeginsAsync(late.Token))
         {
-            var header = CallHeader.Read((await ReadAsync(messages, CallLimits.HeaderBytesMax, late)).Span);
+            var header = CallHeader.Read((await ReadAsync(messages, Limited(CallLimits.HeaderBytesMax), late)).Span);
             var method = ServerMethods.Find(header.Method) is { } known && isOffered(known) ? known : null;
             var request = await ReadAsync(
                 messages,
-                method is null ? CallLimits.SkippedRequestBytesMax : CallLimits.RequestBytesMax,
+                Limited(method is null ? CallLimits.SkippedRequestBytesMax : CallLimits.RequestBytesMax),
                 late
             );
+            FirstCallArrived?.Invoke();
             var decoded = method is { IsRead: true } ? ofRead : ofWrite;
             string error;
             try
@@ -76,13 +80,15 @@ internal sealed class CallServer(
             await SendAsync(stream, new ReplyHeader(error, header.Sequence, header.Method), reply, late);
             decoded.TryResize(0);
             reply.Clear();
-            if (method is null)
+            if (method is null || FirstCallArrived is not null)
             {
-                // Go's server closes the stream too.
+                // After an unknown method, Go's server closes the stream too.
                 return;
             }
         }
     }
+
+    private int Limited(int bytesMax) => FirstCallArrived is null ? bytesMax : CallLimits.FirstCallBytesMax;
 
     /// <summary>Reads a message of a call that has begun. Most are there already, and cost no timer.</summary>
     private static async ValueTask<ReadOnlyMemory<byte>> ReadAsync(

@@ -77,14 +77,16 @@ public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time, IPAddress
             BindToSource(socket);
             await socket.ConnectAsync(endPoint, cancellationToken);
             stream = new NetworkStream(socket, ownsSocket: true);
-            if (secure is not null)
+            if (secure is not null && kind != ConnectionKind.TlsInsecure)
             {
                 await stream.WriteAsync(new[] { (byte)ConnectionKind.Tls }, cancellationToken);
                 stream = await secure(stream, server.Datacenter, cancellationToken);
             }
 
             await stream.WriteAsync(new[] { (byte)kind }, cancellationToken);
-            return stream;
+            return kind != ConnectionKind.TlsInsecure ? stream
+                : secure is null ? throw new IOException("a first certificate is asked for only with TLS")
+                : await secure(stream, server.Datacenter, cancellationToken);
         }
         catch
         {

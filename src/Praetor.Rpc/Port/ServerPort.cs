@@ -7,6 +7,7 @@ using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Wire;
+using Praetor.Model.AutoConfig;
 using Praetor.Rpc.Calls;
 using Praetor.Rpc.Yamux;
 
@@ -175,18 +176,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         }
         else if (kind == ConnectionKind.TlsInsecure && tls.AcceptInsecure is { } acceptInsecure)
         {
-            await using var secured = await AcceptAsync(
-                acceptInsecure,
-                isVerified: false,
-                stream.Socket,
-                client,
-                stopping
-            );
-            // Consul offers two methods here, with which an agent gets its certificate: AutoEncrypt.Sign and
-            // AutoConfig.InitialConfiguration. This server has neither, so it offers none, and the client has no reason to stay.
-            var calls = new CallServer(options.LinkFor(client), static _ => false, AdmissionOf(client));
-            using var deadline = HandshakeDeadline(stopping);
-            await calls.ServeAsync(secured, deadline.Token);
+            await ServeFirstCallAsync(acceptInsecure, stream.Socket, client, stopping);
         }
         else if (tls.IsRequiredIncoming && kind is not null)
         {
@@ -195,6 +185,40 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         else
         {
             await ServeAsync(kind, stream, client, stopping);
+        }
+    }
+
+    /// <summary>Answers the one call with which an agent gets its certificate. Anyone can make it, so its size, time and number are bounded first.</summary>
+    private async Task ServeFirstCallAsync(
+        Func<Stream, CancellationToken, ValueTask<SslStream>> accept,
+        Socket socket,
+        IPAddress client,
+        CancellationToken stopping
+    )
+    {
+        if (!_budgets.FirstCalls.TryTake(CallBudgets.FirstCallBytes, client))
+        {
+            throw new IOException("too many connections of agents without a certificate at once");
+        }
+
+        try
+        {
+            await using var secured = await AcceptAsync(accept, isVerified: false, socket, client, stopping);
+            using var deadline = HandshakeDeadline(stopping);
+            var calls = new CallServer(
+                options.LinkFor(client),
+                AutoConfigMethods.Has,
+                AdmissionOf(client),
+                _metrics.Answered
+            )
+            {
+                FirstCallArrived = () => deadline.Restart(CallLimits.FirstAnswerTimeMax),
+            };
+            await calls.ServeAsync(secured, deadline.Token);
+        }
+        finally
+        {
+            _budgets.FirstCalls.Give(CallBudgets.FirstCallBytes, client);
         }
     }
 

@@ -5,6 +5,7 @@ using Praetor.Configuration.Sources;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Storage;
 using Praetor.Logging;
+using Praetor.Model.Protos;
 using Praetor.Platform.Files;
 using Praetor.Platform.Network;
 using Praetor.Platform.Processes;
@@ -71,8 +72,8 @@ internal sealed class AgentCommand : ICommand
         return await RunAsync(config, flags, signals);
     }
 
-    private static ConfigOutcome Load(AgentFlags flags) =>
-        AgentConfigLoader.Load(flags.Input, new ConfigFiles(), new MachineNetwork());
+    private static ConfigOutcome Load(AgentFlags flags, AutoConfigValues? fromServers = null) =>
+        AgentConfigLoader.Load(flags.Input with { FromServers = fromServers }, new ConfigFiles(), new MachineNetwork());
 
     private static async Task<int> RunAsync(AgentConfig config, AgentFlags flags, AgentSignals signals)
     {
@@ -84,20 +85,21 @@ internal sealed class AgentCommand : ICommand
             using var log = new AgentLog(output, config.Logging, TimeProvider.System);
             var source = new ConfigSource(
                 flags.Input.Paths,
-                () => Load(flags),
+                fromServers => Load(flags, fromServers),
                 reloaded => log.Apply(reloaded.Logging)
             );
             await using var logCheck = new Timer(_ => ExitIfHanging(log));
             await using var node = new AgentNode(config, source, signals, log);
             await node.StartAsync();
             using var banner = new StringWriter();
-            Banner.Write(banner, config, node.NodeId, node.IsGossipEncrypted);
+            Banner.Write(banner, node.Config, node.NodeId, node.IsGossipEncrypted);
             log.Open(banner.ToString());
             await node.EndedAsync();
             logCheck.Change(LogCheckInterval, LogCheckInterval);
             return await node.StopAsync();
         }
-        catch (OperationCanceledException) when (signals.Stop.IsCancellationRequested)
+        catch (OperationCanceledException)
+            when (signals.Stop.IsCancellationRequested || signals.Leave.IsCancellationRequested)
         {
             // Stopped by a signal during the start: there is nothing to leave, and no request to finish.
             return ExitCodes.Failure;

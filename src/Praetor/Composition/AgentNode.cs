@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using Microsoft.Extensions.Hosting.Systemd;
 using Microsoft.Extensions.Logging;
 using Praetor.Agent;
+using Praetor.Agent.AutoConfig;
 using Praetor.Agent.Caching;
 using Praetor.Agent.Membership;
 using Praetor.Agent.Servers;
@@ -35,7 +36,6 @@ internal sealed partial class AgentNode : IAsyncDisposable
     // Consul's limit for a graceful leave. It takes up to 13 s: 5 s for the broadcast in each pool, 3 s to answer late probes.
     private static readonly TimeSpan LeaveMax = TimeSpan.FromSeconds(15);
 
-    private readonly AgentConfig _config;
     private readonly ConfigSource _source;
     private readonly AgentSignals _signals;
     private readonly AgentLog _log;
@@ -48,7 +48,9 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private readonly RandomIdSource _ids = new();
     private readonly AgentWatches _watches;
     private readonly NodeTelemetry _telemetry;
+    private AgentConfig _config;
     private DataDirectory? _data;
+    private Enrollment? _enrollment;
     private ProcessIdFile? _processId;
     private AccessLogs? _access;
     private AgentPools? _pools;
@@ -77,6 +79,9 @@ internal sealed partial class AgentNode : IAsyncDisposable
         _background = new Background(_loggers.CreateLogger<Background>(), (_, _) => _failed.Cancel());
     }
 
+    /// <summary>The configuration with which the agent has started, including what the servers have given it.</summary>
+    public AgentConfig Config => _config;
+
     /// <summary>The agent's UUID; empty before it is started.</summary>
     public string NodeId { get; private set; } = "";
 
@@ -96,6 +101,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
 
         // Before anything listens: certificates that cannot be used must not leave an agent without TLS.
         var certificates = LoadCertificates();
+        await EnrollAsync(certificates, _data);
         _access = new AccessLogs(_config.Audit, _ids, _loggers);
         _access.Run(_background, _stopping.Token);
         _telemetry.Observe(certificates);
@@ -126,6 +132,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
 
         pools.RunEvents(_pools, _role, _agent, _background, _stopping.Token);
         _agent.Run(_background, _stopping.Token);
+        RunRenewal(_role);
         _reload = StartReloads(_agent, certificates);
         _background.Run("memory-trim", new MemoryTrim(PreciseClock.Instance).RunAsync, _stopping.Token);
 
@@ -243,9 +250,44 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private AgentCertificates LoadCertificates() =>
         new(TlsProfiles.Load(_config.Tls), TimeProvider.System, _loggers.CreateLogger<AgentCertificates>());
 
+    /// <summary>With <c>auto_encrypt</c> or <c>auto_config</c>, waits until the agent has its certificate and the rest of its configuration.</summary>
+    private async Task EnrollAsync(AgentCertificates certificates, DataDirectory data)
+    {
+        _enrollment = new NodeEnrollment(_config, certificates).Create(data.Disk, _loggers);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(_signals.Stop, _signals.Leave);
+        // The log is held back for the banner, but an operator must see why the agent does not start.
+        await (_enrollment?.StartAsync(() => _log.Open(banner: ""), ended.Token) ?? Task.CompletedTask);
+        if (_enrollment?.Values is { } values)
+        {
+            var outcome = _source.Load(values);
+            _config =
+                outcome.Config ?? throw new StartException($"with the values of auto_config: {outcome.ErrorText}");
+            certificates.Use(certificates.Load(_config.Tls));
+        }
+    }
+
+    private void RunRenewal(IAgentRole role)
+    {
+        if (_enrollment is { } enrollment)
+        {
+            _background.Run(
+                "own-certificate",
+                stopping => enrollment.RunAsync(role.Link, role.Tokens.AgentTokens, stopping),
+                _stopping.Token
+            );
+        }
+    }
+
     private ConfigReload StartReloads(LocalAgent agent, AgentCertificates certificates)
     {
-        var reload = new ConfigReload(_source, agent, certificates, Apply, _loggers.CreateLogger<ConfigReload>());
+        var reload = new ConfigReload(
+            _source,
+            _enrollment,
+            agent,
+            certificates,
+            Apply,
+            _loggers.CreateLogger<ConfigReload>()
+        );
         _background.Run("tls-files", certificates.RunAsync, _stopping.Token);
         _background.Run("reload", stopping => reload.RunAsync(_signals.Reloads, stopping), _stopping.Token);
         if (_config.Node.AutoReload)

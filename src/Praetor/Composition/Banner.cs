@@ -1,4 +1,3 @@
-using System.Security.Authentication;
 using Praetor.Configuration;
 using Praetor.Foundation.Network;
 using Praetor.Model;
@@ -34,7 +33,7 @@ internal static class Banner
                 $"{config.Addresses.Advertise} (LAN: {config.Ports.SerfLan}, WAN: {config.Ports.SerfWan})"
             ),
             ("Gossip Encryption", Bool(isGossipEncrypted)),
-            ("Auto-Encrypt-TLS", "false"),
+            ("Auto-Encrypt-TLS", Bool(config.AutoEncrypt.Tls || config.AutoEncrypt.AllowTls)),
             ("HTTPS TLS", Rules(config.Tls.Https, names: "")),
             (
                 "Internal RPC TLS",
@@ -60,13 +59,5 @@ internal static class Banner
 
     private static string Rules(TlsProtocolSettings tls, string names) =>
         $"Verify Incoming: {Bool(tls.VerifiesIncoming)}, Verify Outgoing: {Bool(tls.VerifiesOutgoing)}{names}, "
-        + $"Min Version: {LowestOf(tls.Versions)}";
-
-#pragma warning disable SYSLIB0039, CA5397 // Only their names are shown.
-    private static string LowestOf(SslProtocols versions) =>
-        versions.HasFlag(SslProtocols.Tls) ? "TLSv1_0"
-        : versions.HasFlag(SslProtocols.Tls11) ? "TLSv1_1"
-        : versions.HasFlag(SslProtocols.Tls12) ? "TLSv1_2"
-        : "TLSv1_3";
-#pragma warning restore SYSLIB0039, CA5397
+        + $"Min Version: TLSv1_{tls.MinorVersionMin}";
 }

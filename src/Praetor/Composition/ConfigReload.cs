@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
 using Praetor.Agent;
+using Praetor.Agent.AutoConfig;
 using Praetor.Configuration;
 using Praetor.Platform.Files;
 using Praetor.Platform.Network;
@@ -13,12 +14,14 @@ namespace Praetor.Composition;
 /// client asks for it over HTTP. A configuration with an error changes nothing.
 /// </summary>
 /// <param name="source">Reads the files and flags.</param>
+/// <param name="enrollment">Has the values of <c>auto_config</c>; null without them.</param>
 /// <param name="agent">Takes services, checks and its own settings.</param>
 /// <param name="certificates">Takes new certificates and rules for TLS.</param>
 /// <param name="apply">Gives a new configuration to the other parts; called when nothing can refuse it any more.</param>
 /// <param name="logger">Where errors are logged that have no client.</param>
 internal sealed partial class ConfigReload(
     ConfigSource source,
+    Enrollment? enrollment,
     LocalAgent agent,
     AgentCertificates certificates,
     Action<AgentConfig> apply,
@@ -75,7 +78,7 @@ internal sealed partial class ConfigReload(
     private async ValueTask<string?> LoadAndApplyAsync(CancellationToken cancellationToken)
     {
         LogReloading(logger);
-        var outcome = source.Load();
+        var outcome = source.Load(enrollment?.Values);
         if (outcome.Config is not { } loaded)
         {
             return outcome.ErrorText;

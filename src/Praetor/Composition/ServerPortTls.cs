@@ -1,7 +1,9 @@
 using Praetor.Certificates.Trust;
 using Praetor.Configuration;
+using Praetor.Model.Protos;
 using Praetor.Platform.Tls;
 using Praetor.Rpc.Port;
+using Praetor.Server.AutoConfig;
 
 namespace Praetor.Composition;
 
@@ -25,9 +27,12 @@ internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig n
             IsRequiredIncoming = settings.VerifiesIncoming,
             // Every agent has a certificate of the same authority, and one that sends Raft messages could become the leader.
             IsServer = connection =>
-                !settings.VerifiesIncoming
-                || !settings.VerifiesServerName
-                || CertificateTrust.HasName(connection, ServerName(node.Datacenter)),
+                !TlsProfile.IsOfMesh(connection)
+                && (
+                    !settings.VerifiesIncoming
+                    || !settings.VerifiesServerName
+                    || CertificateTrust.HasName(connection, ServerName(node.Datacenter))
+                ),
             Connect = settings.HasAuthorities
                 ? (connection, datacenter, cancellationToken) =>
                     profile.ConnectAsync(connection, ServerName(datacenter), cancellationToken)
@@ -35,6 +40,23 @@ internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig n
             IsRequiredOutgoing = settings.VerifiesOutgoing,
         };
     }
+
+    /// <summary>What a server tells the client agents that get their certificates from it.</summary>
+    public ServerTlsFacts Facts()
+    {
+        var profile = certificates.Current.Rpc;
+        var rules = new AutoConfigTls
+        {
+            VerifyOutgoing = profile.Settings.VerifiesOutgoing,
+            VerifyServerHostname = profile.Settings.VerifiesServerName,
+            CipherSuites = string.Join(',', profile.Settings.CipherSuites),
+            MinVersion = $"tls1{profile.Settings.MinorVersionMin}",
+        };
+        return new ServerTlsFacts(rules, profile.Authorities?.Pems ?? []);
+    }
+
+    /// <inheritdoc cref="MeshTls.TrustClientsOf"/>
+    public void TrustClientsOf(Func<string> roots) => certificates.Current.Mesh.TrustClientsOf(roots);
 
     /// <summary>The DNS name in the certificate of every server of a datacenter.</summary>
     private string ServerName(string datacenter) => $"server.{datacenter}.{node.Domain.TrimEnd('.')}";

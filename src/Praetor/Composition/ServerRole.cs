@@ -31,6 +31,7 @@ using Praetor.Platform.Tls;
 using Praetor.Rpc.Pool;
 using Praetor.Rpc.Port;
 using Praetor.Server;
+using Praetor.Server.AutoConfig;
 using Praetor.Server.Requests;
 
 namespace Praetor.Composition;
@@ -74,8 +75,16 @@ internal sealed class ServerRole : IAgentRole
         _server = new PraetorServer(
             SettingsOf(config),
             RaftOptionsOf(config, _id),
-            SeamsOf(config, disk, pools, ids, loggers, meters)
+            SeamsOf(config, disk, pools, ids, loggers, meters) with
+            {
+                Tls = tls.Facts,
+            }
         );
+        if (config.AutoEncrypt.AllowTls || config.AutoConfig.Authorizes)
+        {
+            tls.TrustClientsOf(_server.MeshRoots);
+        }
+
         Link = config.Performance is { UsesStreams: true, ServesStreams: true }
             ? StreamedHealth.OfServer(_server.Link)
             : _server.Link;
@@ -115,7 +124,7 @@ internal sealed class ServerRole : IAgentRole
 
     public async ValueTask StartAsync(CancellationToken cancellationToken)
     {
-        if (_presence.FaultOfAbsence(_absenceMax) is { } refusal)
+        if ((_server.FaultOfSettings ?? _presence.FaultOfAbsence(_absenceMax)) is { } refusal)
         {
             throw new StartException(refusal);
         }
@@ -250,6 +259,8 @@ internal sealed class ServerRole : IAgentRole
             Acl = config.Acl.Settings,
             BootstrapEntries = config.BootstrapEntries,
             Authority = config.Connect.Enabled ? config.Connect.Authority : null,
+            AllowsAutoEncrypt = config.AutoEncrypt.AllowTls,
+            AutoConfig = AutoConfigOf(config),
             Domain = config.Node.Domain,
             BootstrapExpect = config.Node.BootstrapExpect,
             Autopilot = new AutopilotConfig
@@ -270,6 +281,15 @@ internal sealed class ServerRole : IAgentRole
             RpcHoldTimeout = config.Performance.RpcHoldTimeout.ToTimeout(),
             RequestLimits = RequestLimitsOf(config.Limits),
         };
+
+    private static AutoConfigSettings? AutoConfigOf(AgentConfig config) =>
+        config.AutoConfig.Authorizes
+            ? new AutoConfigSettings(config.AutoConfig.Jwt, config.AutoConfig.Assertions)
+            {
+                VerifiesIncomingGossip = config.Encryption.VerifyIncoming,
+                VerifiesOutgoingGossip = config.Encryption.VerifyOutgoing,
+            }
+            : null;
 
     private static RequestLimits RequestLimitsOf(LimitsConfig limits) =>
         new(

@@ -45,9 +45,11 @@ internal sealed class JsonCalls : IServerLink, IAsyncDisposable
         var request = TokenRequests.Json(body.Length > 0 ? body : "{}");
         (request["Token"], request["Datacenter"]) = (token, "dc1");
         var reply = new ArrayBufferWriter<byte>();
+        // That request is a message of protobuf, here an empty one.
+        var encoded = method == "AutoConfig.InitialConfiguration" ? new byte[] { 0xa0 } : Encode(request);
         var error = await ServerMethods
             .All.Single(it => it.Name == method)
-            .Accept(new EncodedCall(this, Encode(request), reply, CancellationToken.None));
+            .Accept(new EncodedCall(this, encoded, reply, CancellationToken.None));
         var text = error?.Text ?? Encoding.Latin1.GetString(reply.WrittenSpan);
         return new Reply(
             error is null ? 200

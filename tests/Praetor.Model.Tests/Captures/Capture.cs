@@ -28,6 +28,9 @@ internal sealed record Capture(string Id, string Kind, byte[] Bytes, byte[]? Rep
     public static IReadOnlyList<Capture> ConfigEntries { get; } =
         Load("configentry.jsonl", "method", "request", skip: 0);
 
+    /// <summary>One call of <c>AutoEncrypt.Sign</c>, and one of <c>AutoConfig.InitialConfiguration</c>.</summary>
+    public static IReadOnlyList<Capture> AutoConfig { get; } = Load("autoconfig.jsonl", "method", "request", skip: 0);
+
     private static List<Capture> Load(string file, string kind, string bytes, int skip)
     {
         var captures = new List<Capture>();

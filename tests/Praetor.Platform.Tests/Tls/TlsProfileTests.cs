@@ -25,6 +25,46 @@ public sealed class TlsProfileTests : IDisposable
         Assert.Equal(("", ""), await HandshakeAsync(_server.Settings, _client.Settings));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Authority_of_the_mesh_vouches_for_a_client_and_marks_it_as_no_server(bool isOfMesh)
+    {
+        using var mesh = TestAuthority.Root("CN=mesh");
+        _server.With(_root.Issue(Name)).Trusting(_root.Pem);
+        _client.With((isOfMesh ? mesh : _root).Issue(Name)).Trusting(_root.Pem);
+        var server = TlsProfiles.Load(new TlsSettings { Rpc = _server.Settings, Https = new() });
+        server.Mesh.TrustClientsOf(() => mesh.Pem);
+        var (serverEnd, clientEnd) = DuplexStream.Connect();
+
+        var connecting = Load(_client.Settings).ConnectAsync(clientEnd, Name, TestContext.Current.CancellationToken);
+        await using var accepted = await server.Rpc.AcceptAsync(serverEnd, [], TestContext.Current.CancellationToken);
+        await using var connected = await connecting;
+
+        Assert.Equal(isOfMesh, TlsProfile.IsOfMesh(accepted));
+    }
+
+    [Fact]
+    public async Task Authority_of_the_mesh_never_vouches_for_a_server()
+    {
+        using var mesh = TestAuthority.Root("CN=mesh");
+        _server.With(mesh.Issue(Name)).Trusting(_root.Pem);
+        _client.With(_root.Issue(Name)).Trusting(_root.Pem);
+        var client = TlsProfiles.Load(new TlsSettings { Rpc = _client.Settings, Https = new() });
+        client.Mesh.TrustClientsOf(() => mesh.Pem);
+        var (serverEnd, clientEnd) = DuplexStream.Connect();
+
+        var accepted = SideAsync(() =>
+            Load(_server.Settings).AcceptAsync(serverEnd, [], TestContext.Current.CancellationToken)
+        );
+        var fault = await SideAsync(() =>
+            client.Rpc.ConnectAsync(clientEnd, Name, TestContext.Current.CancellationToken)
+        );
+        await accepted;
+
+        Assert.Contains("unknown authority", fault, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Server_with_another_name_is_refused()
     {

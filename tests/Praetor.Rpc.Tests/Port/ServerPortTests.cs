@@ -6,7 +6,10 @@ using System.Security.Cryptography.X509Certificates;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Links;
+using Praetor.Model.AutoConfig;
+using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
+using Praetor.Rpc.Pool;
 using Praetor.Rpc.Port;
 using Praetor.TestKit.Clocks;
 using Praetor.TestKit.Logging;
@@ -62,6 +65,62 @@ public sealed class ServerPortTests : IServerLink
         }
     }
 
+    [Theory]
+    [InlineData(100, "answered")]
+    [InlineData(70_000, "127.0.0.1")]
+    public async Task Caller_without_a_certificate_gets_only_its_two_methods_and_a_small_request(
+        int length,
+        string error
+    )
+    {
+        using var certificate = SelfSigned();
+        var tls = new PortTls { AcceptInsecure = AcceptAsync, Connect = SecureAsync };
+        var options = new ServerPortOptions
+        {
+            Address = FreeAddress(),
+            LinkFor = _ => this,
+            Shares = new StreamShares(memoryBytes: 0),
+            Raft = static (_, _) => Task.CompletedTask,
+            Tls = () => tls,
+        };
+        var clock = new TimerClock();
+        using var port = new ServerPort(options, clock, NullLogger<ServerPort>.Instance);
+        using var stop = new CancellationTokenSource();
+        port.Bind();
+        var running = port.RunAsync(stop.Token);
+        var link = new FirstCallLink(
+            new ServerDialer(() => tls, clock),
+            new("s", "dc1", $"{options.Address}", UsesTls: true),
+            clock
+        );
+
+        var signed = await link.CallAsync(AutoConfigMethods.Sign, new() { CSR = new string('x', length) }, stop.Token);
+        var other = await link.CallAsync(CAMethods.Roots, new(), stop.Token);
+
+        await stop.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+        Assert.StartsWith(error, signed.Error?.Text, StringComparison.Ordinal);
+        Assert.Equal("rpc: can't find service ConnectCA.Roots", other.Error?.Text);
+
+        async ValueTask<SslStream> AcceptAsync(Stream connection, CancellationToken cancellationToken)
+        {
+            var secured = new SslStream(connection);
+            await secured.AuthenticateAsServerAsync(new() { ServerCertificate = certificate }, cancellationToken);
+            return secured;
+        }
+
+        async ValueTask<SslStream> SecureAsync(
+            Stream connection,
+            string datacenter,
+            CancellationToken cancellationToken
+        )
+        {
+            var secured = new SslStream(connection, false, (_, shown, _, _) => certificate.Equals(shown));
+            await secured.AuthenticateAsClientAsync(new() { TargetHost = datacenter }, cancellationToken);
+            return secured;
+        }
+    }
+
     [Fact]
     public async Task Connections_that_fail_do_not_fill_the_log()
     {
@@ -95,7 +154,7 @@ public sealed class ServerPortTests : IServerLink
         RpcMethod<TRequest, TReply> method,
         TRequest request,
         CancellationToken cancellationToken
-    ) => throw new NotSupportedException();
+    ) => ValueTask.FromResult<RpcResult<TReply>>(RpcError.Invalid("answered"));
 
     private static async Task<SslStream> ConnectAsync(IPEndPoint address, X509Certificate2 expected)
     {

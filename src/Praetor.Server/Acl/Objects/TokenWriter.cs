@@ -1,5 +1,8 @@
+using System.Security.Cryptography;
+using System.Text;
 using Praetor.Acl.Rules;
 using Praetor.Foundation.Ids;
+using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Acl;
 using Praetor.Model.Operations;
@@ -57,6 +60,45 @@ internal sealed class TokenWriter(
             cancellationToken
         );
 
+    /// <summary>
+    /// The local token that <c>auto_config</c> gives a node, with only its identity. Its accessor follows from the name, so an agent that asks
+    /// again gets the same token, and cannot fill the state with more. The caller has checked the name.
+    /// </summary>
+    public async ValueTask<RpcResult<AclToken>> OfNodeAsync(string node, CancellationToken cancellationToken)
+    {
+        var seed = SHA256.HashData(Encoding.UTF8.GetBytes($"auto-config/{settings.Datacenter}/{NameCase.Lower(node)}"));
+        var accessor = new Guid(seed.AsSpan(0, 16), bigEndian: true).ToString();
+        var wanted = new AclToken
+        {
+            Description = $"Auto Config Token for Node {GoQuote.Quote(node)}",
+            Local = true,
+            NodeIdentities = [new() { NodeName = node, Datacenter = settings.Datacenter }],
+            CreateTime = GoTime.From(time.GetUtcNow()),
+        };
+        var stored = store.View().AclTokenByAccessor(accessor);
+        if (stored is not null && HasOnlyIdentity(stored, node))
+        {
+            return stored;
+        }
+
+        // Rights that an operator has added are not given to the bearer of a JWT.
+        wanted = wanted with
+        {
+            AccessorID = stored is null ? accessor : ids.NewUuid(),
+            SecretID = ids.NewUuid(),
+        };
+        return FaultOfLocality(wanted)
+            ?? await WriteAsync(
+                wanted,
+                static (token, view, _) =>
+                    view.AclTokenByAccessor(token.AccessorID) is null
+                        ? token.Hashed()
+                        : RpcError.Invalid("another request has just created the token of this node; try again"),
+                new AclTokenSetEntry { CompareAndSet = true },
+                cancellationToken
+            );
+    }
+
     /// <summary>Null once the token is deleted.</summary>
     public async ValueTask<RpcError?> DeleteAsync(string accessor, CancellationToken cancellationToken) =>
         store.View().AclTokenByAccessor(accessor) is { } token
@@ -83,6 +125,18 @@ internal sealed class TokenWriter(
 
     /// <summary>A token that was just written, with its indexes; without them if it has been deleted since.</summary>
     public AclToken Stored(AclToken token) => store.View().AclTokenByAccessor(token.AccessorID) ?? token;
+
+    private static bool HasOnlyIdentity(AclToken token, string node) =>
+        token
+            is {
+                Local: true,
+                Policies: null or [],
+                Roles: null or [],
+                ServiceIdentities: null or [],
+                TemplatedPolicies: null or [],
+                NodeIdentities: [var identity],
+            }
+        && NameCase.Same(identity.NodeName, node);
 
     private async ValueTask<RpcResult<AclToken>> WriteAsync(
         AclToken asked,

@@ -1,0 +1,47 @@
+using System.Text;
+using Google.Protobuf;
+using Praetor.Foundation.Storage;
+using Praetor.Model.Protos;
+
+namespace Praetor.Agent.AutoConfig;
+
+/// <summary>The answer of the servers with the agent's private key, in Consul's file <c>auto-config.json</c>.</summary>
+internal static class AutoConfigFile
+{
+    public const string Name = "auto-config.json";
+
+    // Some kilobytes for each root and each authority. A server may trust all public ones, which have 200 KiB.
+    private const int LengthMax = 4 * 1024 * 1024;
+
+    /// <summary>Null if there is no file, or it is damaged.</summary>
+    /// <exception cref="StorageException">The disk fails.</exception>
+    public static AutoConfigResponse? Load(IDisk disk)
+    {
+        if (!disk.FileExists(Name))
+        {
+            return null;
+        }
+
+        using var file = disk.OpenRead(Name);
+        var bytes = new byte[Math.Min(file.Length, LengthMax)];
+        try
+        {
+            return new JsonParser(JsonParser.Settings.Default.WithIgnoreUnknownFields(true)).Parse<AutoConfigResponse>(
+                Encoding.UTF8.GetString(bytes, 0, file.ReadAt(0, bytes))
+            );
+        }
+        catch (Exception damaged) when (damaged is InvalidJsonException or InvalidProtocolBufferException)
+        {
+            // The message is dropped because it can quote a secret.
+            return null;
+        }
+    }
+
+    /// <summary>Replaces the file as a whole; durable when this completes.</summary>
+    /// <exception cref="StorageException">The disk fails.</exception>
+    public static ValueTask WriteAsync(IDisk disk, AutoConfigResponse answer)
+    {
+        var json = new JsonFormatter(JsonFormatter.Settings.Default.WithIndentation()).Format(answer);
+        return ReplacedFile.WriteAsync(disk, Name, Encoding.UTF8.GetBytes(json));
+    }
+}

@@ -1,0 +1,138 @@
+using System.Security.Cryptography;
+using Microsoft.Extensions.Logging;
+using Praetor.Agent.Leaves;
+using Praetor.Foundation.Loops;
+using Praetor.Foundation.Wire;
+using Praetor.Links;
+using Praetor.Model.AutoConfig;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Agent.AutoConfig;
+
+/// <summary>
+/// Follows the roots, and replaces a client agent's certificate when a <see cref="Leaf"/> of a service would be, over its usual connection. If
+/// the servers may no longer accept that certificate, it asks without one, as at the first start.
+/// </summary>
+internal sealed partial class CertificateRenewal(
+    Enrollment enrollment,
+    IServerLink link,
+    string datacenter,
+    Func<string> token,
+    EnrollmentSeams seams
+)
+{
+    private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(30));
+
+    // Longer than a join or an election. The servers may have been restored to another root, or have dropped the agent's while it was off.
+    private static readonly TimeSpan UnreachableMax = TimeSpan.FromSeconds(30);
+
+    private readonly LeafSource _source = new(link, seams.Certificates, datacenter, seams.Time, seams.Jitter);
+    private readonly ILogger _logger = seams.Loggers.CreateLogger<CertificateRenewal>();
+    private KnownRoots? _roots;
+    private Leaf? _leaf;
+
+    // When the roots were last read; null if a new certificate was fetched since, and did not help.
+    private long? _reached = seams.Time.GetTimestamp();
+
+    private Leaf Leaf => _leaf ??= LeafInUse();
+
+    /// <summary>Runs until stopping. The enrollment must have a certificate.</summary>
+    public Task RunAsync(CancellationToken stopping) =>
+        new QueryFollower(Retries, seams.Jitter, seams.Time) { RestartsAfterError = true }.RunAsync(
+            RoundAsync,
+            stopping
+        );
+
+    private async ValueTask<RpcResult<ulong>> RoundAsync(ulong index, CancellationToken stopping)
+    {
+        var result = await FollowAsync(index, stopping);
+        var isRefused = _reached is { } reached && seams.Time.GetElapsedTime(reached) > UnreachableMax;
+        if (
+            result.Error is not null
+            && (isRefused || Leaf.Expires <= seams.Time.GetUtcNow())
+            && await enrollment.TryAskAsync(token(), stopping)
+        )
+        {
+            (_leaf, _reached) = (enrollment.Answer.Certificate is null ? _leaf : null, null);
+        }
+
+        return result;
+    }
+
+    private async ValueTask<RpcResult<ulong>> FollowAsync(ulong index, CancellationToken stopping)
+    {
+        var untilDue = Leaf.DueAt(_roots ?? Leaf.Roots, isWaiting: true) - seams.Time.GetUtcNow();
+        var read = await _source.RootsAsync(index, untilDue, stopping);
+        if (!read.TryGet(out var reply, out var error))
+        {
+            // After a long wait, the outage begins with this error.
+            _reached = index > 0 ? seams.Time.GetTimestamp() : _reached;
+            return error;
+        }
+
+        var now = seams.Time.GetUtcNow();
+        var roots = KnownRoots.Of(reply, _roots, now);
+        (_roots, _reached) = (roots, seams.Time.GetTimestamp());
+        if (
+            now < Leaf.DueAt(roots, isWaiting: true)
+            || await FaultOfRenewalAsync(reply, roots, stopping) is not { } fault
+        )
+        {
+            return roots.Index;
+        }
+
+        LogNotRenewed(_logger, Leaf.Certificate.ValidBefore, fault.Text);
+        _leaf = _source.AfterFailure(Leaf, fault);
+        return fault;
+    }
+
+    private async ValueTask<RpcError?> FaultOfRenewalAsync(
+        IndexedCARoots reply,
+        KnownRoots roots,
+        CancellationToken stopping
+    )
+    {
+        var first = enrollment.First;
+        var signed = await _source.SignAsync(first.NewKey, first.NamesIn(roots.TrustDomain), token(), roots, stopping);
+        if (!signed.TryGet(out var leaf, out var error))
+        {
+            return error;
+        }
+
+        var answer = enrollment.Answer.Clone();
+        (answer.Certificate, answer.CARoots) = (AutoConfigForms.Of(leaf.Certificate), AutoConfigForms.Of(reply));
+        try
+        {
+            await enrollment.UseAsync(answer);
+        }
+        catch (CryptographicException unusable)
+        {
+            return RpcError.Invalid(unusable.Message);
+        }
+
+        _leaf = leaf;
+        return null;
+    }
+
+    /// <summary>It came with no roots that this loop has seen, so any of them that has another signing key replaces it.</summary>
+    private Leaf LeafInUse()
+    {
+        var pem = enrollment.Answer.Certificate.CertPEM;
+        var facts = seams.Certificates.FactsOf(pem);
+        var certificate = new IssuedCert
+        {
+            CertPEM = pem,
+            ValidAfter = GoTime.From(facts.Terms.NotBefore),
+            ValidBefore = GoTime.From(facts.Terms.NotAfter),
+        };
+        return _source.LeafOf(certificate, new KnownRoots(0, "", facts.AuthorityKeyId, default));
+    }
+
+    [LoggerMessage(
+        EventId = 11557,
+        Level = LogLevel.Warning,
+        Message = "could not renew this agent's certificate, will retry: expires={Expires} error={Error}"
+    )]
+    private static partial void LogNotRenewed(ILogger logger, GoTime expires, string error);
+}

@@ -1,0 +1,182 @@
+using System.Security.Cryptography;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
+using Praetor.Acl.Tokens;
+using Praetor.Agent.Tokens;
+using Praetor.Configuration;
+using Praetor.Foundation.Loops;
+using Praetor.Foundation.Storage;
+using Praetor.Links;
+using Praetor.Model.Protos;
+
+namespace Praetor.Agent.AutoConfig;
+
+/// <summary>
+/// Owns what a client agent has got from the servers by <c>auto_encrypt</c> or <c>auto_config</c>: its certificate, and with the latter a part
+/// of its configuration, which is also kept on disk. See docs/internals/auto-config.md.
+/// </summary>
+public sealed partial class Enrollment
+{
+    // Consul's pauses grow to ten minutes, which keeps an estate down long after its servers are back. A refused attempt costs little.
+    private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(30));
+
+    private readonly AgentConfig _config;
+    private readonly EnrollmentSeams _seams;
+    private readonly ILogger _logger;
+    private volatile AutoConfigResponse _answer = new();
+
+    /// <param name="config">From the agent's own files and flags.</param>
+    /// <param name="seams">The servers, the disk and so on.</param>
+    public Enrollment(AgentConfig config, EnrollmentSeams seams)
+    {
+        (_config, _seams, _logger) = (config, seams, seams.Loggers.CreateLogger<Enrollment>());
+        First = new FirstCertificate(config, seams);
+    }
+
+    /// <summary>The keys that the servers have given last; null without <c>auto_config</c>. From any thread.</summary>
+    public AutoConfigValues? Values => _config.AutoConfig.Enabled ? _answer.Config : null;
+
+    /// <summary>What is in use. It is replaced, never changed.</summary>
+    internal AutoConfigResponse Answer => _answer;
+
+    internal FirstCertificate First { get; }
+
+    /// <summary>Takes what an earlier start has kept, or else asks the servers until one answers. Before the agent joins or listens.</summary>
+    /// <param name="delayed">Called after each attempt that has failed.</param>
+    /// <param name="cancellationToken">Ends the attempts.</param>
+    /// <exception cref="StorageException">The disk fails.</exception>
+    public async Task StartAsync(Action delayed, CancellationToken cancellationToken)
+    {
+        if (_config.AutoConfig.Enabled && TryUseFile())
+        {
+            return;
+        }
+
+        var tokens = new AgentTokens();
+        var disk = _config.Acl.PersistsTokens ? _seams.Disk : null;
+        new AgentTokenStore(tokens, disk, NullLogger<AgentTokenStore>.Instance).Load(_config.Acl);
+        for (var failures = 1; !await TryAskAsync(TokenOf(tokens), cancellationToken); failures++)
+        {
+            delayed();
+            await Task.Delay(Retries.After(failures, _seams.Jitter), _seams.Time, cancellationToken);
+        }
+    }
+
+    /// <summary>Renews the certificate, if the servers have given one, until stopping.</summary>
+    /// <param name="link">The agent's usual way to a server.</param>
+    /// <param name="tokens">Has the agent's token of the moment.</param>
+    /// <param name="stopping">Ends it.</param>
+    public Task RunAsync(IServerLink link, AgentTokens tokens, CancellationToken stopping) =>
+        _answer.Certificate is null
+            ? Task.Delay(Timeout.InfiniteTimeSpan, _seams.Time, stopping)
+            : new CertificateRenewal(this, link, _config.Node.Datacenter, () => TokenOf(tokens), _seams).RunAsync(
+                stopping
+            );
+
+    /// <summary>Asks each server once, without a certificate, and uses the first answer. Logs why there is none.</summary>
+    internal async ValueTask<bool> TryAskAsync(string token, CancellationToken cancellationToken)
+    {
+        try
+        {
+            if ((await First.AskAsync(token, cancellationToken)).TryGet(out var answer, out var error))
+            {
+                await UseAsync(answer);
+                return true;
+            }
+
+            LogNotEnrolled(_logger, error.Text);
+        }
+        catch (Exception failure) when (failure is IOException or CryptographicException)
+        {
+            LogNotEnrolled(_logger, failure.Message);
+        }
+
+        return false;
+    }
+
+    /// <exception cref="CryptographicException">Its certificate cannot be used. Nothing has changed.</exception>
+    internal async ValueTask UseAsync(AutoConfigResponse answer)
+    {
+        Use(answer);
+        try
+        {
+            await (
+                _config.AutoConfig.Enabled ? AutoConfigFile.WriteAsync(_seams.Disk, answer) : ValueTask.CompletedTask
+            );
+        }
+        catch (StorageException broken)
+        {
+            // The agent works with what it has in memory, and the next renewal writes the file again.
+            LogNotKept(_logger, broken.Message);
+        }
+    }
+
+    private static string TokenOf(AgentTokens tokens) =>
+        tokens[AgentTokenKind.Agent] is { Length: > 0 } own ? own : tokens[AgentTokenKind.Default];
+
+    private void Use(AutoConfigResponse answer)
+    {
+        if (answer.Certificate is { } leaf && leaf.CertPEM != _answer.Certificate?.CertPEM)
+        {
+            var expires = _seams.Certificates.FactsOf(leaf.CertPEM).Terms.NotAfter;
+            // With auto_config that wish is a key of the configuration, which the agent's files may override.
+            var verifiesName = !_config.AutoConfig.Enabled && answer.Config?.TLS?.VerifyServerHostname == true;
+            _seams.Use(leaf.CertPEM, leaf.PrivateKeyPEM, verifiesName);
+            LogCertificate(_logger, leaf.SerialNumber, expires);
+        }
+
+        _answer = answer;
+    }
+
+    /// <summary>A certificate that has expired is taken too: the renewal replaces it, and meanwhile the agent runs its checks.</summary>
+    private bool TryUseFile()
+    {
+        try
+        {
+            if (AutoConfigFile.Load(_seams.Disk) is { Config: { } kept } answer && kept.NodeName == _config.Node.Name)
+            {
+                Use(answer);
+                return true;
+            }
+        }
+        catch (CryptographicException)
+        {
+            // It is treated like a file that cannot be parsed.
+        }
+
+        if (_seams.Disk.FileExists(AutoConfigFile.Name))
+        {
+            LogFileIgnored(_logger, AutoConfigFile.Name);
+        }
+
+        return false;
+    }
+
+    [LoggerMessage(
+        EventId = 11553,
+        Level = LogLevel.Error,
+        Message = "No server has given this agent its certificate, will retry: error={Error}"
+    )]
+    private static partial void LogNotEnrolled(ILogger logger, string error);
+
+    [LoggerMessage(
+        EventId = 11554,
+        Level = LogLevel.Information,
+        Message = "This agent uses a certificate of the mesh's authority: serial={Serial} expires={Expires:u}"
+    )]
+    private static partial void LogCertificate(ILogger logger, string serial, DateTimeOffset expires);
+
+    [LoggerMessage(
+        EventId = 11555,
+        Level = LogLevel.Error,
+        Message = "The answer of the servers cannot be kept, so the next start may need the intro token: error={Error}"
+    )]
+    private static partial void LogNotKept(ILogger logger, string error);
+
+    [LoggerMessage(
+        EventId = 11556,
+        Level = LogLevel.Warning,
+        Message = "The kept answer of the servers is damaged or for another node name, so they are asked again: file={File}"
+    )]
+    private static partial void LogFileIgnored(ILogger logger, string file);
+}

@@ -1,0 +1,119 @@
+using System.Net;
+using Praetor.Configuration;
+using Praetor.Foundation.Signing;
+using Praetor.Links;
+using Praetor.Mesh.Authority;
+using Praetor.Mesh.Spiffe;
+using Praetor.Model.AutoConfig;
+using Praetor.Model.Protos;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Agent.AutoConfig;
+
+/// <summary>Asks the servers for an agent's certificate without showing one, by <c>auto_encrypt</c> or by <c>auto_config</c>.</summary>
+internal sealed class FirstCertificate(AgentConfig config, EnrollmentSeams seams)
+{
+    /// <summary>A key of the type that the agent's own <c>connect.ca_config</c> names, as in Consul.</summary>
+    public string NewKey() =>
+        ProviderSettings
+            .Of(config.Connect.Authority with { Provider = ProviderSettings.BuiltIn })
+            .TryGet(out var own, out _)
+            ? seams.Certificates.NewKey(own.PrivateKeyType, own.PrivateKeyBits)
+            : seams.Certificates.NewKey("ec", 256);
+
+    /// <summary>All names of the agent's certificate.</summary>
+    public SubjectNames NamesIn(string trustDomain)
+    {
+        var (names, addresses) = config.AutoConfig.Enabled
+            ? (config.AutoConfig.DnsNames, config.AutoConfig.Addresses)
+            : (config.AutoEncrypt.DnsNames, config.AutoEncrypt.Addresses);
+        return new SubjectNames
+        {
+            Dns = [.. names.Prepend("localhost").Distinct(StringComparer.Ordinal)],
+            Addresses =
+            [
+                .. addresses
+                    .Where(static text => IPAddress.TryParse(text, out _))
+                    .Prepend("::1")
+                    .Prepend("127.0.0.1")
+                    .Distinct(StringComparer.Ordinal),
+            ],
+            Uris = [new AgentSpiffeId(trustDomain, config.Node.Datacenter, config.Node.Name).ToString()],
+        };
+    }
+
+    /// <summary>Tries each server once. The answer of <c>auto_encrypt</c> is given in the form of the other, and both with the private key.</summary>
+    /// <exception cref="IOException">No server is found, or the JWT cannot be read.</exception>
+    public async ValueTask<RpcResult<AutoConfigResponse>> AskAsync(string token, CancellationToken cancellationToken)
+    {
+        var key = NewKey();
+        // The servers put in their trust domain.
+        var request = seams.Certificates.NewRequest(key, NamesIn("unknown"));
+        var errors = new List<string>();
+        foreach (var server in await seams.Servers(cancellationToken))
+        {
+            var result = config.AutoConfig.Enabled
+                ? await ConfigureAsync(server, request, cancellationToken)
+                : await EncryptAsync(server, request, token, cancellationToken);
+            if (result.TryGet(out var answer, out var error))
+            {
+                answer.Certificate?.PrivateKeyPEM = key;
+                return answer;
+            }
+
+            errors.Add(error.Text);
+        }
+
+        return RpcError.Invalid(string.Join("; ", errors.Distinct(StringComparer.Ordinal)));
+    }
+
+    private ValueTask<RpcResult<AutoConfigResponse>> ConfigureAsync(
+        IServerLink server,
+        string request,
+        CancellationToken cancellationToken
+    ) =>
+        server.CallAsync(
+            AutoConfigMethods.InitialConfiguration,
+            new AutoConfigRequest
+            {
+                Datacenter = config.Node.Datacenter,
+                Node = config.Node.Name,
+                JWT = seams.IntroToken(),
+                CSR = request,
+            },
+            cancellationToken
+        );
+
+    private async ValueTask<RpcResult<AutoConfigResponse>> EncryptAsync(
+        IServerLink server,
+        string request,
+        string token,
+        CancellationToken cancellationToken
+    )
+    {
+        var asked = new AutoEncryptRequest
+        {
+            Datacenter = config.Node.Datacenter,
+            Token = token,
+            CSR = request,
+        };
+        if (
+            !(await server.CallAsync(AutoConfigMethods.Sign, asked, cancellationToken)).TryGet(
+                out var reply,
+                out var error
+            )
+        )
+        {
+            return error;
+        }
+
+        return reply is { IssuedCert: { } leaf, ConnectCARoots: { } roots }
+            ? new AutoConfigResponse
+            {
+                Config = new() { TLS = new() { VerifyServerHostname = reply.VerifyServerHostname } },
+                CARoots = AutoConfigForms.Of(roots),
+                Certificate = AutoConfigForms.Of(leaf),
+            }
+            : RpcError.Invalid("the answer of the server has no certificate");
+    }
+}

@@ -1,0 +1,67 @@
+using System.Net;
+
+namespace Praetor.Configuration.Build;
+
+/// <summary>What must hold of the keys under <c>auto_encrypt</c> and <c>auto_config</c>. A server checks its rules for JWTs when it starts.</summary>
+internal static class AutoConfigChecks
+{
+    private const string Encrypts = "auto_encrypt.tls";
+    private const string Configures = "auto_config.enabled";
+    private const string Authorizes = "auto_config.authorization.enabled";
+
+    public static IEnumerable<ConfigProblem> All(AgentConfig config)
+    {
+        (string Key, string? Fault)[] faults =
+        [
+            (
+                "auto_encrypt.allow_tls",
+                config is { AutoEncrypt.AllowTls: true, Node.Server: false }
+                    ? "auto_encrypt.allow_tls can only be used on a server."
+                    : null
+            ),
+            (Encrypts, config.AutoEncrypt.Tls ? FaultOfEncrypting(config) : null),
+            (Configures, config.AutoConfig.Enabled ? FaultOfConfiguring(config) : null),
+            (Authorizes, config.AutoConfig.Authorizes ? FaultOfAuthorizing(config) : null),
+        ];
+        return from it in faults where it.Fault is not null select new ConfigProblem(it.Fault, it.Key);
+    }
+
+    /// <summary>As in Consul, an address that is none is left out of the certificate.</summary>
+    public static IEnumerable<string> Warnings(AgentConfig config) =>
+        from text in config.AutoEncrypt.Addresses.Concat(config.AutoConfig.Addresses)
+        where !IPAddress.TryParse(text, out _)
+        select $"Cannot parse ip \"{text}\" from auto_encrypt.ip_san or auto_config.ip_sans";
+
+    private static string? FaultOfEncrypting(AgentConfig config) =>
+        config switch
+        {
+            { Node.Server: true } => $"{Encrypts} can only be used on a client.",
+            { AutoConfig.Enabled: true } => $"both {Encrypts} and {Configures} cannot be set to true.",
+            // The agent sends its token in the first call.
+            { Tls.Rpc.HasAuthorities: false } =>
+                $"{Encrypts} needs the authority of the servers' certificates: set tls.defaults.ca_file or ca_path",
+            _ => null,
+        };
+
+    private static string? FaultOfConfiguring(AgentConfig config) =>
+        config switch
+        {
+            { Node.Server: true } => $"{Configures} cannot be set to true for server agents",
+            { Tls.Rpc.HasAuthorities: false } =>
+                $"{Configures} cannot be set without configuring TLS for server communications",
+            { AutoConfig.ServerAddresses: [] } => $"{Configures} is set without providing a list of addresses",
+            _ => null,
+        };
+
+    private static string? FaultOfAuthorizing(AgentConfig config) =>
+        config switch
+        {
+            { Acl.Settings: { Enabled: true, EnableTokenReplication: false } }
+                when config.Node.PrimaryDatacenter != config.Node.Datacenter =>
+                $"Enabling auto-config authorization ({Authorizes}) in non primary datacenters with ACLs enabled (acl.enabled) requires also enabling ACL token replication (acl.enable_token_replication)",
+            { Node.Server: false } => $"{Authorizes} cannot be set to true for client agents",
+            { Tls.Rpc.HasCertificate: false } =>
+                $"{Authorizes} cannot be set without providing a TLS certificate for the server",
+            _ => null,
+        };
+}

@@ -1,0 +1,56 @@
+using Google.Protobuf.WellKnownTypes;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Mesh;
+using Praetor.Model.Protos;
+
+namespace Praetor.Model.AutoConfig;
+
+/// <summary>Roots and leaves as the messages of <c>AutoConfig.InitialConfiguration</c>.</summary>
+public static class AutoConfigForms
+{
+    /// <summary>All roots, with the index of their list.</summary>
+    public static AutoConfigRoots Of(IndexedCARoots roots) =>
+        new()
+        {
+            ActiveRootID = roots.ActiveRootID,
+            TrustDomain = roots.TrustDomain,
+            Roots = { (roots.Roots ?? []).Select(Of) },
+            QueryMeta = new() { Index = roots.Index, LastContact = new() },
+        };
+
+    /// <summary>The leaf of an agent, with its key if it has one.</summary>
+    public static AutoConfigLeaf Of(IssuedCert leaf) =>
+        new()
+        {
+            SerialNumber = leaf.SerialNumber,
+            CertPEM = leaf.CertPEM,
+            PrivateKeyPEM = leaf.PrivateKeyPEM,
+            Agent = leaf.Agent,
+            AgentURI = leaf.AgentURI,
+            ValidAfter = Of(leaf.ValidAfter),
+            ValidBefore = Of(leaf.ValidBefore),
+            EnterpriseMeta = new(),
+            RaftIndex = new() { CreateIndex = leaf.CreateIndex, ModifyIndex = leaf.ModifyIndex },
+        };
+
+    private static AutoConfigRoot Of(CARoot root) =>
+        new()
+        {
+            ID = root.ID,
+            Name = root.Name,
+            SerialNumber = root.SerialNumber,
+            SigningKeyID = root.SigningKeyID,
+            ExternalTrustDomain = root.ExternalTrustDomain,
+            NotBefore = Of(root.NotBefore),
+            NotAfter = Of(root.NotAfter),
+            RootCert = root.RootCert,
+            IntermediateCerts = { root.IntermediateCerts ?? [] },
+            Active = root.Active,
+            RotatedOutAt = Of(root.RotatedOutAt),
+            PrivateKeyType = root.PrivateKeyType,
+            PrivateKeyBits = root.PrivateKeyBits,
+            RaftIndex = new() { CreateIndex = root.CreateIndex, ModifyIndex = root.ModifyIndex },
+        };
+
+    private static Timestamp Of(GoTime time) => Timestamp.FromDateTimeOffset(time.ToDateTimeOffset());
+}

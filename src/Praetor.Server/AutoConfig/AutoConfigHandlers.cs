@@ -1,0 +1,174 @@
+using System.Net;
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Text;
+using Praetor.Gossip.Serf;
+using Praetor.Mesh.Spiffe;
+using Praetor.Model.AutoConfig;
+using Praetor.Model.Membership;
+using Praetor.Model.Protos;
+using Praetor.Model.Rpc;
+using Praetor.Server.Acl.Objects;
+using Praetor.Server.Authority;
+using Praetor.Server.Requests;
+using Praetor.State;
+using static Praetor.Server.Authority.AuthorityException;
+
+namespace Praetor.Server.AutoConfig;
+
+/// <summary>
+/// The methods by which client agents get their first certificate: <c>AutoEncrypt.Sign</c> with a token, and
+/// <c>AutoConfig.InitialConfiguration</c> with a JWT. Anyone who reaches the server port can call them.
+/// </summary>
+internal sealed class AutoConfigHandlers(
+    LeafSigner signer,
+    TokenWriter tokens,
+    IntroTokens? introTokens,
+    StateStore store,
+    ServerSettings settings,
+    ServerSeams seams
+)
+{
+    /// <summary>A server that does not have a feature refuses by itself, whatever its leader has.</summary>
+    public void AddTo(MethodTable table)
+    {
+        table.Add(
+            AutoConfigMethods.Sign,
+            settings.AllowsAutoEncrypt ? AnsweredBy.Leader : AnsweredBy.AnyServer,
+            (request, caller, ended) => CatchAsync(() => SignAsync(request, caller, ended)),
+            resolvesToken: settings.AllowsAutoEncrypt
+        );
+        table.Add(
+            AutoConfigMethods.InitialConfiguration,
+            introTokens is null ? AnsweredBy.AnyServer : AnsweredBy.Leader,
+            (request, _, ended) => CatchAsync(() => ConfigureAsync(request, ended)),
+            resolvesToken: false
+        );
+    }
+
+    private static string NodeOf(LeafRequest request) =>
+        (request.Id as AgentSpiffeId)?.Node ?? throw new AuthorityException("SPIFFE ID is not an Agent ID");
+
+    private async ValueTask<AutoEncryptReply> SignAsync(
+        AutoEncryptRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!settings.AllowsAutoEncrypt)
+        {
+            throw new AuthorityException("AutoEncrypt.AllowTLS must be enabled in order to use this endpoint");
+        }
+
+        if (settings.IsOtherDatacenter(request.Datacenter))
+        {
+            throw new AuthorityException(
+                $"mismatched datacenter (client_dc='{request.Datacenter}' server_dc='{settings.Datacenter}'); check client has same datacenter set as servers"
+            );
+        }
+
+        var asked = signer.RequestOf(request.CSR);
+        if (caller.Rights.Require(AclResource.Node, AclAccess.Write, NodeOf(asked)) is { } denial)
+        {
+            throw new AuthorityException(denial);
+        }
+
+        var leaf = await signer.SignAsync(asked, caller.Rights.AccessorId, cancellationToken);
+        var tls = seams.Tls();
+        return new AutoEncryptReply
+        {
+            IssuedCert = leaf,
+            ConnectCARoots = store.View().CARoots(watch: null),
+            ManualCARoots = tls.Authorities,
+            VerifyServerHostname = tls.Rules.VerifyServerHostname,
+        };
+    }
+
+    private async ValueTask<AutoConfigResponse> ConfigureAsync(
+        AutoConfigRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        if (settings.IsOtherDatacenter(request.Datacenter))
+        {
+            throw new AuthorityException(
+                $"invalid datacenter {GoQuote.Quote(request.Datacenter)} - agent auto configuration cannot target a remote datacenter"
+            );
+        }
+
+        if (introTokens is null || settings.AutoConfig is not { } own)
+        {
+            throw new AuthorityException("Auto Config is disabled");
+        }
+
+        if (await introTokens.DenialOfAsync(request, cancellationToken) is { } denial)
+        {
+            throw new AuthorityException(denial);
+        }
+
+        var tls = seams.Tls();
+        var reply = new AutoConfigResponse { ExtraCACertificates = { tls.Authorities } };
+        if (settings.Authority is not null && request.CSR.Length > 0)
+        {
+            // All callers with a JWT share one part of the limits, as those with one token do.
+            var leaf = await signer.SignAsync(LeafRequestOf(request), accessor: nameof(AutoConfig), cancellationToken);
+            reply.Certificate = AutoConfigForms.Of(leaf);
+            reply.CARoots = AutoConfigForms.Of(store.View().CARoots(watch: null));
+        }
+
+        reply.Config = new AutoConfigValues
+        {
+            Datacenter = settings.Datacenter,
+            PrimaryDatacenter = settings.IsPrimary ? settings.Datacenter : settings.PrimaryDatacenter,
+            NodeName = request.Node,
+            ACL = await AclOfAsync(request.Node, cancellationToken),
+            Gossip = GossipOf(own),
+            TLS = tls.Rules,
+        };
+        return reply;
+    }
+
+    private LeafRequest LeafRequestOf(AutoConfigRequest request)
+    {
+        var asked = signer.RequestOf(request.CSR);
+        return NodeOf(asked) is var node && node == request.Node
+            ? asked
+            : throw new AuthorityException(
+                $"Spiffe ID agent name ({node}) of the certificate signing request is not for the correct node ({request.Node})"
+            );
+    }
+
+    private async ValueTask<AutoConfigAcl> AclOfAsync(string node, CancellationToken cancellationToken) =>
+        new()
+        {
+            Enabled = settings.Acl.Enabled,
+            PolicyTTL = GoDuration.From(settings.Acl.PolicyTtl).ToString(),
+            RoleTTL = GoDuration.From(settings.Acl.RoleTtl).ToString(),
+            TokenTTL = GoDuration.From(settings.Acl.TokenTtl).ToString(),
+            DownPolicy = settings.Acl.DownPolicy,
+            DefaultPolicy = settings.Acl.DefaultPolicy,
+            EnableKeyListPolicy = settings.Acl.EnableKeyListPolicy,
+            Tokens = settings.Acl.Enabled
+                ? new() { Agent = ValueOf(await tokens.OfNodeAsync(node, cancellationToken)).SecretID }
+                : null,
+        };
+
+    private AutoConfigGossip GossipOf(AutoConfigSettings own) =>
+        new()
+        {
+            Encryption = seams.Lan.PrimaryKey is { } key
+                ? new()
+                {
+                    Key = key,
+                    VerifyIncoming = own.VerifiesIncomingGossip,
+                    VerifyOutgoing = own.VerifiesOutgoingGossip,
+                }
+                : null,
+            RetryJoinLAN =
+            {
+                from member in seams.Lan.View.Members
+                where member.Status == MemberStatus.Alive
+                where ServerMember.Of(member.Name, member.Address, member.Tags) is not null
+                select new IPEndPoint(member.Address, member.Port).ToString(),
+            },
+        };
+}

@@ -1,0 +1,21 @@
+using Praetor.Model.Acl.AuthMethodConfigs;
+using Praetor.Model.Protos;
+
+namespace Praetor.Server.AutoConfig;
+
+/// <summary>How a server answers <c>auto_config</c>: the keys under <c>auto_config.authorization.static</c>, and what it passes on.</summary>
+/// <param name="Jwt">Checks the JWT of an agent, as an auth method of the type <c>jwt</c> would.</param>
+/// <param name="Assertions">Filter expressions over its claims, with <c>${node}</c>. All must hold.</param>
+public sealed record AutoConfigSettings(JwtConfig Jwt, IReadOnlyList<string> Assertions)
+{
+    /// <summary>The server's <c>encrypt_verify_incoming</c>.</summary>
+    public bool VerifiesIncomingGossip { get; init; } = true;
+
+    /// <summary>The server's <c>encrypt_verify_outgoing</c>.</summary>
+    public bool VerifiesOutgoingGossip { get; init; } = true;
+}
+
+/// <summary>What a server tells new client agents about the TLS of its port.</summary>
+/// <param name="Rules">As the agents are to use them.</param>
+/// <param name="Authorities">Those of the server's files, each in PEM.</param>
+public sealed record ServerTlsFacts(AutoConfigTls Rules, IReadOnlyList<string> Authorities);

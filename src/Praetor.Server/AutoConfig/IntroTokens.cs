@@ -1,0 +1,100 @@
+using Praetor.Foundation.Interpolation;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Protos;
+using Praetor.Model.Rpc;
+using Praetor.Server.Acl.Login;
+using Praetor.Server.Acl.Login.Jwt;
+
+namespace Praetor.Server.AutoConfig;
+
+/// <summary>Decides whether the JWT of a request proves that its sender may be the node that it names. From any thread.</summary>
+internal sealed class IntroTokens
+{
+    // The longest name in DNS.
+    private const int NameLengthMax = 253;
+
+    // As for a login. A request that is forwarded, or sent with a certificate, is not bounded by the connection of type 7.
+    private const int TokenLengthMax = 128 * 1024;
+
+    private const string Setting = "auto_config.authorization.static";
+
+    private readonly JwtValidator _validator;
+    private readonly IReadOnlyList<string> _assertions;
+
+    private IntroTokens(JwtValidator validator, IReadOnlyList<string> assertions) =>
+        (_validator, _assertions) = (validator, assertions);
+
+    /// <summary>Checks the settings, without the network.</summary>
+    public static RpcResult<IntroTokens> Of(AutoConfigSettings settings, LoginSeams seams)
+    {
+        try
+        {
+            var validator = new JwtValidator(settings.Jwt, seams);
+            foreach (var assertion in settings.Assertions)
+            {
+                Holds(assertion, new AutoConfigRequest { Node = "example" }, validator.EmptyIdentity, out var fault);
+                if (fault is not null)
+                {
+                    return RpcError.Invalid(
+                        $"{Setting}.claim_assertion {GoQuote.Quote(assertion)} is invalid: {fault}"
+                    );
+                }
+            }
+
+            return new IntroTokens(validator, settings.Assertions);
+        }
+        catch (AuthMethodException invalid)
+        {
+            return RpcError.Invalid($"{Setting} has invalid configuration: {invalid.Message}");
+        }
+    }
+
+    /// <summary>Why the request is refused; null if it is not.</summary>
+    public async ValueTask<RpcError?> DenialOfAsync(AutoConfigRequest request, CancellationToken cancellationToken)
+    {
+        try
+        {
+            AuthMethodException.ThrowIf(request.JWT.Length > TokenLengthMax, "the JWT is longer than 128 KiB");
+            var identity = await _validator.ValidateAsync(request.JWT, cancellationToken);
+            return FaultOf("node", request.Node, isOptional: false)
+                ?? FaultOf("segment", request.Segment, isOptional: true)
+                ?? FaultOf("partition", request.Partition, isOptional: true)
+                ?? (_assertions.All(it => Holds(it, request, identity, out _)) ? null : Denial("claim assertion"));
+        }
+        catch (AuthMethodException refused)
+        {
+            return Denial($"authorization: {refused.Message}");
+        }
+    }
+
+    /// <summary>
+    /// A name becomes part of an assertion and of a token's rules. None of these characters ends a text or a word in either language, so a
+    /// name is always one value, and ASCII has only one way of folding case.
+    /// </summary>
+    private static RpcError? FaultOf(string field, string name, bool isOptional) =>
+        (isOptional || name.Length > 0)
+        && name.Length <= NameLengthMax
+        && name.All(static it => char.IsAsciiLetterOrDigit(it) || it is '-' or '_' or '.')
+            ? null
+            : RpcError.Invalid($"Invalid request field. {field} = `{name[..Math.Min(name.Length, NameLengthMax)]}`");
+
+    private static RpcError Denial(string what) =>
+        RpcError.Of($"{WellKnownErrors.PermissionDenied}: Failed JWT {what}");
+
+    private static bool Holds(string assertion, AutoConfigRequest request, LoginIdentity identity, out string? fault)
+    {
+        var names = WireMap.FromArrays(
+            ["node", "partition", "segment"],
+            [NameCase.Lower(request.Node), NameCase.Lower(request.Partition), NameCase.Lower(request.Segment)]
+        );
+        var scope = new InterpolationScope(names, WireMap<Func<long, string>>.Empty);
+        if (InterpolatedText.TryRender(assertion, scope, out var expression, out var error))
+        {
+            return identity.Matches(expression, out fault);
+        }
+
+        fault = error.Text;
+        return false;
+    }
+}

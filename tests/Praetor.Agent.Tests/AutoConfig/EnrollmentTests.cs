@@ -1,0 +1,233 @@
+using System.Text.Json;
+using Microsoft.Extensions.Logging.Abstractions;
+using Praetor.Acl.Tokens;
+using Praetor.Agent.AutoConfig;
+using Praetor.Foundation.Loops;
+using Praetor.Foundation.Signing;
+using Praetor.Foundation.Storage;
+using Praetor.Foundation.Wire;
+using Praetor.Links;
+using Praetor.Model.AutoConfig;
+using Praetor.Model.Mesh;
+using Praetor.Model.Protos;
+using Praetor.Model.Rpc;
+using Praetor.TestKit.Configuration;
+using Praetor.TestKit.Signing;
+using Praetor.TestKit.Simulation;
+using Xunit;
+
+namespace Praetor.Agent.Tests.AutoConfig;
+
+/// <summary>When a client agent asks for its certificate, in simulated time. The test is the servers, whose leaves live for 100 minutes.</summary>
+public sealed class EnrollmentTests : IServerLink
+{
+    private const string Encrypts = "auto_encrypt { tls = true, dns_san = [\"a.example\"] }";
+    private const string Configures = "auto_config { enabled = true, server_addresses = [\"s\"] }";
+
+    private readonly SimWorld _world = new(1);
+    private readonly SimulatedIssuer _issuer = new();
+    private readonly MemoryDisk _disk = new();
+    private readonly List<string> _signed = [];
+    private string _signingKey;
+    private ulong _rootsIndex = 1;
+    private string _shown = "";
+    private bool _isAway;
+    private bool _refusesShown;
+
+    public EnrollmentTests() => _signingKey = _issuer.NewKey("ec", 256);
+
+    private CertificateFacts Shown => _issuer.FactsOf(_shown);
+
+    [Fact]
+    public void Start_waits_for_a_server_and_keeps_nothing_with_auto_encrypt() =>
+        Run(async () =>
+        {
+            _isAway = true;
+            var starting = StartAsync(Encrypts);
+            await PassAsync(minutes: 60);
+            Assert.False(starting.IsCompleted);
+
+            _isAway = false;
+            await starting;
+            Assert.InRange(_world.Now.TotalMinutes, 60, 60.6);
+            Assert.Equal(["localhost", "a.example", "127.0.0.1", "::1"], Shown.Names.Dns.Concat(Shown.Names.Addresses));
+            Assert.Empty(_disk.List(""));
+        });
+
+    [Fact]
+    public void Certificate_is_renewed_by_its_age_and_after_a_rotation_over_the_usual_connection() =>
+        Run(async () =>
+        {
+            await StartAsync(Encrypts);
+            await PassAsync(minutes: 59);
+            Assert.Single(_signed);
+            await PassAsync(minutes: 32);
+            Assert.Equal(2, _signed.Count);
+
+            (_signingKey, _rootsIndex) = (_issuer.NewKey("ec", 256), 2);
+            await PassAsync(minutes: 1);
+            Assert.Equal(["AutoEncrypt.Sign", "ConnectCA.Sign", "ConnectCA.Sign"], _signed);
+            Assert.Equal(_issuer.PublicKeyOf(_signingKey).Encoded, Shown.AuthorityKeyId);
+        });
+
+    [Fact]
+    public void Agent_whose_certificate_is_refused_asks_once_without_it() =>
+        Run(async () =>
+        {
+            await StartAsync(Encrypts);
+            _refusesShown = true;
+            await PassAsync(minutes: 20);
+            Assert.Equal(["AutoEncrypt.Sign", "AutoEncrypt.Sign"], _signed);
+        });
+
+    [Fact]
+    public void Certificate_that_expired_in_an_outage_is_replaced_when_the_servers_are_back() =>
+        Run(async () =>
+        {
+            await StartAsync(Configures);
+            _isAway = true;
+            await PassAsync(minutes: 120);
+            _isAway = false;
+            await PassAsync(minutes: 1);
+            Assert.True(Shown.Terms.NotAfter > _world.GetUtcNow());
+        });
+
+    [Fact]
+    public void Second_start_takes_the_renewed_certificate_from_the_disk_without_a_server() =>
+        Run(async () =>
+        {
+            await StartAsync(Configures);
+            await PassAsync(minutes: 91);
+            (var renewed, _shown, _isAway) = (_shown, "", true);
+
+            var second = await StartAsync(Configures);
+            Assert.Equal((renewed, 2UL, "a"), (_shown, Shown.Terms.Serial, second.Values?.NodeName));
+        });
+
+    [Theory]
+    [InlineData("{")]
+    [InlineData("""{"Config":{"NodeName":"other"}}""")]
+    [InlineData("""{"Config":{"NodeName":"a"},"Certificate":{"CertPEM":"none"}}""")]
+    public void File_that_cannot_be_used_is_replaced(string text) =>
+        Run(async () =>
+        {
+            await ReplacedFile.WriteAsync(_disk, AutoConfigFile.Name, System.Text.Encoding.UTF8.GetBytes(text));
+            await StartAsync(Configures);
+            Assert.Equal(_shown, AutoConfigFile.Load(_disk)?.Certificate.CertPEM);
+        });
+
+    [Fact]
+    public async Task File_of_Consul_is_read_and_written_with_its_names()
+    {
+        using var recorded = new MemoryStream();
+        await typeof(EnrollmentTests).Assembly.GetManifestResourceStream(AutoConfigFile.Name)!.CopyToAsync(recorded);
+        await ReplacedFile.WriteAsync(_disk, AutoConfigFile.Name, recorded.ToArray());
+
+        var answer = AutoConfigFile.Load(_disk)!;
+        await AutoConfigFile.WriteAsync(_disk, answer);
+
+        using var file = _disk.OpenRead(AutoConfigFile.Name);
+        var written = new byte[file.Length];
+        file.ReadAt(0, written);
+        Assert.Equal(("c3", "127.0.0.1:8301"), (answer.Certificate.Agent, answer.Config.Gossip.RetryJoinLAN[0]));
+        Assert.Empty(LeavesOf(written).Except(LeavesOf(recorded.ToArray())));
+    }
+
+    public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
+        RpcMethod<TRequest, TReply> method,
+        TRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        await Task.Delay(TimeSpan.FromMilliseconds(1), _world, cancellationToken);
+        var isFirst = AutoConfigMethods.Has(method);
+        if (_isAway || (!isFirst && (_refusesShown || Shown.Terms.NotAfter < _world.GetUtcNow())))
+        {
+            return new RpcError(RpcErrorKind.Unavailable, "connection refused");
+        }
+
+        var root = new CARoot { Active = true, SigningKeyID = _issuer.PublicKeyOf(_signingKey).Encoded };
+        var roots = new IndexedCARoots
+        {
+            Index = _rootsIndex,
+            TrustDomain = "a.consul",
+            Roots = [root],
+        };
+        object reply = request switch
+        {
+            CASignRequest it => Sign(method, it.CSR),
+            AutoEncryptRequest it => new AutoEncryptReply { IssuedCert = Sign(method, it.CSR), ConnectCARoots = roots },
+            AutoConfigRequest it => new AutoConfigResponse
+            {
+                Config = new() { NodeName = it.Node },
+                Certificate = AutoConfigForms.Of(Sign(method, it.CSR)),
+            },
+            _ => roots,
+        };
+        return (TReply)reply;
+    }
+
+    /// <summary>Each name of a member, and each text or number after it.</summary>
+    private static List<string> LeavesOf(byte[] json)
+    {
+        var reader = new Utf8JsonReader(json);
+        var (leaves, name) = (new List<string>(), "");
+        while (reader.Read())
+        {
+            name = reader.TokenType == JsonTokenType.PropertyName ? reader.GetString()! : name;
+            leaves.Add(reader.TokenType == JsonTokenType.String ? $"{name}={reader.GetString()}" : name);
+        }
+
+        return leaves;
+    }
+
+    private IssuedCert Sign(RpcMethod method, string pem)
+    {
+        _signed.Add(method.Name);
+        var request = _issuer.RequestOf(pem);
+        var terms = new CertificateTerms((ulong)_signed.Count, _world.GetUtcNow(), _world.GetUtcNow().AddMinutes(100));
+        return new IssuedCert
+        {
+            CertPEM = _issuer.Sign(
+                new(CertificateRole.Leaf, request.Key, request.Names, terms),
+                new Signer(_signingKey, null)
+            ),
+            ValidAfter = GoTime.From(terms.NotBefore),
+            ValidBefore = GoTime.From(terms.NotAfter),
+        };
+    }
+
+    private async Task<Enrollment> StartAsync(string keys)
+    {
+        var outcome = new ScriptedMachine().Load(
+            "-data-dir=/d",
+            "-node=a",
+            "-hcl",
+            keys,
+            "-hcl",
+            "tls { defaults { ca_file = \"ca\" } }"
+        );
+        var enrollment = new Enrollment(
+            outcome.Config!,
+            new EnrollmentSeams
+            {
+                Servers = _ => Task.FromResult<IReadOnlyList<IServerLink>>([this]),
+                IntroToken = static () => "jwt",
+                Use = (pem, _, _) => _shown = pem,
+                Disk = _disk,
+                Certificates = _issuer,
+                Time = _world,
+                Jitter = new Jitter(new Random(1)),
+                Loggers = NullLoggerFactory.Instance,
+            }
+        );
+        await enrollment.StartAsync(static () => { }, default);
+        // It ends with the world.
+        _ = enrollment.RunAsync(this, new AgentTokens(), default);
+        return enrollment;
+    }
+
+    private Task PassAsync(int minutes) => Task.Delay(TimeSpan.FromMinutes(minutes), _world);
+
+    private void Run(Func<Task> test) => _world.Run(test, TimeSpan.FromDays(1));
+}
