@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what stages of the tests need beside the .NET SDK: Debian packages, which takes root or sudo, npm packages, and programs of conda-forge.
 #
-#   eng/setup.sh GROUP...    native, go, clients, template-partners, deploy, packages, containers, console, other-tools, s3
+#   eng/setup.sh GROUP...    native, go, clients, template-partners, deploy, packages, containers, console, other-tools, mesh, s3
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -64,6 +64,10 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     ;;
   packages) need rpmbuild rpm ;;
   other-tools) programs+=(vault nomad terraform traefik) ;;
+  mesh)
+    need openssl openssl
+    programs+=(consul vault traefik)
+    ;;
   s3) programs+=(seaweedfs) ;;
   containers)
     need dockerd docker.io

@@ -65,10 +65,10 @@ stage_templates() {
   elif [ "${PRAETOR_TESTS:-}" = full ]; then
     eng/setup.sh template-partners
     PATH=$PWD/artifacts/programs/vault/bin:$PWD/artifacts/programs/nomad/bin:$PATH
-    check tests/templates/run "$PRAETOR_BINARY" --without mesh --without peering
+    check tests/templates/run "$PRAETOR_BINARY" --without peering
     check tests/templates/programs.py "$PRAETOR_BINARY"
   else
-    check tests/templates/run "$PRAETOR_BINARY" --quick --without mesh --without peering --without vault --without nomad
+    check tests/templates/run "$PRAETOR_BINARY" --quick --without peering --without vault --without nomad
   fi
 }
 
@@ -97,7 +97,7 @@ stage_console() {
 
 # Each agent has a network namespace, which takes root.
 stage_walkthroughs() {
-  eng/setup.sh native go clients other-tools s3
+  eng/setup.sh native go clients other-tools mesh s3
   partner
   published
   if ! ip netns add praetor-probe 2>/dev/null; then

@@ -44,3 +44,4 @@ read -r writes retried lost <"$work/load"
 echo "$writes writes in $((SECONDS - began)) s of upgrade; $retried were tried twice, $lost failed twice"
 [ "$lost" -eq 0 ] && [ "$writes" -gt 0 ]
 eventually "every acknowledged write is there" count "$writes" '^load/[0-9]+$' on u1 consul kv get -keys load/
+eventually "the mesh has an authority, also if the older binary had none" on u4 curl -fs http://127.0.0.1:8500/v1/agent/connect/ca/leaf/web
