@@ -4,7 +4,7 @@ using Praetor.Foundation.Network;
 namespace Praetor.Rpc.Port;
 
 /// <summary>An accepted connection whose reads obey <see cref="HandshakeTurns"/> until its TLS handshake has ended.</summary>
-internal sealed class HandshakeStream(Socket socket, HandshakeTurns turns) : NetworkStream(socket, ownsSocket: true)
+public sealed class HandshakeStream(Socket socket, HandshakeTurns turns) : NetworkStream(socket, ownsSocket: true)
 {
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
         turns.IsOver ? base.ReadAsync(buffer, cancellationToken) : ReadInTurnAsync(buffer, cancellationToken);

@@ -2,8 +2,6 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using Microsoft.Extensions.Logging;
-using Praetor.Foundation.Limits;
-using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Wire;
@@ -19,143 +17,37 @@ namespace Praetor.Rpc.Port;
 public sealed partial class ServerPort(ServerPortOptions options, TimeProvider time, ILogger<ServerPort> logger)
     : IDisposable
 {
-    // After a failure to accept, which is mostly a lack of file descriptors.
-    private static readonly TimeSpan AcceptPause = TimeSpan.FromMilliseconds(50);
+    private readonly PortListener _listener = new([options.Address], "RPC", options.Descriptors, time, logger)
+    {
+        ConnectionsPerClientMax = options.ConnectionsPerClientMax,
+    };
 
-    private static readonly TimeSpan TooManyLogInterval = TimeSpan.FromSeconds(10);
-
-    private readonly Socket _socket = new(options.Address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
     private readonly PortMetrics _metrics = new(options.Meters);
-
-    // Used by the accepting loop only.
-    private readonly RateLimitedLog _tooMany = new(time, TooManyLogInterval);
-
-    private readonly ClientCounts<IPAddress> _connections = new();
     private readonly CallBudgets _budgets = new();
 
-    // Any host that reaches the port can make a connection fail. The burst shows each agent of a small cluster with a wrong certificate.
-    private readonly RateLimitedLog _failures = new(time, TimeSpan.FromMinutes(1), burst: 60);
-
     /// <summary>How many connections a client address may have at once; 0 is no limit. May change at any time.</summary>
-    public int ConnectionsPerClientMax { get; set; } = options.ConnectionsPerClientMax;
+    public int ConnectionsPerClientMax
+    {
+        get => _listener.ConnectionsPerClientMax;
+        set => _listener.ConnectionsPerClientMax = value;
+    }
 
     /// <summary>Binds the address; connections wait until <see cref="RunAsync"/>.</summary>
     /// <exception cref="IOException">The address is in use, or not of this machine.</exception>
-    public void Bind()
-    {
-        try
-        {
-            if (options.Address.Address.Equals(IPAddress.IPv6Any))
-            {
-                _socket.DualMode = true;
-            }
-
-            _socket.Bind(options.Address);
-            _socket.Listen(512);
-        }
-        catch (SocketException refused)
-        {
-            throw new IOException(
-                $"Failed to start RPC layer: listen tcp {options.Address}: {refused.Message}",
-                refused
-            );
-        }
-    }
+    public void Bind() => _listener.Bind();
 
     /// <summary>Accepts connections until stopping, and then waits for those that are open to end.</summary>
-    public async Task RunAsync(CancellationToken stopping)
-    {
-        var open = new List<Task>();
-        try
-        {
-            while (true)
-            {
-                var connection = await AcceptAsync(stopping);
-                open.RemoveAll(static ended => ended.IsCompleted);
-                open.Add(ServeAsync(connection, stopping));
-            }
-        }
-        finally
-        {
-            await Task.WhenAll(open);
-        }
-    }
+    public Task RunAsync(CancellationToken stopping) => _listener.RunAsync(ServeAsync, stopping);
 
     public void Dispose()
     {
-        _socket.Dispose();
+        _listener.Dispose();
         _metrics.Dispose();
-    }
-
-    private async Task<Socket> AcceptAsync(CancellationToken stopping)
-    {
-        while (true)
-        {
-            try
-            {
-                var connection = await _socket.AcceptAsync(stopping);
-                if (options.Descriptors?.Allows(connection.Handle) != false)
-                {
-                    return connection;
-                }
-
-                connection.Dispose();
-            }
-            catch (SocketException failure)
-            {
-                LogNotAccepted(logger, failure.Message);
-                await Task.Delay(AcceptPause, time, stopping);
-            }
-        }
-    }
-
-    private async Task ServeAsync(Socket socket, CancellationToken stopping)
-    {
-        var client = (socket.RemoteEndPoint as IPEndPoint)?.Address;
-        client = client is { IsIPv4MappedToIPv6: true } ? client.MapToIPv4() : client;
-        if (client is null || !_connections.TryEnter(client, ConnectionsPerClientMax))
-        {
-            if (client is not null && _tooMany.IsDue(out var suppressed))
-            {
-                LogTooMany(logger, client, suppressed);
-            }
-
-            socket.Dispose();
-            return;
-        }
-
-        try
-        {
-            _metrics.Connected();
-            socket.NoDelay = true;
-            KeepAlive.Enable(socket);
-            await using var stream = new NetworkStream(socket, ownsSocket: true);
-            await ServeAsync(stream, client, stopping);
-        }
-        catch (OperationCanceledException)
-        {
-            // Stopping, or the client took too long for its handshake.
-        }
-        catch (Exception broken) when (broken is IOException or WireFormatException or SocketException)
-        {
-            if (_failures.IsDue(out var suppressed))
-            {
-                LogConnectionFailed(logger, client, broken.Message, suppressed);
-            }
-        }
-        catch (Exception fault)
-        {
-            // The boundary of a connection: no peer may end the server.
-            LogConnectionFaulted(logger, client, fault);
-        }
-        finally
-        {
-            _connections.Leave(client);
-        }
     }
 
     private async Task ServeAsync(NetworkStream stream, IPAddress client, CancellationToken stopping)
     {
+        _metrics.Connected();
         var tls = options.Tls();
         var kind =
             tls.Accept is not null && await BeginsWithHandshakeAsync(stream.Socket, stopping)
@@ -356,36 +248,12 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
 
     private CallAdmission AdmissionOf(IPAddress client) => new(_budgets, client, options.DenialOfLarge, time);
 
-    [LoggerMessage(EventId = 13001, Level = LogLevel.Error, Message = "failed to accept RPC conn: error={Error}")]
-    private static partial void LogNotAccepted(ILogger logger, string error);
-
-    [LoggerMessage(
-        EventId = 13002,
-        Level = LogLevel.Warning,
-        Message = "RPC connection failed: from={Client} error={Error} suppressed={Suppressed}"
-    )]
-    private static partial void LogConnectionFailed(ILogger logger, IPAddress client, string error, long suppressed);
-
-    [LoggerMessage(
-        EventId = 13004,
-        Level = LogLevel.Error,
-        Message = "Unexpected exception on an RPC connection; this is a bug, please report it: from={Client}"
-    )]
-    private static partial void LogConnectionFaulted(ILogger logger, IPAddress client, Exception fault);
-
     [LoggerMessage(
         EventId = 13005,
         Level = LogLevel.Error,
         Message = "Unexpected exception in an RPC; this is a bug, please report it"
     )]
     private static partial void LogStreamFaulted(ILogger logger, Exception fault);
-
-    [LoggerMessage(
-        EventId = 13006,
-        Level = LogLevel.Warning,
-        Message = "rejecting RPC conn because rpc_max_conns_per_client exceeded: from={Client} rejected_since_last_line={Suppressed}"
-    )]
-    private static partial void LogTooMany(ILogger logger, IPAddress client, long suppressed);
 
     [LoggerMessage(EventId = 13003, Level = LogLevel.Debug, Message = "RPC stream failed: error={Error}")]
     private static partial void LogStreamFailed(ILogger logger, string error);

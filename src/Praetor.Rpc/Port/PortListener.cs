@@ -1,0 +1,210 @@
+using System.Net;
+using System.Net.Sockets;
+using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Limits;
+using Praetor.Foundation.Logging;
+using Praetor.Foundation.Network;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+
+namespace Praetor.Rpc.Port;
+
+/// <summary>Serves one connection; completes when it is done with. The client of a Unix socket has the loopback address.</summary>
+public delegate Task ServeConnection(NetworkStream connection, IPAddress client, CancellationToken stopping);
+
+/// <summary>Accepts the connections of a port, limits them by address, and is the boundary of each.</summary>
+/// <param name="addresses">IP addresses with the port, or Unix sockets.</param>
+/// <param name="protocol">Names the port in the log: <c>RPC</c> or <c>gRPC</c>.</param>
+/// <param name="descriptors">Refuses connections before the process runs out of file descriptors.</param>
+/// <param name="time">The clock.</param>
+/// <param name="logger">For connections that are refused or fail.</param>
+public sealed partial class PortListener(
+    IReadOnlyList<EndPoint> addresses,
+    string protocol,
+    DescriptorLimit? descriptors,
+    TimeProvider time,
+    ILogger logger
+) : IDisposable
+{
+    // After a failure to accept, which is mostly a lack of file descriptors.
+    private static readonly TimeSpan AcceptPause = TimeSpan.FromMilliseconds(50);
+
+    private readonly List<Socket> _sockets = [];
+    private readonly ClientCounts<IPAddress> _connections = new();
+    private readonly RateLimitedLog _tooMany = new(time, TimeSpan.FromSeconds(10));
+
+    // Any host that reaches the port can make a connection fail. The burst shows each agent of a small cluster with a wrong certificate.
+    private readonly RateLimitedLog _failures = new(time, TimeSpan.FromMinutes(1), burst: 60);
+
+    /// <summary>How many connections a client address may have at once; 0 is no limit. May change at any time.</summary>
+    public int ConnectionsPerClientMax { get; set; }
+
+    /// <summary>Binds the addresses; connections wait until <see cref="RunAsync"/>.</summary>
+    /// <exception cref="IOException">An address is in use, or not of this machine.</exception>
+    public void Bind()
+    {
+        foreach (var address in addresses)
+        {
+            try
+            {
+                _sockets.Add(new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Unspecified));
+                if (address is IPEndPoint ip && ip.Address.Equals(IPAddress.IPv6Any))
+                {
+                    _sockets[^1].DualMode = true;
+                }
+
+                _sockets[^1].Bind(address);
+                _sockets[^1].Listen(512);
+            }
+            catch (SocketException refused)
+            {
+                var network = address is IPEndPoint ? "tcp" : "unix";
+                throw new IOException(
+                    $"Failed to start {protocol} layer: listen {network} {address}: {refused.Message}",
+                    refused
+                );
+            }
+        }
+    }
+
+    /// <summary>Accepts connections until stopping, and then waits for those that are open to end.</summary>
+    public Task RunAsync(ServeConnection serve, CancellationToken stopping) =>
+        Task.WhenAll(_sockets.Select(socket => AcceptAllAsync(socket, serve, stopping)));
+
+    public void Dispose() => _sockets.ForEach(static socket => socket.Dispose());
+
+    private async Task AcceptAllAsync(Socket listener, ServeConnection serve, CancellationToken stopping)
+    {
+        var open = new List<Task>();
+        try
+        {
+            while (true)
+            {
+                var connection = await AcceptAsync(listener, stopping);
+                open.RemoveAll(static ended => ended.IsCompleted);
+                open.Add(ServeAsync(connection, serve, stopping));
+            }
+        }
+        finally
+        {
+            await Task.WhenAll(open);
+        }
+    }
+
+    private async Task<Socket> AcceptAsync(Socket listener, CancellationToken stopping)
+    {
+        while (true)
+        {
+            try
+            {
+                var connection = await listener.AcceptAsync(stopping);
+                if (descriptors?.Allows(connection.Handle) != false)
+                {
+                    return connection;
+                }
+
+                connection.Dispose();
+            }
+            catch (SocketException failure)
+            {
+                LogNotAccepted(logger, protocol, failure.Message);
+                await Task.Delay(AcceptPause, time, stopping);
+            }
+        }
+    }
+
+    private async Task ServeAsync(Socket socket, ServeConnection serve, CancellationToken stopping)
+    {
+        var isLocal = socket.AddressFamily == AddressFamily.Unix;
+        var client = isLocal ? IPAddress.Loopback : (socket.RemoteEndPoint as IPEndPoint)?.Address;
+        client = client is { IsIPv4MappedToIPv6: true } ? client.MapToIPv4() : client;
+        if (client is null || !_connections.TryEnter(client, ConnectionsPerClientMax))
+        {
+            if (client is not null && _tooMany.IsDue(out var suppressed))
+            {
+                LogTooMany(logger, protocol, $"{NameCase.Lower(protocol)}_max_conns_per_client", client, suppressed);
+            }
+
+            socket.Dispose();
+            return;
+        }
+
+        try
+        {
+            await using var stream = new NetworkStream(socket, ownsSocket: true);
+            if (!isLocal)
+            {
+                socket.NoDelay = true;
+                KeepAlive.Enable(socket);
+            }
+
+            await serve(stream, client, stopping);
+        }
+        catch (OperationCanceledException)
+        {
+            // Stopping, or the client took too long for its handshake.
+        }
+        catch (Exception broken) when (broken is IOException or WireFormatException or SocketException)
+        {
+            if (_failures.IsDue(out var suppressed))
+            {
+                LogConnectionFailed(logger, protocol, client, broken.Message, suppressed);
+            }
+        }
+        catch (Exception fault)
+        {
+            // The boundary of a connection: no peer may end the agent.
+            LogConnectionFaulted(logger, protocol, client, fault);
+        }
+        finally
+        {
+            socket.Dispose();
+            _connections.Leave(client);
+        }
+    }
+
+    [LoggerMessage(
+        EventId = 13001,
+        Level = LogLevel.Error,
+        Message = "failed to accept {Protocol} conn: error={Error}"
+    )]
+    private static partial void LogNotAccepted(ILogger logger, string protocol, string error);
+
+    [LoggerMessage(
+        EventId = 13002,
+        Level = LogLevel.Warning,
+        Message = "{Protocol} connection failed: from={Client} error={Error} suppressed={Suppressed}"
+    )]
+    private static partial void LogConnectionFailed(
+        ILogger logger,
+        string protocol,
+        IPAddress client,
+        string error,
+        long suppressed
+    );
+
+    [LoggerMessage(
+        EventId = 13004,
+        Level = LogLevel.Error,
+        Message = "Unexpected exception on a connection for {Protocol}; this is a bug, please report it: from={Client}"
+    )]
+    private static partial void LogConnectionFaulted(
+        ILogger logger,
+        string protocol,
+        IPAddress client,
+        Exception fault
+    );
+
+    [LoggerMessage(
+        EventId = 13006,
+        Level = LogLevel.Warning,
+        Message = "rejecting {Protocol} conn because {Limit} exceeded: from={Client} rejected_since_last_line={Suppressed}"
+    )]
+    private static partial void LogTooMany(
+        ILogger logger,
+        string protocol,
+        string limit,
+        IPAddress client,
+        long suppressed
+    );
+}
