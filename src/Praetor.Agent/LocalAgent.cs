@@ -38,6 +38,7 @@ public sealed class LocalAgent
     private readonly AntiEntropyLoop _antiEntropy;
     private readonly ProxyConfigLoop _proxies;
     private readonly SidecarLeaves _sidecarLeaves;
+    private readonly ExposedCheckLoop _exposed;
     private readonly ServiceReaper _reaper;
     private readonly CoordinateSync _coordinates;
     private readonly RemoteExecutor _remoteExecutor;
@@ -82,6 +83,7 @@ public sealed class LocalAgent
             jitter,
             Logger<ProxyConfigLoop>()
         );
+        _exposed = new ExposedCheckLoop(Local, (config.Ports.ExposeMin, config.Ports.ExposeMax), seams.Time);
         Registrar = CreateRegistrar(config, seams);
         _remoteExecutor = CreateRemoteExecutor(config, seams);
         Events = new AgentEvents(
@@ -189,6 +191,7 @@ public sealed class LocalAgent
         background.Run("sidecar-leaves", _sidecarLeaves.RunAsync, stopping);
         background.Run("checks", _runner.RunAsync, stopping);
         background.Run("proxy-config", _proxies.RunAsync, stopping);
+        background.Run("exposed-checks", _exposed.RunAsync, stopping);
         background.Run("alias-checks", _aliases.RunAsync, stopping);
         background.Run("anti-entropy", token => _antiEntropy.RunAsync(() => _runner.Now, token), stopping);
         background.Run("reaper", _reaper.RunAsync, stopping);
@@ -227,6 +230,9 @@ public sealed class LocalAgent
     /// leader's election, because that was broadcast before they joined. Does not wait.
     /// </summary>
     public void ServerJoined() => _antiEntropy.CompareSoon();
+
+    /// <summary>The secret with which the servers are asked for a service of this agent.</summary>
+    public string TokenOf(ServiceEntry entry) => Tokens.Of(entry);
 
     /// <summary>Completes all waits for events and leaves, because the agent is about to stop.</summary>
     public void EndWaits()
@@ -344,6 +350,7 @@ public sealed class LocalAgent
     private async ValueTask FlushAsync(CancellationToken cancellationToken)
     {
         await _proxies.SettleAsync(_config.Performance.RpcHoldTimeout.ToTimeSpan(), cancellationToken);
+        _exposed.Update();
         await _antiEntropy.FlushAsync(cancellationToken);
     }
 

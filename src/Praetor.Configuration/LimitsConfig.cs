@@ -27,6 +27,12 @@ public sealed record LimitsConfig
     /// <summary>Most connections to the server port from one address.</summary>
     public required int RpcMaxConnectionsPerClient { get; init; }
 
+    /// <summary>Most connections to each gRPC port from one address. All sidecars of a machine have the same.</summary>
+    public required int GrpcMaxConnectionsPerClient { get; init; }
+
+    /// <summary>How many updates a second all proxies together get; 0 or less for no limit.</summary>
+    public required double XdsUpdatesPerSecond { get; init; }
+
     /// <summary>Whether the rates below count: disabled, permissive or enforcing.</summary>
     public required string RequestMode { get; init; }
 
@@ -62,6 +68,10 @@ public sealed record LimitsConfig
             RpcHandshakeTimeout = read.Get(LimitKeys.RpcHandshakeTimeout),
             RpcClientTimeout = read.Get(LimitKeys.RpcClientTimeout),
             RpcMaxConnectionsPerClient = read.Get(LimitKeys.RpcMaxConnectionsPerClient),
+            GrpcMaxConnectionsPerClient = read.Get(LimitKeys.GrpcMaxConnectionsPerClient),
+            XdsUpdatesPerSecond = read.IsSet(LimitKeys.XdsUpdateMaxPerSecond)
+                ? read.Get(LimitKeys.XdsUpdateMaxPerSecond)
+                : 0,
             RequestMode = read.Get(LimitKeys.RequestMode),
             RequestReadRate = read.Get(LimitKeys.RequestReadRate),
             RequestWriteRate = read.Get(LimitKeys.RequestWriteRate),

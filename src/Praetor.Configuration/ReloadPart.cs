@@ -54,7 +54,7 @@ public enum ReloadPart
     /// <summary>Whether output of checks is kept.</summary>
     CheckOutput,
 
-    /// <summary>How often proxies are updated.</summary>
+    /// <summary>How often proxies are updated, and how many connections they may have.</summary>
     Xds,
 
     /// <summary>Whether profiles are served.</summary>

@@ -3,7 +3,7 @@ using Grpc.Core;
 namespace Praetor.Grpc;
 
 /// <summary>The header that carries the caller's token, except where a request has a field for it.</summary>
-internal static class TokenHeader
+public static class TokenHeader
 {
     private const string Name = "x-consul-token";
 

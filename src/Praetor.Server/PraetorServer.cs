@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using Microsoft.Extensions.Logging;
 using Praetor.Acl.Tokens;
+using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Consensus.Transport;
 using Praetor.Foundation.Aws;
@@ -30,6 +31,7 @@ namespace Praetor.Server;
 public sealed partial class PraetorServer : IAsyncDisposable
 {
     private readonly ServerParts _parts;
+    private volatile Tuple<LogIndex, int>? _proxies;
     private readonly RaftNode _raft;
     private readonly RequestLimiter _limits;
     private readonly LeaderLoop _leaderLoop;
@@ -102,6 +104,25 @@ public sealed partial class PraetorServer : IAsyncDisposable
 
     /// <summary>This server's Raft state.</summary>
     public RaftView Raft => _raft.View;
+
+    /// <summary>The secret of the token that servers use themselves; empty without access control.</summary>
+    public string ManagementSecret => _parts.State.ServerSecret;
+
+    /// <summary>How many proxies and gateways the catalog has. It reads all instances, unless no entry was applied since the last call.</summary>
+    public int CountProxies()
+    {
+        var (applied, counted) = (Raft.Applied, _proxies);
+        if (counted?.Item1 != applied)
+        {
+            var kinds = _parts.State.Usage(watch: null).Value.ConnectServiceInstances;
+            _proxies = counted = Tuple.Create(
+                applied,
+                kinds?.Where(static it => it.Key != "connect-native").Sum(static it => it.Value) ?? 0
+            );
+        }
+
+        return counted.Item2;
+    }
 
     /// <summary>Saves this server's state, and restores one into the whole group.</summary>
     public ISnapshotLink Snapshots { get; }

@@ -100,6 +100,8 @@ internal sealed partial class ServerParts
 
     public RaftNode Raft { get; }
 
+    public StateView State => _store.View();
+
     public FollowerReads FollowerReads { get; }
 
     public UnappliedChanges UnappliedAcls { get; }

@@ -22,7 +22,7 @@ public sealed class AcceptanceTests
         "-dev -https-port=8501",
         "ports.https: no client can connect, because tls.https.cert_file and tls.https.key_file are not set"
     )]
-    [InlineData("-dev -grpc-port=8502", "ports.grpc has no effect in this version of Praetor")]
+    [InlineData("-dev -grpc-port=8502")]
     [InlineData("-dev -grpc-port=-1 -grpc-tls-port=-1")]
     [InlineData("-dev -data-dir=/d", "data_dir has no effect on where the state is kept: with -dev it is in memory")]
     [InlineData("-dev -hcl=acl{down_policy=\"deny\"}", "acl.down_policy has no effect without acl.enabled")]

@@ -22,7 +22,7 @@ public sealed class DebugConfigTests
         Assert.Equal(recorded.Select(static it => it.Key), shown.Select(static it => it.Key));
         Assert.Equal(
             "ConsulRaftElectionTimeout ConsulRaftHeartbeatTimeout ConsulRaftLeaderLeaseTimeout ConsulServerHealthInterval Experiments "
-                + "GRPCAddrs GRPCPort GRPCTLSAddrs GRPCTLSPort NodeID RaftLogStoreConfig Revision Version",
+                + "NodeID RaftLogStoreConfig Revision Version",
             string.Join(
                 ' ',
                 recorded.Where(it => !JsonNode.DeepEquals(it.Value, shown[it.Key])).Select(static it => it.Key)
@@ -31,7 +31,7 @@ public sealed class DebugConfigTests
     }
 
     [Theory]
-    [InlineData("ports { grpc = 8502 }", "GRPCPort", "-1")]
+    [InlineData("ports { grpc = 8502 }", "GRPCPort", "8502")]
     [InlineData("ports { serf_wan = -1 }", "SerfBindAddrWAN", "null")]
     [InlineData("ports { serf_lan = 7301 }, bind_addr = \"::1\"", "SerfAdvertiseAddrLAN", "\"tcp://[::1]:7301\"")]
     [InlineData(

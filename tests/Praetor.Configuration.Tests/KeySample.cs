@@ -64,6 +64,7 @@ internal sealed record KeySample(string Path, string Type, string Note)
         ["addresses.grpc"] = """{"ports": {"grpc": 8502}}""",
         ["addresses.grpc_tls"] = """{"ports": {"grpc_tls": 8503}}""",
         ["auto_encrypt.allow_tls"] = """{"server": true}""",
+        ["tls.grpc.use_auto_cert"] = """{"auto_encrypt": {"tls": true}, "tls": {"defaults": {"ca_file": "ca.pem"}}}""",
         ["bootstrap"] = """{"server": true}""",
         ["bootstrap_expect"] = """{"server": true}""",
         ["raft_logstore.verification.interval"] = """{"raft_logstore": {"verification": {"enabled": true}}}""",

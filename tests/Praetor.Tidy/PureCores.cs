@@ -21,6 +21,9 @@ public sealed partial class PureCores
         "src/Praetor.Registrator/Services/",
         "src/Praetor.Mesh/",
         "src/Praetor.State/",
+        "src/Praetor.Xds/Authorization/",
+        "src/Praetor.Xds/Resources/",
+        "src/Praetor.Xds/Sidecars/",
     ];
 
     private static readonly string[] Exceptions =
@@ -63,7 +66,7 @@ public sealed partial class PureCores
         @"\b(?:TimeProvider|Stopwatch|DateTime(?:Offset)?\.(?:UtcNow|Now|Today)|Environment\.\w+"
             + @"|Random\.Shared|new Random|RandomNumberGenerator|Guid\.NewGuid|IEntropy|IIdSource"
             + @"|await|async|(?:Value)?Task|TaskCompletionSource|CancellationToken|Channel(?:Reader|Writer)?|Thread|lock(?= \()"
-            + @"|ILogger|Console|IDisk|File(?=\.)|Directory(?=\.)|FileStream|Socket|ITransport\w*|IWebClient|IServerLink)\b"
+            + @"|ILogger|Console|IDisk|File(?=\.(?!V3))|Directory(?=\.)|FileStream|Socket|ITransport\w*|IWebClient|IServerLink)\b"
     )]
     private static partial Regex Impure();
 }

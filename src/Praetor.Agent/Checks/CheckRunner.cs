@@ -265,6 +265,7 @@ internal sealed partial class CheckRunner
     {
         // Returns to the loop first, in case the probe blocks before its first await.
         await Task.Yield();
+        type = _local.View.Exposed.GetValueOrDefault(due.Id)?.Redirect(type) ?? type;
         ProbeResult result;
         try
         {

@@ -65,7 +65,11 @@ public sealed partial class LeafCache
         }
 
         if (
-            (rights.Require(AclResource.Service, AclAccess.Write, query.Service) ?? FaultOf(query.Service)) is { } fault
+            (
+                rights.Require(query.IsOfServer ? AclResource.Acl : AclResource.Service, AclAccess.Write, query.Service)
+                ?? FaultOf(query.Service)
+            ) is
+            { } fault
         )
         {
             return new(fault, Age: null);

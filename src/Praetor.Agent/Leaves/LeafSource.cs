@@ -53,10 +53,16 @@ internal sealed class LeafSource(
     ) =>
         SignAsync(
             () => issuer.NewKey("ec", 256),
-            query.Names with
-            {
-                Uris = [new ServiceSpiffeId(roots.TrustDomain, datacenter, query.Service).ToString()],
-            },
+            query.IsOfServer
+                ? new SubjectNames
+                {
+                    Uris = [new ServerSpiffeId(roots.TrustDomain, datacenter).ToString()],
+                    Dns = [$"server.{datacenter}.peering.{roots.TrustDomain}"],
+                }
+                : query.Names with
+                {
+                    Uris = [new ServiceSpiffeId(roots.TrustDomain, datacenter, query.Service).ToString()],
+                },
             query.Token,
             roots,
             cancellationToken

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Praetor.Agent.Proxies;
 using Praetor.Model.Catalog;
 
 namespace Praetor.Agent.Local;
@@ -50,7 +51,14 @@ public sealed record LocalView
     /// <summary>The IDs of the services whose proxies configuration entries may say something about.</summary>
     public ImmutableSortedSet<string> ProxyIds { get; private init; } = NoIds;
 
-    /// <summary>Whether the configuration entries for one of them are not known yet.</summary>
+    /// <summary>The IDs of the sidecars that expose the checks of their services.</summary>
+    internal ImmutableSortedSet<string> ExposingIds { get; private init; } = NoIds;
+
+    /// <summary>The checks that are sent through a sidecar, by ID.</summary>
+    public ImmutableSortedDictionary<string, ExposedCheck> Exposed { get; init; } =
+        ImmutableSortedDictionary.Create<string, ExposedCheck>(StringComparer.Ordinal);
+
+    /// <summary>Whether the configuration entries for a proxy are not known yet.</summary>
     public bool AwaitsCentralConfig => ProxyIds.Any(id => Services[id].AwaitsCentralConfig);
 
     /// <summary>Counts the registrations and removals of such services.</summary>
@@ -111,6 +119,11 @@ public sealed record LocalView
             HealthVersion = HealthVersion + (isKnown ? 0 : 1),
             ProxyVersion = ProxyVersion + (IsSameProxy(present, entry) ? 0 : 1),
             ProxyIds = Marked(ProxyIds, id, !entry.IsDeleted && entry.RegisteredProxy is not null),
+            ExposingIds = Marked(
+                ExposingIds,
+                id,
+                entry is { IsDeleted: false, Service: { Kind: ServiceKinds.ConnectProxy, Proxy.Expose.Checks: true } }
+            ),
             Services = Services.SetItem(id, entry),
             UnsyncedServices = Marked(UnsyncedServices, id, !entry.IsInSync),
         };

@@ -76,6 +76,12 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
             && member.Tags.GetValueOrDefault("role") == MemberRoles.Server
         );
 
+    /// <summary>How many servers of the datacenter are alive, this agent included if it is one.</summary>
+    public int AliveServers =>
+        Lan.View.Members.Count(static member =>
+            member.Status == MemberStatus.Alive && member.Tags.GetValueOrDefault("role") == MemberRoles.Server
+        );
+
     /// <summary>
     /// The datacenters with servers in the pool between datacenters, and this agent's own, ordered by name.
     /// </summary>

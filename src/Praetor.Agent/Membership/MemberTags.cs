@@ -44,6 +44,14 @@ public static class MemberTags
             tags["use_tls"] = "1";
         }
 
+        foreach (var (tag, port) in new[] { ("grpc_port", config.Ports.Grpc), ("grpc_tls_port", config.Ports.GrpcTls) })
+        {
+            if (port > 0)
+            {
+                tags[tag] = Number(port);
+            }
+        }
+
         if (config.Node.BootstrapExpect > 0)
         {
             tags["expect"] = Number(config.Node.BootstrapExpect);

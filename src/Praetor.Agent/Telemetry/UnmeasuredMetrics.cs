@@ -51,9 +51,6 @@ internal static class UnmeasuredMetrics
         "state.service_instances",
         "state.services",
         "version",
-        "xds.server.idealStreamsMax",
-        "xds.server.streams",
-        "xds.server.streamsUnauthenticated",
     ];
 
     private static readonly string[] Counters =
@@ -92,7 +89,6 @@ internal static class UnmeasuredMetrics
         "rpc.rate_limit.log_dropped",
         "rpc.request",
         "rpc.request_error",
-        "xds.server.streamDrained",
     ];
 
     private static readonly string[] Samples =
@@ -150,7 +146,6 @@ internal static class UnmeasuredMetrics
         "session_ttl.invalidate",
         "txn.apply",
         "txn.read",
-        "xds.server.streamStart",
     ];
 
     /// <summary>Makes an instrument, which stays unused, for each name that has none.</summary>

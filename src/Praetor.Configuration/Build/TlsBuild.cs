@@ -13,7 +13,12 @@ internal static class TlsBuild
     private const string ShortEnd = "_WITH_CHACHA20_POLY1305";
 
     public static TlsSettings Read(ConfigReader read) =>
-        new() { Rpc = Protocol(read, TlsKeys.Rpc), Https = Protocol(read, TlsKeys.Https) };
+        new()
+        {
+            Rpc = Protocol(read, TlsKeys.Rpc),
+            Https = Protocol(read, TlsKeys.Https),
+            Grpc = Protocol(read, TlsKeys.Grpc) with { VerifiesOutgoing = false },
+        };
 
     /// <summary>The suites of a list with commas between.</summary>
     /// <param name="text">The names; they are Go's.</param>
@@ -64,7 +69,7 @@ internal static class TlsBuild
                 verifiesName || (isEnrolled && own == TlsKeys.Rpc) || Value(static stanza => stanza.VerifyOutgoing),
             VerifiesServerName = verifiesName,
             AutoCertificate =
-                !isEnrolled ? AutoCertificateUse.Never
+                !isEnrolled || (own == TlsKeys.Grpc && !read.Get(own.UseAutoCertificate)) ? AutoCertificateUse.Never
                 : own == TlsKeys.Rpc ? AutoCertificateUse.Always
                 : AutoCertificateUse.WithoutFile,
         };

@@ -56,14 +56,16 @@ internal static class AddressKeys
             "",
             "Addresses or unix:// sockets that the gRPC API binds instead of client_addr."
         )
-        .Template();
+        .Template()
+        .HasEffect();
 
     public static readonly ConfigKey<string> GrpcTls = Keys.Text(
             "addresses.grpc_tls",
             "",
             "Addresses or unix:// sockets that the gRPC API over TLS binds instead of client_addr."
         )
-        .Template();
+        .Template()
+        .HasEffect();
 
     public static readonly ConfigKey<string> Advertise = Keys.Text(
             "advertise_addr",

@@ -123,12 +123,21 @@ internal static class LimitKeys
         .Reloads(ReloadPart.Cache)
         .HasEffect();
 
+    public static readonly ConfigKey<int> GrpcMaxConnectionsPerClient = Keys.Integer(
+            "limits.grpc_max_conns_per_client",
+            1024,
+            "Most connections from one address to each of the ports grpc and grpc_tls; 0 is no limit."
+        )
+        .Reloads(ReloadPart.Xds)
+        .HasEffect();
+
     public static readonly ConfigKey<double> XdsUpdateMaxPerSecond = Keys.Fraction(
             "xds.update_max_per_second",
             250,
-            "xDS updates a second."
+            "How many updates a second all proxies together get. Unlike in Consul, there is no limit unless it is set."
         )
-        .Reloads(ReloadPart.Xds);
+        .Reloads(ReloadPart.Xds)
+        .HasEffect();
 
     public static readonly ConfigKey<GoDuration> SessionTtlMin = Keys.Duration(
             "session_ttl_min",

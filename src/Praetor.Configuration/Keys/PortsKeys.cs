@@ -37,14 +37,16 @@ internal static class PortsKeys
             "Port of the plaintext gRPC API; -1 turns it off."
         )
         .Flag("grpc-port")
-        .InDev(8502);
+        .InDev(8502)
+        .HasEffect();
 
     public static readonly ConfigKey<int> GrpcTls = Keys.Integer(
             "ports.grpc_tls",
             -1,
             "Port of the gRPC API over TLS: 8503 on servers unless set; -1 turns it off."
         )
-        .Flag("grpc-tls-port");
+        .Flag("grpc-tls-port")
+        .HasEffect();
 
     public static readonly ConfigKey<int> SerfLan = Keys.Integer(
             "ports.serf_lan",
@@ -99,16 +101,18 @@ internal static class PortsKeys
         .HasEffect();
 
     public static readonly ConfigKey<int> ExposeMin = Keys.Integer(
-        "ports.expose_min_port",
-        21500,
-        "First port for exposed check listeners."
-    );
+            "ports.expose_min_port",
+            21500,
+            "First port for exposed check listeners."
+        )
+        .HasEffect();
 
     public static readonly ConfigKey<int> ExposeMax = Keys.Integer(
-        "ports.expose_max_port",
-        21755,
-        "Last port for exposed check listeners."
-    );
+            "ports.expose_max_port",
+            21755,
+            "Last port for exposed check listeners."
+        )
+        .HasEffect();
 
     /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;

@@ -7,13 +7,13 @@ internal static class TlsKeys
 {
     private static readonly KeyGroup Keys = new();
 
-    public static readonly TlsStanza Defaults = new(Keys, TlsStanza.DefaultsPath, "every listener", hasEffect: true);
+    public static readonly TlsStanza Defaults = new(Keys, TlsStanza.DefaultsPath, "every listener");
 
-    public static readonly TlsStanza Rpc = new(Keys, TlsStanza.RpcPath, "server RPC", hasEffect: true);
+    public static readonly TlsStanza Rpc = new(Keys, TlsStanza.RpcPath, "server RPC");
 
-    public static readonly TlsStanza Https = new(Keys, "tls.https", "HTTPS", hasEffect: true);
+    public static readonly TlsStanza Https = new(Keys, "tls.https", "HTTPS");
 
-    public static readonly TlsStanza Grpc = new(Keys, "tls.grpc", "gRPC", hasEffect: false);
+    public static readonly TlsStanza Grpc = new(Keys, "tls.grpc", "gRPC");
 
     /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;

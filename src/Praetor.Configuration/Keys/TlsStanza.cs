@@ -11,11 +11,9 @@ internal sealed class TlsStanza
     /// <param name="keys">Where they are declared.</param>
     /// <param name="path">The path of the stanza.</param>
     /// <param name="purpose">What it is for, as the end of a sentence.</param>
-    /// <param name="hasEffect">Whether the agent has a listener of that kind yet.</param>
-    public TlsStanza(KeyGroup keys, string path, string purpose, bool hasEffect)
+    public TlsStanza(KeyGroup keys, string path, string purpose)
     {
-        ConfigKey<T> Key<T>(ConfigKey<T> key) =>
-            hasEffect ? key.Reloads(ReloadPart.Tls).HasEffect() : key.Reloads(ReloadPart.Tls);
+        static ConfigKey<T> Key<T>(ConfigKey<T> key) => key.Reloads(ReloadPart.Tls).HasEffect();
 
         AuthorityFile = Key(keys.Text($"{path}.ca_file", "", $"File with the certificate authorities, for {purpose}."));
         AuthorityFolder = Key(
@@ -66,6 +64,7 @@ internal sealed class TlsStanza
             false,
             $"Use the certificate made by auto_encrypt, for {purpose}."
         );
+        UseAutoCertificate = path == "tls.grpc" ? UseAutoCertificate.HasEffect() : UseAutoCertificate;
     }
 
     public ConfigKey<string> AuthorityFile { get; }

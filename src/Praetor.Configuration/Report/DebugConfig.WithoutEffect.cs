@@ -27,7 +27,6 @@ public sealed partial class DebugConfig
             ("PeeringTestAllowPeerRegistrations", _read.Get(ConnectKeys.TestAllowPeerRegistrations)),
             ("PrimaryGateways", _read.Get(JoinKeys.PrimaryGateways).Select(WithoutSecrets)),
             ("PrimaryGatewaysInterval", _read.Get(JoinKeys.PrimaryGatewaysInterval)),
-            ("XDSUpdateRateLimit", Rate(_read.Get(LimitKeys.XdsUpdateMaxPerSecond))),
             ("AutoEncryptTLS", _read.Get(AutoEncryptKeys.Tls)),
             ("AutoEncryptAllowTLS", _read.Get(AutoEncryptKeys.AllowTls)),
             ("AutoEncryptDNSSAN", _read.Get(AutoEncryptKeys.DnsSan)),

@@ -124,11 +124,12 @@ public sealed partial class DebugConfig
             ("HTTPSAddrs", Urls("tcp", _config.Addresses.Https)),
             // Nomad reads these to find the DNS server for its transparent proxy.
             ("DNSAddrs", Urls("tcp", _config.Addresses.Dns).Concat(Urls("udp", _config.Addresses.Dns))),
-            // Nothing listens for gRPC, whatever is configured. Nomad places the jobs of the mesh where a port is named.
-            ("GRPCPort", -1),
-            ("GRPCTLSPort", -1),
-            ("GRPCAddrs", EmptyList),
-            ("GRPCTLSAddrs", EmptyList),
+            // Nomad places the jobs of the mesh where a port is named.
+            ("GRPCPort", _config.Ports.Grpc),
+            ("GRPCTLSPort", _config.Ports.GrpcTls),
+            ("GRPCAddrs", Urls("tcp", _config.Addresses.Grpc)),
+            ("GRPCTLSAddrs", Urls("tcp", _config.Addresses.GrpcTls)),
+            ("XDSUpdateRateLimit", Rate(_read.Get(LimitKeys.XdsUpdateMaxPerSecond))),
         ];
 
     private IEnumerable<Setting> Dns =>

@@ -10,6 +10,9 @@ public sealed record TlsSettings
     public required TlsProtocolSettings Rpc { get; init; }
 
     public required TlsProtocolSettings Https { get; init; }
+
+    /// <summary>The port <c>grpc_tls</c>. gRPC between agents is part of <see cref="Rpc"/>.</summary>
+    public TlsProtocolSettings Grpc { get; init; } = new();
 }
 
 /// <summary>Files and rules for the TLS connections of one protocol. Empty paths stand for none.</summary>

@@ -8,7 +8,7 @@ using Praetor.Rpc.Port;
 namespace Praetor.Grpc.Serving;
 
 /// <summary>
-/// Serves gRPC on connections that the server port hands over after their first byte. Kestrel speaks HTTP/2 on them. It and the gRPC library are
+/// Serves gRPC on connections that a port hands over. Kestrel speaks HTTP/2 on them. It and the gRPC library are
 /// started for the first connection, since many servers never get one.
 /// </summary>
 /// <param name="services">What it serves. Enumerated for the first connection.</param>
@@ -31,6 +31,9 @@ public sealed class GrpcServer(
     private readonly Lock _gate = new();
     private KestrelServer? _kestrel;
     private Task? _started;
+
+    /// <summary>How long a connection without a call stays open; by default as long as Kestrel lets it.</summary>
+    public TimeSpan? IdleTimeout { get; init; }
 
     internal GrpcBudgets Budgets { get; init; } = new();
 
@@ -79,9 +82,13 @@ public sealed class GrpcServer(
         }
     }
 
-    private static KestrelServerOptions NewOptions()
+    private KestrelServerOptions NewOptions()
     {
         var options = new KestrelServerOptions { AddServerHeader = false };
+
+        // TLS has ended before Kestrel gets a connection, and its clients still say https.
+        options.AllowAlternateSchemes = true;
+        options.Limits.KeepAliveTimeout = IdleTimeout ?? options.Limits.KeepAliveTimeout;
         // A client agent has one stream for each service that its clients wait for: as many as a yamux session may have.
         options.Limits.Http2.MaxStreamsPerConnection = 8192;
         options.Limits.Http2.KeepAlivePingDelay = TimeSpan.FromSeconds(30);

@@ -17,6 +17,9 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
     /// <summary>The build date. A reproducible build has none; this is Consul's value for that case.</summary>
     private const string BuildDate = "1970-01-01T00:00:01Z";
 
+    /// <summary>The releases of Envoy that go with Consul 1.16, newest first. Newer ones are served too.</summary>
+    private static readonly string[] EnvoyVersions = ["1.26.6", "1.25.11", "1.24.12", "1.23.12"];
+
     private readonly AgentRights _rights = new(agent);
 
     public IEnumerable<Route> Routes =>
@@ -131,6 +134,29 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
         );
         json.WritePropertyName("Meta");
         JsonWrite.Map(json, local.Facts.Meta, static (it, value) => it.WriteStringValue(value));
+        WriteXds(json, local.Config.Ports.Grpc, local.Config.Ports.GrpcTls);
+        json.WriteEndObject();
+    }
+
+    /// <summary>Nomad runs the first version of Envoy in the list. Without a gRPC port the member is left out.</summary>
+    private static void WriteXds(Utf8JsonWriter json, int plainPort, int tlsPort)
+    {
+        if (plainPort <= 0 && tlsPort <= 0)
+        {
+            return;
+        }
+
+        json.WriteStartObject("xDS");
+        json.WriteStartObject("SupportedProxies");
+        json.WriteStartArray("envoy");
+        Array.ForEach(EnvoyVersions, json.WriteStringValue);
+        json.WriteEndArray();
+        json.WriteEndObject();
+        json.WriteNumber("Port", tlsPort > 0 ? tlsPort : plainPort);
+        json.WriteStartObject("Ports");
+        json.WriteNumber("Plaintext", plainPort);
+        json.WriteNumber("TLS", tlsPort);
+        json.WriteEndObject();
         json.WriteEndObject();
     }
 

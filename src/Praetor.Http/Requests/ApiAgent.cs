@@ -7,6 +7,7 @@ using Praetor.Foundation.Logging;
 using Praetor.Http.Exchanges;
 using Praetor.Links;
 using Praetor.Links.Snapshots;
+using Praetor.Model.Proxies;
 
 namespace Praetor.Http.Requests;
 
@@ -17,6 +18,9 @@ namespace Praetor.Http.Requests;
 /// <param name="Snapshots">Saves and restores the state of the servers.</param>
 public sealed record ApiAgent(LocalAgent Agent, ProcessControl Control, ProcessView Process, ISnapshotLink Snapshots)
 {
+    /// <summary>The proxies that the agent serves or should serve, whatever the caller may read.</summary>
+    public Func<IReadOnlyList<ProxyStatus>> Proxies { get; init; } = static () => [];
+
     /// <summary>Finds what the bearer of a token may do.</summary>
     public TokenResolver Tokens => Agent.TokenResolver;
 

@@ -92,6 +92,7 @@ public static class HttpApi
             new IntentionEndpoints(settings, agent).Routes,
             new AuthorizeEndpoint(settings, agent).Routes,
             new GossipEndpoints(agent).Routes,
+            new ProxyEndpoints(agent).Routes,
             new DiscoveryChainEndpoints(settings, agent).Routes,
             new CARootEndpoints(agent).Routes,
             new CAConfigurationEndpoints(settings, agent).Routes,

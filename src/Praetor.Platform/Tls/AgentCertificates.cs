@@ -85,7 +85,7 @@ public sealed partial class AgentCertificates(
         {
             _reported = current.Fingerprint;
             _warned.Clear();
-            foreach (var damaged in current.Rpc.Skipped.Union(current.Https.Skipped))
+            foreach (var damaged in current.Rpc.Skipped.Union(current.Https.Skipped).Union(current.Grpc.Skipped))
             {
                 LogAuthoritySkipped(logger, damaged);
             }
@@ -93,6 +93,7 @@ public sealed partial class AgentCertificates(
 
         Report(current.Rpc, now);
         Report(current.Https, now);
+        Report(current.Grpc, now);
     }
 
     private void Report(TlsProfile profile, DateTimeOffset now)
@@ -146,6 +147,7 @@ public sealed partial class AgentCertificates(
         var (current, next) = (Current, TlsProfiles.Load(settings, files, Current.Mesh));
         RefuseIfWorse(current.Rpc.Expiry, next.Rpc.Expiry);
         RefuseIfWorse(current.Https.Expiry, next.Https.Expiry);
+        RefuseIfWorse(current.Grpc.Expiry, next.Grpc.Expiry);
         return next;
     }
 

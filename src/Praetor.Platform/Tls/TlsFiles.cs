@@ -27,7 +27,7 @@ internal sealed class TlsFiles
     public static TlsFiles Read(TlsSettings settings)
     {
         var files = new TlsFiles();
-        foreach (var protocol in new[] { settings.Rpc, settings.Https })
+        foreach (var protocol in new[] { settings.Rpc, settings.Https, settings.Grpc })
         {
             files.ReadFile(protocol.CertificateFile);
             files.ReadFile(protocol.KeyFile);

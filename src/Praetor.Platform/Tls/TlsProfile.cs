@@ -19,9 +19,9 @@ public sealed class TlsProfile
     ];
 
     private readonly MeshTls _mesh;
-    private readonly OwnCertificate? _ofFile;
     private readonly CipherSuitesPolicy? _suites;
     private readonly List<string> _skipped = [];
+    private OwnCertificate? _ofFile;
 
     /// <exception cref="TlsFileException">A file is missing or wrong, or one is needed that is not configured.</exception>
     internal TlsProfile(TlsProtocolSettings settings, TlsFiles files, MeshTls mesh)
@@ -62,7 +62,15 @@ public sealed class TlsProfile
     /// <summary>Whether the client of a connection from <see cref="AcceptAsync"/> is trusted only by the mesh's authority, and so is no server.</summary>
     public static bool IsOfMesh(SslStream connection) => connection is not AcceptedStream { IsOfMesh: false };
 
-    /// <summary>Does the server's side of a handshake on the server port, where <see cref="MeshTls"/> may vouch for a client too.</summary>
+    /// <summary>The same rules with a certificate in the place of that of a file.</summary>
+    public TlsProfile Showing(OwnCertificate certificate)
+    {
+        var other = (TlsProfile)MemberwiseClone();
+        other._ofFile = certificate;
+        return other;
+    }
+
+    /// <summary>Does the server's side of a handshake on the server port or the gRPC port, where <see cref="MeshTls"/> may vouch for a client too.</summary>
     /// <param name="connection">Owned by the result, and closed if the handshake fails.</param>
     /// <param name="protocols">What the client may choose by ALPN; a client that asks for none is accepted too.</param>
     /// <param name="cancellationToken">Ends the handshake.</param>

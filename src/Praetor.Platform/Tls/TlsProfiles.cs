@@ -11,6 +11,7 @@ public sealed class TlsProfiles
         Fingerprint = files.Fingerprint;
         Rpc = new TlsProfile(settings.Rpc, files, mesh);
         Https = new TlsProfile(settings.Https, files, mesh);
+        Grpc = new TlsProfile(settings.Grpc, files, mesh);
     }
 
     /// <summary>For connections to the server port, in both directions.</summary>
@@ -18,6 +19,9 @@ public sealed class TlsProfiles
 
     /// <summary>For the HTTPS listener.</summary>
     public TlsProfile Https { get; }
+
+    /// <summary>For the port <c>grpc_tls</c>.</summary>
+    public TlsProfile Grpc { get; }
 
     /// <summary>The same object in the profiles that replace these.</summary>
     public MeshTls Mesh { get; }

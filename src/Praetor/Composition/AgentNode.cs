@@ -57,6 +57,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private IAgentRole? _role;
     private LocalAgent? _agent;
     private ConfigReload? _reload;
+    private GrpcPorts? _grpc;
     private HttpServer? _http;
 
     // Guards the settings of DNS, which a reload and a change of a token may replace at the same time.
@@ -137,7 +138,12 @@ internal sealed partial class AgentNode : IAsyncDisposable
         _background.Run("memory-trim", new MemoryTrim(PreciseClock.Instance).RunAsync, _stopping.Token);
 
         // 6. The interfaces.
-        var api = new ApiAgent(_agent, Control(_reload, _role, _agent), View(), _role.Snapshots);
+        _grpc = new GrpcPorts(_agent, _role, certificates, _loggers);
+        _grpc.Start(_background, _stopping.Token);
+        var api = new ApiAgent(_agent, Control(_reload, _role, _agent), View(), _role.Snapshots)
+        {
+            Proxies = _grpc.Xds.Proxies,
+        };
         await StartHttpAsync(api, certificates, _access);
         StartDns(_agent, _role);
 
@@ -217,6 +223,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
             await _http.DisposeAsync();
         }
 
+        _grpc?.Dispose();
         _watches.Dispose();
         _reload?.Dispose();
         if (_role is not null)
@@ -329,6 +336,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private void Apply(AgentConfig config)
     {
         _role?.Apply(config);
+        _grpc?.Apply(config);
         ConfigureDns();
         _http?.LimitConnections(config.Limits.HttpMaxConnectionsPerClient);
         _watches.Use(config);

@@ -23,10 +23,9 @@ internal static class Banner
             ("Datacenter", $"'{config.Node.Datacenter}' (Segment: '{(config.Node.Server ? "<all>" : "")}')"),
             ("Server", $"{Bool(config.Node.Server)} (Bootstrap: {Bool(config.Node.Bootstrap)})"),
             (
-                // Nothing listens for gRPC yet, whatever is configured.
                 "Client Addr",
                 $"[{string.Join(' ', config.Addresses.Client)}] (HTTP: {config.Ports.Http}, HTTPS: {config.Ports.Https}, "
-                    + $"gRPC: -1, gRPC-TLS: -1, DNS: {config.Ports.Dns})"
+                    + $"gRPC: {config.Ports.Grpc}, gRPC-TLS: {config.Ports.GrpcTls}, DNS: {config.Ports.Dns})"
             ),
             (
                 "Cluster Addr",
@@ -35,6 +34,10 @@ internal static class Banner
             ("Gossip Encryption", Bool(isGossipEncrypted)),
             ("Auto-Encrypt-TLS", Bool(config.AutoEncrypt.Tls || config.AutoEncrypt.AllowTls)),
             ("HTTPS TLS", Rules(config.Tls.Https, names: "")),
+            (
+                "gRPC TLS",
+                $"Verify Incoming: {Bool(config.Tls.Grpc.VerifiesIncoming)}, Min Version: TLSv1_{config.Tls.Grpc.MinorVersionMin}"
+            ),
             (
                 "Internal RPC TLS",
                 Rules(config.Tls.Rpc, names: $" (Verify Hostname: {Bool(config.Tls.Rpc.VerifiesServerName)})")

@@ -60,7 +60,7 @@ internal static partial class HttpInterface
         };
     }
 
-    private static EndPoint EndPointOf(ListenAddress address) =>
+    public static EndPoint EndPointOf(ListenAddress address) =>
         address.EndPoint is { } ip ? Wildcards.Widen(ip) : new UnixDomainSocketEndPoint(address.SocketPath!); // It has one of the two.
 
     private static ApiSettings SettingsOf(AgentConfig config, ILoggerFactory loggers) =>

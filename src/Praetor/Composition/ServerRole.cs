@@ -122,6 +122,12 @@ internal sealed class ServerRole : IAgentRole
 
     public ISnapshotLink Snapshots => _server.Snapshots;
 
+    /// <inheritdoc cref="PraetorServer.ManagementSecret"/>
+    public string ManagementSecret => _server.ManagementSecret;
+
+    /// <inheritdoc cref="PraetorServer.CountProxies"/>
+    public int CountProxies() => _server.CountProxies();
+
     public async ValueTask StartAsync(CancellationToken cancellationToken)
     {
         if ((_server.FaultOfSettings ?? _presence.FaultOfAbsence(_absenceMax)) is { } refusal)

@@ -3,7 +3,7 @@ using Praetor.Platform.Files;
 
 namespace Praetor.Composition;
 
-/// <summary>Applies <c>unix_sockets</c> to the sockets that the HTTP API listens on, with and without TLS.</summary>
+/// <summary>Applies <c>unix_sockets</c> to the sockets that the HTTP API and gRPC listen on, with and without TLS.</summary>
 internal static class UnixSockets
 {
     /// <exception cref="IOException">The configured owner or mode cannot be set.</exception>
@@ -12,6 +12,8 @@ internal static class UnixSockets
         foreach (
             var path in addresses
                 .Http.Concat(addresses.Https)
+                .Concat(addresses.Grpc)
+                .Concat(addresses.GrpcTls)
                 .Select(static address => address.SocketPath)
                 .OfType<string>()
         )

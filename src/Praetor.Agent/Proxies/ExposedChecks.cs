@@ -1,0 +1,113 @@
+using System.Collections.Immutable;
+using Praetor.Agent.Checks;
+using Praetor.Agent.Local;
+using Praetor.Agent.Registration;
+using Praetor.Model.Catalog;
+using Praetor.Model.Proxies;
+using Praetor.Model.Services;
+
+namespace Praetor.Agent.Proxies;
+
+/// <summary>An HTTP or gRPC check that the agent sends through the sidecar of its service, which listens for it without TLS.</summary>
+/// <param name="ProxyId">The sidecar.</param>
+/// <param name="Host">The sidecar's address; empty if the check keeps its own host.</param>
+/// <param name="Path">What the sidecar exposes.</param>
+public sealed record ExposedCheck(string ProxyId, string Host, ExposePath Path)
+{
+    /// <summary>The check with the sidecar's listener as its target.</summary>
+    internal CheckType Redirect(CheckType type)
+    {
+        if (ExposedChecks.TargetOf(type) is not { } uri)
+        {
+            return type;
+        }
+
+        var target = HostPort.Join(Host.Length > 0 ? Host : uri.IdnHost, Path.ListenerPort);
+        return type.Http.Length > 0
+            ? type with
+            {
+                Http = $"http://{target}{uri.PathAndQuery}",
+            }
+            : type with
+            {
+                Grpc = target + type.Grpc[type.Grpc.Split('/')[0].Length..],
+            };
+    }
+}
+
+/// <summary>Decides which checks are exposed (<c>Expose.Checks</c>), and at which ports of the range for that. Pure.</summary>
+internal static class ExposedChecks
+{
+    /// <summary>The view in which exactly the checks of such sidecars' services are exposed. A check keeps its port; one that finds none is not exposed.</summary>
+    /// <returns>The same view if nothing changes.</returns>
+    public static LocalView Update(LocalView view, (int Min, int Max) ports)
+    {
+        var wanted = view
+            .ExposingIds.SelectMany(id => ChecksOf(view, view.Services[id].Service))
+            .DistinctBy(static it => it.Id)
+            .OrderBy(static it => it.Check.Path.Protocol, StringComparer.Ordinal)
+            .ToList();
+        var taken = wanted.Select(it => view.Exposed.GetValueOrDefault(it.Id)?.Path.ListenerPort).ToHashSet();
+        var exposed = ImmutableSortedDictionary.CreateBuilder<string, ExposedCheck>(StringComparer.Ordinal);
+        var free = new Queue<int>(
+            Enumerable
+                .Range(ports.Min, Math.Max(0, ports.Max - ports.Min + 1))
+                .Where(port => port > 0 && !taken.Contains(port))
+                .Take(wanted.Count)
+        );
+        foreach (var (id, check) in wanted)
+        {
+            if (
+                (
+                    view.Exposed.GetValueOrDefault(id)?.Path.ListenerPort
+                    ?? (free.TryDequeue(out var next) ? next : null)
+                ) is
+                { } port
+            )
+            {
+                exposed[id] = check with { Path = check.Path with { ListenerPort = port } };
+            }
+        }
+
+        var ids = view.Exposed.Keys.Union(exposed.Keys, StringComparer.Ordinal).ToList();
+        view = exposed.SequenceEqual(view.Exposed) ? view : view with { Exposed = exposed.ToImmutable() };
+        return ids.Aggregate(view, WithPort);
+    }
+
+    /// <summary>Where a check without TLS connects to; null for any other. Envoy cannot look into TLS that the application ends.</summary>
+    public static Uri? TargetOf(CheckType type) =>
+        CheckKinds.Of(type) switch
+        {
+            CheckKind.Http when Uri.TryCreate(type.Http, UriKind.Absolute, out var uri) && uri.Scheme == "http" => uri,
+            CheckKind.Grpc
+                when !type.GrpcUseTls
+                    && Uri.TryCreate(
+                        $"http://{type.Grpc.Split('/')[0]}/grpc.health.v1.Health/Check",
+                        UriKind.Absolute,
+                        out var uri
+                    ) => uri,
+            _ => null,
+        };
+
+    /// <summary>Only if the instance is of the destination: the sidecar's token may write no other service, and must not decide its health.</summary>
+    private static IEnumerable<(string Id, ExposedCheck Check)> ChecksOf(LocalView view, NodeService sidecar) =>
+        from entry in view.ChecksOf(sidecar.Proxy.DestinationServiceID)
+        where view.Service(entry.Check.ServiceID)?.Service.Service == sidecar.Proxy.DestinationServiceName
+        let target = entry.Type is { } type ? TargetOf(type) : null
+        where target is not null
+        let path = new ExposePath
+        {
+            Path = target.AbsolutePath,
+            LocalPathPort = target.Port,
+            Protocol = entry.Type?.Http.Length > 0 ? "http" : "http2",
+            ParsedFromCheck = true,
+        }
+        select (entry.Check.CheckID, new ExposedCheck(sidecar.ID, sidecar.Address, path));
+
+    private static LocalView WithPort(LocalView view, string id) =>
+        (view.Exposed.GetValueOrDefault(id)?.Path.ListenerPort ?? 0) is var port
+        && view.Check(id) is { } entry
+        && entry.Check.ExposedPort != port
+            ? view.With(entry with { Check = entry.Check with { ExposedPort = port }, IsInSync = false })
+            : view;
+}

@@ -1,0 +1,42 @@
+using Praetor.Foundation.Wire;
+
+namespace Praetor.Model.Proxies;
+
+/// <summary>How one proxy stands with its configuration: a row of <c>/v1/praetor/proxies</c>.</summary>
+[JsonRecord]
+public sealed partial record ProxyStatus
+{
+    /// <summary>It is registered with this agent, and has no xDS stream.</summary>
+    public const string Disconnected = "disconnected";
+
+    /// <summary>It gets nothing new, for the first of its notes.</summary>
+    public const string Waiting = "waiting";
+
+    /// <summary>It has not yet acknowledged the last response.</summary>
+    public const string Updating = "updating";
+
+    /// <summary>It has rejected a response.</summary>
+    public const string Rejecting = "rejecting";
+
+    /// <summary>It has all that it has asked for.</summary>
+    public const string Current = "current";
+
+    /// <summary>The ID of its service, as its stream names it.</summary>
+    public string ID { get; init; } = "";
+
+    public string Node { get; init; } = "";
+
+    /// <summary>Its destination, or a gateway's own service; empty while its registration is not known.</summary>
+    public string Service { get; init; } = "";
+
+    public string Kind { get; init; } = "";
+
+    /// <summary>The program and its version, such as <c>envoy 1.26.6</c>.</summary>
+    public string Build { get; init; } = "";
+
+    /// <summary>One of the constants above.</summary>
+    public string State { get; init; } = "";
+
+    /// <summary>Why it waits, what it has rejected and what its configuration lacks, for people.</summary>
+    public IReadOnlyList<string>? Notes { get; init; }
+}

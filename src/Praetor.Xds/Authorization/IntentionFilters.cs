@@ -1,0 +1,72 @@
+using Envoy.Config.Listener.V3;
+using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
+using Praetor.Foundation.Text;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+using HttpRbac = Envoy.Extensions.Filters.Http.Rbac.V3.RBAC;
+using NetworkRbac = Envoy.Extensions.Filters.Network.Rbac.V3.RBAC;
+
+namespace Praetor.Xds.Authorization;
+
+/// <summary>The filter that enforces the intentions of a service on whole connections.</summary>
+internal sealed record ConnectionIntentions(string Service) : Part<Filter>
+{
+    public override string Subject => $"the intentions of {GoQuote.Quote(Service)}";
+
+    /// <summary>The policies have a bound of their own, at which they deny. Failing here would leave the old ones in force.</summary>
+    public override long BytesMax => ProxyBytesMax;
+
+    protected override Filter? Render(Snapshot snapshot)
+    {
+        var (intentions, roots) = (snapshot.Require(new IntentionsQuery(Service)), snapshot.Require(new RootsQuery()));
+        if (intentions is null || roots is null)
+        {
+            return null;
+        }
+
+        var rules = new RbacRules(snapshot, Subject, roots.TrustDomain, issuers: null).Of(intentions);
+        snapshot.Budget.Charge(rules.CalculateSize());
+        return ListenerStyle.FilterOf(
+            "envoy.filters.network.rbac",
+            new NetworkRbac { Rules = rules, StatPrefix = "connect_authz" }
+        );
+    }
+}
+
+/// <summary>The HTTP filters that enforce them on requests: one that verifies JSON web tokens if any is required, and RBAC.</summary>
+internal sealed record RequestIntentions(string Service) : Part<IReadOnlyList<HttpFilter>>
+{
+    public override string Subject => $"the intentions of {GoQuote.Quote(Service)}";
+
+    /// <inheritdoc cref="ConnectionIntentions.BytesMax"/>
+    public override long BytesMax => ProxyBytesMax;
+
+    protected override IReadOnlyList<HttpFilter>? Render(Snapshot snapshot)
+    {
+        var (intentions, roots) = (snapshot.Require(new IntentionsQuery(Service)), snapshot.Require(new RootsQuery()));
+        if (intentions is null || roots is null)
+        {
+            return null;
+        }
+
+        var names = JwtProviders.NamedBy(intentions);
+        var known = names.Count > 0 ? snapshot.Read(new JwtProviders())?.ByName : null;
+        var providers = names
+            .Where(name => known?.ContainsKey(name) == true)
+            .Select(name => (Name: name, Provider: known![name]))
+            .ToList(); // Just found in it.
+        var issuers = providers.ToDictionary(
+            static it => it.Name,
+            static it => it.Provider.Issuer,
+            StringComparer.Ordinal
+        );
+        var rules = new RbacRules(snapshot, Subject, roots.TrustDomain, issuers).Of(intentions);
+        var rbac = ListenerStyle.HttpFilterOf("envoy.filters.http.rbac", new HttpRbac { Rules = rules });
+        HttpFilter[] filters = providers.Count > 0 ? [JwtProviders.FilterOf(providers), rbac] : [rbac];
+        snapshot.Budget.Charge(filters.Sum(static filter => filter.CalculateSize()));
+        return filters;
+    }
+
+    protected override bool IsSameValue(IReadOnlyList<HttpFilter> before, IReadOnlyList<HttpFilter> after) =>
+        before.SequenceEqual(after);
+}

@@ -1,0 +1,224 @@
+using System.Buffers.Text;
+using System.Text;
+using Envoy.Config.Cluster.V3;
+using Envoy.Config.Core.V3;
+using Envoy.Config.Route.V3;
+using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
+using Envoy.Extensions.TransportSockets.Tls.V3;
+using Google.Protobuf;
+using Praetor.Foundation.Text;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Intentions;
+using Praetor.Model.Mesh;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+using Authn = Envoy.Extensions.Filters.Http.JwtAuthn.V3;
+
+namespace Praetor.Xds.Authorization;
+
+/// <summary>The usable JWT providers as Envoy's messages, which are shared and never changed, and the clusters that fetch their keys.</summary>
+internal sealed record KnownProviders(IReadOnlyDictionary<string, Authn.JwtProvider> ByName, ResourceSet Clusters);
+
+/// <summary>Translates all <c>jwt-provider</c> entries. One that Envoy would refuse is left out, and what requires it is denied.</summary>
+internal sealed record JwtProviders : Part<KnownProviders>
+{
+    public const string FilterName = "envoy.filters.http.jwt_authn";
+
+    public override string Subject => "the JWT providers";
+
+    public override bool IsCommon => true;
+
+    /// <summary>Where the filter leaves the claims of a verified token for RBAC.</summary>
+    public static string PayloadKeyOf(string provider) => $"jwt_payload_{provider}";
+
+    /// <summary>The names of the providers that intentions require, as they are first met.</summary>
+    public static List<string> NamedBy(IReadOnlyList<Intention> intentions) =>
+        [
+            .. intentions
+                .SelectMany(static it => (it.Permissions ?? []).Select(static rule => rule.Jwt).Append(it.Jwt))
+                .Distinct<JwtRequirement?>(ReferenceEqualityComparer.Instance)
+                .SelectMany(static jwt => jwt?.Providers ?? [])
+                .Select(static provider => provider.Name)
+                .Distinct(StringComparer.Ordinal),
+        ];
+
+    /// <summary>The filter that verifies the tokens of these providers. It refuses no request: RBAC decides.</summary>
+    public static HttpFilter FilterOf(IReadOnlyList<(string Name, Authn.JwtProvider Provider)> providers)
+    {
+        var each = providers
+            .Select(static it => new Authn.JwtRequirement
+            {
+                RequiresAny = new()
+                {
+                    Requirements =
+                    {
+                        new Authn.JwtRequirement { ProviderName = it.Name },
+                        new Authn.JwtRequirement { AllowMissingOrFailed = new() },
+                    },
+                },
+            })
+            .ToList();
+        var all = each is [var only]
+            ? only
+            : new Authn.JwtRequirement { RequiresAll = new() { Requirements = { each } } };
+        var filter = new Authn.JwtAuthentication
+        {
+            Rules =
+            {
+                new Authn.RequirementRule
+                {
+                    Match = new RouteMatch { Prefix = "/" },
+                    Requires = all,
+                },
+            },
+        };
+        foreach (var (name, provider) in providers)
+        {
+            filter.Providers[name] = provider;
+        }
+
+        return ListenerStyle.HttpFilterOf(FilterName, filter);
+    }
+
+    protected override KnownProviders? Render(Snapshot snapshot)
+    {
+        if (snapshot.Read(new EntriesQuery(ConfigEntryKinds.JwtProvider)) is not { } entries)
+        {
+            return null;
+        }
+
+        var byName = new Dictionary<string, Authn.JwtProvider>(StringComparer.Ordinal);
+        var clusters = new ResourceSet(snapshot.Budget);
+        foreach (var entry in entries.Select(static it => it.As<JwtProvider>()))
+        {
+            try
+            {
+                var provider = EnvoyRules.Checked(ProviderOf(entry));
+                if (entry.JsonWebKeySet?.Remote is { } remote)
+                {
+                    clusters.Add(ClusterOf(entry.Name, remote));
+                }
+
+                byName[entry.Name] = provider;
+            }
+            catch (RenderException fault)
+            {
+                snapshot.Note($"the jwt-provider {GoQuote.Quote(entry.Name)} is not used: {fault.Message}");
+            }
+        }
+
+        return new KnownProviders(byName, clusters);
+    }
+
+    private static Authn.JwtProvider ProviderOf(JwtProvider entry)
+    {
+        var locations = entry.Locations ?? [];
+        var headers = locations.Select(static it => it.Header).OfType<JwtHeader>().ToList();
+        var provider = new Authn.JwtProvider
+        {
+            Issuer = entry.Issuer,
+            Audiences = { entry.Audiences ?? [] },
+            Forward = headers.LastOrDefault()?.Forward == true,
+            FromHeaders =
+            {
+                headers.Select(static it => new Authn.JwtHeader { Name = it.Name, ValuePrefix = it.ValuePrefix }),
+            },
+            FromParams = { locations.Select(static it => it.QueryParam?.Name).OfType<string>() },
+            FromCookies = { locations.Select(static it => it.Cookie?.Name).OfType<string>() },
+            ForwardPayloadHeader = entry.Forwarding?.HeaderName ?? "",
+            PadForwardPayloadHeader = entry.Forwarding?.PadForwardPayloadHeader == true,
+            PayloadInMetadata = PayloadKeyOf(entry.Name),
+        };
+        if (entry.JsonWebKeySet?.Remote is { } remote)
+        {
+            provider.RemoteJwks = RemoteOf(entry.Name, remote);
+        }
+        else if (entry.JsonWebKeySet?.Local is { } local)
+        {
+            provider.LocalJwks =
+                local.Filename.Length > 0 ? new DataSource { Filename = local.Filename }
+                : Base64.IsValid(local.Jwks)
+                    ? Basics.Inline(Encoding.UTF8.GetString(Convert.FromBase64String(local.Jwks)))
+                : throw new RenderException("its keys are not in base64");
+        }
+
+        return provider;
+    }
+
+    private static Authn.RemoteJwks RemoteOf(string name, RemoteKeySet remote) =>
+        new()
+        {
+            HttpUri = new HttpUri
+            {
+                Uri = remote.Uri,
+                Cluster = ClusterNameOf(name),
+                Timeout = GoDuration.FromMilliseconds(remote.RequestTimeoutMs).ToDuration(),
+            },
+            CacheDuration = remote.CacheDuration.IfPositive(),
+            AsyncFetch = new() { FastListener = remote.FetchAsynchronously },
+            RetryPolicy = remote.RetryPolicy is not { } retries
+                ? null
+                : new()
+                {
+                    NumRetries = (uint)Math.Max(retries.NumRetries, 0),
+                    RetryBackOff = retries.RetryPolicyBackOff is not { BaseInterval.Nanoseconds: > 0 } pauses
+                        ? null
+                        : new BackoffStrategy
+                        {
+                            BaseInterval = pauses.BaseInterval.ToDuration(),
+                            MaxInterval = pauses.MaxInterval.IfPositive(),
+                        },
+                },
+        };
+
+    private static Cluster ClusterOf(string name, RemoteKeySet remote)
+    {
+        if (!Uri.TryCreate(remote.Uri, UriKind.Absolute, out var uri) || uri.Scheme is not ("http" or "https"))
+        {
+            throw new RenderException("the URI of its keys is neither http nor https");
+        }
+
+        var settings = remote.JwksCluster ?? KeySetCluster.Empty;
+        var cluster = Clusters.Static(ClusterNameOf(name), Basics.AddressOf(uri.IdnHost, uri.Port));
+        cluster.ConnectTimeout = settings.ConnectTimeout.IfPositive();
+        cluster.Type = settings.DiscoveryType switch
+        {
+            "STRICT_DNS" => Cluster.Types.DiscoveryType.StrictDns,
+            "LOGICAL_DNS" => Cluster.Types.DiscoveryType.LogicalDns,
+            "EDS" or "ORIGINAL_DST" => throw new RenderException($"no keys can be fetched by {settings.DiscoveryType}"),
+
+            // Envoy rejects a static cluster with a host name, and with it the clusters of every proxy.
+            _ => Basics.IPOf(uri.IdnHost) is null
+                ? Cluster.Types.DiscoveryType.StrictDns
+                : Cluster.Types.DiscoveryType.Static,
+        };
+        return uri.Scheme == "http"
+            ? cluster
+            : cluster.Secured(
+                MeshIdentity.SocketOf(
+                    new UpstreamTlsContext
+                    {
+                        CommonTlsContext = new() { ValidationContext = TrustOf(settings.TlsCertificates) },
+                    }
+                )
+            );
+    }
+
+    private static CertificateValidationContext TrustOf(KeySetTrust? trust) =>
+        new()
+        {
+            CaCertificateProviderInstance = trust?.CACertificateProviderInstance is { } instance
+                ? new() { InstanceName = instance.InstanceName, CertificateName = instance.CertificateName }
+                : null,
+            TrustedCa = trust?.TrustedCA switch
+            {
+                { Filename: { Length: > 0 } file } => new DataSource { Filename = file },
+                { EnvironmentVariable: { Length: > 0 } variable } => new DataSource { EnvironmentVariable = variable },
+                { InlineString: { Length: > 0 } text } => Basics.Inline(text),
+                { InlineBytes: { Length: > 0 } bytes } => new DataSource { InlineBytes = ByteString.CopyFrom(bytes) },
+                _ => null,
+            },
+        };
+
+    private static string ClusterNameOf(string provider) => $"jwks_cluster_{provider}";
+}

@@ -1,0 +1,263 @@
+using System.Globalization;
+using Envoy.Config.Rbac.V3;
+using Envoy.Type.Matcher.V3;
+using Praetor.Foundation.Text;
+using Praetor.Mesh.Spiffe;
+using Praetor.Model.ConfigEntries.Intentions;
+using Praetor.Model.Mesh;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Authorization;
+
+/// <summary>
+/// Translates the intentions of one destination into Envoy's RBAC rules, once. Pure.
+/// </summary>
+/// <remarks>
+/// <list type="number">
+/// <item>The first intention that names a caller decides. A JWT requirement that is not met denies. Then the action decides, or the first
+/// permission that fits the request, or the default.</item>
+/// <item>Policies have no order, so each excludes what comes before it. They describe only what differs from the default.</item>
+/// <item>A source whose intention cannot be expressed is denied, with a note.</item>
+/// </list>
+/// </remarks>
+/// <param name="snapshot">For the default and for notes.</param>
+/// <param name="subject">Names the intentions in notes.</param>
+/// <param name="trustDomain">That of the callers.</param>
+/// <param name="issuers">The issuer of each usable JWT provider by name; null for a listener that does not see requests.</param>
+internal sealed class RbacRules(
+    Snapshot snapshot,
+    string subject,
+    string trustDomain,
+    IReadOnlyDictionary<string, string>? issuers
+)
+{
+    private const string Allow = "allow";
+
+    // Each permission repeats those before it, and each source the entry's JWT requirement. Enough for 250 permissions of one source.
+    private const long BytesMax = 2 * 1024 * 1024;
+
+    // An intention that cannot be expressed may have cost as much as the largest regular expression.
+    private const long BytesPerFault = 128 * 1024;
+
+    private readonly RenderBudget _budget = new(BytesMax);
+    private readonly bool _allowsByDefault = snapshot.Site.AllowsByDefault;
+
+    /// <param name="intentions">In the order in which they decide.</param>
+    public RBAC Of(IReadOnlyList<Intention> intentions)
+    {
+        var rules = new RBAC { Action = _allowsByDefault ? RBAC.Types.Action.Deny : RBAC.Types.Action.Allow };
+        var wholly = new Policy { Permissions = { new Permission { Any = true } } };
+        var named = new List<Principal>();
+        var count = 0;
+
+        // Peers are not reached, so no caller has their identity. An intention after a wildcard source never decides.
+        foreach (
+            var intention in intentions
+                .Where(static it => it.SourcePeer.Length == 0)
+                .DistinctBy(static it => it.SourceName)
+        )
+        {
+            var isWildcard = intention.SourceName == ServiceIntentions.Wildcard;
+            var identity = IdentityOf(isWildcard ? "[^/]+" : PatternOf(intention.SourceName));
+            var (whole, partial) = Translate(
+                intention,
+                isWildcard ? All([identity, .. Enumerable.Reverse(named).Select(Not)]) : identity
+            );
+            if (whole is not null)
+            {
+                wholly.Principals.Add(whole);
+                rules.Policies["consul-intentions-layer4"] = wholly;
+            }
+
+            if (partial is not null)
+            {
+                rules.Policies[string.Create(CultureInfo.InvariantCulture, $"consul-intentions-layer7-{count}")] =
+                    partial;
+            }
+
+            count += whole is null && partial is null ? 0 : 1;
+            named.Add(identity);
+            if (isWildcard)
+            {
+                break;
+            }
+        }
+
+        return rules;
+    }
+
+    /// <summary>The callers for whom all traffic differs from the default, and the policy for single requests; either may be null.</summary>
+    private (Principal? Whole, Policy? Partial) Translate(Intention intention, Principal caller)
+    {
+        var hasPermissions = intention.Permissions is { Count: > 0 };
+        if (!hasPermissions && intention.Action != Allow)
+        {
+            return Denied(caller);
+        }
+
+        try
+        {
+            if (issuers is null && (hasPermissions || intention.Jwt?.Providers is { Count: > 0 }))
+            {
+                throw new RenderException("permissions and JWT requirements need an HTTP protocol");
+            }
+
+            var token = RequirementOf<Principal>(intention.Jwt, PrincipalOf, Some);
+            var exceptions = hasPermissions ? PermissionsOf(intention.Permissions ?? []) : [];
+            var principal = _allowsByDefault || token is null ? caller : All([caller, token]);
+            return (
+                _allowsByDefault ? (token is null ? null : All([caller, Not(token)]))
+                : hasPermissions ? null
+                : principal,
+                exceptions.Count == 0 ? null : new Policy { Permissions = { exceptions }, Principals = { principal } }
+            );
+        }
+        catch (RenderException fault)
+        {
+            snapshot.Note($"{subject}: the source {GoQuote.Quote(intention.SourceName)} is denied: {fault.Message}");
+            _budget.Spend(issuers is null ? 0 : BytesPerFault);
+            return Denied(caller);
+        }
+    }
+
+    private (Principal?, Policy?) Denied(Principal caller) => (_allowsByDefault ? caller : null, null);
+
+    /// <summary>The requests that do not get the default.</summary>
+    private List<Permission> PermissionsOf(IReadOnlyList<PermissionRule> rules)
+    {
+        var (exceptions, earlier, earlierBytes) = (new List<Permission>(), new List<Permission>(), 0L);
+        foreach (var rule in rules)
+        {
+            _budget.Charge(0);
+            var match = EnvoyRules.Checked(MatchOf(rule.Http ?? HttpPermissionMatch.Empty));
+            var token = rule.Action == Allow ? RequirementOf<Permission>(rule.Jwt, PermissionOf, Some) : null;
+            earlierBytes += match.CalculateSize() + 4;
+            if ((rule.Action == Allow) != _allowsByDefault || token is not null)
+            {
+                _budget.Charge(earlierBytes);
+                var first = All([match, .. Enumerable.Reverse(earlier)]);
+                exceptions.Add(
+                    token is null ? first : All([first, _allowsByDefault ? new Permission { NotRule = token } : token])
+                );
+            }
+
+            earlier.Add(new Permission { NotRule = match });
+        }
+
+        return exceptions;
+    }
+
+    private Permission MatchOf(HttpPermissionMatch http)
+    {
+        StringMatcher? path = http switch
+        {
+            { PathExact.Length: > 0 } => new() { Exact = http.PathExact },
+            { PathPrefix.Length: > 0 } => new() { Prefix = http.PathPrefix },
+            { PathRegex.Length: > 0 } => new() { SafeRegex = Matchers.UsersPattern(http.PathRegex, _budget) },
+            _ => null,
+        };
+        var headers = Matchers
+            .HeadersOf(http.Header, http.Methods, _budget)
+            .Select(static it => new Permission { Header = it });
+        return All([
+            .. path is null ? headers : headers.Prepend(new Permission { UrlPath = new PathMatcher { Path = path } }),
+        ]);
+    }
+
+    /// <summary>What holds if the request has a verified token of one of the providers; null if none is required.</summary>
+    private T? RequirementOf<T>(
+        JwtRequirement? jwt,
+        Func<MetadataMatcher, MetadataMatcher[], T> ofProvider,
+        Func<T[], T> some
+    )
+        where T : class
+    {
+        if (jwt?.Providers is not { Count: > 0 } providers)
+        {
+            return null;
+        }
+
+        return some([
+            .. providers.Select(provider =>
+                ofProvider(
+                    ClaimOf(
+                        provider,
+                        ["iss"],
+                        issuers?.GetValueOrDefault(provider.Name)
+                            ?? throw new RenderException(
+                                $"there is no usable jwt-provider {GoQuote.Quote(provider.Name)}"
+                            )
+                    ),
+                    [.. (provider.VerifyClaims ?? []).Select(claim => ClaimOf(provider, claim.Path ?? [], claim.Value))]
+                )
+            ),
+        ]);
+    }
+
+    private MetadataMatcher ClaimOf(RequiredJwtProvider provider, IReadOnlyList<string> path, string value)
+    {
+        var claim = new MetadataMatcher
+        {
+            Filter = JwtProviders.FilterName,
+            Path =
+            {
+                path.Prepend(JwtProviders.PayloadKeyOf(provider.Name))
+                    .Select(static key => new MetadataMatcher.Types.PathSegment { Key = key }),
+            },
+            Value = new ValueMatcher { StringMatch = new StringMatcher { Exact = value } },
+        };
+        _budget.Charge(claim.CalculateSize());
+        return EnvoyRules.Checked(claim);
+    }
+
+    private static Principal PrincipalOf(MetadataMatcher issuer, MetadataMatcher[] claims) =>
+        claims.Length == 0
+            ? new Principal { Metadata = issuer }
+            : All([
+                new Principal { Metadata = issuer },
+                All([.. claims.Select(static it => new Principal { Metadata = it })]),
+            ]);
+
+    private static Permission PermissionOf(MetadataMatcher issuer, MetadataMatcher[] claims) =>
+        All([
+            new Permission { Metadata = issuer },
+            All([.. claims.Select(static it => new Permission { Metadata = it })]),
+        ]);
+
+    /// <summary>The name as certificates have it, where a slash or a blank is escaped.</summary>
+    private static string PatternOf(string service) =>
+        Matchers.Quoted(new ServiceSpiffeId("", "", service).ToString().Split('/')[^1]);
+
+    /// <summary>The trust domain is a UUID and <c>.consul</c>, and the mesh's roots vouch for no other. Its dot is not escaped, as in Consul.</summary>
+    private Principal IdentityOf(string service) =>
+        new()
+        {
+            Authenticated = new()
+            {
+                PrincipalName = new StringMatcher
+                {
+                    SafeRegex = Matchers.Pattern($"^spiffe://{trustDomain}/ns/default/dc/[^/]+/svc/{service}$"),
+                },
+            },
+        };
+
+    private static Principal Not(Principal principal) => new() { NotId = principal };
+
+    private static Principal All(Principal[] all) =>
+        all is [var only] ? only : new() { AndIds = new() { Ids = { all } } };
+
+    private static Principal Some(Principal[] some) =>
+        some is [var only] ? only : new() { OrIds = new() { Ids = { some } } };
+
+    private static Permission All(Permission[] all) =>
+        all switch
+        {
+            [] => new() { Any = true },
+            [var only] => only,
+            _ => new() { AndRules = new() { Rules = { all } } },
+        };
+
+    private static Permission Some(Permission[] some) =>
+        some is [var only] ? only : new() { OrRules = new() { Rules = { some } } };
+}

@@ -1,0 +1,117 @@
+using System.Globalization;
+using Praetor.Xds.Resources;
+
+namespace Praetor.Xds.Delta;
+
+/// <summary>
+/// The incremental xDS protocol of one stream: what the proxy has asked for, what it has, and what is sent next. Pure.
+/// </summary>
+/// <remarks>
+/// So that nothing refers to what the proxy does not have, responses go in this order: 1. clusters; 2. load assignments; and when both are
+/// acknowledged 3. listeners; 4. routes; 5. the removal of clusters. At most one response of a type is unacknowledged.
+/// https://www.envoyproxy.io/docs/envoy/latest/api-docs/xds_protocol#incremental-xds
+/// </remarks>
+internal sealed class DeltaSession
+{
+    private readonly Subscription?[] _subscriptions = new Subscription?[ResourceTypes.All.Count];
+    private ResourceSet? _resources;
+    private bool _keepsAll;
+    private uint _nonce;
+
+    /// <summary>The memory of the names that the proxy has sent or acknowledged, roughly.</summary>
+    public long Bytes => _subscriptions.Sum(static it => it?.Bytes ?? 0);
+
+    /// <summary>Whether a response is not yet acknowledged.</summary>
+    public bool IsPending => Array.Exists(_subscriptions, static it => it is { IsPending: true });
+
+    /// <summary>The types of which the proxy has rejected its last response, each with the proxy's reason.</summary>
+    public IEnumerable<(ResourceType Type, string Reason)> Rejections =>
+        ResourceTypes.All.Where(type => Of(type)?.Rejection is not null).Select(type => (type, Of(type)!.Rejection!)); // Just tested.
+
+    /// <summary>Takes a request. One for a type that is not served is ignored.</summary>
+    public void Receive(DeltaRequest request)
+    {
+        if (request.ResponseNonce.Length == 0 && request.Rejection is null)
+        {
+            OfferRejectedAgain();
+        }
+
+        if (ResourceTypes.Find(request.TypeUrl) is { } type)
+        {
+            (_subscriptions[(int)type] ??= new Subscription(request)).Receive(request);
+        }
+    }
+
+    /// <summary>Sets what the proxy should have.</summary>
+    /// <param name="resources">All of it.</param>
+    /// <param name="isPartial">Whether some resources are missing because of an error, so that none may be removed.</param>
+    public void Offer(ResourceSet resources, bool isPartial)
+    {
+        if (resources != _resources)
+        {
+            OfferRejectedAgain();
+        }
+
+        (_resources, _keepsAll) = (resources, isPartial);
+    }
+
+    /// <summary>The next response, which then counts as sent; null if none is due.</summary>
+    public DeltaResponse? Next() =>
+        _resources is not { } resources
+            ? null
+            : Next(resources, ResourceType.Cluster, removes: false)
+                ?? Next(resources, ResourceType.Assignment, removes: false)
+                ?? (
+                    Of(ResourceType.Cluster)?.IsPending == true || Of(ResourceType.Assignment)?.IsPending == true
+                        ? null
+                        : Next(resources, ResourceType.Listener, removes: !_keepsAll)
+                            ?? Next(resources, ResourceType.Route, removes: false)
+                            ?? Next(
+                                resources,
+                                ResourceType.Cluster,
+                                removes: !_keepsAll && HasCurrentListeners(resources)
+                            )
+                );
+
+    /// <summary>A listener that could not be replaced yet may still use a cluster that is gone.</summary>
+    private bool HasCurrentListeners(ResourceSet resources) =>
+        Of(ResourceType.Listener)?.IsBehind(resources[ResourceType.Listener]) != true
+        && Of(ResourceType.Route)?.IsBehind(resources[ResourceType.Route]) != true;
+
+    private DeltaResponse? Next(ResourceSet resources, ResourceType type, bool removes)
+    {
+        if (Of(type)?.TakeDue(resources[type], removes, resources.IsAnsweredWhenEmpty(type), NextNonce) is not { } due)
+        {
+            return null;
+        }
+
+        var response = new DeltaResponse
+        {
+            TypeUrl = type.Url(),
+            Nonce = due.Nonce,
+            Removed = { due.Removed },
+        };
+        var children = type switch
+        {
+            ResourceType.Cluster => Of(ResourceType.Assignment),
+            ResourceType.Listener => Of(ResourceType.Route),
+            _ => null,
+        };
+        foreach (var resource in due.Changed)
+        {
+            response.Resources.Add(resource.Message);
+
+            // Envoy does not use a changed cluster or listener before it gets its children, even if it has them.
+            children?.SendAgain(resource.Children);
+        }
+
+        return response;
+    }
+
+    private string NextNonce() => (++_nonce).ToString("x8", CultureInfo.InvariantCulture);
+
+    /// <summary>Not after an acknowledgement: a rejected cluster brings its load assignment, whose acknowledgement would bring the cluster.</summary>
+    private void OfferRejectedAgain() => Array.ForEach(_subscriptions, static it => it?.Resume());
+
+    private Subscription? Of(ResourceType type) => _subscriptions[(int)type];
+}

@@ -1,0 +1,37 @@
+using Grpc.Core;
+using Praetor.Grpc;
+using Praetor.Grpc.Serving;
+
+namespace Praetor.Xds.Delta;
+
+/// <summary>Envoy's aggregated discovery service. As in Consul, only its incremental method is served.</summary>
+internal sealed class DiscoveryService(XdsServer server)
+    : AggregatedDiscoveryService.AggregatedDiscoveryServiceBase,
+        IGrpcService
+{
+    // A proxy that reconnects names what it has: this is enough for twenty thousand resources of a type.
+    private const int RequestLengthMax = 4 * 1024 * 1024;
+
+    public void AddTo(GrpcMethods methods)
+    {
+        methods.Accept(DiscoveryRequest.Parser);
+        methods.Accept(DeltaRequest.Parser, RequestLengthMax);
+        AggregatedDiscoveryService.BindService(methods, this);
+    }
+
+    public override Task StreamAggregatedResources(
+        IAsyncStreamReader<DiscoveryRequest> requestStream,
+        IServerStreamWriter<DiscoveryResponse> responseStream,
+        ServerCallContext context
+    ) => throw new RpcException(new Status(StatusCode.Unknown, "not implemented"));
+
+    public override async Task DeltaAggregatedResources(
+        IAsyncStreamReader<DeltaRequest> requestStream,
+        IServerStreamWriter<DeltaResponse> responseStream,
+        ServerCallContext context
+    )
+    {
+        using var stream = new ProxyStream(server, context.Token());
+        await stream.RunAsync(requestStream, responseStream, context.CancellationToken);
+    }
+}

@@ -1,0 +1,44 @@
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Delta;
+
+/// <summary>
+/// Goes on following the facts of this agent's proxies for a while after their streams have ended. So a proxy that restarts while the servers
+/// are away gets its configuration. From any thread.
+/// </summary>
+internal sealed class KeptProxies(TimeProvider time)
+{
+    // Longer than the restart of a container, also with the pauses of a crash loop.
+    private static readonly TimeSpan KeepTime = TimeSpan.FromMinutes(10);
+
+    // Guards the field below.
+    private readonly Lock _gate = new();
+    private readonly Dictionary<string, (FactLease Lease, ITimer Timer)> _kept = new(StringComparer.Ordinal);
+
+    /// <summary>Takes the lease, instead of an earlier one of the proxy.</summary>
+    public void Keep(string id, FactLease lease)
+    {
+        var timer = time.CreateTimer(_ => Replace(id, null, lease), null, KeepTime, Timeout.InfiniteTimeSpan);
+        Replace(id, (lease, timer), expected: null);
+    }
+
+    private void Replace(string id, (FactLease, ITimer)? next, FactLease? expected)
+    {
+        (FactLease? Lease, ITimer? Timer) old;
+        lock (_gate)
+        {
+            old = _kept.GetValueOrDefault(id);
+            if (next is { } kept)
+            {
+                _kept[id] = kept;
+            }
+            else if (old.Lease != expected || !_kept.Remove(id))
+            {
+                return;
+            }
+        }
+
+        old.Timer?.Dispose();
+        old.Lease?.Dispose();
+    }
+}

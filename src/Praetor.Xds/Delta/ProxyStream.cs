@@ -1,0 +1,189 @@
+using System.Threading.Channels;
+using Grpc.Core;
+using Praetor.Model.Proxies;
+using Praetor.Xds.Resources;
+
+namespace Praetor.Xds.Delta;
+
+/// <summary>
+/// The driver of one xDS stream. Each round it 1. takes a request, if there is one; 2. lets the <see cref="ServedProxy"/> check the rights and
+/// bring the resources up to date; 3. sends what the <see cref="DeltaSession"/> says is due; 4. publishes the status.
+/// </summary>
+/// <param name="server">What all streams share.</param>
+/// <param name="secret">The token of the call.</param>
+internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
+{
+    // A proxy usually has its configuration within milliseconds. One that waits longer is logged.
+    private static readonly TimeSpan QuietWaitMax = TimeSpan.FromSeconds(3);
+
+    private readonly Channel<bool> _wakes = Channel.CreateBounded<bool>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite, SingleReader = true }
+    );
+
+    private readonly DeltaSession _session = new();
+    private readonly long _began = server.Time.GetTimestamp();
+    private ServedProxy? _proxy;
+    private ITimer? _timer;
+    private long? _waitsSince;
+    private IReadOnlyList<string> _logged = [];
+    private bool _hasSent;
+    private volatile ProxyStatus? _status;
+
+    /// <summary>For the list of proxies; null until the proxy has named itself. From any thread.</summary>
+    public ProxyStatus? Status => _status;
+
+    public bool IsAnonymous => secret.Length == 0;
+
+    /// <summary>Serves the stream until the proxy closes its side.</summary>
+    /// <exception cref="RpcException">The stream ends with this status.</exception>
+    public async Task RunAsync(
+        IAsyncStreamReader<DeltaRequest> requests,
+        IServerStreamWriter<DeltaResponse> responses,
+        CancellationToken aborted
+    )
+    {
+        if (!(await TokenLease.OpenAsync(server.Tokens, secret, Wake, aborted)).TryGet(out var token, out var error))
+        {
+            server.Log.Ended("", error.Text);
+            throw StreamEnds.Unresolved(error);
+        }
+
+        using var held = token;
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(aborted);
+        var next = Read(requests, ended.Token);
+        server.Add(this);
+        try
+        {
+            while (!next.IsCompleted || await next)
+            {
+                if (next.IsCompleted && await next)
+                {
+                    Receive(requests.Current, token);
+                    next = Read(requests, ended.Token);
+                }
+
+                await ServeAsync(responses, aborted);
+                await _wakes.Reader.ReadAsync(aborted);
+            }
+        }
+        catch (RpcException end)
+        {
+            server.Log.Ended(_proxy?.Id ?? "", end.Status.Detail);
+            throw;
+        }
+        finally
+        {
+            server.Remove(this);
+            ended.Cancel();
+
+            // The library must not be reading when the call ends. The result no longer matters.
+            await ((Task)next).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    public void Dispose()
+    {
+        _timer?.Dispose();
+        _proxy?.Dispose();
+    }
+
+    private void Wake() => _wakes.Writer.TryWrite(true);
+
+    /// <summary>One request at a time: its bytes stay in the port's budget until it is handled.</summary>
+    private Task<bool> Read(IAsyncStreamReader<DeltaRequest> requests, CancellationToken ended)
+    {
+        var next = requests.MoveNext(ended);
+        next.GetAwaiter().UnsafeOnCompleted(Wake);
+        return next;
+    }
+
+    private void Receive(DeltaRequest request, TokenLease token)
+    {
+        if (request.TypeUrl.Length == 0)
+        {
+            throw StreamEnds.NoType;
+        }
+
+        if (_proxy is null && request.Node is { } node)
+        {
+            _proxy = new ServedProxy(server, node, token, Wake);
+        }
+
+        // A token that can be no proxy's gets nothing, so nothing is kept for it.
+        if (ServedProxy.MayServeAny(token.Rights))
+        {
+            _session.Receive(request);
+        }
+    }
+
+    private async ValueTask ServeAsync(IServerStreamWriter<DeltaResponse> responses, CancellationToken aborted)
+    {
+        if (_proxy is not { } proxy)
+        {
+            // Without a node there is no share of memory to count in. One request of Envoy may come before the node.
+            if (_session.Bytes > XdsServer.UnclaimedBytesMax)
+            {
+                throw StreamEnds.TooLarge;
+            }
+
+            return;
+        }
+
+        var offer = await proxy.UpdateAsync(_session.Bytes, aborted);
+        if (offer is var (resources, isPartial))
+        {
+            _session.Offer(resources, isPartial);
+            if (_session.Next() is { } first)
+            {
+                await server.PaceAsync(aborted);
+                for (var response = first; response is not null; response = _session.Next())
+                {
+                    await proxy.CheckRightsAsync(aborted);
+                    await responses.WriteAsync(response, CancellationToken.None);
+                }
+
+                if (!_hasSent)
+                {
+                    _hasSent = true;
+                    server.Metrics.Started(server.Time.GetElapsedTime(_began));
+                }
+            }
+        }
+
+        Report(proxy, isWaiting: offer is null);
+    }
+
+    private void Report(ServedProxy proxy, bool isWaiting)
+    {
+        List<string> rejections =
+        [
+            .. _session.Rejections.Select(static it => $"the proxy has rejected its {it.Type.Plural()}: {it.Reason}"),
+        ];
+        var notes = rejections.Count > 0 ? [.. rejections, .. proxy.Notes] : proxy.Notes;
+        var state =
+            isWaiting ? ProxyStatus.Waiting
+            : rejections.Count > 0 ? ProxyStatus.Rejecting
+            : _session.IsPending ? ProxyStatus.Updating
+            : ProxyStatus.Current;
+        _status = proxy.Describe() with { State = state, Notes = notes };
+
+        if (isWaiting != _waitsSince.HasValue)
+        {
+            _timer?.Dispose();
+            _waitsSince = isWaiting ? server.Time.GetTimestamp() : null;
+
+            // It repeats, because a token that does not exist yet wakes no stream when it is made.
+            _timer = isWaiting ? server.Time.CreateTimer(_ => Wake(), null, QuietWaitMax * 1.1, QuietWaitMax) : null;
+        }
+
+        if (!(_waitsSince is { } since && server.Time.GetElapsedTime(since) < QuietWaitMax) && notes != _logged)
+        {
+            foreach (var note in notes.Except(_logged, StringComparer.Ordinal))
+            {
+                server.Log.Note(proxy.Id, note, isWaiting);
+            }
+
+            _logged = notes;
+        }
+    }
+}

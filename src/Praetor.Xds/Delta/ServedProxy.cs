@@ -1,0 +1,194 @@
+using System.Globalization;
+using Grpc.Core;
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+using Praetor.Model.Proxies;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Delta;
+
+/// <summary>
+/// The proxy that a stream has named: its registration, whether the stream may have it, and its resources. For the stream's loop alone.
+/// </summary>
+/// <remarks>
+/// The stream's token needs <c>service:write</c> on the proxy's identity. As in Consul, the resources of a proxy of this agent are made with the
+/// token of its registration, and those of a proxy of the catalog with the stream's. A change in the rights of either ends the stream.
+/// </remarks>
+internal sealed class ServedProxy : IDisposable
+{
+    // Names are kept before any right is known. Four times what DNS allows.
+    private const int NameLengthMax = 1024;
+
+    private static readonly (uint, uint) OldestEnvoy = (1, 23);
+
+    private readonly XdsServer _server;
+    private readonly TokenLease _caller;
+    private readonly Action _wake;
+    private readonly string _node;
+    private readonly string _build;
+    private readonly FactLease _registrations;
+    private ProxyRegistration? _registration;
+    private TokenLease? _reader;
+    private FactLease? _resources;
+    private SessionLimit.Session? _session;
+    private bool _isRegistered;
+
+    /// <exception cref="RpcException">The node is not served.</exception>
+    public ServedProxy(XdsServer server, ProxyNode node, TokenLease caller, Action wake)
+    {
+        (_server, _caller, _wake, Id) = (server, caller, wake, node.Id);
+        var named = node.Metadata?.Fields.GetValueOrDefault("node_name")?.Text ?? "";
+        _node = server.Sessions is null || NameCase.Same(named, server.NodeName) ? "" : named;
+        if (Id.Length + _node.Length + node.UserAgent.Length > NameLengthMax)
+        {
+            throw StreamEnds.LongName;
+        }
+
+        var version = node.Build?.Version is { } it
+            ? string.Create(CultureInfo.InvariantCulture, $"{it.Major}.{it.Minor}.{it.Patch}")
+            : "";
+        if (
+            node is { UserAgent: "envoy", Build.Version: { } envoy }
+            && (envoy.Major, envoy.Minor).CompareTo(OldestEnvoy) < 0
+        )
+        {
+            throw StreamEnds.TooOld(version);
+        }
+
+        if (_node.Length > 0 && !MayServeAny(caller.Rights))
+        {
+            throw StreamEnds.Denied(caller.Rights.Denial(AclResource.Service, AclAccess.Write));
+        }
+
+        _build = $"{node.UserAgent} {version}".Trim();
+        _registrations = server.Facts.Follow(new RegisteredProxy(Id, _node), caller.Secret, caller.Rights, wake);
+    }
+
+    /// <summary>The ID of its service.</summary>
+    public string Id { get; }
+
+    /// <summary>Why it waits, or what is wrong with its resources, as of the last update.</summary>
+    public IReadOnlyList<string> Notes { get; private set; } = [];
+
+    public static bool MayServeAny(Authorizer rights) => rights.AllowsAny(AclResource.Service, AclAccess.Write);
+
+    /// <summary>What the proxy should have now; null while it waits.</summary>
+    /// <param name="streamBytes">What its stream holds.</param>
+    /// <param name="aborted">The call has ended.</param>
+    /// <exception cref="RpcException">The stream must end.</exception>
+    public async ValueTask<(ResourceSet Resources, bool IsPartial)?> UpdateAsync(
+        long streamBytes,
+        CancellationToken aborted
+    )
+    {
+        if (_caller.HasChanged || _reader?.HasChanged == true)
+        {
+            await CheckRightsAsync(aborted);
+        }
+
+        if (_session?.IsDrained == true)
+        {
+            throw StreamEnds.TooManyStreams;
+        }
+
+        var found = _registrations.Read();
+        var registration = found.IsWaiting ? null : (ProxyRegistration?)found.Value;
+        Notes = found.Notes;
+        _isRegistered =
+            registration is not null && (registration == _registration || await TryFollowAsync(registration, aborted));
+        var state = _isRegistered ? _resources?.Read() : null;
+        if (_registrations.IsBeyondShare(streamBytes) || _resources?.IsBeyondShare(0) == true)
+        {
+            _isRegistered = false;
+            throw StreamEnds.TooLarge;
+        }
+
+        Notes = state?.Notes ?? Notes;
+        return state is not { IsWaiting: false, Value: ResourceSet resources } ? null
+            : resources.Refusal is { } refusal ? throw StreamEnds.Refused(refusal)
+            : (resources, state.IsPartial);
+    }
+
+    /// <summary>Called before each response: the watch of a token is a moment late.</summary>
+    /// <exception cref="RpcException">A token has other rights than the resources were made with.</exception>
+    public async ValueTask CheckRightsAsync(CancellationToken aborted)
+    {
+        var callerHolds = await _caller.HoldsAsync(aborted);
+        if (callerHolds && (_reader is null || await _reader.HoldsAsync(aborted)))
+        {
+            return;
+        }
+
+        _isRegistered = false;
+        throw _node.Length == 0 && (await _server.Tokens.ResolveAsync(_caller.Secret, aborted)).Error is { } error
+            ? StreamEnds.Unresolved(error)
+            : StreamEnds.RightsChanged;
+    }
+
+    public ProxyStatus Describe() =>
+        new()
+        {
+            ID = Id,
+            Node = _node.Length > 0 ? _node : _server.NodeName,
+            Service = _registration?.Identity ?? "",
+            Kind = _registration?.Service.Kind ?? "",
+            Build = _build,
+        };
+
+    public void Dispose()
+    {
+        if (_isRegistered && _node.Length == 0 && _reader is { } reader && _registration is { } registration)
+        {
+            _server.Kept.Keep(
+                Id,
+                _server.Facts.Follow(new ProxyResources(registration), reader.Secret, reader.Rights, static () => { })
+            );
+        }
+
+        _session?.Dispose();
+        _resources?.Dispose();
+        _reader?.Dispose();
+        _registrations.Dispose();
+    }
+
+    private async ValueTask<bool> TryFollowAsync(ProxyRegistration registration, CancellationToken aborted)
+    {
+        Admit(registration);
+        var opened = await TokenLease.OpenAsync(_server.Tokens, registration.Token ?? _caller.Secret, _wake, aborted);
+        if (!opened.TryGet(out var reader, out var error))
+        {
+            Notes = [$"the token that {GoQuote.Quote(Id)} is registered with: {error.Text}"];
+            return false;
+        }
+
+        using var oldReader = _reader;
+        using var old = _resources;
+        (_registration, _reader) = (registration, reader);
+        _resources = _server.Facts.Follow(new ProxyResources(registration), reader.Secret, reader.Rights, _wake);
+
+        // Before the old resources are released, so that the queries which both need go on.
+        _resources.Read();
+        return true;
+    }
+
+    private void Admit(ProxyRegistration registration)
+    {
+        if (registration.Service.Kind == ServiceKinds.Typical)
+        {
+            throw StreamEnds.NoProxy;
+        }
+
+        if (_caller.Rights.RequireServiceWrite(registration.Identity) is { } denial)
+        {
+            _isRegistered = false;
+            throw StreamEnds.Denied(denial);
+        }
+
+        if (_node.Length > 0 && _server.Sessions is { } sessions)
+        {
+            _session ??= sessions.TryOpen(NameCase.Lower($"{_node}/{Id}"), _wake) ?? throw StreamEnds.TooManyStreams;
+        }
+    }
+}

@@ -1,0 +1,161 @@
+using System.Threading.Channels;
+using Praetor.Foundation.Limits;
+
+namespace Praetor.Xds.Delta;
+
+/// <summary>
+/// Spreads the proxies of the catalog over the servers: each takes its share and a tenth more, and slowly ends the streams beyond that, whose
+/// proxies then connect to another server. From any thread.
+/// </summary>
+/// <param name="count">How many proxies and gateways the catalog has, and how many servers are alive. It reads the whole catalog.</param>
+/// <param name="metrics">Counts the streams that are ended.</param>
+/// <param name="time">The clock.</param>
+internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMetrics metrics, TimeProvider time)
+{
+    // As in Consul: one stream a second, and one more for each 256 proxies above 512.
+    private const int DrainsPerSecondMax = 10;
+
+    private static readonly TimeSpan DrainInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan CountInterval = TimeSpan.FromSeconds(3);
+
+    // Proxies that are refused try again at once, and must not keep the server counting.
+    private readonly TokenBucket _counts = new(perSecond: 20, burst: 10, time);
+
+    private readonly Channel<bool> _opened = Channel.CreateBounded<bool>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
+    );
+
+    // Guards the fields below.
+    private readonly Lock _gate = new();
+    private readonly Dictionary<string, List<Session>> _byProxy = new(StringComparer.Ordinal);
+    private int _open;
+    private int _proxies;
+    private int _limit;
+
+    /// <summary>How many streams this server takes; 0 before the first one.</summary>
+    public int Limit => Volatile.Read(ref _limit);
+
+    /// <summary>Counts a stream, unless the server has its share.</summary>
+    /// <param name="proxy">Names the proxy. One without a stream takes the place of another proxy's second stream.</param>
+    /// <param name="wake">Called when the session is drained.</param>
+    public Session? TryOpen(string proxy, Action wake)
+    {
+        if (Volatile.Read(ref _open) >= Limit && _counts.TryTake())
+        {
+            Count();
+        }
+
+        var session = new Session(this, proxy, wake);
+        Session? displaced = null;
+        lock (_gate)
+        {
+            if (_open >= _limit && (_byProxy.ContainsKey(proxy) || (displaced = TakeLocked(streamsMin: 2)) is null))
+            {
+                return null;
+            }
+
+            _byProxy.TryAdd(proxy, []);
+            _byProxy[proxy].Add(session);
+            _open++;
+        }
+
+        Drain(displaced);
+        _opened.Writer.TryWrite(true);
+        return session;
+    }
+
+    /// <summary>Ends streams while there are too many, until stopping. It sleeps while there are none.</summary>
+    public async Task RunAsync(CancellationToken stopping)
+    {
+        while (await _opened.Reader.ReadAsync(stopping))
+        {
+            while (Volatile.Read(ref _open) is > 0 and var open)
+            {
+                await Task.Delay(open > Limit ? DrainInterval : CountInterval, time, stopping);
+                Count();
+                DrainSome();
+            }
+        }
+    }
+
+    private void Count()
+    {
+        var (proxies, servers) = count();
+        lock (_gate)
+        {
+            (_proxies, _limit) = (proxies, (int)Math.Max(1, Math.Ceiling(proxies * 1.1m / Math.Max(servers, 1))));
+        }
+    }
+
+    private void DrainSome()
+    {
+        var drained = new List<Session?>();
+        lock (_gate)
+        {
+            var rate = Math.Clamp(1 + ((_proxies - 512) / 256), 1, DrainsPerSecondMax);
+            while (_open > _limit && drained.Count < rate)
+            {
+                drained.Add(TakeLocked(streamsMin: 2) ?? TakeLocked(streamsMin: 1));
+            }
+        }
+
+        drained.ForEach(Drain);
+    }
+
+    /// <summary>The oldest stream of a proxy that has so many: a proxy that has reconnected uses its newest.</summary>
+    private Session? TakeLocked(int streamsMin)
+    {
+        var session = _byProxy.Values.FirstOrDefault(streams => streams.Count >= streamsMin)?[0];
+        if (session is not null)
+        {
+            RemoveLocked(session);
+        }
+
+        return session;
+    }
+
+    private void RemoveLocked(Session session)
+    {
+        if (_byProxy.TryGetValue(session.Proxy, out var streams) && streams.Remove(session))
+        {
+            _open--;
+            if (streams.Count == 0)
+            {
+                _byProxy.Remove(session.Proxy);
+            }
+        }
+    }
+
+    private void Drain(Session? session)
+    {
+        if (session is not null)
+        {
+            metrics.Drained();
+            session.Drain();
+        }
+    }
+
+    /// <summary>The place of one stream, until it is disposed or drained.</summary>
+    internal sealed class Session(SessionLimit limit, string proxy, Action wake) : IDisposable
+    {
+        private volatile bool _isDrained;
+
+        public string Proxy => proxy;
+
+        public bool IsDrained => _isDrained;
+
+        public void Drain()
+        {
+            _isDrained = true;
+            wake();
+        }
+
+        public void Dispose()
+        {
+            lock (limit._gate)
+            {
+                limit.RemoveLocked(this);
+            }
+        }
+    }
+}

@@ -1,0 +1,168 @@
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Delta;
+
+/// <summary>One response that was sent.</summary>
+internal sealed record Update(string Nonce, IReadOnlyList<XdsResource> Changed, IReadOnlyList<string> Removed);
+
+/// <summary>What a proxy wants and has of one type of resources. Pure.</summary>
+internal sealed class Subscription
+{
+    // A string and its place in a set.
+    private const int BytesPerName = 64;
+
+    private readonly bool _wantsAll;
+    private readonly HashSet<string> _wanted = new(StringComparer.Ordinal);
+
+    // The version of each resource that the proxy has acknowledged, or had when it connected.
+    private readonly Dictionary<string, string> _versions = new(StringComparer.Ordinal);
+
+    // Are sent even if the proxy has their version.
+    private readonly HashSet<string> _again = new(StringComparer.Ordinal);
+
+    private Update? _pending;
+    private bool _isAnswered;
+    private bool _isPaused;
+
+    // Nothing of these resources is due, so that a request or a change of another type costs no comparison.
+    private (IReadOnlyDictionary<string, XdsResource> Resources, bool WithRemovals)? _settled;
+
+    /// <param name="first">The first request of the type. If it names no resource, the proxy wants all for as long as the stream lasts.</param>
+    public Subscription(DeltaRequest first)
+    {
+        _wantsAll = first.Subscribe.Count == 0;
+        foreach (var (name, version) in first.InitialVersions)
+        {
+            SetVersion(name, version);
+        }
+    }
+
+    public long Bytes { get; private set; }
+
+    public bool IsPending => _pending is not null;
+
+    /// <summary>Why the proxy has rejected the last response; null if it has not.</summary>
+    public string? Rejection { get; private set; }
+
+    public void Receive(DeltaRequest request)
+    {
+        if (_pending is { } answered && answered.Nonce == request.ResponseNonce)
+        {
+            Conclude(answered, request.Rejection);
+        }
+
+        if (_wantsAll)
+        {
+            return;
+        }
+
+        foreach (var name in request.Unsubscribe)
+        {
+            Bytes -= _wanted.Remove(name) ? BytesOf(name) : 0;
+            _again.Remove(name);
+            SetVersion(name, null);
+        }
+
+        foreach (var name in request.Subscribe)
+        {
+            Bytes += _wanted.Add(name) ? BytesOf(name) : 0;
+        }
+
+        SendAgain(request.Subscribe);
+    }
+
+    public void SendAgain(IEnumerable<string> names)
+    {
+        foreach (var name in names.Where(Wants))
+        {
+            _again.Add(name);
+            _settled = null;
+        }
+    }
+
+    /// <summary>Ends the pause after a rejection.</summary>
+    public void Resume() => _isPaused = false;
+
+    /// <summary>Whether the proxy lacks a change that cannot be sent at the moment.</summary>
+    public bool IsBehind(IReadOnlyDictionary<string, XdsResource> resources) =>
+        _isPaused || (_pending is not null && _settled?.Resources != resources);
+
+    /// <summary>What is sent now, which is then pending; null for nothing.</summary>
+    /// <param name="resources">What the proxy should have.</param>
+    /// <param name="removes">Whether the proxy is told of those that are gone.</param>
+    /// <param name="isAnsweredWhenEmpty">Whether the first request is answered although there is no resource at all.</param>
+    /// <param name="nextNonce">Called if there is a response.</param>
+    public Update? TakeDue(
+        IReadOnlyDictionary<string, XdsResource> resources,
+        bool removes,
+        bool isAnsweredWhenEmpty,
+        Func<string> nextNonce
+    )
+    {
+        var isSettled = _settled is { } settled && settled.Resources == resources && (settled.WithRemovals || !removes);
+        if (_pending is not null || _isPaused || isSettled)
+        {
+            return null;
+        }
+
+        _settled = (resources, removes);
+        var changed = resources.Values.Where(IsDue).ToList();
+        var removed = removes ? _versions.Keys.Where(name => Wants(name) && !resources.ContainsKey(name)).ToList() : [];
+        if (changed.Count + removed.Count == 0 && (_isAnswered || (resources.Count == 0 && !isAnsweredWhenEmpty)))
+        {
+            // What was rejected may have been taken back.
+            Rejection = null;
+            return null;
+        }
+
+        _again.Clear();
+        _isAnswered = true;
+        return _pending = new Update(nextNonce(), changed, removed);
+    }
+
+    private bool IsDue(XdsResource resource) =>
+        Wants(resource.Name)
+        && (
+            !_versions.TryGetValue(resource.Name, out var version)
+            || (version == resource.Version ? _again.Contains(resource.Name) : !resource.IsPlaceholder)
+        );
+
+    private bool Wants(string name) => _wantsAll || _wanted.Contains(name);
+
+    private void Conclude(Update update, Rejection? rejection)
+    {
+        _pending = null;
+
+        // Envoy may quote the resource, with the key of its certificate.
+        Rejection = rejection is null ? null : FactState.Shorten(rejection.Message.Split("-----BEGIN", 2)[0]);
+        if (rejection is not null)
+        {
+            (_isPaused, _settled) = (true, null);
+            SendAgain(update.Changed.Select(static resource => resource.Name));
+            return;
+        }
+
+        foreach (var resource in update.Changed.Where(resource => Wants(resource.Name)))
+        {
+            SetVersion(resource.Name, resource.Version);
+        }
+
+        foreach (var name in update.Removed)
+        {
+            SetVersion(name, null);
+        }
+    }
+
+    private void SetVersion(string name, string? version)
+    {
+        Bytes -= _versions.Remove(name, out var old) ? BytesOf(name) + BytesOf(old) : 0;
+        if (version is not null)
+        {
+            _versions[name] = version;
+            Bytes += BytesOf(name) + BytesOf(version);
+        }
+    }
+
+    private static long BytesOf(string text) => BytesPerName + (2L * text.Length);
+}

@@ -1,0 +1,89 @@
+using Envoy.Config.Accesslog.V3;
+using Envoy.Config.Core.V3;
+using Envoy.Extensions.AccessLoggers.File.V3;
+using Envoy.Extensions.AccessLoggers.Stream.V3;
+using Google.Protobuf;
+using Google.Protobuf.WellKnownTypes;
+using Praetor.Model.Proxies;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Resources;
+
+/// <summary>The sink and the format of a proxy's access logs, as a typed configuration.</summary>
+internal sealed record AccessLogSink(AccessLogsConfig Logs) : Part<Any>
+{
+    /// <summary>Consul's line if the user names no format.</summary>
+    public const string DefaultFormat = """
+        {
+          "start_time": "%START_TIME%",
+          "route_name": "%ROUTE_NAME%",
+          "method": "%REQ(:METHOD)%",
+          "path": "%REQ(X-ENVOY-ORIGINAL-PATH?:PATH)%",
+          "protocol": "%PROTOCOL%",
+          "response_code": "%RESPONSE_CODE%",
+          "response_flags": "%RESPONSE_FLAGS%",
+          "response_code_details": "%RESPONSE_CODE_DETAILS%",
+          "connection_termination_details": "%CONNECTION_TERMINATION_DETAILS%",
+          "bytes_received": "%BYTES_RECEIVED%",
+          "bytes_sent": "%BYTES_SENT%",
+          "duration": "%DURATION%",
+          "upstream_service_time": "%RESP(X-ENVOY-UPSTREAM-SERVICE-TIME)%",
+          "x_forwarded_for": "%REQ(X-FORWARDED-FOR)%",
+          "user_agent": "%REQ(USER-AGENT)%",
+          "request_id": "%REQ(X-REQUEST-ID)%",
+          "authority": "%REQ(:AUTHORITY)%",
+          "upstream_host": "%UPSTREAM_HOST%",
+          "upstream_cluster": "%UPSTREAM_CLUSTER%",
+          "upstream_local_address": "%UPSTREAM_LOCAL_ADDRESS%",
+          "downstream_local_address": "%DOWNSTREAM_LOCAL_ADDRESS%",
+          "downstream_remote_address": "%DOWNSTREAM_REMOTE_ADDRESS%",
+          "requested_server_name": "%REQUESTED_SERVER_NAME%",
+          "upstream_transport_failure_reason": "%UPSTREAM_TRANSPORT_FAILURE_REASON%"
+        }
+        """;
+
+    public override string Subject => "the access logs";
+
+    public override bool IsCommon => true;
+
+    /// <summary>The log of connections or requests that a filter has handled; none if logs are off or cannot be made.</summary>
+    public static IEnumerable<AccessLog> OfFilter(Snapshot snapshot, AccessLogsConfig logs) =>
+        logs.Enabled && snapshot.Read(new AccessLogSink(logs)) is { } sink
+            ? [new AccessLog { Name = "Consul Listener Filter Log", TypedConfig = sink }]
+            : [];
+
+    /// <summary>The log of connections for which a listener has no filter.</summary>
+    public static IEnumerable<AccessLog> OfListener(Snapshot snapshot, AccessLogsConfig logs) =>
+        logs is { Enabled: true, DisableListenerLogs: false } && snapshot.Read(new AccessLogSink(logs)) is { } sink
+            ?
+            [
+                new AccessLog
+                {
+                    Name = "Consul Listener Log",
+                    Filter = new AccessLogFilter { ResponseFlagFilter = new() { Flags = { "NR" } } },
+                    TypedConfig = sink,
+                },
+            ]
+            : [];
+
+    protected override Any? Render(Snapshot snapshot)
+    {
+        SubstitutionFormatString format = Logs is { TextFormat.Length: > 0, JsonFormat.Length: 0 }
+            ? new()
+            {
+                TextFormatSource = Basics.Inline(
+                    Logs.TextFormat.EndsWith('\n') ? Logs.TextFormat : Logs.TextFormat + "\n"
+                ),
+            }
+            : new() { JsonFormat = EnvoyJson.ObjectOf(Logs.JsonFormat.Length > 0 ? Logs.JsonFormat : DefaultFormat) };
+        IMessage sink = Logs.Type switch
+        {
+            "" or "stdout" => new StdoutAccessLog { LogFormat = format },
+            "stderr" => new StderrAccessLog { LogFormat = format },
+            "file" => new FileAccessLog { Path = Logs.Path, LogFormat = format },
+            _ => throw new RenderException("the type must be stdout, stderr or file"),
+        };
+        snapshot.Budget.Charge(sink.CalculateSize());
+        return Basics.Pack(sink);
+    }
+}

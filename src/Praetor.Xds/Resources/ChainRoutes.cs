@@ -1,0 +1,222 @@
+using Envoy.Config.Core.V3;
+using Envoy.Config.Route.V3;
+using Envoy.Type.Matcher.V3;
+using Praetor.Foundation.Text;
+using Praetor.Model.Chains;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Xds.Snapshots;
+using RetryPolicy = Envoy.Config.Route.V3.RetryPolicy;
+
+namespace Praetor.Xds.Resources;
+
+/// <summary>Makes Envoy's routes of a discovery chain with an HTTP protocol.</summary>
+internal static class ChainRoutes
+{
+    private const uint WeightsTotal = 10_000;
+
+    /// <summary>The routes in the order in which they are tried.</summary>
+    /// <exception cref="RenderException">They are too large: each route repeats the splitter that it leads to.</exception>
+    public static List<Route> Of(DiscoveryChain chain, RenderBudget budget)
+    {
+        var start = chain.NodeOf(chain.StartNode);
+        if (start.Routes is not { } routes)
+        {
+            var action = ActionOf(chain, start, budget);
+            action.Timeout = start.Resolver?.RequestTimeout.IfPositive();
+            return
+            [
+                new Route
+                {
+                    Match = new RouteMatch { Prefix = "/" },
+                    Route_ = action,
+                },
+            ];
+        }
+
+        return [.. routes.Select(route => RouteOf(chain, route, budget))];
+    }
+
+    /// <summary>A configuration with one virtual host for all domains.</summary>
+    public static RouteConfiguration ForAllHosts(string name, string hostName, IEnumerable<Route> routes) =>
+        new()
+        {
+            Name = name,
+            VirtualHosts =
+            {
+                new VirtualHost
+                {
+                    Name = hostName,
+                    Domains = { "*" },
+                    Routes = { routes },
+                },
+            },
+        };
+
+    /// <summary>The route of all requests to one cluster.</summary>
+    public static Route ToCluster(string cluster) =>
+        new()
+        {
+            Match = new RouteMatch { Prefix = "/" },
+            Route_ = new RouteAction { Cluster = cluster },
+        };
+
+    /// <summary>Those that are appended, and then those that replace; each by name, so that equal changes give equal bytes.</summary>
+    public static IEnumerable<HeaderValueOption> HeadersToAdd(HeaderChanges? changes) =>
+        Headers(changes?.Add, appends: true).Concat(Headers(changes?.Set, appends: false));
+
+    private static Route RouteOf(DiscoveryChain chain, ChainRoute route, RenderBudget budget)
+    {
+        var destination = route.Definition?.Destination ?? ServiceRouteDestination.Empty;
+        var action = ActionOf(chain, chain.NodeOf(route.NextNode), budget);
+        action.PrefixRewrite = destination.PrefixRewrite;
+        action.Timeout = destination.RequestTimeout.IfPositive();
+        action.IdleTimeout = destination.IdleTimeout.IfPositive();
+        action.RetryPolicy = RetriesOf(destination);
+        return new Route
+        {
+            Match = MatchOf(route.Definition?.Match?.Http ?? HttpRequestMatch.Empty, budget),
+            Route_ = action,
+            RequestHeadersToAdd = { HeadersToAdd(destination.RequestHeaders) },
+            RequestHeadersToRemove = { destination.RequestHeaders?.Remove ?? [] },
+            ResponseHeadersToAdd = { HeadersToAdd(destination.ResponseHeaders) },
+            ResponseHeadersToRemove = { destination.ResponseHeaders?.Remove ?? [] },
+        };
+    }
+
+    private static RouteMatch MatchOf(HttpRequestMatch http, RenderBudget budget)
+    {
+        RouteMatch match = http switch
+        {
+            { PathExact.Length: > 0 } => new() { Path = http.PathExact },
+            { PathPrefix.Length: > 0 } => new() { Prefix = http.PathPrefix },
+            { PathRegex.Length: > 0 } => new() { SafeRegex = Matchers.UsersPattern(http.PathRegex, budget) },
+            _ => new() { Prefix = "/" },
+        };
+        match.Headers.Add(Matchers.HeadersOf(http.Header, http.Methods, budget));
+        match.QueryParameters.Add((http.QueryParam ?? []).Select(parameter => ParameterOf(parameter, budget)));
+        return match;
+    }
+
+    private static QueryParameterMatcher ParameterOf(QueryParameterMatch parameter, RenderBudget budget) =>
+        parameter switch
+        {
+            { Exact.Length: > 0 } => new()
+            {
+                Name = parameter.Name,
+                StringMatch = new StringMatcher { Exact = parameter.Exact },
+            },
+            { Regex.Length: > 0 } => new()
+            {
+                Name = parameter.Name,
+                StringMatch = new StringMatcher { SafeRegex = Matchers.UsersPattern(parameter.Regex, budget) },
+            },
+            _ => new() { Name = parameter.Name, PresentMatch = true },
+        };
+
+    private static RouteAction ActionOf(DiscoveryChain chain, ChainNode node, RenderBudget budget)
+    {
+        RouteAction action = node.Splits is { Count: > 0 } splits
+            ? new() { WeightedClusters = SplitsOf(chain, splits) }
+            : new() { Cluster = chain.ClusterOf(node) };
+        if (node.LoadBalancer?.IsHashBased() == true)
+        {
+            action.HashPolicy.Add(
+                (node.LoadBalancer.HashPolicies ?? []).Select(HashOf).OfType<RouteAction.Types.HashPolicy>()
+            );
+        }
+
+        budget.Charge(action.CalculateSize());
+        return action;
+    }
+
+    private static WeightedCluster SplitsOf(DiscoveryChain chain, IReadOnlyList<ChainSplit> splits)
+    {
+        // In 32 bits and cut off, as in Consul. A single weight may be negative or above 100.
+        var weights = splits.Select(static split => Math.Clamp((long)(split.Weight * 100f), 0, WeightsTotal)).ToArray();
+
+        // Rounding misses the total. The first split gets what is missing, and the first ones give what is too much.
+        var missing = WeightsTotal - weights.Sum();
+        for (var at = 0; missing != 0; at++)
+        {
+            var change = Math.Max(missing, -weights[at]);
+            (weights[at], missing) = (weights[at] + change, missing - change);
+        }
+
+        return new WeightedCluster
+        {
+            TotalWeight = WeightsTotal,
+            Clusters =
+            {
+                splits.Select(
+                    (split, at) =>
+                        new WeightedCluster.Types.ClusterWeight
+                        {
+                            Name = chain.ClusterOf(chain.NodeOf(split.NextNode)),
+                            Weight = (uint)weights[at],
+                            RequestHeadersToAdd = { HeadersToAdd(split.Definition?.RequestHeaders) },
+                            RequestHeadersToRemove = { split.Definition?.RequestHeaders?.Remove ?? [] },
+                            ResponseHeadersToAdd = { HeadersToAdd(split.Definition?.ResponseHeaders) },
+                            ResponseHeadersToRemove = { split.Definition?.ResponseHeaders?.Remove ?? [] },
+                        }
+                ),
+            },
+        };
+    }
+
+    private static RouteAction.Types.HashPolicy? HashOf(HashPolicy policy)
+    {
+        var cookie = policy.CookieConfig;
+        RouteAction.Types.HashPolicy? hash = policy switch
+        {
+            { SourceIP: true } => new() { ConnectionProperties = new() { SourceIp = true } },
+            { Field: "header" } => new() { Header = new() { HeaderName = policy.FieldValue } },
+            { Field: "query_parameter" } => new() { QueryParameter = new() { Name = policy.FieldValue } },
+            { Field: "cookie" } => new()
+            {
+                Cookie = new()
+                {
+                    Name = policy.FieldValue,
+                    Path = cookie?.Path ?? "",
+                    Ttl = cookie is { Session: true } ? GoDuration.Zero.ToDuration() : cookie?.Ttl.IfPositive(),
+                },
+            },
+            _ => null,
+        };
+        hash?.Terminal = policy.Terminal;
+        return hash;
+    }
+
+    private static RetryPolicy? RetriesOf(ServiceRouteDestination destination)
+    {
+        List<string> conditions = [.. destination.RetryOn ?? []];
+        if (destination.RetryOnConnectFailure && !conditions.Contains("connect-failure"))
+        {
+            conditions.Add("connect-failure");
+        }
+
+        if (destination.RetryOnStatusCodes is { Count: > 0 })
+        {
+            conditions.Add("retriable-status-codes");
+        }
+
+        return conditions.Count == 0 && destination.NumRetries == 0
+            ? null
+            : new RetryPolicy
+            {
+                RetryOn = string.Join(',', conditions),
+                NumRetries = destination.NumRetries > 0 ? destination.NumRetries : null,
+                RetriableStatusCodes = { destination.RetryOnStatusCodes ?? [] },
+            };
+    }
+
+    private static IEnumerable<HeaderValueOption> Headers(IReadOnlyDictionary<string, string>? headers, bool appends) =>
+        headers
+            ?.OrderBy(static it => it.Key, StringComparer.Ordinal)
+            .Select(it => new HeaderValueOption
+            {
+                Header = new HeaderValue { Key = it.Key, Value = it.Value },
+                Append = appends,
+            })
+        ?? [];
+}

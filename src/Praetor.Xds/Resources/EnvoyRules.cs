@@ -1,0 +1,138 @@
+using System.Collections;
+using System.Collections.Concurrent;
+using System.Globalization;
+using Google.Protobuf;
+using Google.Protobuf.Reflection;
+using Google.Protobuf.WellKnownTypes;
+using Praetor.Xds.Snapshots;
+using Validate;
+
+namespace Praetor.Xds.Resources;
+
+/// <summary>
+/// Applies the validation rules that Envoy's descriptors carry (protoc-gen-validate). Envoy rejects a whole response for one invalid field, so an
+/// odd entry of one upstream would keep its callers from all updates; here it fails one part, and the note names the field.
+/// </summary>
+internal static class EnvoyRules
+{
+    // Reading the options of a descriptor decodes them each time.
+    private static readonly ConcurrentDictionary<MessageDescriptor, MessageRules> Known = [];
+
+    /// <summary>The message, if it is valid. Packed messages within it were checked when they were packed.</summary>
+    /// <exception cref="RenderException">It is not.</exception>
+    public static T Checked<T>(T message)
+        where T : IMessage =>
+        FaultOf(message, unpacks: false) is { } fault
+            ? throw new RenderException($"Envoy would refuse {message.Descriptor.Name}{fault}")
+            : message;
+
+    /// <summary>The path of the first invalid field, from its dot, with the rule and without the value; null if the message is valid.</summary>
+    /// <param name="message">One of Envoy's.</param>
+    /// <param name="unpacks">Whether packed messages of known types are checked too.</param>
+    public static string? FaultOf(IMessage message, bool unpacks)
+    {
+        switch (message)
+        {
+            case Any packed:
+                return unpacks && packed.Unpack(EnvoyJson.Types) is { } inner ? FaultOf(inner, unpacks) : null;
+            case Duration duration:
+                return Math.Abs(duration.Seconds) > Duration.MaxSeconds ? ": is no duration" : null;
+            case Struct:
+                return null;
+        }
+
+        var rules = Known.GetOrAdd(message.Descriptor, RulesOf);
+        foreach (var (oneof, isRequired) in rules.Oneofs)
+        {
+            var set = oneof.Accessor.GetCaseFieldDescriptor(message);
+            var fault =
+                set is not null ? FaultOf(message, set, rules.Members[set], unpacks)
+                : isRequired ? $".{oneof.Name}: is required"
+                : null;
+            if (fault is not null)
+            {
+                return fault;
+            }
+        }
+
+        foreach (var (field, own) in rules.Fields)
+        {
+            if (FaultOf(message, field, own, unpacks) is { } fault)
+            {
+                return fault;
+            }
+        }
+
+        return null;
+    }
+
+    private static MessageRules RulesOf(MessageDescriptor type)
+    {
+        var fields = type
+            .Fields.InDeclarationOrder()
+            .Select(static it => (Field: it, Rules: it.GetOptions()?.GetExtension(ValidateExtensions.Rules)))
+            .ToLookup(static it => it.Field.RealContainingOneof is null);
+        return new MessageRules(
+            [.. fields[true].Where(static it => it.Rules is not null || it.Field.FieldType == FieldType.Message)],
+            [
+                .. type
+                    .Oneofs.Where(static it => !it.IsSynthetic)
+                    .Select(static it => (it, it.GetOptions()?.GetExtension(ValidateExtensions.Required) == true)),
+            ],
+            fields[false].ToDictionary(static it => it.Field, static it => it.Rules)
+        );
+    }
+
+    private static string? FaultOf(IMessage message, FieldDescriptor field, FieldRules? rules, bool unpacks)
+    {
+        var fault = field.Accessor.GetValue(message) switch
+        {
+            null => rules is { Message.Required: true } or { Duration.Required: true } or { Any.Required: true }
+                ? ": is required"
+                : null,
+            IDictionary map => FaultOf(map, rules?.Map, unpacks),
+            IList list => FaultOf(list, rules?.Repeated, unpacks),
+            var value => FaultOfValue(value, rules, unpacks),
+        };
+        return fault is null ? null : $".{field.Name}{fault}";
+    }
+
+    private static string? FaultOf(IDictionary map, MapRules? rules, bool unpacks) =>
+        (ulong)map.Count < rules?.MinPairs ? ": has too few entries"
+        : map.Count == 0 ? null
+        : FaultOfItems(map.Keys, rules?.Keys, unpacks) ?? FaultOfItems(map.Values, rules?.Values, unpacks);
+
+    private static string? FaultOf(IList list, RepeatedRules? rules, bool unpacks) =>
+        (ulong)list.Count < rules?.MinItems ? ": has too few items"
+        : list.Count == 0 ? null
+        : rules is { HasMaxItems: true } && (ulong)list.Count > rules.MaxItems ? ": has too many items"
+        : rules is { Unique: true } && list.Cast<object>().Distinct().Count() < list.Count ? ": has an item twice"
+        : FaultOfItems(list, rules?.Items, unpacks);
+
+    private static string? FaultOfItems(ICollection items, FieldRules? rules, bool unpacks)
+    {
+        var index = 0;
+        foreach (var item in items)
+        {
+            if (FaultOfValue(item, rules, unpacks) is { } fault)
+            {
+                return string.Create(CultureInfo.InvariantCulture, $"[{index}]{fault}");
+            }
+
+            index++;
+        }
+
+        return null;
+    }
+
+    private static string? FaultOfValue(object value, FieldRules? rules, bool unpacks) =>
+        rules is not null && ValueRules.FaultOf(value, rules) is { } fault ? $": {fault}"
+        : value is IMessage message ? FaultOf(message, unpacks)
+        : null;
+
+    private sealed record MessageRules(
+        (FieldDescriptor Field, FieldRules? Rules)[] Fields,
+        (OneofDescriptor Oneof, bool IsRequired)[] Oneofs,
+        Dictionary<FieldDescriptor, FieldRules?> Members
+    );
+}

@@ -1,0 +1,94 @@
+using System.Globalization;
+using System.Text;
+using Praetor.Foundation.Text;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Resources;
+
+/// <summary>
+/// Reads the free-form <c>Config</c> of a proxy or an upstream as Consul does: keys in any case, and numbers also as text. A value that cannot be
+/// used is noted, and counts as not set.
+/// </summary>
+internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? values, Snapshot snapshot)
+{
+    // Ten years, so that no duration overflows.
+    private const long MillisecondsMax = 315_360_000_000;
+
+    public bool IsPresent => values is not null;
+
+    /// <summary>Empty if it is not set.</summary>
+    public string Text(string key) =>
+        Find(key) switch
+        {
+            null => "",
+            string text => text,
+            _ => Unusable<string>(key, "a text") ?? "",
+        };
+
+    /// <summary>A number from 0 to the largest of 32 bits with a sign.</summary>
+    public int? Number(string key) => (int?)Whole(key, int.MaxValue);
+
+    public GoDuration? Milliseconds(string key) =>
+        Whole(key, MillisecondsMax) is { } count ? GoDuration.FromMilliseconds(count) : null;
+
+    /// <summary>A text such as <c>5s</c>, or nanoseconds.</summary>
+    public GoDuration? Duration(string key) =>
+        Find(key) is string text && GoDuration.TryParse(text, out var duration, out _) ? duration
+        : Whole(key, long.MaxValue) is { } nanoseconds ? new GoDuration(nanoseconds)
+        : null;
+
+    /// <summary>A map within it, which HCL gives as a list of one. Its keys may be spelled as in an entry: <c>MaxConnections</c>.</summary>
+    public FreeSettings Map(string key)
+    {
+        var found = Find(key);
+        var inner =
+            (found is IReadOnlyList<object?> and [var only] ? only : found) as IReadOnlyDictionary<string, object?>;
+        return new(
+            inner ?? (found is null ? null : Unusable<IReadOnlyDictionary<string, object?>>(key, "a map")),
+            snapshot
+        )
+        {
+            IsInner = true,
+        };
+    }
+
+    private bool IsInner { get; init; }
+
+    private long? Whole(string key, long max) =>
+        Find(key) switch
+        {
+            null or "" => null,
+            var value when NumberOf(value) is { } number && number >= 0 && number <= max => (long)number,
+            _ => Unusable<long?>(key, "a number that is neither negative nor too large"),
+        };
+
+    private static decimal? NumberOf(object value) =>
+        value switch
+        {
+            int number => number,
+            long number => number,
+            ulong number => number,
+            double number when Math.Abs(number) < 1e20 => (decimal)number,
+            string text when long.TryParse(text, CultureInfo.InvariantCulture, out var number) => number,
+            _ => null,
+        };
+
+    private object? Find(string key)
+    {
+        if (values is null || values.TryGetValue(key, out _))
+        {
+            return values?[key];
+        }
+
+        var joined = IsInner ? key.Replace("_", "", StringComparison.Ordinal) : key;
+        return values
+            .FirstOrDefault(it => Ascii.EqualsIgnoreCase(it.Key, key) || Ascii.EqualsIgnoreCase(it.Key, joined))
+            .Value;
+    }
+
+    private T? Unusable<T>(string key, string wanted)
+    {
+        snapshot.Note($"the setting {key} is ignored: it must be {wanted}");
+        return default;
+    }
+}

@@ -1,0 +1,164 @@
+using System.Globalization;
+using Envoy.Config.Core.V3;
+using Envoy.Config.Listener.V3;
+using Envoy.Config.Route.V3;
+using Envoy.Extensions.Filters.Http.Router.V3;
+using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
+using Envoy.Extensions.Filters.Network.TcpProxy.V3;
+using Google.Protobuf;
+using Praetor.Foundation.Text;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Proxies;
+using Praetor.Xds.Snapshots;
+using Tracing = Envoy.Extensions.Filters.Network.HttpConnectionManager.V3.HttpConnectionManager.Types.Tracing;
+
+namespace Praetor.Xds.Resources;
+
+/// <summary>What a proxy's settings say about all its listeners, and the listeners and filters that are made with it.</summary>
+/// <param name="Logs">Its access logs.</param>
+/// <param name="TracingJson">The setting <c>envoy_listener_tracing_json</c>; empty for none.</param>
+/// <param name="FetchTimeout">The setting <c>xds_fetch_timeout_ms</c>; zero for none.</param>
+internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, GoDuration FetchTimeout)
+{
+    public const string HttpManagerName = "envoy.filters.network.http_connection_manager";
+
+    public static ListenerStyle Of(ConnectProxyConfig proxy, FreeSettings settings) =>
+        new(
+            proxy.AccessLogs,
+            settings.Text("envoy_listener_tracing_json"),
+            settings.Milliseconds("xds_fetch_timeout_ms") ?? default
+        );
+
+    /// <summary>A listener without filters. Its name ends with its address.</summary>
+    public Listener NewListener(Snapshot snapshot, string name, Address address, TrafficDirection direction) =>
+        new()
+        {
+            Name = address.SocketAddress is { } socket
+                ? string.Create(CultureInfo.InvariantCulture, $"{name}:{socket.Address}:{socket.PortValue}")
+                : $"{name}:{address.Pipe.Path}",
+            Address = address,
+            TrafficDirection = direction,
+            AccessLog = { AccessLogSink.OfListener(snapshot, Logs) },
+        };
+
+    /// <summary>The filter that sends connections to a cluster.</summary>
+    public Filter Tcp(Snapshot snapshot, string statPrefix, string cluster, GoDuration? idleTimeout = null) =>
+        FilterOf(
+            "envoy.filters.network.tcp_proxy",
+            new TcpProxy
+            {
+                StatPrefix = StatPrefixOf(statPrefix),
+                Cluster = cluster,
+                IdleTimeout = idleTimeout?.ToDuration(),
+                AccessLog = { AccessLogSink.OfFilter(snapshot, Logs) },
+            }
+        );
+
+    /// <summary>The manager of HTTP connections, without routes.</summary>
+    /// <param name="snapshot">For logs and tracing.</param>
+    /// <param name="statPrefix">Names it in statistics.</param>
+    /// <param name="protocol"><c>http</c>, <c>http2</c> or <c>grpc</c>.</param>
+    /// <param name="filters">What stands before the router.</param>
+    public HttpConnectionManager Http(
+        Snapshot snapshot,
+        string statPrefix,
+        string protocol,
+        IEnumerable<HttpFilter> filters
+    ) =>
+        new()
+        {
+            StatPrefix = StatPrefixOf(statPrefix),
+            HttpFilters =
+            {
+                protocol == "grpc" ? GrpcFilters() : [],
+                filters,
+                HttpFilterOf("envoy.filters.http.router", new Router()),
+            },
+
+            // Envoy begins no trace by itself, and passes on those of the application.
+            Tracing =
+                (TracingJson.Length > 0 ? snapshot.Read(new UsersTracing(TracingJson)) : null)
+                ?? new Tracing { RandomSampling = new() },
+            Http2ProtocolOptions = protocol is "http2" or "grpc" ? new Http2ProtocolOptions() : null,
+            AccessLog = { AccessLogSink.OfFilter(snapshot, Logs) },
+            UpgradeConfigs = { new HttpConnectionManager.Types.UpgradeConfig { UpgradeType = "websocket" } },
+        };
+
+    /// <summary>The filter of a manager whose routes are a resource of their own.</summary>
+    public Filter WithRoutesNamed(HttpConnectionManager manager, string routes)
+    {
+        manager.Rds = new Rds { ConfigSource = Basics.SameStream(FetchTimeout), RouteConfigName = routes };
+        return FilterOf(HttpManagerName, manager);
+    }
+
+    /// <summary>The filter of a manager that contains its routes.</summary>
+    public static Filter WithRoutes(HttpConnectionManager manager, RouteConfiguration routes)
+    {
+        manager.RouteConfig = routes;
+        return FilterOf(HttpManagerName, manager);
+    }
+
+    /// <summary>Has a manager that takes requests normalize them before any filter sees them, as the entry <c>mesh</c> says.</summary>
+    public static void Normalize(HttpConnectionManager manager, MeshConfig mesh)
+    {
+        var rules = mesh.Http?.Incoming?.RequestNormalization ?? RequestNormalization.Empty;
+        manager.NormalizePath = rules.InsecureDisablePathNormalization ? manager.NormalizePath : true;
+        manager.MergeSlashes |= rules.MergeSlashes;
+        manager.PathWithEscapedSlashesAction = rules.PathWithEscapedSlashesAction switch
+        {
+            "KEEP_UNCHANGED" => HttpConnectionManager.Types.PathWithEscapedSlashesAction.KeepUnchanged,
+            "REJECT_REQUEST" => HttpConnectionManager.Types.PathWithEscapedSlashesAction.RejectRequest,
+            "UNESCAPE_AND_REDIRECT" => HttpConnectionManager.Types.PathWithEscapedSlashesAction.UnescapeAndRedirect,
+            "UNESCAPE_AND_FORWARD" => HttpConnectionManager.Types.PathWithEscapedSlashesAction.UnescapeAndForward,
+            _ => manager.PathWithEscapedSlashesAction,
+        };
+        if (rules.HeadersWithUnderscoresAction is "REJECT_REQUEST" or "DROP_HEADER")
+        {
+            (manager.CommonHttpProtocolOptions ??= new()).HeadersWithUnderscoresAction =
+                rules.HeadersWithUnderscoresAction == "DROP_HEADER"
+                    ? HttpProtocolOptions.Types.HeadersWithUnderscoresAction.DropHeader
+                    : HttpProtocolOptions.Types.HeadersWithUnderscoresAction.RejectRequest;
+        }
+    }
+
+    /// <summary>For <c>exact_balance</c>, which spreads connections evenly over Envoy's threads; null otherwise.</summary>
+    public static Listener.Types.ConnectionBalanceConfig? BalanceOf(string setting) =>
+        setting == "exact_balance" ? new() { ExactBalance = new() } : null;
+
+    public static Filter FilterOf(string name, IMessage config) =>
+        new() { Name = name, TypedConfig = Basics.Pack(config) };
+
+    public static HttpFilter HttpFilterOf(string name, IMessage config) =>
+        new() { Name = name, TypedConfig = Basics.Pack(config) };
+
+    public static ListenerFilter ListenerFilterOf(string name, IMessage config) =>
+        new() { Name = name, TypedConfig = Basics.Pack(config) };
+
+    private static HttpFilter[] GrpcFilters() =>
+        [
+            HttpFilterOf(
+                "envoy.filters.http.grpc_stats",
+                new Envoy.Extensions.Filters.Http.GrpcStats.V3.FilterConfig { StatsForAllMethods = true }
+            ),
+            HttpFilterOf(
+                "envoy.filters.http.grpc_http1_bridge",
+                new Envoy.Extensions.Filters.Http.GrpcHttp1Bridge.V3.Config()
+            ),
+        ];
+
+    /// <summary>A colon would end the name of a metric in statsd.</summary>
+    private static string StatPrefixOf(string name) => name.Replace(':', '_');
+
+    private sealed record UsersTracing(string Json) : Part<Tracing>
+    {
+        public override string Subject => "the setting envoy_listener_tracing_json";
+
+        public override bool IsCommon => true;
+
+        protected override Tracing? Render(Snapshot snapshot)
+        {
+            snapshot.Budget.Charge(Json.Length);
+            return EnvoyJson.Parse<Tracing>(Json);
+        }
+    }
+}

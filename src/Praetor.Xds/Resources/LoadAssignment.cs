@@ -1,0 +1,76 @@
+using Envoy.Config.Endpoint.V3;
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+using Praetor.Xds.Snapshots;
+using EnvoyHealth = Envoy.Config.Core.V3.HealthStatus;
+
+namespace Praetor.Xds.Resources;
+
+/// <summary>The endpoints of a cluster. One is rendered for all proxies that call the service.</summary>
+/// <param name="Cluster">The cluster's name.</param>
+/// <param name="Query">Finds the instances.</param>
+internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : Part<XdsResource>
+{
+    private const int WeightMax = 128;
+
+    /// <summary>Whether an instance with a warning is unhealthy.</summary>
+    public bool OnlyPassing { get; init; }
+
+    /// <summary>The gateways that stand in for the instances; null if those are called themselves.</summary>
+    public InstancesQuery? Gateways { get; init; }
+
+    /// <summary>Whether it is normal that it has no instance, as for a target of a failover.</summary>
+    public bool MayBeEmpty { get; init; }
+
+    public override string Subject => $"the endpoints of {GoQuote.Quote(Cluster)}";
+
+    public override bool IsCommon => Query.IsCommon && Gateways?.IsCommon != false;
+
+    /// <summary>While the instances are not known it is an empty placeholder. Envoy would wait 15 s for it, with all its listeners.</summary>
+    protected override XdsResource? Render(Snapshot snapshot)
+    {
+        var instances = snapshot.Read(Query)?.All;
+        var called = Gateways is null ? instances : snapshot.Read(Gateways)?.All;
+        var isKnown = instances is not null && called is not null;
+        var isAnyHealthy = instances?.Any(IsHealthy) == true;
+        if (isKnown && !MayBeEmpty && (!isAnyHealthy || called is []))
+        {
+            snapshot.Note(
+                instances is [] ? $"{Query.Subject}: there is none in the mesh"
+                : !isAnyHealthy ? $"{Query.Subject}: none is healthy"
+                : $"{Gateways?.Subject}: there is none"
+            );
+        }
+
+        var endpoints = new LocalityLbEndpoints();
+        foreach (var instance in isKnown ? called ?? [] : [])
+        {
+            if (Basics.IPOf(instance.Host) is null || instance.Port is < 0 or > ushort.MaxValue)
+            {
+                // Envoy would reject the endpoints of all clusters in the response.
+                snapshot.Note($"{(Gateways ?? Query).Subject}: one is left out, because it has no IP address and port");
+                continue;
+            }
+
+            endpoints.LbEndpoints.Add(EndpointOf(instance, Gateways is null ? IsHealthy(instance) : isAnyHealthy));
+        }
+
+        var assignment = new ClusterLoadAssignment { ClusterName = Cluster, Endpoints = { endpoints } };
+        return XdsResource.Of(ResourceType.Assignment, Cluster, assignment, snapshot.Budget) with
+        {
+            IsPlaceholder = !isKnown,
+        };
+    }
+
+    private bool IsHealthy(Instance instance) =>
+        instance.Weight > 0
+        && (OnlyPassing ? instance.Health == HealthStatus.Passing : instance.Health != HealthStatus.Critical);
+
+    private static LbEndpoint EndpointOf(Instance instance, bool isHealthy) =>
+        new()
+        {
+            Endpoint = new Endpoint { Address = Basics.AddressOf(instance.Host, instance.Port) },
+            HealthStatus = isHealthy ? EnvoyHealth.Healthy : EnvoyHealth.Unhealthy,
+            LoadBalancingWeight = (uint)Math.Clamp(instance.Weight, 1, WeightMax),
+        };
+}

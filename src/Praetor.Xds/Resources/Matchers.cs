@@ -1,0 +1,84 @@
+using Envoy.Config.Route.V3;
+using Envoy.Type.Matcher.V3;
+using Praetor.Foundation.Text;
+using Praetor.Model.ConfigEntries;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Resources;
+
+/// <summary>The conditions on requests that routes and intentions share.</summary>
+internal static class Matchers
+{
+    /// <summary>A regular expression of our own, which is known to be valid.</summary>
+    public static RegexMatcher Pattern(string regex) => new() { GoogleRe2 = new(), Regex = regex };
+
+    /// <summary>One that a user has written. No write checks these, and Envoy rejects the whole response for one that is invalid.</summary>
+    /// <exception cref="RenderException">It is invalid, or reading it uses up the budget.</exception>
+    public static RegexMatcher UsersPattern(string regex, RenderBudget budget)
+    {
+        if (!GoPattern.TryRead(regex, out var pattern, out var fault))
+        {
+            throw new RenderException(fault);
+        }
+
+        budget.Charge(pattern.Work);
+        return Pattern(regex);
+    }
+
+    /// <summary>A text that a regular expression matches literally, as Go's <c>regexp.QuoteMeta</c> gives it.</summary>
+    public static string Quoted(string text) =>
+        string.Concat(
+            text.Select(static c => @"\.+*?()|[]{}^$".Contains(c, StringComparison.Ordinal) ? $"\\{c}" : $"{c}")
+        );
+
+    /// <summary>The headers in their order, and then the methods.</summary>
+    public static IEnumerable<HeaderMatcher> HeadersOf(
+        IReadOnlyList<HeaderMatch>? headers,
+        IReadOnlyList<string>? methods,
+        RenderBudget budget
+    )
+    {
+        foreach (var header in headers ?? [])
+        {
+            yield return HeaderOf(header, budget);
+        }
+
+        if (methods is { Count: > 0 })
+        {
+            yield return new HeaderMatcher
+            {
+                Name = ":method",
+                SafeRegexMatch = Pattern(string.Join('|', methods.Select(Quoted))),
+            };
+        }
+    }
+
+    /// <summary>With the older fields of Envoy where they suffice, as Consul 1.16 sends them.</summary>
+    private static HeaderMatcher HeaderOf(HeaderMatch header, RenderBudget budget)
+    {
+        HeaderMatcher matcher = header switch
+        {
+            { Regex.Length: > 0 } => new() { SafeRegexMatch = UsersPattern(header.Regex, budget) },
+            { Present: false, IgnoreCase: true } or { Contains.Length: > 0 } => new() { StringMatch = TextOf(header) },
+            { Exact.Length: > 0 } => new() { ExactMatch = header.Exact },
+            { Prefix.Length: > 0 } => new() { PrefixMatch = header.Prefix },
+            { Suffix.Length: > 0 } => new() { SuffixMatch = header.Suffix },
+            _ => new() { PresentMatch = true },
+        };
+        (matcher.Name, matcher.InvertMatch) = (header.Name, header.Invert);
+        return matcher;
+    }
+
+    private static StringMatcher TextOf(HeaderMatch header)
+    {
+        StringMatcher matcher = header switch
+        {
+            { Contains.Length: > 0 } => new() { Contains = header.Contains },
+            { Prefix.Length: > 0 } => new() { Prefix = header.Prefix },
+            { Suffix.Length: > 0 } => new() { Suffix = header.Suffix },
+            _ => new() { Exact = header.Exact },
+        };
+        matcher.IgnoreCase = header.IgnoreCase;
+        return matcher;
+    }
+}

@@ -1,0 +1,107 @@
+using System.Text;
+using Envoy.Config.Core.V3;
+using Envoy.Extensions.TransportSockets.Tls.V3;
+using Envoy.Type.Matcher.V3;
+using Google.Protobuf;
+using Praetor.Mesh.Spiffe;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Mesh;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Resources;
+
+/// <summary>What a proxy needs for the mesh's mutual TLS, and the transport sockets that are made of it.</summary>
+/// <param name="Leaf">The certificate that it shows, with its key.</param>
+/// <param name="Roots">What it trusts.</param>
+/// <param name="Mesh">The entry <c>mesh</c>; empty if there is none.</param>
+internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfig Mesh)
+{
+    /// <summary>That of a service; null while a piece is missing, and the proxy then waits.</summary>
+    public static MeshIdentity? Of(Snapshot snapshot, string service) =>
+        (snapshot.Require(new ServiceLeafQuery(service)), snapshot.Require(new RootsQuery()), MeshOf(snapshot))
+            is ({ } leaf, { } roots, { } mesh)
+            ? new(leaf, roots, mesh)
+            : null;
+
+    public static MeshConfig? MeshOf(Snapshot snapshot) =>
+        snapshot.Require(EntriesQuery.Mesh) is { } entries
+            ? (entries is [var entry, ..] ? entry.As<MeshConfig>() : MeshConfig.Empty)
+            : null;
+
+    /// <summary>The ID that the instances of a service show.</summary>
+    public ServiceSpiffeId IdOf(string service, string datacenter) => new(Roots.TrustDomain, datacenter, service);
+
+    /// <summary>For connections that the proxy opens. Any other certificate of the mesh than the expected one is refused.</summary>
+    public TransportSocket Outgoing(string sni, SpiffeId expected)
+    {
+        var common = Common(Mesh.Tls?.Outgoing);
+        common.ValidationContext.MatchSubjectAltNames.Add(new StringMatcher { Exact = expected.ToString() });
+        return SocketOf(new UpstreamTlsContext { CommonTlsContext = common, Sni = sni });
+    }
+
+    /// <summary>For connections that the proxy accepts.</summary>
+    public TransportSocket Incoming(string protocol)
+    {
+        var common = Common(Mesh.Tls?.Incoming);
+        common.AlpnProtocols.Add(
+            protocol switch
+            {
+                "http" => ["http/1.1"],
+                "http2" or "grpc" => ["h2", "http/1.1"],
+                _ => Array.Empty<string>(),
+            }
+        );
+        return SocketOf(new DownstreamTlsContext { CommonTlsContext = common, RequireClientCertificate = true });
+    }
+
+    public static TransportSocket SocketOf(IMessage context) =>
+        new() { Name = "tls", TypedConfig = Basics.Pack(context) };
+
+    /// <summary>Versions and suites by the names of config entries; empty ones are Envoy's defaults.</summary>
+    public static TlsParameters ParametersOf(string versionMin, string versionMax, IReadOnlyList<string>? suites) =>
+        new()
+        {
+            TlsMinimumProtocolVersion = VersionOf(versionMin),
+            TlsMaximumProtocolVersion = VersionOf(versionMax),
+            CipherSuites = { (suites ?? []).Select(OpenSslNameOf) },
+        };
+
+    private CommonTlsContext Common(MeshTlsParameters? parameters) =>
+        new()
+        {
+            TlsParams = ParametersOf(
+                parameters?.TlsMinVersion ?? "",
+                parameters?.TlsMaxVersion ?? "",
+                parameters?.CipherSuites
+            ),
+            TlsCertificates =
+            {
+                new TlsCertificate { CertificateChain = PemOf(Leaf.CertPEM), PrivateKey = PemOf(Leaf.PrivateKeyPEM) },
+            },
+            ValidationContext = new CertificateValidationContext { TrustedCa = Basics.Inline(Roots.Pem) },
+        };
+
+    private static DataSource PemOf(string pem) => Basics.Inline(pem.EndsWith('\n') ? pem : pem + "\n");
+
+    private static TlsParameters.Types.TlsProtocol VersionOf(string name) =>
+        name switch
+        {
+            "TLSv1_0" => TlsParameters.Types.TlsProtocol.Tlsv10,
+            "TLSv1_1" => TlsParameters.Types.TlsProtocol.Tlsv11,
+            "TLSv1_2" => TlsParameters.Types.TlsProtocol.Tlsv12,
+            "TLSv1_3" => TlsParameters.Types.TlsProtocol.Tlsv13,
+            _ => TlsParameters.Types.TlsProtocol.TlsAuto,
+        };
+
+    /// <summary><c>TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA</c> is <c>ECDHE-RSA-AES128-SHA</c>.</summary>
+    private static string OpenSslNameOf(string suite) =>
+        new StringBuilder(suite)
+            .Replace("TLS_RSA_WITH_", "")
+            .Replace("TLS_", "")
+            .Replace("WITH_", "")
+            .Replace("AES_", "AES")
+            .Replace("CBC_", "")
+            .Replace("POLY1305_SHA256", "POLY1305")
+            .Replace('_', '-')
+            .ToString();
+}

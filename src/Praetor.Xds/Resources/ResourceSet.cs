@@ -1,0 +1,104 @@
+using Envoy.Config.Cluster.V3;
+using Envoy.Config.Listener.V3;
+using Envoy.Config.Route.V3;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Resources;
+
+/// <summary>
+/// Resources by type and name: those of a part of a proxy, or of all of it. Of two with one name the first stays. It is filled by the rendering
+/// that makes it, and never changed afterwards.
+/// </summary>
+internal sealed class ResourceSet(RenderBudget budget)
+{
+    // The query for the instances, so that a chain with thousands of targets is too large before any is asked for.
+    private const int BytesPerAssignment = 8 * 1024;
+
+    // A place in a dictionary.
+    private const int BytesPerName = 48;
+
+    private static readonly Dictionary<string, XdsResource> None = [];
+
+    private readonly Dictionary<string, XdsResource>?[] _byType = new Dictionary<string, XdsResource>?[
+        ResourceTypes.All.Count
+    ];
+    private readonly List<Fact<XdsResource>> _assignments = [];
+
+    /// <summary>Why the proxy gets nothing, and its stream ends; null if it is served.</summary>
+    public string? Refusal { get; init; }
+
+    /// <summary>The types of which the proxy gets a first response also if there is no resource. Envoy waits 15 s for one otherwise.</summary>
+    public IReadOnlyList<ResourceType> AnsweredWhenEmpty { get; init; } = [];
+
+    /// <summary>The load assignments, which are rendered apart: instances change far more often than anything else.</summary>
+    public IReadOnlyList<Fact<XdsResource>> Assignments => _assignments;
+
+    public IReadOnlyDictionary<string, XdsResource> this[ResourceType type] => _byType[(int)type] ?? None;
+
+    public bool IsAnsweredWhenEmpty(ResourceType type) => AnsweredWhenEmpty.Contains(type);
+
+    public void Add(Cluster cluster) =>
+        Add(
+            XdsResource.Of(ResourceType.Cluster, cluster.Name, cluster, budget) with
+            {
+                Children = cluster.Type == Cluster.Types.DiscoveryType.Eds ? [cluster.Name] : [],
+            }
+        );
+
+    /// <param name="listener">What is added.</param>
+    /// <param name="routes">The names of the route configurations that its filters ask for.</param>
+    public void Add(Listener listener, IEnumerable<string> routes) =>
+        Add(XdsResource.Of(ResourceType.Listener, listener.Name, listener, budget) with { Children = [.. routes] });
+
+    public void Add(RouteConfiguration routes) => Add(XdsResource.Of(ResourceType.Route, routes.Name, routes, budget));
+
+    public void Add(Fact<XdsResource> assignment)
+    {
+        budget.Charge(BytesPerAssignment);
+        _assignments.Add(assignment);
+    }
+
+    /// <summary>Adds all of a part; nothing for one that has no value.</summary>
+    public void Add(ResourceSet? part)
+    {
+        foreach (var resource in part?._byType.SelectMany(static it => (it ?? None).Values) ?? [])
+        {
+            Add(resource);
+        }
+
+        _assignments.AddRange(part?._assignments ?? []);
+    }
+
+    /// <summary>The set with its load assignments rendered. The other resources are shared, not copied.</summary>
+    public ResourceSet WithAssignments(Snapshot snapshot)
+    {
+        var whole = new ResourceSet(snapshot.Budget) { Refusal = Refusal, AnsweredWhenEmpty = AnsweredWhenEmpty };
+        _byType.CopyTo(whole._byType, 0);
+        foreach (var assignment in _assignments)
+        {
+            if (snapshot.Read(assignment) is { } resource)
+            {
+                whole.Add(resource);
+            }
+        }
+
+        return whole;
+    }
+
+    public bool IsSameAs(ResourceSet other) =>
+        Refusal == other.Refusal
+        && _assignments.SequenceEqual(other._assignments)
+        && ResourceTypes.All.All(type => this[type].Values.SequenceEqual(other[type].Values));
+
+    private void Add(XdsResource resource)
+    {
+        budget.Charge(BytesPerName);
+        (_byType[(int)resource.Type] ??= new(StringComparer.Ordinal)).TryAdd(resource.Name, resource);
+    }
+}
+
+/// <summary>A part whose value is resources.</summary>
+internal abstract record ResourcePart : Part<ResourceSet>
+{
+    protected override bool IsSameValue(ResourceSet before, ResourceSet after) => before.IsSameAs(after);
+}

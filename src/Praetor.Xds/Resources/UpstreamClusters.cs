@@ -1,0 +1,149 @@
+using System.Globalization;
+using Envoy.Config.Cluster.V3;
+using Envoy.Config.Core.V3;
+using Praetor.Foundation.Text;
+using Praetor.Model.Chains;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Resources;
+
+/// <summary>The clusters of one upstream, with their load assignments.</summary>
+/// <param name="Upstream">What is called, and how.</param>
+/// <param name="Caller">The service whose leaf is shown.</param>
+/// <param name="FetchTimeout">See <see cref="ListenerStyle"/>.</param>
+internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, GoDuration FetchTimeout) : ResourcePart
+{
+    public override string Subject => Upstream.Subject;
+
+    /// <summary>Finds the instances of a target of a chain.</summary>
+    public static MeshInstancesQuery InstancesOf(ChainTarget target, Site site) =>
+        new(target.Service, InstancesQuery.DatacenterOf(target.Datacenter, site), target.Subset.Filter);
+
+    protected override ResourceSet? Render(Snapshot snapshot)
+    {
+        var identity = MeshIdentity.Of(snapshot, Caller);
+        var chain = Upstream.Chain is { } query ? snapshot.Read(query) : null;
+        var found = Upstream.Query is { } prepared ? snapshot.Read(prepared) : null;
+        if (identity is null || (chain is null && found is null))
+        {
+            return null;
+        }
+
+        var resources = new ResourceSet(snapshot.Budget);
+        if (Upstream.Query is { } instances && found is not null)
+        {
+            AddQuery(snapshot, resources, instances, identity, found);
+        }
+
+        foreach (var (_, node) in chain?.Nodes?.OrderBy(static it => it.Key, StringComparer.Ordinal).ToList() ?? [])
+        {
+            if (chain is not null && node.Resolver is { } resolver)
+            {
+                AddResolver(snapshot, resources, chain, (node, resolver), identity);
+            }
+        }
+
+        return resources;
+    }
+
+    private void AddQuery(
+        Snapshot snapshot,
+        ResourceSet resources,
+        PreparedInstancesQuery query,
+        MeshIdentity identity,
+        Instances found
+    )
+    {
+        var datacenter = query.Datacenter.Length > 0 ? query.Datacenter : snapshot.Site.Datacenter;
+        var name = ClusterOf(query, datacenter, identity.Roots);
+        var cluster =
+            UsersCluster(snapshot, applies: true)
+            ?? Clusters
+                .Discovered(name, Upstream.ConnectTimeout, FetchTimeout)
+                .Limited(Upstream.Limits, Upstream.HealthCheck)
+                .Speaking(Upstream.Protocol);
+        resources.Add(cluster.Secured(identity.Outgoing(name, identity.IdOf(found.Service, found.Datacenter))));
+        resources.Add(new LoadAssignment(cluster.Name, query));
+    }
+
+    /// <summary>The name of the cluster of a prepared query.</summary>
+    public static string ClusterOf(PreparedInstancesQuery query, string datacenter, TrustRoots roots) =>
+        $"{query.Name}.default.{datacenter}.query.{roots.TrustDomain}";
+
+    /// <summary>With a failover, the resolver's name is that of an aggregate, and each target has a cluster with the resolver's settings.</summary>
+    private void AddResolver(
+        Snapshot snapshot,
+        ResourceSet resources,
+        DiscoveryChain chain,
+        (ChainNode Node, ChainResolver Resolver) step,
+        MeshIdentity identity
+    )
+    {
+        var name = chain.ClusterOf(step.Node);
+        IReadOnlyList<string> ids = [step.Resolver.Target, .. step.Resolver.Failover?.Targets ?? []];
+        var members = new List<string>();
+        foreach (var (index, target) in ids.Select(chain.TargetOf).Index())
+        {
+            if (target.Peer.Length > 0)
+            {
+                snapshot.Note($"{Subject}: a target of its failover is left out: {UpstreamTarget.NoPeering}");
+                continue;
+            }
+
+            var member =
+                ids.Count > 1 ? string.Create(CultureInfo.InvariantCulture, $"failover-target~{index}~{name}") : name;
+            var cluster =
+                UsersCluster(snapshot, applies: chain.Default)
+                ?? Clusters
+                    .OfService(member, step.Resolver.ConnectTimeout, FetchTimeout)
+                    .Limited(Upstream.Limits, Upstream.HealthCheck)
+                    .Balanced(step.Node.LoadBalancer)
+                    .Speaking(Upstream.ProtocolOr(chain.Protocol));
+            resources.Add(cluster.Secured(TlsOf(target, identity)));
+            resources.Add(AssignmentOf(cluster.Name, target, snapshot.Site) with { MayBeEmpty = index > 0 });
+            members.Add(member);
+        }
+
+        if (ids.Count > 1)
+        {
+            resources.Add(Clusters.Aggregate(name, step.Resolver.ConnectTimeout, members));
+        }
+    }
+
+    private Cluster? UsersCluster(Snapshot snapshot, bool applies)
+    {
+        if (Upstream.ClusterJson.Length > 0 && !applies)
+        {
+            snapshot.Note(
+                $"{Subject}: envoy_cluster_json is ignored, because the service has a router, splitter or resolver"
+            );
+        }
+
+        return Upstream.ClusterJson.Length > 0 && applies ? EnvoyJson.Parse<Cluster>(Upstream.ClusterJson) : null;
+    }
+
+    private static TransportSocket TlsOf(ChainTarget target, MeshIdentity identity) =>
+        identity.Outgoing(
+            target.Sni,
+            identity.IdOf(target.Service, target.Datacenter) with
+            {
+                Namespace = target.Namespace,
+                Partition = target.Partition,
+            }
+        );
+
+    private static LoadAssignment AssignmentOf(string cluster, ChainTarget target, Site site) =>
+        new(cluster, InstancesOf(target, site))
+        {
+            OnlyPassing = target.Subset.OnlyPassing,
+            Gateways =
+                target.Datacenter == site.Datacenter
+                    ? null
+                    : target.MeshGateway.Mode switch
+                    {
+                        "local" => new MeshGatewaysQuery(""),
+                        "remote" => new MeshGatewaysQuery(target.Datacenter),
+                        _ => null,
+                    },
+        };
+}

@@ -1,0 +1,74 @@
+using Envoy.Config.Listener.V3;
+using Praetor.Mesh.Chains;
+using Praetor.Model.Chains;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Resources;
+
+/// <summary>A network filter, with the route configurations that it asks for.</summary>
+/// <param name="Filter">Shared, and never changed.</param>
+/// <param name="Routes">Empty if it needs none.</param>
+internal sealed record RoutedFilter(Filter Filter, ResourceSet Routes)
+{
+    public IEnumerable<string> RouteNames => Routes[ResourceType.Route].Keys;
+}
+
+/// <summary>The filter that sends an application's traffic to the clusters of an upstream.</summary>
+internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Style) : Part<RoutedFilter>
+{
+    public override string Subject => Upstream.Subject;
+
+    public override bool IsCommon => true;
+
+    protected override RoutedFilter? Render(Snapshot snapshot)
+    {
+        var routes = new ResourceSet(snapshot.Budget);
+        var filter = (Upstream.Chain, Upstream.Query) switch
+        {
+            ({ } query, _) when snapshot.Read(query) is { } chain => OfChain(snapshot, chain, routes),
+            (_, { } query) when snapshot.Require(new RootsQuery()) is { } roots => ToCluster(
+                snapshot,
+                Upstream.Name,
+                Upstream.Protocol,
+                UpstreamClusters.ClusterOf(
+                    query,
+                    query.Datacenter.Length > 0 ? query.Datacenter : snapshot.Site.Datacenter,
+                    roots
+                )
+            ),
+            _ => null,
+        };
+        snapshot.Budget.Charge(filter?.CalculateSize() ?? 0);
+        return filter is null ? null : new RoutedFilter(filter, routes);
+    }
+
+    protected override bool IsSameValue(RoutedFilter before, RoutedFilter after) =>
+        before.Filter.Equals(after.Filter) && before.Routes.IsSameAs(after.Routes);
+
+    /// <summary>Routes that entries describe are a resource of their own, so that changing them does not drain the listener.</summary>
+    private Filter OfChain(Snapshot snapshot, DiscoveryChain chain, ResourceSet routes)
+    {
+        var protocol = Upstream.ProtocolOr(chain.Protocol);
+        if (chain.Default || !Protocols.IsHttp(protocol))
+        {
+            return ToCluster(snapshot, chain.StatName(), protocol, chain.ClusterOf(chain.NodeOf(chain.StartNode)));
+        }
+
+        var configuration = ChainRoutes.ForAllHosts(
+            Upstream.Name,
+            Upstream.Name,
+            ChainRoutes.Of(chain, snapshot.Budget)
+        );
+        configuration.ValidateClusters = true;
+        routes.Add(configuration);
+        return Style.WithRoutesNamed(Style.Http(snapshot, $"upstream.{chain.StatName()}", protocol, []), Upstream.Name);
+    }
+
+    private Filter ToCluster(Snapshot snapshot, string statName, string protocol, string cluster) =>
+        Protocols.IsHttp(protocol)
+            ? ListenerStyle.WithRoutes(
+                Style.Http(snapshot, $"upstream.{statName}", protocol, []),
+                ChainRoutes.ForAllHosts(Upstream.Name, statName, [ChainRoutes.ToCluster(cluster)])
+            )
+            : Style.Tcp(snapshot, $"upstream.{statName}", cluster);
+}

@@ -1,0 +1,94 @@
+using Praetor.Foundation.Text;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Proxies;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Resources;
+
+/// <summary>
+/// What an upstream's registration says about how it is called, as plain values: proxies that say the same share its resources. Where the proxy
+/// listens for it is not part of this.
+/// </summary>
+/// <param name="Name">That of its listener and routes: <c>db</c>, <c>db?dc=dc2</c>, <c>prepared_query:near</c>.</param>
+internal sealed record UpstreamTarget(string Name)
+{
+    public const string NoPeering = "this version of Praetor does not reach the services of peers";
+
+    /// <summary>Null for a prepared query.</summary>
+    public ChainQuery? Chain { get; init; }
+
+    /// <summary>Null for a service.</summary>
+    public PreparedInstancesQuery? Query { get; init; }
+
+    /// <summary>In lower case; empty for that of the chain.</summary>
+    public string Protocol { get; init; } = "";
+
+    /// <summary>Zero for the default.</summary>
+    public GoDuration ConnectTimeout { get; init; }
+
+    public UpstreamLimits? Limits { get; init; }
+
+    public PassiveHealthCheck? HealthCheck { get; init; }
+
+    /// <summary>The setting <c>envoy_cluster_json</c>; empty for none.</summary>
+    public string ClusterJson { get; init; } = "";
+
+    public string Subject => $"the upstream {GoQuote.Quote(Name)}";
+
+    /// <param name="snapshot">For notes.</param>
+    /// <param name="upstream">One that is not at a peer.</param>
+    /// <param name="gateway">The proxy's mode, which holds unless the upstream has its own.</param>
+    public static UpstreamTarget Of(Snapshot snapshot, Upstream upstream, MeshGatewayConfig gateway)
+    {
+        var settings = new FreeSettings(upstream.Config, snapshot);
+        var isQuery = upstream.DestinationType == "prepared_query";
+        var datacenter = InstancesQuery.DatacenterOf(upstream.Datacenter, snapshot.Site);
+        var protocol = NameCase.Lower(settings.Text("protocol"));
+        var timeout = settings.Milliseconds("connect_timeout_ms") ?? default;
+        var name =
+            $"{(isQuery ? "prepared_query:" : "")}{upstream.DestinationName}{(upstream.Datacenter.Length > 0 ? $"?dc={upstream.Datacenter}" : "")}";
+        return new UpstreamTarget(name)
+        {
+            Chain = isQuery
+                ? null
+                : new ChainQuery(upstream.DestinationName)
+                {
+                    Datacenter = datacenter,
+                    Protocol = protocol,
+                    ConnectTimeout = timeout,
+                    GatewayMode = upstream.MeshGateway.Mode.Length > 0 ? upstream.MeshGateway.Mode : gateway.Mode,
+                },
+            Query = isQuery ? new PreparedInstancesQuery(upstream.DestinationName, datacenter) : null,
+            Protocol = protocol,
+            ConnectTimeout = timeout,
+            Limits = LimitsOf(settings.Map("limits")),
+            HealthCheck = HealthCheckOf(settings.Map("passive_health_check")),
+            ClusterJson = settings.Text("envoy_cluster_json"),
+        };
+    }
+
+    /// <summary>The protocol that the proxy speaks to it.</summary>
+    public string ProtocolOr(string ofChain) => Protocol.Length > 0 ? Protocol : ofChain;
+
+    private static UpstreamLimits? LimitsOf(FreeSettings limits) =>
+        !limits.IsPresent
+            ? null
+            : new UpstreamLimits
+            {
+                MaxConnections = limits.Number("max_connections"),
+                MaxPendingRequests = limits.Number("max_pending_requests"),
+                MaxConcurrentRequests = limits.Number("max_concurrent_requests"),
+            };
+
+    private static PassiveHealthCheck? HealthCheckOf(FreeSettings check) =>
+        !check.IsPresent
+            ? null
+            : new PassiveHealthCheck
+            {
+                Interval = check.Duration("interval") ?? default,
+                MaxFailures = (uint?)check.Number("max_failures") ?? 0,
+                EnforcingConsecutive5xx = (uint?)check.Number("enforcing_consecutive_5xx"),
+                MaxEjectionPercent = (uint?)check.Number("max_ejection_percent"),
+                BaseEjectionTime = check.Duration("base_ejection_time"),
+            };
+}

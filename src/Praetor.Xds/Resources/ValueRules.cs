@@ -1,0 +1,98 @@
+using System.Buffers;
+using System.Globalization;
+using System.Text;
+using Google.Protobuf;
+using Google.Protobuf.WellKnownTypes;
+using Praetor.Foundation.Text;
+using Validate;
+
+namespace Praetor.Xds.Resources;
+
+/// <summary>The validation rules for single values, as far as Envoy's descriptors use them.</summary>
+internal static class ValueRules
+{
+    private static readonly SearchValues<char> NameCharacters = SearchValues.Create(
+        "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ!#$%&'*+,-.^_|~`"
+    );
+
+    /// <summary>The rule that the value breaks; null if it breaks none.</summary>
+    public static string? FaultOf(object value, FieldRules rules) =>
+        (value, rules) switch
+        {
+            (string text, { String: { } it }) => text.Length == 0 && it.IgnoreEmpty ? null : FaultOf(text, it),
+            (uint number, { Uint32: { } it }) => FaultOf(
+                number,
+                (it.HasGt, it.Gt),
+                (it.HasGte, it.Gte),
+                (it.HasLt, it.Lt),
+                (it.HasLte, it.Lte)
+            ),
+            (ulong number, { Uint64: { } it }) => FaultOf(
+                number,
+                (it.HasGt, it.Gt),
+                (it.HasGte, it.Gte),
+                (it.HasLt, it.Lt),
+                (it.HasLte, it.Lte)
+            ),
+            (double number, { Double: { } it }) => FaultOf(
+                number,
+                (it.HasGt, it.Gt),
+                (it.HasGte, it.Gte),
+                (it.HasLt, it.Lt),
+                (it.HasLte, it.Lte)
+            ),
+            (Duration time, { Duration: { } it }) => FaultOf(
+                Seconds(time).Value,
+                Seconds(it.Gt),
+                Seconds(it.Gte),
+                Seconds(it.Lt),
+                Seconds(it.Lte)
+            ),
+            (bool flag, { Bool: { HasConst: true } it }) when flag != it.Const =>
+                "has the only value that is not allowed",
+            (ByteString bytes, { Bytes: { } it })
+                when (ulong)bytes.Length < it.MinLen || (it.HasMaxLen && (ulong)bytes.Length > it.MaxLen) =>
+                "has a wrong length",
+            (System.Enum member, { Enum: { } it }) when !IsAllowed(member, it) => "is not one of the allowed values",
+            _ => null,
+        };
+
+    private static bool IsAllowed(System.Enum member, EnumRules rules) =>
+        !(rules.DefinedOnly && !System.Enum.IsDefined(member.GetType(), member))
+        && !rules.NotIn.Contains(Convert.ToInt32(member, CultureInfo.InvariantCulture));
+
+    private static string? FaultOf(string text, StringRules rules) =>
+        (ulong)text.Length < rules.MinLen ? "is empty or too short"
+        : rules.HasMaxBytes && (ulong)Encoding.UTF8.GetByteCount(text) > rules.MaxBytes ? "is too long"
+        : rules.In.Count > 0 && !rules.In.Contains(text) ? "is not one of the allowed values"
+        : rules.HasPattern && GoPattern.TryRead(rules.Pattern, out var pattern, out _) && !pattern.IsMatch(text)
+            ? $"does not match {rules.Pattern}"
+        : rules.HasWellKnownRegex && !IsHeaderText(text, rules) ? "has characters that HTTP does not allow there"
+        : null;
+
+    private static bool IsHeaderText(string text, StringRules rules) =>
+        !rules.Strict ? !text.AsSpan().ContainsAny('\0', '\n', '\r')
+        : rules.WellKnownRegex == KnownRegex.HttpHeaderValue
+            ? !text.Any(static c => c is (< ' ' and not '\t') or '\x7f')
+        : text.AsSpan(text.StartsWith(':') ? 1 : 0) is { IsEmpty: false } name
+            && !name.ContainsAnyExcept(NameCharacters);
+
+    private static (bool IsSet, double Value) Seconds(Duration? time) =>
+        time is null ? default : (true, time.Seconds + (time.Nanos / 1e9));
+
+    private static string? FaultOf(
+        double number,
+        (bool IsSet, double Value) above,
+        (bool IsSet, double Value) min,
+        (bool IsSet, double Value) below,
+        (bool IsSet, double Value) max
+    ) =>
+        above.IsSet && !(number > above.Value) ? Bound("above", above.Value)
+        : min.IsSet && !(number >= min.Value) ? Bound("at least", min.Value)
+        : below.IsSet && !(number < below.Value) ? Bound("below", below.Value)
+        : max.IsSet && !(number <= max.Value) ? Bound("at most", max.Value)
+        : null;
+
+    private static string Bound(string relation, double bound) =>
+        string.Create(CultureInfo.InvariantCulture, $"must be {relation} {bound}");
+}

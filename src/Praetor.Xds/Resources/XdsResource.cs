@@ -1,0 +1,81 @@
+using System.Security.Cryptography;
+using Google.Protobuf;
+using Praetor.Xds.Delta;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Resources;
+
+/// <summary>The types of resources that proxies get. Certificates are inside clusters and listeners, so there are no secrets.</summary>
+internal enum ResourceType
+{
+    Cluster,
+    Assignment,
+    Listener,
+    Route,
+}
+
+/// <summary>The names of the <see cref="ResourceType"/> values.</summary>
+internal static class ResourceTypes
+{
+    private static readonly (string Url, string Plural)[] Names =
+    [
+        ("type.googleapis.com/envoy.config.cluster.v3.Cluster", "clusters"),
+        ("type.googleapis.com/envoy.config.endpoint.v3.ClusterLoadAssignment", "load assignments"),
+        ("type.googleapis.com/envoy.config.listener.v3.Listener", "listeners"),
+        ("type.googleapis.com/envoy.config.route.v3.RouteConfiguration", "routes"),
+    ];
+
+    public static IReadOnlyList<ResourceType> All { get; } = Enum.GetValues<ResourceType>();
+
+    public static string Url(this ResourceType type) => Names[(int)type].Url;
+
+    public static string Plural(this ResourceType type) => Names[(int)type].Plural;
+
+    public static ResourceType? Find(string url) =>
+        Array.FindIndex(Names, it => it.Url == url) is >= 0 and var found ? (ResourceType)found : null;
+}
+
+/// <summary>A resource as it is sent: validated and encoded once, for all proxies that share it. Equal values give equal bytes.</summary>
+internal sealed record XdsResource
+{
+    // The objects around the bytes.
+    private const int BytesAround = 384;
+
+    private XdsResource(ResourceType type, VersionedResource message) => (Type, Message) = (type, message);
+
+    public ResourceType Type { get; }
+
+    /// <summary>Shared between streams, and never changed.</summary>
+    public VersionedResource Message { get; }
+
+    public string Name => Message.Name;
+
+    /// <summary>The SHA-256 of its bytes, in hex.</summary>
+    public string Version => Message.Version;
+
+    /// <summary>The names of the load assignment of a cluster, or of the routes of a listener.</summary>
+    public IReadOnlyList<string> Children { get; init; } = [];
+
+    /// <summary>Whether it only stands for a resource that is not known. It never replaces one that a proxy has.</summary>
+    public bool IsPlaceholder { get; init; }
+
+    /// <exception cref="RenderException">Envoy would refuse it, or it is too large.</exception>
+    public static XdsResource Of(ResourceType type, string name, IMessage value, RenderBudget budget)
+    {
+        budget.Charge(value.CalculateSize() + BytesAround);
+        var bytes = EnvoyRules.Checked(value).ToByteString();
+        return new XdsResource(
+            type,
+            new VersionedResource
+            {
+                Name = name,
+                Version = Convert.ToHexStringLower(SHA256.HashData(bytes.Span)),
+                Resource = new() { TypeUrl = type.Url(), Value = bytes },
+            }
+        );
+    }
+
+    public bool Equals(XdsResource? other) => Version == other?.Version && IsPlaceholder == other.IsPlaceholder;
+
+    public override int GetHashCode() => Version.GetHashCode(StringComparison.Ordinal);
+}

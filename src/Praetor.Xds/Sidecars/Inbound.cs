@@ -1,0 +1,132 @@
+using System.Globalization;
+using Envoy.Config.Cluster.V3;
+using Envoy.Config.Core.V3;
+using Envoy.Config.Listener.V3;
+using Envoy.Config.Route.V3;
+using Praetor.Foundation.Text;
+using Praetor.Model.Proxies;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Sidecars;
+
+/// <summary>What leads to a sidecar's own application: the public listener, the listeners of exposed paths, and their clusters.</summary>
+internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : ResourcePart
+{
+    public const string LocalCluster = "local_app";
+
+    public override string Subject => $"the inbound side of {GoQuote.Quote(Proxy.Service.ID)}";
+
+    /// <summary>The intentions have their own bound.</summary>
+    public override long BytesMax => ProxyBytesMax / 2;
+
+    private ConnectProxyConfig Config => Proxy.Service.Proxy;
+
+    protected override ResourceSet? Render(Snapshot snapshot)
+    {
+        var settings = new FreeSettings(Config.Config, snapshot);
+        var protocol = NameCase.Lower(settings.Text("protocol"));
+        var host =
+            settings.Text("bind_address") is { Length: > 0 } bound ? bound
+            : Proxy.Service.Address is { Length: > 0 } own ? own
+            : "0.0.0.0";
+        if (new PublicListener(snapshot, Proxy, Style, protocol).At(host) is not { } listener)
+        {
+            return null;
+        }
+
+        var resources = new ResourceSet(snapshot.Budget);
+        resources.Add(listener, routes: []);
+        resources.Add(
+            settings.Text("envoy_local_cluster_json") is { Length: > 0 } json
+                ? EnvoyJson.Parse<Cluster>(json)
+                : ApplicationCluster(LocalCluster, settings, Config.LocalServicePort).Speaking(protocol)
+        );
+        foreach (var path in (Config.Expose.Paths ?? []).Concat(Config.Expose.Checks ? Proxy.CheckPaths : []))
+        {
+            try
+            {
+                AddExposed(snapshot, resources, settings, host, path);
+            }
+            catch (RenderException fault)
+            {
+                // If the budget is used up, this ends the rendering.
+                snapshot.Budget.Charge(0);
+                snapshot.Note($"the exposed path {GoQuote.Quote(path.Path)} is left out: {fault.Message}");
+            }
+        }
+
+        return resources;
+    }
+
+    private Cluster ApplicationCluster(string name, FreeSettings settings, int port)
+    {
+        var cluster = Clusters.Static(
+            name,
+            Config.LocalServiceSocketPath.Length > 0
+                ? Basics.PipeOf(Config.LocalServiceSocketPath)
+                : Basics.AddressOf(
+                    Config.LocalServiceAddress.Length > 0 ? Config.LocalServiceAddress : "127.0.0.1",
+                    port
+                )
+        );
+        cluster.ConnectTimeout = Clusters.TimeoutOf(settings.Milliseconds("local_connect_timeout_ms") ?? default);
+        if (settings.Number("max_inbound_connections") is > 0 and var count)
+        {
+            cluster.CircuitBreakers = new()
+            {
+                Thresholds = { new CircuitBreakers.Types.Thresholds { MaxConnections = (uint)count } },
+            };
+        }
+
+        return cluster;
+    }
+
+    /// <summary>A listener without TLS and intentions, for exactly one path. That of a check takes connections from the agent only.</summary>
+    private void AddExposed(
+        Snapshot snapshot,
+        ResourceSet resources,
+        FreeSettings settings,
+        string host,
+        ExposePath path
+    )
+    {
+        var protocol = path.Protocol == "http2" ? path.Protocol : "http";
+        var cluster = LocalCluster;
+        if (path.LocalPathPort != Config.LocalServicePort)
+        {
+            cluster = string.Create(CultureInfo.InvariantCulture, $"exposed_cluster_{path.LocalPathPort}");
+            resources.Add(ApplicationCluster(cluster, settings, path.LocalPathPort).Speaking(protocol));
+        }
+
+        var letters = string.Concat(path.Path.Where(char.IsAsciiLetterOrDigit));
+        var name = string.Create(CultureInfo.InvariantCulture, $"exposed_path_filter_{letters}_{path.ListenerPort}");
+        var route = new Route
+        {
+            Match = new RouteMatch { Path = path.Path },
+            Route_ = new RouteAction { Cluster = cluster },
+        };
+        var manager = (Style with { TracingJson = "" }).Http(snapshot, name, protocol, []);
+        var sources = snapshot.Site.CheckSources.Select(static it => new CidrRange
+        {
+            AddressPrefix = it.Address.ToString(),
+            PrefixLen = (uint)it.Bits,
+        });
+        var listener = Style.NewListener(
+            snapshot,
+            $"exposed_path_{letters}",
+            Basics.AddressOf(host, path.ListenerPort),
+            TrafficDirection.Inbound
+        );
+        listener.FilterChains.Add(
+            new FilterChain
+            {
+                FilterChainMatch = path.ParsedFromCheck
+                    ? new FilterChainMatch { SourcePrefixRanges = { sources } }
+                    : null,
+                Filters = { ListenerStyle.WithRoutes(manager, ChainRoutes.ForAllHosts(name, name, [route])) },
+            }
+        );
+        resources.Add(listener, routes: []);
+    }
+}

@@ -1,0 +1,235 @@
+using System.Globalization;
+using System.Net;
+using Envoy.Config.Core.V3;
+using Envoy.Config.Listener.V3;
+using Envoy.Config.Route.V3;
+using Envoy.Extensions.Filters.Listener.OriginalDst.V3;
+using Envoy.Extensions.Filters.Listener.TlsInspector.V3;
+using Praetor.Mesh.Chains;
+using Praetor.Model.Chains;
+using Praetor.Model.Proxies;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Sidecars;
+
+/// <summary>
+/// Makes the one listener of a transparent proxy, to which all outgoing traffic is redirected, with the clusters behind it. It has a filter chain
+/// for each service that intentions let the proxy call, chosen by the address that the application has called.
+/// </summary>
+/// <remarks>
+/// Envoy rejects a listener in which two chains match the same address, and any service may claim addresses in its registration. So each address
+/// goes to the first that claims it, and those that the servers have given out come first.
+/// </remarks>
+internal sealed class OutboundListener(
+    Snapshot snapshot,
+    ProxyRegistration proxy,
+    ListenerStyle style,
+    ResourceSet resources
+)
+{
+    private const int PortDefault = 15001;
+    private const string Passthrough = "original-destination";
+
+    private readonly ConnectProxyConfig _config = proxy.Service.Proxy;
+    private readonly List<FilterChain> _chains = [];
+    private readonly List<string> _routes = [];
+    private readonly HashSet<(string Address, int Port)> _claimed = [];
+
+    public static ListenerFilter OriginalDestination() =>
+        ListenerStyle.ListenerFilterOf("envoy.filters.listener.original_dst", new OriginalDst());
+
+    public void Add()
+    {
+        var services = snapshot.Read(new AllowedUpstreamsQuery(proxy.Identity, AreDestinations: false)) ?? [];
+        var destinations = snapshot.Read(new AllowedUpstreamsQuery(proxy.Identity, AreDestinations: true)) ?? [];
+        var identity = MeshIdentity.Of(snapshot, proxy.Identity);
+        AddServices(services, identity);
+        AddDestinations(destinations);
+
+        var port = _config.TransparentProxy.OutboundListenerPort is not 0 and var set ? set : PortDefault;
+        var listener = style.NewListener(
+            snapshot,
+            "outbound_listener",
+            Basics.AddressOf("127.0.0.1", port),
+            TrafficDirection.Outbound
+        );
+        listener.FilterChains.Add(_chains.OrderBy(static it => SortKeyOf(it.FilterChainMatch), StringComparer.Ordinal));
+        listener.ListenerFilters.Add(OriginalDestination());
+        if (_chains.Exists(static it => it.FilterChainMatch.ServerNames.Count > 0))
+        {
+            listener.ListenerFilters.Add(
+                ListenerStyle.ListenerFilterOf("envoy.filters.listener.tls_inspector", new TlsInspector())
+            );
+        }
+
+        if (identity?.Mesh.TransparentProxy.MeshDestinationsOnly == false)
+        {
+            resources.Add(Clusters.OfOriginalDestination(Passthrough, default));
+            listener.DefaultFilterChain = new FilterChain
+            {
+                Filters = { style.Tcp(snapshot, $"upstream.{Passthrough}", Passthrough) },
+            };
+        }
+
+        if (_chains.Count > 0 || listener.DefaultFilterChain is not null)
+        {
+            resources.Add(listener, _routes);
+        }
+    }
+
+    private void AddServices(IReadOnlyList<string> names, MeshIdentity? identity)
+    {
+        var configured = (_config.Upstreams ?? [])
+            .Where(static it => it is { DestinationType: "" or "service", Datacenter: "", DestinationPeer: "" })
+            .ToLookup(static it => it.DestinationName, StringComparer.Ordinal);
+        var found = new List<(DiscoveryChain Chain, RoutedFilter Filter, List<IPAddress> Addresses)>();
+
+        // An upstream of the registration has a listener of its own.
+        foreach (var name in names.Where(name => configured[name].All(static it => it.CentrallyConfigured)))
+        {
+            var upstream = configured[name].Concat(configured["*"]).FirstOrDefault(Upstream.Empty) with
+            {
+                DestinationName = name,
+            };
+            var target = UpstreamTarget.Of(snapshot, upstream, _config.MeshGateway);
+            var clusters = snapshot.Read(new UpstreamClusters(target, proxy.Identity, style.FetchTimeout));
+            var (filter, chain) = (snapshot.Read(new UpstreamFilter(target, style)), snapshot.Read(target.Chain!)); // It is a service.
+            if (clusters is not null && filter is not null && chain is not null)
+            {
+                resources.Add(clusters);
+                found.Add((chain, filter, Claim([.. chain.AutoVirtualIPs ?? [], .. chain.ManualVirtualIPs ?? []])));
+            }
+        }
+
+        foreach (var (chain, filter, addresses) in found)
+        {
+            foreach (
+                var target in chain
+                    .Targets?.Values.Where(IsLocal)
+                    .OrderBy(static it => it.ID, StringComparer.Ordinal)
+                    .ToList()
+                    ?? []
+            )
+            {
+                var claims = snapshot.Read(new ClaimedAddresses(UpstreamClusters.InstancesOf(target, snapshot.Site)));
+                addresses.AddRange(Claim(target.Service == chain.ServiceName ? claims?.Virtual ?? [] : []));
+                AddDirect(target, Claim(claims?.Direct ?? []), identity);
+            }
+
+            if (addresses.Count > 0)
+            {
+                AddChain(MatchOf(addresses), filter.Filter);
+                resources.Add(filter.Routes);
+                _routes.AddRange(filter.RouteNames);
+            }
+        }
+    }
+
+    private bool IsLocal(ChainTarget target) =>
+        target is { Peer: "", External: false } && target.Datacenter == snapshot.Site.Datacenter;
+
+    /// <summary>Connections to an instance's own address go to that instance, with the mesh's TLS.</summary>
+    private void AddDirect(ChainTarget target, List<IPAddress> addresses, MeshIdentity? identity)
+    {
+        if (addresses.Count > 0 && identity is not null)
+        {
+            var sni = $"{target.Service}.default.{target.Datacenter}.internal.{identity.Roots.TrustDomain}";
+            if (
+                snapshot.Read(new DirectCluster(sni, target.Service, proxy.Identity, target.ConnectTimeout)) is
+                { } cluster
+            )
+            {
+                resources.Add(cluster);
+                AddChain(
+                    MatchOf(addresses),
+                    style.Tcp(
+                        snapshot,
+                        $"upstream.{target.Service}.default.default.{target.Datacenter}",
+                        DirectCluster.NameOf(sni)
+                    )
+                );
+            }
+        }
+    }
+
+    /// <summary>TCP is told apart by address or by the name in the TLS handshake; HTTP by the port, and then by the host of each request.</summary>
+    private void AddDestinations(IReadOnlyList<string> names)
+    {
+        var byPort = new SortedDictionary<int, (string Protocol, RouteConfiguration Routes)>();
+        foreach (var name in names)
+        {
+            if (snapshot.Read(new Destination(name, proxy.Identity, style.FetchTimeout)) is not { } destination)
+            {
+                continue;
+            }
+
+            resources.Add(destination.Clusters);
+            foreach (
+                var (address, cluster) in destination.Addresses.Where(it =>
+                    _claimed.Add((it.Address, destination.Port))
+                )
+            )
+            {
+                if (Protocols.IsHttp(destination.Protocol))
+                {
+                    var routes = string.Create(CultureInfo.InvariantCulture, $"destination.{destination.Port}.~http");
+                    byPort.TryAdd(
+                        destination.Port,
+                        (destination.Protocol, new RouteConfiguration { Name = routes, ValidateClusters = true })
+                    );
+                    byPort[destination.Port].Routes.VirtualHosts.Add(HostOf(address, destination.Port, cluster));
+                    continue;
+                }
+
+                var match = Basics.IPOf(address) is { } ip
+                    ? MatchOf([ip])
+                    : new FilterChainMatch { ServerNames = { address } };
+                match.DestinationPort = (uint)destination.Port;
+                AddChain(match, style.Tcp(snapshot, $"upstream.{cluster}", cluster));
+            }
+        }
+
+        foreach (var (port, (protocol, routes)) in byPort)
+        {
+            resources.Add(routes);
+            _routes.Add(routes.Name);
+            AddChain(
+                new FilterChainMatch { DestinationPort = (uint)port },
+                style.WithRoutesNamed(style.Http(snapshot, $"upstream.{routes.Name}", protocol, []), routes.Name)
+            );
+        }
+    }
+
+    private static VirtualHost HostOf(string address, int port, string cluster)
+    {
+        var host = address.Contains(':', StringComparison.Ordinal) ? $"[{address}]" : address;
+        return new VirtualHost
+        {
+            Name = cluster,
+            Domains = { host, string.Create(CultureInfo.InvariantCulture, $"{host}:{port}") },
+            Routes = { ChainRoutes.ToCluster(cluster) },
+        };
+    }
+
+    private List<IPAddress> Claim(IReadOnlyList<string> addresses) =>
+        [.. addresses.Select(Basics.IPOf).OfType<IPAddress>().Where(address => _claimed.Add((address.ToString(), 0)))];
+
+    private void AddChain(FilterChainMatch match, Filter filter)
+    {
+        _chains.Add(new FilterChain { FilterChainMatch = match, Filters = { filter } });
+        snapshot.Budget.Charge(match.CalculateSize());
+    }
+
+    private static FilterChainMatch MatchOf(List<IPAddress> addresses) =>
+        new()
+        {
+            PrefixRanges =
+            {
+                addresses.Select(Basics.RangeOf).OrderBy(static it => it.AddressPrefix, StringComparer.Ordinal),
+            },
+        };
+
+    private static string SortKeyOf(FilterChainMatch match) =>
+        match.PrefixRanges.FirstOrDefault()?.AddressPrefix ?? match.ServerNames.FirstOrDefault("");
+}

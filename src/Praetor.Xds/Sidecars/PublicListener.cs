@@ -1,0 +1,215 @@
+using System.Globalization;
+using Envoy.Config.Core.V3;
+using Envoy.Config.Listener.V3;
+using Envoy.Extensions.Filters.Network.ConnectionLimit.V3;
+using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
+using Praetor.Mesh.Chains;
+using Praetor.Model.ConfigEntries;
+using Praetor.Xds.Authorization;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+using HeaderToMetadata = Envoy.Extensions.Filters.Http.HeaderToMetadata.V3.Config;
+
+namespace Praetor.Xds.Sidecars;
+
+/// <summary>Makes the listener at which other proxies reach a sidecar: mutual TLS, then the intentions, then the application.</summary>
+/// <param name="snapshot">The facts.</param>
+/// <param name="proxy">The sidecar.</param>
+/// <param name="style">Its logs and tracing.</param>
+/// <param name="protocol">That of its service; anything but an HTTP protocol is TCP.</param>
+internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy, ListenerStyle style, string protocol)
+{
+    private const string Name = "public_listener";
+
+    // Takes the caller's identity from the header that Envoy has appended, for later filters.
+    private static readonly Lazy<HttpFilter> CallerMetadata = new(static () =>
+        ListenerStyle.HttpFilterOf(
+            "envoy.filters.http.header_to_metadata",
+            new HeaderToMetadata
+            {
+                RequestRules =
+                {
+                    ((string[])["trust-domain", "partition", "namespace", "datacenter", "service"]).Select(
+                        CallerRuleOf
+                    ),
+                },
+            }
+        )
+    );
+
+    private readonly FreeSettings _settings = new(proxy.Service.Proxy.Config, snapshot);
+
+    /// <summary>Null while a fact is missing.</summary>
+    public Listener? At(string host)
+    {
+        var identity = MeshIdentity.Of(snapshot, proxy.Identity);
+        var listener = _settings.Text("envoy_public_listener_json") is { Length: > 0 } json
+            ? Users(EnvoyJson.Parse<Listener>(json), identity?.Mesh)
+            : Own(host, identity?.Mesh);
+        if (identity is null || listener is null)
+        {
+            return null;
+        }
+
+        var tls = identity.Incoming(protocol);
+        foreach (var chain in ChainsOf(listener))
+        {
+            chain.TransportSocket = tls;
+        }
+
+        if (
+            proxy.Service.Proxy is
+            { MutualTlsMode: "permissive", Mode: CentralConfig.Transparent, LocalServicePort: > 0 and var port }
+        )
+        {
+            AddPermissive(listener, port);
+        }
+
+        return listener;
+    }
+
+    private Listener? Own(string host, MeshConfig? mesh)
+    {
+        var chain = new FilterChain();
+        if (_settings.Number("max_inbound_connections") is > 0 and var count)
+        {
+            var limit = new ConnectionLimit { StatPrefix = "inbound_connection_limit", MaxConnections = (ulong)count };
+            chain.Filters.Add(ListenerStyle.FilterOf("envoy.filters.network.connection_limit", limit));
+        }
+
+        var idleTimeout = _settings.Milliseconds("local_idle_timeout_ms");
+        if (Protocols.IsHttp(protocol))
+        {
+            if (snapshot.Require(new RequestIntentions(proxy.Identity)) is not { } intentions || mesh is null)
+            {
+                return null;
+            }
+
+            var route = ChainRoutes.ToCluster(Inbound.LocalCluster);
+            route.Route_.Timeout = _settings.Milliseconds("local_request_timeout_ms")?.ToDuration();
+            route.Route_.IdleTimeout = idleTimeout?.ToDuration();
+            chain.Filters.Add(
+                ListenerStyle.WithRoutes(ManagerOf(intentions, mesh), ChainRoutes.ForAllHosts(Name, Name, [route]))
+            );
+        }
+        else
+        {
+            if (snapshot.Require(new ConnectionIntentions(proxy.Identity)) is not { } intentions)
+            {
+                return null;
+            }
+
+            chain.Filters.Insert(0, intentions);
+            chain.Filters.Add(style.Tcp(snapshot, Name, Inbound.LocalCluster, idleTimeout));
+        }
+
+        var port = _settings.Number("bind_port") is > 0 and var bound ? bound : proxy.Service.Port;
+        var address =
+            port == 0 && proxy.Service.SocketPath.Length > 0
+                ? Basics.PipeOf(proxy.Service.SocketPath)
+                : Basics.AddressOf(host, port);
+        var listener = style.NewListener(snapshot, Name, address, TrafficDirection.Inbound);
+        listener.FilterChains.Add(chain);
+        listener.ConnectionBalanceConfig = ListenerStyle.BalanceOf(_settings.Text("balance_inbound_connections"));
+        return listener;
+    }
+
+    private HttpConnectionManager ManagerOf(IReadOnlyList<HttpFilter> intentions, MeshConfig mesh)
+    {
+        var forwardsCaller = protocol != "grpc" && mesh.Http?.SanitizeXForwardedClientCert != true;
+        var manager = style.Http(
+            snapshot,
+            Name,
+            protocol,
+            forwardsCaller ? intentions.Append(CallerMetadata.Value) : intentions
+        );
+        ListenerStyle.Normalize(manager, mesh);
+        if (forwardsCaller)
+        {
+            manager.ForwardClientCertDetails = HttpConnectionManager.Types.ForwardClientCertDetails.AppendForward;
+            manager.SetCurrentClientCertDetails = new()
+            {
+                Subject = true,
+                Cert = true,
+                Chain = true,
+                Dns = true,
+                Uri = true,
+            };
+        }
+
+        return manager;
+    }
+
+    /// <summary>Every filter chain of a user's listener gets the intentions: for requests if it has an HTTP manager, else for connections.</summary>
+    private Listener? Users(Listener listener, MeshConfig? mesh)
+    {
+        foreach (var chain in ChainsOf(listener))
+        {
+            var filter = chain.Filters.FirstOrDefault(static it =>
+                it.TypedConfig?.Is(HttpConnectionManager.Descriptor) == true
+            );
+            var manager = filter?.TypedConfig.Unpack<HttpConnectionManager>();
+            if (manager is not null && Protocols.IsHttp(protocol))
+            {
+                var intentions = snapshot.Require(new RequestIntentions(proxy.Identity)) ?? [];
+                foreach (
+                    var filters in manager
+                        .UpgradeConfigs.Select(static it => it.Filters)
+                        .Where(static it => it.Count > 0)
+                        .Append(manager.HttpFilters)
+                )
+                {
+                    // An upgrade with filters of its own does not pass through the others.
+                    intentions.Reverse().ToList().ForEach(it => filters.Insert(0, it));
+                }
+            }
+            else if (snapshot.Require(new ConnectionIntentions(proxy.Identity)) is { } intentions)
+            {
+                chain.Filters.Insert(0, intentions);
+            }
+
+            if (filter is not null && manager is not null && mesh is not null)
+            {
+                ListenerStyle.Normalize(manager, mesh);
+                snapshot.Budget.Charge(manager.CalculateSize());
+                filter.TypedConfig = Basics.Pack(manager);
+            }
+        }
+
+        return listener;
+    }
+
+    /// <summary>Traffic that was sent to the application's own port passes without TLS and intentions.</summary>
+    private void AddPermissive(Listener listener, int port)
+    {
+        listener.FilterChains.Add(
+            new FilterChain
+            {
+                FilterChainMatch = new FilterChainMatch { DestinationPort = (uint)port },
+                Filters = { style.Tcp(snapshot, $"permissive_{Name}", Inbound.LocalCluster) },
+            }
+        );
+        listener.ListenerFilters.Add(OutboundListener.OriginalDestination());
+    }
+
+    private static IEnumerable<FilterChain> ChainsOf(Listener listener) =>
+        listener.DefaultFilterChain is { } other ? listener.FilterChains.Append(other) : listener.FilterChains;
+
+    private static HeaderToMetadata.Types.Rule CallerRuleOf(string key, int index) =>
+        new()
+        {
+            Header = "x-forwarded-client-cert",
+            OnHeaderPresent = new()
+            {
+                MetadataNamespace = "consul",
+                Key = key,
+                RegexValueRewrite = new()
+                {
+                    Pattern = Matchers.Pattern(
+                        ".*URI=spiffe://([^/]+.[^/]+)(?:/ap/([^/]+))?/ns/([^/]+)/dc/([^/]+)/svc/([^/;,]+).*"
+                    ),
+                    Substitution = string.Create(CultureInfo.InvariantCulture, $"\\{index + 1}"),
+                },
+            },
+        };
+}

@@ -1,0 +1,77 @@
+using System.Buffers.Text;
+using System.Security.Cryptography;
+using System.Text;
+using Praetor.Foundation.Text;
+using Praetor.Model.ConfigEntries;
+using Praetor.Xds.Authorization;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Sidecars;
+
+/// <summary>Puts together the resources of a sidecar proxy. Without its inbound side it gets nothing; an upstream that fails is left out.</summary>
+internal static class Sidecar
+{
+    private const string Collector = "consul-telemetry-collector";
+
+    public static ResourceSet Render(Snapshot snapshot, ProxyRegistration registration)
+    {
+        var proxy = registration.Service.Proxy;
+        var settings = new FreeSettings(proxy.Config, snapshot);
+        var style = ListenerStyle.Of(proxy, settings);
+        var resources = new ResourceSet(snapshot.Budget);
+        resources.Add(snapshot.Require(new Inbound(registration, style)));
+        resources.Add(snapshot.Read(new JwtProviders())?.Clusters);
+
+        foreach (var upstream in (proxy.Upstreams ?? []).Where(static it => !it.CentrallyConfigured))
+        {
+            if (upstream.DestinationPeer.Length > 0)
+            {
+                snapshot.Note($"the upstream {GoQuote.Quote(upstream.DestinationName)}: {UpstreamTarget.NoPeering}");
+                continue;
+            }
+
+            Add(UpstreamListener.Of(snapshot, upstream, proxy.MeshGateway, style));
+        }
+
+        if (
+            settings.Text("envoy_telemetry_collector_bind_socket_dir") is { Length: > 0 } folder
+            && registration.Identity != Collector
+        )
+        {
+            var target = new UpstreamTarget(Collector) { Chain = new ChainQuery(Collector), Protocol = "grpc" };
+            Add(
+                new UpstreamListener(target, style) { SocketPath = CollectorSocketOf(folder, registration.Service.ID) }
+            );
+        }
+
+        if (proxy.Mode == CentralConfig.Transparent)
+        {
+            new OutboundListener(snapshot, registration, style, resources).Add();
+        }
+
+        return resources;
+
+        void Add(UpstreamListener listener)
+        {
+            var clusters = snapshot.Read(
+                new UpstreamClusters(listener.Upstream, registration.Identity, style.FetchTimeout)
+            );
+            var listening = snapshot.Read(listener);
+            if (clusters is not null)
+            {
+                resources.Add(clusters);
+                resources.Add(listening);
+            }
+        }
+    }
+
+    /// <summary>Where a proxy listens for its own metrics. Its bootstrap configuration sends them there.</summary>
+    public static string CollectorSocketOf(string folder, string proxyId)
+    {
+#pragma warning disable CA5350 // It only makes a short name, which must be Consul's.
+        var hash = SHA1.HashData(Encoding.UTF8.GetBytes($"default_{proxyId}"));
+#pragma warning restore CA5350
+        return $"{folder.TrimEnd('/')}/{Base64Url.EncodeToString(hash)}.sock";
+    }
+}

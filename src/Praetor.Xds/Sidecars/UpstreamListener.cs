@@ -1,0 +1,90 @@
+using Envoy.Config.Core.V3;
+using Envoy.Config.Listener.V3;
+using Praetor.Model.Proxies;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Sidecars;
+
+/// <summary>The listener at which an application reaches one upstream, with its routes. Sidecars with the same settings share it.</summary>
+internal sealed record UpstreamListener(UpstreamTarget Upstream, ListenerStyle Style) : ResourcePart
+{
+    /// <summary>Where the listener binds; empty for 127.0.0.1.</summary>
+    public string Host { get; init; } = "";
+
+    public int Port { get; init; }
+
+    /// <summary>Counts if there is no port.</summary>
+    public string SocketPath { get; init; } = "";
+
+    /// <summary>In octal; empty for Envoy's default.</summary>
+    public string SocketMode { get; init; } = "";
+
+    /// <summary>The setting <c>balance_outbound_connections</c>.</summary>
+    public string Balance { get; init; } = "";
+
+    /// <summary>The setting <c>envoy_listener_json</c>; empty for none.</summary>
+    public string Json { get; init; } = "";
+
+    public override string Subject => Upstream.Subject;
+
+    public override bool IsCommon => true;
+
+    public static UpstreamListener Of(
+        Snapshot snapshot,
+        Upstream upstream,
+        MeshGatewayConfig gateway,
+        ListenerStyle style
+    )
+    {
+        var settings = new FreeSettings(upstream.Config, snapshot);
+        return new(UpstreamTarget.Of(snapshot, upstream, gateway), style)
+        {
+            Host = upstream.LocalBindAddress,
+            Port = upstream.LocalBindPort,
+            SocketPath = upstream.LocalBindSocketPath,
+            SocketMode = upstream.LocalBindSocketMode,
+            Balance = settings.Text("balance_outbound_connections"),
+            Json = settings.Text("envoy_listener_json"),
+        };
+    }
+
+    protected override ResourceSet? Render(Snapshot snapshot)
+    {
+        var resources = new ResourceSet(snapshot.Budget);
+        if (Json.Length > 0)
+        {
+            if (Upstream.Chain is null || snapshot.Read(Upstream.Chain)?.Default != false)
+            {
+                resources.Add(EnvoyJson.Parse<Listener>(Json), routes: []);
+                return resources;
+            }
+
+            snapshot.Note(
+                $"{Subject}: envoy_listener_json is ignored, because the service has a router, splitter or resolver"
+            );
+        }
+
+        if (snapshot.Read(new UpstreamFilter(Upstream, Style)) is not { } filter)
+        {
+            return null;
+        }
+
+        var address =
+            Port == 0 && SocketPath.Length > 0
+                ? Basics.PipeOf(SocketPath, Mode())
+                : Basics.AddressOf(Host.Length > 0 ? Host : "127.0.0.1", Port);
+        var listener = Style.NewListener(snapshot, Upstream.Name, address, TrafficDirection.Outbound);
+        listener.FilterChains.Add(new FilterChain { Filters = { filter.Filter } });
+        listener.ConnectionBalanceConfig = ListenerStyle.BalanceOf(Balance);
+        resources.Add(listener, filter.RouteNames);
+        resources.Add(filter.Routes);
+        return resources;
+    }
+
+    /// <summary>Not the default for a mode that cannot be read: that might let more users connect.</summary>
+    private uint Mode() =>
+        SocketMode.Length <= 5 && SocketMode.All(static digit => digit is >= '0' and <= '7')
+            ? SocketMode.Aggregate(0u, static (mode, digit) => (mode * 8) + (uint)(digit - '0'))
+            : throw new RenderException("LocalBindSocketMode must be octal, such as 0640");
+}

@@ -1,0 +1,344 @@
+using Microsoft.Extensions.Logging;
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation;
+using Praetor.Foundation.Loops;
+
+namespace Praetor.Xds.Snapshots;
+
+/// <summary>Follows a query for a node until the token is cancelled, and publishes its states in the graph.</summary>
+internal delegate Task FollowQuery(FactGraph graph, FactNode node, CancellationToken cancellationToken);
+
+/// <summary>
+/// The facts that the proxies of this agent need, each once, with who reads what. From any thread.
+/// </summary>
+/// <remarks>
+/// <list type="number">
+/// <item>A new answer marks all that depends on it as stale, and wakes those streams. Nothing else is touched.</item>
+/// <item>A stream brings its own fact up to date, on its own thread. A stale part is rendered only if something that it read differs.</item>
+/// <item>A fact that is no longer read is dropped, and its query ends.</item>
+/// </list>
+/// </remarks>
+/// <param name="site">The agent.</param>
+/// <param name="follow">Asks the queries.</param>
+/// <param name="bytesMax">For all facts and streams. A token may have half of what the others leave.</param>
+/// <param name="logger">For bugs.</param>
+internal sealed partial class FactGraph(Site site, FollowQuery follow, long bytesMax, ILogger logger)
+{
+    // A blocking query with its timers, here and in the server; a part without its value.
+    private const int QueryBytes = 8 * 1024;
+    private const int PartBytes = 512;
+
+    private static readonly FactState Nothing = new();
+
+    private readonly ChildTasks _queries = new(logger);
+
+    // Guards the fields below, the scopes, and the nodes but for the rendering of a part.
+    private readonly Lock _gate = new();
+    private readonly Dictionary<string, Scope> _scopes = new(StringComparer.Ordinal);
+    private readonly Scope _common = new("", Authorizer.DenyAll);
+    private readonly List<Scope> _readers = [];
+    private long _bytes;
+
+    /// <summary>Runs the queries until stopping.</summary>
+    public Task RunAsync(CancellationToken stopping) => _queries.RunAsync(stopping);
+
+    /// <summary>Follows a fact until the result is disposed.</summary>
+    /// <param name="fact">What is needed.</param>
+    /// <param name="token">The secret to ask with.</param>
+    /// <param name="rights">Its present rights. The caller disposes the lease when they change.</param>
+    /// <param name="wake">Called, on any thread, when <see cref="FactLease.Read"/> may give something new. Must not wait.</param>
+    public FactLease Follow(Fact fact, string token, Authorizer rights, Action wake)
+    {
+        FactNode top;
+        lock (_gate)
+        {
+            if (!_scopes.TryGetValue(token, out var scope) || !scope.Rights.HasSameRules(rights))
+            {
+                _scopes[token] = scope = new Scope(token, rights);
+            }
+
+            if (scope.Leases++ == 0 && scope.ReadsAll)
+            {
+                _readers.Add(scope);
+            }
+
+            top = new FactNode(null, scope, scope) { Wake = wake };
+        }
+
+        top.Inputs = [new(Link(top, fact, top.Scope), Nothing)];
+        return new FactLease(this, top);
+    }
+
+    /// <summary>The secret with which a query is asked. A common query takes that of another token with each attempt.</summary>
+    public string? TokenOf(FactNode query, int attempt)
+    {
+        lock (_gate)
+        {
+            return query.Scope != _common ? query.Scope.Token
+                : _readers.Count > 0 ? _readers[attempt % _readers.Count].Token
+                : null;
+        }
+    }
+
+    /// <summary>Whether several tokens depend on the answers that one of them gets.</summary>
+    public bool IsShared(FactNode query) => query.Scope == _common;
+
+    /// <summary>Replaces the state of a query, if it still has the expected one and the new one differs.</summary>
+    /// <returns>How many streams were woken.</returns>
+    public int Publish(FactNode query, FactState before, FactState after)
+    {
+        if (after.IsSameAs(before, query.Fact!)) // A query is a fact.
+        {
+            return 0;
+        }
+
+        var woken = new List<Action>();
+        lock (_gate)
+        {
+            if (ReferenceEquals(query.State, before))
+            {
+                query.State = after;
+                MarkReadersLocked(query, woken);
+            }
+        }
+
+        woken.ForEach(static wake => wake());
+        return woken.Count;
+    }
+
+    internal FactState Read(FactNode top)
+    {
+        lock (_gate)
+        {
+            top.IsStale = false;
+        }
+
+        return Refresh(top.Inputs[0].Key, top.Scope);
+    }
+
+    /// <summary>Sets what a stream holds itself, and says whether its token has more than its share.</summary>
+    internal bool IsBeyondShare(FactNode top, long ownBytes)
+    {
+        lock (_gate)
+        {
+            CountLocked(top, ownBytes);
+            return !top.Scope.Rights.AllowsEverything && top.Scope.Bytes > (bytesMax - (_bytes - top.Scope.Bytes)) / 2;
+        }
+    }
+
+    internal void Release(FactNode top)
+    {
+        Replace(top, Nothing, []);
+        lock (_gate)
+        {
+            CountLocked(top, 0);
+            if (--top.Scope.Leases == 0)
+            {
+                _readers.Remove(top.Scope);
+                if (_scopes.GetValueOrDefault(top.Scope.Token) == top.Scope)
+                {
+                    _scopes.Remove(top.Scope.Token);
+                }
+            }
+        }
+    }
+
+    /// <summary>The mark is cleared first: a change that comes meanwhile sets it again.</summary>
+    private FactState Refresh(FactNode node, Scope payer)
+    {
+        if (node.Fact is not IPart)
+        {
+            return node.State!; // A query has one from its start.
+        }
+
+        // Locks are taken from readers down to what they read, and no fact reads itself.
+        lock (node.Rendering)
+        {
+            bool isStale;
+            lock (_gate)
+            {
+                (isStale, node.IsStale) = (node.IsStale, false);
+            }
+
+            return node.State is { } state && !(isStale && HasNews(node, payer)) ? state : Render(node, payer);
+        }
+    }
+
+    private bool HasNews(FactNode part, Scope payer)
+    {
+        foreach (var (input, seen) in part.Inputs)
+        {
+            if (!ReferenceEquals(Refresh(input, payer), seen))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private FactState Render(FactNode part, Scope payer)
+    {
+        var (fact, before) = (part.Fact!, part.State ?? Nothing); // A part is a fact.
+        var inputs = new Dictionary<FactNode, FactState>();
+        FactState after;
+        try
+        {
+            after = Snapshot.Render(fact, site, Find, before);
+        }
+        catch (Exception unexpected) when (unexpected is not InvariantException)
+        {
+            // The boundary of a part: what one service has written must not end the streams of others.
+            LogBug(logger, fact.Subject, unexpected);
+            after = before.Failed(fact, "unexpected exception; see the agent's log");
+        }
+
+        after = part.State is not null && after.IsSameAs(before, fact) ? before : after;
+        Replace(part, after, [.. inputs]);
+        return after;
+
+        FactState Find(Fact read)
+        {
+            var input = Link(part, read, payer);
+            if (!inputs.TryGetValue(input, out var state))
+            {
+                inputs[input] = state = Refresh(input, payer);
+            }
+
+            return state;
+        }
+    }
+
+    private FactNode Link(FactNode reader, Fact fact, Scope payer)
+    {
+        Invariant.Check(fact.IsCommon || reader.Scope != _common, "a common part reads only common facts");
+        var scope = fact.IsCommon && reader.Scope.ReadsAll ? _common : reader.Scope;
+        FactNode? node;
+        lock (_gate)
+        {
+            if (scope.Nodes.TryGetValue(fact, out node))
+            {
+                node.Readers.Add(reader);
+                return node;
+            }
+
+            scope.Nodes[fact] = node = NewNode(fact, scope, payer);
+            node.Readers.Add(reader);
+            CountLocked(node, fact is IQuery ? QueryBytes : PartBytes);
+        }
+
+        if (node.Ended is { } ended)
+        {
+            _queries.Begin(stopping => FollowAsync(node, ended.Token, stopping));
+        }
+
+        return node;
+    }
+
+    private static FactNode NewNode(Fact fact, Scope scope, Scope payer) =>
+        fact is IQuery
+            ? new FactNode(fact, scope, payer)
+            {
+                State = new FactState
+                {
+                    IsWaiting = true,
+                    Notes = [FactState.Shorten($"{fact.Subject}: no answer yet")],
+                },
+                Ended = new CancellationTokenSource(),
+            }
+            : new FactNode(fact, scope, payer);
+
+    private async Task FollowAsync(FactNode query, CancellationToken released, CancellationToken stopping)
+    {
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(released, stopping);
+        try
+        {
+            // The loop that starts all queries must not wait for the first answer of this one.
+            await Task.Yield();
+            ended.Token.ThrowIfCancellationRequested();
+            await follow(this, query, ended.Token);
+        }
+        catch (OperationCanceledException) when (ended.IsCancellationRequested)
+        {
+            // No part reads it any more, or the agent stops.
+        }
+    }
+
+    private void Replace(FactNode reader, FactState state, KeyValuePair<FactNode, FactState>[] inputs)
+    {
+        var dropped = reader.Inputs.Select(static it => it.Key).Except(inputs.Select(static it => it.Key)).ToList();
+        var ended = new List<CancellationTokenSource>();
+        lock (_gate)
+        {
+            (reader.State, reader.Inputs) = (state, inputs);
+            CountLocked(reader, PartBytes + state.OwnBytes);
+            dropped.ForEach(input => UnlinkLocked(reader, input, ended));
+        }
+
+        ended.ForEach(static query => query.Cancel());
+    }
+
+    private void UnlinkLocked(FactNode reader, FactNode node, List<CancellationTokenSource> ended)
+    {
+        if (!node.Readers.Remove(reader) || node.Readers.Count > 0)
+        {
+            return;
+        }
+
+        node.Scope.Nodes.Remove(node.Fact!); // Only facts are read.
+        CountLocked(node, 0);
+        if (node.Ended is { } query)
+        {
+            ended.Add(query);
+        }
+
+        foreach (var (input, _) in node.Inputs)
+        {
+            UnlinkLocked(node, input, ended);
+        }
+    }
+
+    private static void MarkReadersLocked(FactNode node, List<Action> woken)
+    {
+        foreach (var reader in node.Readers)
+        {
+            if (!reader.IsStale)
+            {
+                reader.IsStale = true;
+                if (reader.Wake is { } wake)
+                {
+                    woken.Add(wake);
+                }
+
+                MarkReadersLocked(reader, woken);
+            }
+        }
+    }
+
+    private void CountLocked(FactNode node, long bytes)
+    {
+        node.Payer.Bytes += bytes - node.Bytes;
+        _bytes += bytes - node.Bytes;
+        node.Bytes = bytes;
+    }
+
+    [LoggerMessage(
+        EventId = 16001,
+        Level = LogLevel.Error,
+        Message = "Unexpected exception in the configuration of a proxy; this is a bug, please report it: part={Part}"
+    )]
+    private static partial void LogBug(ILogger logger, string part, Exception unexpected);
+}
+
+/// <summary>Keeps a fact, and all that it reads, up to date for one caller at a time. Disposed once.</summary>
+internal sealed class FactLease(FactGraph graph, FactNode top) : IDisposable
+{
+    /// <summary>The present state; parts are rendered now if something has changed.</summary>
+    public FactState Read() => graph.Read(top);
+
+    /// <summary>Whether the token takes more than its share of the memory.</summary>
+    /// <param name="ownBytes">What the caller itself holds for the token.</param>
+    public bool IsBeyondShare(long ownBytes) => graph.IsBeyondShare(top, ownBytes);
+
+    public void Dispose() => graph.Release(top);
+}

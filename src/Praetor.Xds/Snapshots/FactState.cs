@@ -1,0 +1,45 @@
+namespace Praetor.Xds.Snapshots;
+
+/// <summary>What is known of a fact at one moment. It is replaced only by one that differs, so its identity is its version.</summary>
+internal sealed record FactState
+{
+    // A note may quote what a client has written.
+    private const int NoteLengthMax = 512;
+
+    /// <summary>The latest value, which stays when a later query or rendering fails; null before the first.</summary>
+    public object? Value { get; init; }
+
+    /// <summary>Whether an answer that it needs is still to come. Nothing that depends on it is sent meanwhile.</summary>
+    public bool IsWaiting { get; init; }
+
+    /// <summary>Whether something is left out because of an error. A proxy then keeps the resources that it has.</summary>
+    public bool IsPartial { get; init; }
+
+    /// <summary>What an operator should know about it and about all that it has read.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>Its size with all that it has read.</summary>
+    public long Bytes { get; init; }
+
+    /// <summary>The memory that its own value takes, roughly.</summary>
+    public long OwnBytes { get; init; }
+
+    public static string Shorten(string note) =>
+        note.Length <= NoteLengthMax
+            ? note
+            : note[..(NoteLengthMax - (char.IsLowSurrogate(note[NoteLengthMax]) ? 1 : 0))] + "...";
+
+    /// <summary>The state after an error, with the last good value.</summary>
+    public FactState Failed(Fact fact, string cause) =>
+        this with
+        {
+            IsWaiting = false,
+            IsPartial = Value is null,
+            Notes = [Shorten($"{fact.Subject}: {cause}")],
+        };
+
+    public bool IsSameAs(FactState other, Fact fact) =>
+        (IsWaiting, IsPartial) == (other.IsWaiting, other.IsPartial)
+        && Notes.SequenceEqual(other.Notes, StringComparer.Ordinal)
+        && (Value is null || other.Value is null ? Value == other.Value : fact.IsSame(Value, other.Value));
+}

@@ -1,0 +1,135 @@
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+using Praetor.Model.Mesh;
+using Praetor.Model.PreparedQueries;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Xds.Snapshots;
+
+/// <summary>A query for instances, here or in another datacenter.</summary>
+/// <param name="Datacenter">Empty for the agent's own; see <see cref="DatacenterOf"/>.</param>
+internal abstract record InstancesQuery(string Datacenter) : Query<Instances>
+{
+    /// <summary>A token may have other rights in another datacenter: a local one has none there.</summary>
+    public override bool IsCommon => Datacenter.Length == 0;
+
+    public override bool MayBeSlow => Datacenter.Length > 0;
+
+    protected string Place => Datacenter.Length > 0 ? $" in {GoQuote.Quote(Datacenter)}" : "";
+
+    /// <summary>A datacenter as queries name it.</summary>
+    public static string DatacenterOf(string datacenter, Site site) => datacenter == site.Datacenter ? "" : datacenter;
+
+    protected string DatacenterFor(Asking asking) => Datacenter.Length > 0 ? Datacenter : asking.Datacenter;
+}
+
+/// <summary>The proxies, native instances and terminating gateways that take the mesh's traffic for a service.</summary>
+/// <param name="Service">The destination.</param>
+/// <param name="Datacenter">Empty for the agent's own.</param>
+/// <param name="Filter">That of a subset; empty for all.</param>
+internal sealed record MeshInstancesQuery(string Service, string Datacenter, string Filter) : InstancesQuery(Datacenter)
+{
+    public override string Subject =>
+        $"the instances of {GoQuote.Quote(Service)}{Place}{(Filter.Length > 0 ? $" where {Filter}" : "")}";
+
+    public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
+        asking.CallAsync(
+            HealthMethods.ServiceNodes,
+            new ServiceSpecificRequest
+            {
+                Datacenter = DatacenterFor(asking),
+                ServiceName = Service,
+                Connect = true,
+                Filter = Filter,
+                AllowStale = true,
+            },
+            reply => Instances.Of(Service, DatacenterFor(asking), asking, reply.Nodes),
+            cancellationToken
+        );
+}
+
+/// <summary>The instances of all mesh gateways of a datacenter.</summary>
+internal sealed record MeshGatewaysQuery(string Datacenter) : InstancesQuery(Datacenter)
+{
+    public override string Subject => $"the mesh gateways{Place}";
+
+    public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
+        asking.CallAsync(
+            CatalogMethods.ServiceDump,
+            new ServiceDumpRequest
+            {
+                Datacenter = DatacenterFor(asking),
+                ServiceKind = ServiceKinds.MeshGateway,
+                UseServiceKind = true,
+                NodesOnly = true,
+                AllowStale = true,
+            },
+            reply => Instances.Of("", DatacenterFor(asking), asking, reply.Nodes),
+            cancellationToken
+        );
+}
+
+/// <summary>The terminating gateways of a destination outside the catalog.</summary>
+internal sealed record DestinationGatewaysQuery(string Service) : InstancesQuery("")
+{
+    public override string Subject => $"the terminating gateways of {GoQuote.Quote(Service)}";
+
+    public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
+        asking.CallAsync(
+            TopologyMethods.ServiceGateways,
+            new ServiceSpecificRequest
+            {
+                Datacenter = asking.Datacenter,
+                ServiceName = Service,
+                ServiceKind = ServiceKinds.TerminatingGateway,
+                AllowStale = true,
+            },
+            reply => Instances.Of(Service, asking.Datacenter, asking, reply.Nodes),
+            cancellationToken
+        );
+}
+
+/// <summary>What a prepared query finds. Servers cannot wait for a change of that, so it is executed at intervals.</summary>
+internal sealed record PreparedInstancesQuery(string Name, string Datacenter) : InstancesQuery(Datacenter)
+{
+    // As in Consul.
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);
+
+    public override string Subject => $"the instances of the prepared query {GoQuote.Quote(Name)}{Place}";
+
+    /// <summary>It may fail over to other datacenters.</summary>
+    public override bool IsCommon => false;
+
+    public override bool MayBeSlow => true;
+
+    public override async ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken)
+    {
+        if (asking.Index > 0)
+        {
+            await Task.Delay(Interval, asking.Time, cancellationToken);
+        }
+
+        var agent = new QuerySource { Datacenter = asking.Datacenter, Node = asking.Agent.Config.Node.Name };
+        var result = await (asking with { Index = 0 }).CallAsync(
+            PreparedQueryMethods.Execute,
+            new PreparedQueryExecuteRequest
+            {
+                Datacenter = DatacenterFor(asking),
+                QueryIDOrName = Name,
+                Connect = true,
+                Agent = agent,
+                AllowStale = true,
+            },
+            // The servers shuffle them, which would be a new version each time.
+            reply =>
+                Instances.Of(
+                    reply.Service,
+                    reply.Datacenter,
+                    asking,
+                    reply.Nodes?.OrderBy(static it => $"{it.Node?.Name}/{it.Service?.ID}", StringComparer.Ordinal)
+                ),
+            cancellationToken
+        );
+        return result.TryGet(out var answer, out var error) ? answer with { Index = asking.Index + 1 } : error;
+    }
+}

@@ -1,0 +1,132 @@
+using Praetor.Agent.Local;
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+using Praetor.Model.Proxies;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Xds.Snapshots;
+
+/// <summary>One version of a proxy's registration, with config entries merged in. Facts that contain it compare it by identity.</summary>
+internal sealed class ProxyRegistration(NodeService service)
+{
+    public NodeService Service => service;
+
+    /// <summary>The service whose identity the proxy has: its destination, or a gateway's own.</summary>
+    public string Identity =>
+        service.Kind == ServiceKinds.ConnectProxy ? service.Proxy.DestinationServiceName : service.Service;
+
+    /// <summary>The secret that it was registered with on this agent; null for a proxy of the catalog, for which the stream's token asks.</summary>
+    public string? Token { get; init; }
+
+    /// <summary>The paths of the checks that the agent sends through it.</summary>
+    public IReadOnlyList<ExposePath> CheckPaths { get; init; } = [];
+
+    public bool IsSameAs(ProxyRegistration other) =>
+        Token == other.Token && CheckPaths.SequenceEqual(other.CheckPaths) && Service.SameContent(other.Service);
+}
+
+/// <summary>The registration of the proxy that a stream names; no value while there is none.</summary>
+/// <param name="Id">The ID of its service.</param>
+/// <param name="Node">Its node in the catalog; empty for a proxy of this agent.</param>
+internal sealed record RegisteredProxy(string Id, string Node) : Part<ProxyRegistration>
+{
+    public override string Subject => $"the proxy {GoQuote.Quote(Id)}";
+
+    public override bool IsCommon => true;
+
+    protected override ProxyRegistration? Render(Snapshot snapshot) =>
+        Node.Length == 0 ? OfAgent(snapshot) : OfCatalog(snapshot);
+
+    protected override bool IsSameValue(ProxyRegistration before, ProxyRegistration after) => before.IsSameAs(after);
+
+    private ProxyRegistration? OfAgent(Snapshot snapshot)
+    {
+        if (snapshot.Read(new LocalServicesQuery()) is not { } local)
+        {
+            return null;
+        }
+
+        var entry = local.View.Service(Id);
+        if (entry is not { AwaitsCentralConfig: false, Service.Kind: not ServiceKinds.Typical })
+        {
+            var cause =
+                entry is null ? "not registered with this agent"
+                : entry.AwaitsCentralConfig ? "the servers have not yet said what config entries add to it"
+                : "that service is neither a sidecar proxy nor a gateway";
+            snapshot.Note($"{Subject}: {cause}");
+            return null;
+        }
+
+        return new ProxyRegistration(entry.Service)
+        {
+            Token = local.TokenOf(entry),
+            CheckPaths = [.. local.View.Exposed.Values.Where(it => it.ProxyId == Id).Select(static it => it.Path)],
+        };
+    }
+
+    private ProxyRegistration? OfCatalog(Snapshot snapshot)
+    {
+        var services = snapshot.Read(new NodeServicesQuery(Node));
+        var service = services?.FirstOrDefault(it => NameCase.Same(it.ID, Id));
+        if (services is not null && service is null)
+        {
+            snapshot.Note($"{Subject}: not in the catalog on the node {GoQuote.Quote(Node)}");
+        }
+
+        return service is null ? null : new ProxyRegistration(service);
+    }
+}
+
+/// <summary>The services of this agent, and the token of each.</summary>
+internal sealed record LocalServices(LocalView View, Func<ServiceEntry, string> TokenOf);
+
+/// <summary>Follows the agent's own services. It needs no rights: a stream checks its token before it uses a registration.</summary>
+internal sealed record LocalServicesQuery : Query<LocalServices>
+{
+    public override string Subject => "the services of this agent";
+
+    public override bool IsCommon => true;
+
+    public override async ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken)
+    {
+        var local = asking.Agent.Local;
+        var view =
+            asking.Index == 0
+                ? local.View
+                : await local.WaitForChangeAsync(
+                    (long)asking.Index - 1,
+                    TimeSpan.MaxValue,
+                    asking.Time,
+                    cancellationToken
+                );
+        return new Answer((ulong)view.Version + 1, new LocalServices(view, asking.Agent.TokenOf));
+    }
+
+    /// <summary>Most changes are results of checks.</summary>
+    protected override bool IsSameValue(LocalServices before, LocalServices after) =>
+        before.View.Services == after.View.Services
+        && before.View.Exposed == after.View.Exposed
+        && before.View.ProxyVersion == after.View.ProxyVersion;
+}
+
+/// <summary>The services of a node in the catalog, with config entries merged in. All proxies of the node share the query.</summary>
+internal sealed record NodeServicesQuery(string Node) : Query<IReadOnlyList<NodeService>>
+{
+    public override string Subject => $"the services of the node {GoQuote.Quote(Node)}";
+
+    public override bool IsCommon => true;
+
+    public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
+        asking.CallAsync(
+            CatalogMethods.NodeServiceList,
+            new NodeSpecificRequest
+            {
+                Datacenter = asking.Datacenter,
+                Node = Node,
+                MergeCentralConfig = true,
+                AllowStale = true,
+            },
+            static reply => reply.NodeServices.Services ?? [],
+            cancellationToken
+        );
+}

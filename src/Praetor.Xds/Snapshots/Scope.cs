@@ -1,0 +1,71 @@
+using Praetor.Acl.Authorizer;
+
+namespace Praetor.Xds.Snapshots;
+
+/// <summary>
+/// The facts that are known with one set of rights. A value never passes from one scope to another, so no proxy sees what its token may not read.
+/// The lock of the <see cref="FactGraph"/> guards it.
+/// </summary>
+/// <param name="token">The secret with which its queries are asked.</param>
+/// <param name="rights">What the token had when the scope was made. With other rights it gets another scope.</param>
+internal sealed class Scope(string token, Authorizer rights)
+{
+    public string Token => token;
+
+    public Authorizer Rights => rights;
+
+    /// <summary>Whether it takes common facts from the scope of all tokens that read everything.</summary>
+    public bool ReadsAll { get; } =
+        // Servers do not tell the anonymous token that an answer was filtered.
+        rights.AllowsEverything
+        || (
+            !rights.IsAnonymous
+            && rights.AllowsPrefix(AclResource.Service, AclAccess.Read, [])
+            && rights.AllowsPrefix(AclResource.Node, AclAccess.Read, [])
+            && rights.AllowsAny(AclResource.Service, AclAccess.Write)
+        );
+
+    public Dictionary<Fact, FactNode> Nodes { get; } = [];
+
+    /// <summary>How many <see cref="FactLease"/> objects use it.</summary>
+    public int Leases { get; set; }
+
+    /// <summary>The memory of the facts that were first needed with its token, and of its streams.</summary>
+    public long Bytes { get; set; }
+}
+
+/// <summary>A fact that is in use, in the graph of who reads what; or the reader at the top, which stands for a stream.</summary>
+/// <param name="fact">Null for the reader at the top.</param>
+/// <param name="scope">Where it is found.</param>
+/// <param name="payer">Whose memory it counts for.</param>
+internal sealed class FactNode(Fact? fact, Scope scope, Scope payer)
+{
+    public Fact? Fact => fact;
+
+    public Scope Scope => scope;
+
+    public Scope Payer => payer;
+
+    /// <summary>Held while a part is brought up to date, so that the streams which share it render it once.</summary>
+    public Lock Rendering { get; } = new();
+
+    /// <summary>Null until a part is rendered for the first time.</summary>
+    public FactState? State { get; set; }
+
+    /// <summary>Whether something below it has changed since it was last brought up to date.</summary>
+    public bool IsStale { get; set; }
+
+    /// <summary>What it has read, in that order, each with the state that it saw.</summary>
+    public KeyValuePair<FactNode, FactState>[] Inputs { get; set; } = [];
+
+    public HashSet<FactNode> Readers { get; } = [];
+
+    /// <summary>What is counted for its payer.</summary>
+    public long Bytes { get; set; }
+
+    /// <summary>Ends a query's task. Not disposed: it has no timer.</summary>
+    public CancellationTokenSource? Ended { get; init; }
+
+    /// <summary>Of the reader at the top: tells its stream that it is stale. Does not wait.</summary>
+    public Action? Wake { get; init; }
+}

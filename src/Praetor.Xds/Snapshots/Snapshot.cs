@@ -1,0 +1,135 @@
+using System.Globalization;
+using System.Net;
+
+namespace Praetor.Xds.Snapshots;
+
+/// <summary>What a part reads its facts from while it is rendered, and where it leaves notes. Pure: it is given the states of the facts.</summary>
+internal sealed class Snapshot
+{
+    // More would not be read, and a transparent proxy may have thousands of upstreams without instances.
+    private const int NotesMax = 32;
+
+    // What following one more fact costs.
+    private const int BytesPerRead = 256;
+
+    private readonly Func<Fact, FactState> _find;
+    private List<string>? _notes;
+    private long _bytesRead;
+    private bool _isWaiting;
+    private bool _isPartial;
+
+    private Snapshot(Site site, Func<Fact, FactState> find, long bytesMax) =>
+        (Site, _find, Budget) = (site, find, new RenderBudget(bytesMax));
+
+    public Site Site { get; }
+
+    public RenderBudget Budget { get; }
+
+    /// <summary>The next state of a part, from the present states of what it reads.</summary>
+    /// <param name="fact">A <see cref="Part{T}"/>.</param>
+    /// <param name="site">The agent.</param>
+    /// <param name="find">Gives the state of each fact that the part reads.</param>
+    /// <param name="before">The part's last state, whose value stays if rendering fails.</param>
+    public static FactState Render(Fact fact, Site site, Func<Fact, FactState> find, FactState before)
+    {
+        var part = (IPart)fact;
+        var snapshot = new Snapshot(site, find, part.BytesMax);
+        try
+        {
+            var value = part.RenderValue(snapshot);
+            var notes = snapshot._notes ?? (IReadOnlyList<string>)[];
+            return snapshot._isWaiting
+                ? before with
+                {
+                    IsWaiting = true,
+                    Notes = notes,
+                }
+                : new FactState
+                {
+                    Value = value,
+                    IsPartial = snapshot._isPartial,
+                    Notes = notes,
+                    Bytes = snapshot.Budget.Spent,
+                    OwnBytes = snapshot.Budget.Spent - snapshot._bytesRead,
+                };
+        }
+        catch (RenderException fault)
+        {
+            return before.Failed(fact, fault.Message);
+        }
+    }
+
+    /// <summary>
+    /// The value of a fact. Null if it has failed, and the part may go on without it; or if it is still to come, and whatever the part returns is
+    /// dropped. A part should read all that it can before it returns: the answers are then asked for together.
+    /// </summary>
+    public T? Read<T>(Fact<T> fact)
+        where T : class
+    {
+        var state = _find(fact);
+        _isWaiting |= state.IsWaiting;
+        _isPartial |= state.IsPartial;
+        for (var at = 0; at < state.Notes.Count; at++)
+        {
+            Add(state.Notes[at], isFirst: state.IsWaiting);
+        }
+
+        _bytesRead += state.Bytes;
+        Budget.Charge(state.Bytes + BytesPerRead);
+        return state.IsWaiting ? null : (T?)state.Value;
+    }
+
+    /// <summary>The value of a fact without which the proxy gets nothing new.</summary>
+    public T? Require<T>(Fact<T> fact)
+        where T : class
+    {
+        var value = Read(fact);
+        _isWaiting |= value is null;
+        return value;
+    }
+
+    /// <summary>Tells the operator why the proxy does not get what it might expect. No secret may be in the text.</summary>
+    public void Note(string note) => Add(FactState.Shorten(note), isFirst: false);
+
+    /// <summary>The cause of a wait is never among the notes that are dropped.</summary>
+    private void Add(string note, bool isFirst)
+    {
+        _notes ??= [];
+        if (!_notes.Contains(note))
+        {
+            _notes.Insert(isFirst ? 0 : _notes.Count, note);
+            _notes.RemoveRange(Math.Min(_notes.Count, NotesMax), Math.Max(0, _notes.Count - NotesMax));
+        }
+    }
+}
+
+/// <summary>What the configuration of every proxy takes from the agent that serves it.</summary>
+/// <param name="Datacenter">The agent's.</param>
+/// <param name="AllowsByDefault">Whether a call is allowed if no intention decides.</param>
+/// <param name="CheckSources">The networks from which the agent's checks reach a proxy.</param>
+internal sealed record Site(
+    string Datacenter,
+    bool AllowsByDefault,
+    IReadOnlyList<(IPAddress Address, int Bits)> CheckSources
+);
+
+/// <summary>Bounds what one rendering makes: a few small entries can describe gigabytes. It is charged before or while things are made.</summary>
+internal sealed class RenderBudget(long bytesMax)
+{
+    public long Spent { get; private set; }
+
+    /// <summary>Counts work that is already done; the next <see cref="Charge"/> fails if that was too much.</summary>
+    public void Spend(long bytes) => Spent += bytes;
+
+    /// <exception cref="RenderException">The budget is used up.</exception>
+    public void Charge(long bytes)
+    {
+        if ((Spent += bytes) > bytesMax)
+        {
+            throw new RenderException(string.Create(CultureInfo.InvariantCulture, $"larger than {bytesMax >> 20} MiB"));
+        }
+    }
+}
+
+/// <summary>A part cannot be rendered from what users have written. It ends that rendering only, from any depth of it.</summary>
+internal sealed class RenderException(string message) : Exception(message);

@@ -1,0 +1,44 @@
+using System.Diagnostics.Metrics;
+
+namespace Praetor.Xds;
+
+/// <summary>Consul's metrics of xDS. From any thread.</summary>
+internal sealed class XdsMetrics
+{
+    private readonly Counter<long> _drained;
+    private readonly Histogram<double> _start;
+
+    /// <param name="meter">Its factory owns it.</param>
+    /// <param name="streams">Counts the open streams, or only those without a token.</param>
+    /// <param name="limit">How many streams of proxies of the catalog the server takes.</param>
+    public XdsMetrics(Meter meter, Func<bool, int> streams, Func<int> limit)
+    {
+        meter.CreateObservableGauge("xds.server.streams", () => streams(false), "{stream}", "Open xDS streams");
+        meter.CreateObservableGauge(
+            "xds.server.streamsUnauthenticated",
+            () => streams(true),
+            "{stream}",
+            "Open xDS streams without a token"
+        );
+        meter.CreateObservableGauge(
+            "xds.server.idealStreamsMax",
+            limit,
+            "{stream}",
+            "How many streams of proxies of the catalog this server takes; 0 before the first"
+        );
+        _drained = meter.CreateCounter<long>(
+            "xds.server.streamDrained",
+            "{stream}",
+            "Streams that were ended so that their proxies connect to another server"
+        );
+        _start = meter.CreateHistogram<double>(
+            "xds.server.streamStart",
+            "s",
+            "The time from the start of an xDS stream to its first response"
+        );
+    }
+
+    public void Drained() => _drained.Add(1);
+
+    public void Started(TimeSpan waited) => _start.Record(waited.TotalSeconds);
+}

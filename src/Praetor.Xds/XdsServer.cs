@@ -1,0 +1,189 @@
+using System.Diagnostics.Metrics;
+using System.Net;
+using System.Net.Sockets;
+using Microsoft.Extensions.Logging;
+using Praetor.Acl.Tokens;
+using Praetor.Agent;
+using Praetor.Foundation.Limits;
+using Praetor.Foundation.Loops;
+using Praetor.Grpc.Serving;
+using Praetor.Model.Catalog;
+using Praetor.Model.Proxies;
+using Praetor.Xds.Delta;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds;
+
+/// <summary>What an <see cref="XdsServer"/> needs from outside.</summary>
+public sealed record XdsSeams
+{
+    /// <summary>How many proxies and gateways the catalog has; null in a client agent, which serves only its own.</summary>
+    public required Func<int>? CountProxies { get; init; }
+
+    /// <summary>The memory of the machine or container. The configuration of proxies may take half of it.</summary>
+    public required long MemoryBytes { get; init; }
+
+    /// <summary>Whether the kernel has IPv6; Envoy refuses such addresses otherwise.</summary>
+    public required bool HasIPv6 { get; init; }
+
+    public required TimeProvider Time { get; init; }
+
+    /// <summary>For the jitter of retries.</summary>
+    public required Random Random { get; init; }
+
+    public required ILoggerFactory Loggers { get; init; }
+}
+
+/// <summary>
+/// Configures proxies over xDS: those of this agent, and in a server those of the catalog. Until the first stream it runs nothing and loads none
+/// of Envoy's messages. From any thread.
+/// </summary>
+public sealed class XdsServer
+{
+    /// <summary>What a stream may make the agent keep before it names its proxy.</summary>
+    internal const int UnclaimedBytesMax = 32 * 1024;
+
+    private readonly LocalAgent _agent;
+
+    // Guards the field below.
+    private readonly Lock _gate = new();
+    private readonly HashSet<ProxyStream> _streams = [];
+
+    private volatile TokenBucket? _updates;
+
+    public XdsServer(LocalAgent agent, XdsSeams seams)
+    {
+        (_agent, Time) = (agent, seams.Time);
+        var logger = seams.Loggers.CreateLogger<XdsServer>();
+        var queries = new QueryRunner(
+            (query, token, index, ended) => query.AskAsync(new Asking(agent, Time, token, index), ended),
+            Time,
+            new Jitter(seams.Random),
+            logger
+        );
+        Facts = new FactGraph(SiteOf(agent, seams.HasIPv6), queries.FollowAsync, seams.MemoryBytes / 2, logger);
+        Log = new ProxyLog(Time, logger);
+        Kept = new KeptProxies(Time);
+        Metrics = new XdsMetrics(
+            agent.Telemetry.Create(new MeterOptions("praetor.xds")),
+            onlyAnonymous => Streams().Count(stream => !onlyAnonymous || stream.IsAnonymous),
+            () => Sessions?.Limit ?? 0
+        );
+        Sessions = seams.CountProxies is { } proxies
+            ? new SessionLimit(() => (proxies(), agent.Pools.AliveServers), Metrics, Time)
+            : null;
+    }
+
+    /// <summary>For the gRPC ports.</summary>
+    public IGrpcService Service => new DiscoveryService(this);
+
+    internal TimeProvider Time { get; }
+
+    internal FactGraph Facts { get; }
+
+    internal ProxyLog Log { get; }
+
+    internal KeptProxies Kept { get; }
+
+    internal XdsMetrics Metrics { get; }
+
+    /// <summary>Null in a client agent.</summary>
+    internal SessionLimit? Sessions { get; }
+
+    internal TokenResolver Tokens => _agent.TokenResolver;
+
+    internal string NodeName => _agent.Config.Node.Name;
+
+    /// <summary>Starts the loops; they run until stopping.</summary>
+    public void Run(Background background, CancellationToken stopping)
+    {
+        background.Run("xds-queries", Facts.RunAsync, stopping);
+        if (Sessions is { } sessions)
+        {
+            background.Run("xds-sessions", sessions.RunAsync, stopping);
+        }
+    }
+
+    /// <summary>Sets how many updates a second all proxies together get from now on; 0 or less is no limit.</summary>
+    public void LimitUpdates(double perSecond) =>
+        _updates = perSecond > 0 ? new TokenBucket(perSecond, burst: 1, Time) : null;
+
+    /// <summary>A row for each stream, and for each proxy of this agent that has none; by node and ID. The caller applies the rights.</summary>
+    public IReadOnlyList<ProxyStatus> Proxies()
+    {
+        var served = Streams().Select(static stream => stream.Status).OfType<ProxyStatus>().ToList();
+        var connected = served
+            .Where(it => it.Node == NodeName)
+            .Select(static it => it.ID)
+            .ToHashSet(StringComparer.Ordinal);
+        var absent =
+            from entry in _agent.Local.View.LiveServices
+            where entry.Service.Kind != ServiceKinds.Typical && !connected.Contains(entry.Service.ID)
+            select new ProxyStatus
+            {
+                ID = entry.Service.ID,
+                Node = NodeName,
+                Service = new ProxyRegistration(entry.Service).Identity,
+                Kind = entry.Service.Kind,
+                State = ProxyStatus.Disconnected,
+                Notes = [],
+            };
+        return
+        [
+            .. served
+                .Concat(absent)
+                .OrderBy(static it => it.Node, StringComparer.Ordinal)
+                .ThenBy(static it => it.ID, StringComparer.Ordinal),
+        ];
+    }
+
+    internal void Add(ProxyStream stream)
+    {
+        lock (_gate)
+        {
+            _streams.Add(stream);
+        }
+    }
+
+    internal void Remove(ProxyStream stream)
+    {
+        lock (_gate)
+        {
+            _streams.Remove(stream);
+        }
+    }
+
+    /// <summary>Waits for the turn of an update, if their rate is limited.</summary>
+    internal Task PaceAsync(CancellationToken cancellationToken) =>
+        _updates?.TryReserve(TimeSpan.FromDays(1)) is { Ticks: > 0 } wait
+            ? Task.Delay(wait, Time, cancellationToken)
+            : Task.CompletedTask;
+
+    private ProxyStream[] Streams()
+    {
+        lock (_gate)
+        {
+            return [.. _streams];
+        }
+    }
+
+    private static Site SiteOf(LocalAgent agent, bool hasIPv6)
+    {
+        var own = agent.Config.Addresses.Advertise;
+        List<(IPAddress, int)> sources =
+        [
+            (IPAddress.Loopback, 8),
+            (own, own.AddressFamily == AddressFamily.InterNetwork ? 32 : 128),
+        ];
+        if (hasIPv6)
+        {
+            sources.Add((IPAddress.IPv6Loopback, 128));
+        }
+
+        return new Site(
+            agent.Config.Node.Datacenter,
+            agent.Config.Acl.Settings.AllowsWithoutIntention,
+            [.. sources.Distinct()]
+        );
+    }
+}
