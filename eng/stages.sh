@@ -54,6 +54,9 @@ stage_end-to-end() {
   partner
   published
   xunit Praetor.EndToEnd
+  local recordings=(--only 'upstream-*,router-*,intentions-l7-*,stream-intention-*,protocol/acl-*')
+  [ "${PRAETOR_TESTS:-}" != full ] || recordings=()
+  check dotnet artifacts/bin/Praetor.XdsReplay/debug/Praetor.XdsReplay.dll --binary "$PRAETOR_BINARY" "${recordings[@]}"
 }
 
 # Without the cases that need the service mesh or peering.
@@ -91,6 +94,7 @@ stage_packages() {
 stage_console() {
   eng/setup.sh native console
   published
+  check eng/envoy-descriptors.sh --check
   eng/console.sh 2>&1 | tee "$run/console" || true
   sed -nE 's/^console: ([0-9]+) ok, ([0-9]+) not ok$/\1 \2/p' "$run/console" | grep . >>"$run/counts"
 }

@@ -1,0 +1,185 @@
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+using Envoy.Config.Core.V3;
+using Google.Protobuf.WellKnownTypes;
+using Grpc.Net.Client;
+using Praetor.XdsReplay;
+
+namespace Praetor.ProxyBench;
+
+/// <summary>One server, and proxies of its catalog with a connection each: five of a service, which calls five others and one that all call.</summary>
+internal sealed class SimulatedMesh(string binary, int count) : IAsyncDisposable
+{
+    private const int Instances = 5;
+    private const int Upstreams = 5;
+    private const int Rounds = 5;
+    private const string Common = "common";
+
+    private const string Config = """
+        {"server": true, "bootstrap": true, "node_name": "server", "bind_addr": "127.0.0.1", "log_level": "error",
+         "limits": {"grpc_max_conns_per_client": 0}, "connect": {"enabled": true, "ca_config": {"csr_max_per_second": 0}}}
+        """;
+
+    private readonly RunningAgent _agent = new(binary, JsonNode.Parse(Config)!.AsObject());
+    private readonly List<(GrpcChannel Channel, XdsCall Call, Task Reading)> _streams = [];
+    private readonly int _services = Math.Max(count / Instances, Upstreams + 1);
+    private Arrivals _arrivals = new(".Listener", 0);
+
+    private int Proxies => _services * Instances;
+
+    /// <summary>Prints the figures.</summary>
+    /// <returns>The sorted milliseconds in which the proxies got the last change of the common service.</returns>
+    public async Task<double[]> MeasureAsync()
+    {
+        await _agent.ReadyAsync();
+        await RegisterAsync(Common, "node-common", 20_000, []);
+        await Parallel.ForAsync(
+            0,
+            Proxies,
+            new ParallelOptions { MaxDegreeOfParallelism = 16 },
+            async (at, _) => await RegisterAsync(at, 20_000)
+        );
+        var before = MemoryOfAgent();
+        await TimeAsync("first configuration", ".Listener", Proxies, ConnectAsync);
+
+        var used = TimeOfAgent();
+        await Task.Delay(TimeSpan.FromSeconds(10));
+        Console.WriteLine(
+            $"{Proxies} proxies, idle: {(TimeOfAgent() - used) / 100:F1} % of a core, {(MemoryOfAgent() - before) / 1024 / Proxies} KiB a proxy"
+        );
+
+        double[] times = [];
+        foreach (var port in Enumerable.Range(20_001, Rounds))
+        {
+            await TimeAsync(
+                "change of one service",
+                ".ClusterLoadAssignment",
+                Instances * Upstreams,
+                () => RegisterAsync(0, port)
+            );
+            times = await TimeAsync(
+                "change of the common service",
+                ".ClusterLoadAssignment",
+                Proxies,
+                () => RegisterAsync(Common, "node-common", port, [])
+            );
+        }
+
+        return times;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _agent.DisposeAsync();
+        foreach (var (channel, call, reading) in _streams)
+        {
+            await reading;
+            call.Dispose();
+            channel.Dispose();
+        }
+    }
+
+    private async Task<double[]> TimeAsync(string what, string type, int expected, Func<Task> change)
+    {
+        var used = TimeOfAgent();
+        var arrivals = _arrivals = new Arrivals(type, expected);
+        await change();
+        var times = await arrivals.All.WaitAsync(RunningAgent.WaitMax * 5);
+
+        // Acknowledgements belong to the cost of the change.
+        await Task.Delay(TimeSpan.FromSeconds(1));
+        Console.WriteLine(
+            $"{Proxies} proxies, {what}: {expected} reached, median {times[times.Length / 2]:F0} ms, 99 % {times[times.Length * 99 / 100]:F0} ms, "
+                + $"last {times[^1]:F0} ms, {TimeOfAgent() - used:F0} ms of processor"
+        );
+        return times;
+    }
+
+    private async Task ConnectAsync()
+    {
+        for (var at = 0; at < Proxies; at++)
+        {
+            var channel = XdsCall.ChannelTo(_agent);
+            var call = new XdsCall(channel, token: null);
+            var node = new Node
+            {
+                Id = $"s{at % _services}-proxy",
+                Metadata = new() { Fields = { ["node_name"] = Value.ForString($"node-{at}") } },
+            };
+            var envoy = new EnvoyClient(call, node);
+            await envoy.BeginAsync();
+            _streams.Add((channel, call, ReadAsync(call, envoy, at)));
+        }
+    }
+
+    private async Task ReadAsync(XdsCall call, EnvoyClient envoy, int proxy)
+    {
+        while (await call.ReadAsync() is { } response)
+        {
+            _arrivals.Add(response.TypeUrl, proxy);
+            await envoy.AnswerAsync(response);
+        }
+    }
+
+    private Task RegisterAsync(int proxy, int port) =>
+        RegisterAsync(
+            $"s{proxy % _services}",
+            $"node-{proxy}",
+            port,
+            [Common, .. Enumerable.Range(1, Upstreams).Select(it => $"s{(proxy + it) % _services}")]
+        );
+
+    private Task RegisterAsync(string service, string node, int port, string[] upstreams)
+    {
+        var list = string.Join(
+            ',',
+            upstreams.Select(
+                static (name, at) => $$"""{"DestinationName": "{{name}}", "LocalBindPort": {{9000 + at}} }"""
+            )
+        );
+        return _agent.PutAsync(
+            "/v1/catalog/register",
+            $$"""
+            {"Node": "{{node}}", "Address": "10.0.0.1", "Service": {"Kind": "connect-proxy", "Service": "{{service}}-proxy", "Port": {{port}},
+             "Proxy": {"DestinationServiceName": "{{service}}", "LocalServicePort": 8080, "Upstreams": [{{list}}] } } }
+            """
+        );
+    }
+
+    private long MemoryOfAgent()
+    {
+        _agent.Process.Refresh();
+        return _agent.Process.WorkingSet64;
+    }
+
+    private double TimeOfAgent()
+    {
+        _agent.Process.Refresh();
+        return _agent.Process.TotalProcessorTime.TotalMilliseconds;
+    }
+
+    /// <summary>When each proxy has first got a response of one type, from now.</summary>
+    private sealed class Arrivals(string type, int expected)
+    {
+        private readonly Stopwatch _since = Stopwatch.StartNew();
+        private readonly Dictionary<int, double> _times = [];
+        private readonly TaskCompletionSource<double[]> _all = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public Task<double[]> All => _all.Task;
+
+        public void Add(string typeUrl, int proxy)
+        {
+            lock (_times)
+            {
+                if (
+                    typeUrl.EndsWith(type, StringComparison.Ordinal)
+                    && _times.TryAdd(proxy, _since.Elapsed.TotalMilliseconds)
+                    && _times.Count == expected
+                )
+                {
+                    _all.SetResult([.. _times.Values.Order()]);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,138 @@
+using Envoy.Config.Cluster.V3;
+using Envoy.Config.Listener.V3;
+using Envoy.Config.Route.V3;
+using Praetor.Xds.Delta;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+using Xunit;
+
+namespace Praetor.Xds.Tests.Delta;
+
+public sealed class DeltaSessionTests
+{
+    private readonly DeltaSession _session = new();
+
+    public DeltaSessionTests()
+    {
+        _session.Receive(new DeltaRequest { TypeUrl = ResourceType.Cluster.Url() });
+        _session.Receive(new DeltaRequest { TypeUrl = ResourceType.Listener.Url() });
+    }
+
+    [Fact]
+    public void Listeners_wait_until_clusters_are_acknowledged()
+    {
+        _session.Offer(SetOf("db"), isPartial: false);
+
+        var clusters = Expect(ResourceType.Cluster, "db");
+        Assert.Null(_session.Next());
+        Answer(clusters);
+        Expect(ResourceType.Listener, "in");
+    }
+
+    [Fact]
+    public void Another_nonce_acknowledges_nothing()
+    {
+        _session.Offer(SetOf("db"), isPartial: false);
+
+        Answer(new DeltaResponse(Expect(ResourceType.Cluster, "db")) { Nonce = "other" });
+
+        Assert.Null(_session.Next());
+    }
+
+    [Fact]
+    public void Equal_resources_are_not_sent_again()
+    {
+        Settle(SetOf("db"));
+
+        _session.Offer(SetOf("db"), isPartial: false);
+
+        Assert.Null(_session.Next());
+    }
+
+    [Fact]
+    public void A_cluster_is_removed_after_the_listener_that_used_it_has_changed()
+    {
+        Settle(SetOf("db"));
+        _session.Offer(SetOf("cache"), isPartial: false);
+
+        var added = Expect(ResourceType.Cluster, "cache");
+        Assert.Empty(added.Removed);
+        Answer(added);
+        Answer(Expect(ResourceType.Listener, "in"));
+
+        Assert.Equal(["db"], Expect(ResourceType.Cluster).Removed);
+    }
+
+    [Fact]
+    public void A_rejected_listener_keeps_its_cluster_and_is_not_repeated()
+    {
+        Settle(SetOf("db"));
+        _session.Offer(SetOf("cache"), isPartial: false);
+        Answer(Expect(ResourceType.Cluster, "cache"));
+
+        Answer(Expect(ResourceType.Listener, "in"), new Rejection { Message = "port in use" });
+
+        Assert.Null(_session.Next());
+        Assert.Contains("port in use", Assert.Single(_session.Rejections).Reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Nothing_is_removed_while_a_part_is_missing()
+    {
+        Settle(SetOf("db"));
+
+        _session.Offer(new ResourceSet(new RenderBudget(0)), isPartial: true);
+
+        Assert.Null(_session.Next());
+    }
+
+    [Fact]
+    public void A_changed_listener_brings_its_unchanged_routes()
+    {
+        _session.Receive(new DeltaRequest { TypeUrl = ResourceType.Route.Url(), Subscribe = { "routes" } });
+        Settle(SetOf("db"));
+        _session.Offer(SetOf("cache"), isPartial: false);
+        Answer(Expect(ResourceType.Cluster, "cache"));
+
+        Expect(ResourceType.Listener, "in");
+
+        Expect(ResourceType.Route, "routes");
+    }
+
+    /// <summary>A cluster, a listener that changes with it, and routes that do not.</summary>
+    private static ResourceSet SetOf(string cluster)
+    {
+        var set = new ResourceSet(new RenderBudget(1 << 20));
+        set.Add(new Cluster { Name = cluster });
+        set.Add(new Listener { Name = "in", StatPrefix = cluster }, ["routes"]);
+        set.Add(new RouteConfiguration { Name = "routes" });
+        return set;
+    }
+
+    private void Settle(ResourceSet resources)
+    {
+        _session.Offer(resources, isPartial: false);
+        while (_session.Next() is { } response)
+        {
+            Answer(response);
+        }
+    }
+
+    private DeltaResponse Expect(ResourceType type, params string[] names)
+    {
+        var response = Assert.IsType<DeltaResponse>(_session.Next());
+        Assert.Equal(type.Url(), response.TypeUrl);
+        Assert.Equal(names, response.Resources.Select(it => it.Name));
+        return response;
+    }
+
+    private void Answer(DeltaResponse response, Rejection? rejection = null) =>
+        _session.Receive(
+            new DeltaRequest
+            {
+                TypeUrl = response.TypeUrl,
+                ResponseNonce = response.Nonce,
+                Rejection = rejection,
+            }
+        );
+}

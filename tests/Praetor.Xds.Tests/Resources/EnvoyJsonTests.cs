@@ -1,0 +1,55 @@
+using Envoy.Config.Listener.V3;
+using Praetor.TestKit.Fuzzing;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+using Xunit;
+
+namespace Praetor.Xds.Tests.Resources;
+
+public sealed class EnvoyJsonTests
+{
+    private const string Sample = """
+        {"@type":"type.googleapis.com/envoy.config.listener.v3.Listener","name":"in","listenerFiltersTimeout":"1.5s",
+         "address":{"socketAddress":{"address":"127.0.0.1","portValue":80}},
+         "filterChains":[{"filters":[{"name":"new","typedConfig":{"@type":"type.googleapis.com/a.Newer","size":[1,null]}}]}]}
+        """;
+
+    [Fact]
+    public void An_unknown_extension_is_passed_on_for_Envoy_to_decode()
+    {
+        var filter = EnvoyJson.Parse<Listener>(Sample).FilterChains[0].Filters[0];
+
+        Assert.EndsWith(".TypedStruct", filter.TypedConfig.TypeUrl, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void What_breaks_a_rule_of_Envoy_is_refused()
+    {
+        var fault = Assert.Throws<RenderException>(() =>
+            EnvoyJson.Parse<Listener>(Sample.Replace(":80", ":80000", StringComparison.Ordinal))
+        );
+
+        Assert.Contains("Envoy would refuse", fault.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [FuzzTarget(typeof(EnvoyJson))]
+    public void Any_text_is_a_listener_or_is_refused()
+    {
+        Assert.True(IsListener(Sample));
+        DecoderFuzz.RunTexts([Sample], IsListener, bytesAllowed: 4 * 1024 * 1024);
+    }
+
+    private static bool IsListener(string text)
+    {
+        try
+        {
+            EnvoyJson.Parse<Listener>(text);
+            return true;
+        }
+        catch (RenderException)
+        {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,133 @@
+using System.Threading.Channels;
+using Microsoft.Extensions.Logging.Abstractions;
+using Praetor.Acl.Authorizer;
+using Praetor.Model.Rpc;
+using Praetor.Xds.Snapshots;
+using Xunit;
+
+namespace Praetor.Xds.Tests.Snapshots;
+
+public sealed class FactGraphTests : IAsyncDisposable
+{
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly Channel<(FactNode Node, CancellationToken Ended)> _asked = Channel.CreateUnbounded<(
+        FactNode,
+        CancellationToken
+    )>();
+    private readonly FactGraph _graph;
+    private readonly Task _running;
+    private int _wakes;
+
+    public FactGraphTests()
+    {
+        _graph = new FactGraph(new Site("dc1", AllowsByDefault: false, []), FollowAsync, 1 << 30, NullLogger.Instance);
+        _running = _graph.RunAsync(_stopping.Token);
+    }
+
+    [Fact]
+    public async Task Tokens_that_read_all_share_one_query_and_one_value()
+    {
+        using var one = Follow("one", Authorizer.ManageAll);
+        using var two = Follow("two", Authorizer.ManageAll);
+
+        Answer((await AskedAsync()).Node, "a");
+
+        Assert.Equal("A", one.Read().Value);
+        Assert.Same(one.Read(), two.Read());
+        Assert.Equal(2, _wakes);
+    }
+
+    [Fact]
+    public async Task A_token_with_fewer_rights_never_sees_the_shared_answer()
+    {
+        using var all = Follow("all", Authorizer.ManageAll);
+        Answer((await AskedAsync()).Node, "secret");
+        Assert.Equal("SECRET", all.Read().Value);
+
+        using var few = Follow("few", Authorizer.DenyAll);
+
+        Assert.Null(few.Read().Value);
+        Assert.Equal("few", _graph.TokenOf((await AskedAsync()).Node, attempt: 0));
+    }
+
+    [Fact]
+    public async Task A_query_goes_on_with_another_token_and_ends_with_its_last_reader()
+    {
+        var (one, two) = (Follow("one", Authorizer.ManageAll), Follow("two", Authorizer.ManageAll));
+        var (node, ended) = await AskedAsync();
+
+        one.Dispose();
+        Assert.Equal("two", _graph.TokenOf(node, attempt: 0));
+        Assert.False(ended.IsCancellationRequested);
+
+        two.Dispose();
+        Assert.True(ended.IsCancellationRequested);
+    }
+
+    [Theory]
+    [InlineData("refused")]
+    [InlineData("bug")]
+    public async Task A_part_that_fails_keeps_its_value_and_says_why(string answer)
+    {
+        using var lease = Follow("one", Authorizer.ManageAll);
+        var (node, _) = await AskedAsync();
+        Answer(node, "a");
+        Assert.Empty(lease.Read().Notes);
+
+        Answer(node, answer);
+
+        Assert.Equal("A", lease.Read().Value);
+        Assert.StartsWith("the capitals", Assert.Single(lease.Read().Notes), StringComparison.Ordinal);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _stopping.CancelAsync();
+        await _running.WaitAsync(CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _stopping.Dispose();
+    }
+
+    private FactLease Follow(string token, Authorizer rights)
+    {
+        var lease = _graph.Follow(new Capitals(), token, rights, () => _wakes++);
+        Assert.True(lease.Read().IsWaiting);
+        return lease;
+    }
+
+    private void Answer(FactNode query, string value) =>
+        _graph.Publish(query, query.State!, new FactState { Value = value });
+
+    private ValueTask<(FactNode Node, CancellationToken Ended)> AskedAsync() =>
+        _asked.Reader.ReadAsync(TestContext.Current.CancellationToken);
+
+    private Task FollowAsync(FactGraph graph, FactNode node, CancellationToken cancellationToken)
+    {
+        _asked.Writer.TryWrite((node, cancellationToken));
+        return new TaskCompletionSource().Task.WaitAsync(cancellationToken);
+    }
+
+    private sealed record Word : Query<string>
+    {
+        public override string Subject => "the word";
+
+        public override bool IsCommon => true;
+
+        public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
+            throw new NotSupportedException();
+    }
+
+    private sealed record Capitals : Part<string>
+    {
+        public override string Subject => "the capitals";
+
+        public override bool IsCommon => true;
+
+        protected override string? Render(Snapshot snapshot) =>
+            snapshot.Require(new Word()) switch
+            {
+                "refused" => throw new RenderException("refused"),
+                "bug" => throw new InvalidOperationException(),
+                var word => word?.ToUpperInvariant(),
+            };
+    }
+}

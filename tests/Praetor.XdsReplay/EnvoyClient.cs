@@ -1,0 +1,105 @@
+using Envoy.Config.Cluster.V3;
+using Envoy.Config.Core.V3;
+using Envoy.Config.Listener.V3;
+using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
+using Envoy.Service.Discovery.V3;
+using Praetor.Xds.Resources;
+
+namespace Praetor.XdsReplay;
+
+/// <summary>
+/// Asks as Envoy does: for clusters, for their load assignments before it acknowledges them, for listeners once all those have come, and for the
+/// routes of listeners.
+/// </summary>
+public sealed class EnvoyClient(XdsCall call, Node node)
+{
+    // For each cluster and listener, the names of its load assignment or routes.
+    private readonly Dictionary<(ResourceType Child, string Parent), string[]> _children = [];
+    private readonly HashSet<string> _missing = [];
+    private bool _wantsListeners;
+
+    public Task BeginAsync() => call.SendAsync(new() { TypeUrl = ResourceType.Cluster.Url(), Node = node });
+
+    /// <summary>Whether it uses resources of this name: all clusters and listeners, and what those name.</summary>
+    public bool Wants(string typeUrl, string name) =>
+        ResourceTypes.Find(typeUrl) is not { } type
+        || type is ResourceType.Cluster or ResourceType.Listener
+        || Wanted(type).Contains(name);
+
+    /// <summary>Answers a response.</summary>
+    public async Task AnswerAsync(DeltaDiscoveryResponse response, bool rejects = false)
+    {
+        var answer = new DeltaDiscoveryRequest { TypeUrl = response.TypeUrl, ResponseNonce = response.Nonce };
+        if (rejects)
+        {
+            answer.ErrorDetail = new() { Code = 13, Message = "rejected by the replay" };
+            await call.SendAsync(answer);
+            return;
+        }
+
+        switch (ResourceTypes.Find(response.TypeUrl))
+        {
+            case ResourceType.Cluster:
+                await FollowAsync(
+                    response,
+                    ResourceType.Assignment,
+                    static it => AssignmentsOf(it.Resource_.Unpack<Cluster>())
+                );
+                break;
+            case ResourceType.Listener:
+                await FollowAsync(response, ResourceType.Route, static it => RoutesOf(it.Resource_.Unpack<Listener>()));
+                break;
+            case ResourceType.Assignment:
+                _missing.ExceptWith(response.Resources.Select(static it => it.Name));
+                break;
+        }
+
+        await call.SendAsync(answer);
+        if (!_wantsListeners && _missing.Count == 0)
+        {
+            _wantsListeners = true;
+            await call.SendAsync(new() { TypeUrl = ResourceType.Listener.Url() });
+        }
+    }
+
+    private async Task FollowAsync(
+        DeltaDiscoveryResponse response,
+        ResourceType child,
+        Func<Resource, string[]> childrenOf
+    )
+    {
+        var before = Wanted(child);
+        response.Resources.ToList().ForEach(it => _children[(child, it.Name)] = childrenOf(it));
+        response.RemovedResources.ToList().ForEach(name => _children.Remove((child, name)));
+        var after = Wanted(child);
+        if (!before.SetEquals(after))
+        {
+            _missing.UnionWith(child == ResourceType.Assignment ? after.Except(before) : []);
+            _missing.ExceptWith(before.Except(after));
+            await call.SendAsync(
+                new()
+                {
+                    TypeUrl = child.Url(),
+                    ResourceNamesSubscribe = { after.Except(before) },
+                    ResourceNamesUnsubscribe = { before.Except(after) },
+                }
+            );
+        }
+    }
+
+    private HashSet<string> Wanted(ResourceType child) =>
+        [.. _children.Where(it => it.Key.Child == child).SelectMany(static it => it.Value)];
+
+    private static string[] AssignmentsOf(Cluster cluster) =>
+        cluster.Type == Cluster.Types.DiscoveryType.Eds ? [cluster.Name] : [];
+
+    private static string[] RoutesOf(Listener listener) =>
+        [
+            .. from chain in listener.FilterChains.Append(listener.DefaultFilterChain ?? new())
+            from filter in chain.Filters
+            where filter.TypedConfig?.Is(HttpConnectionManager.Descriptor) == true
+            let routes = filter.TypedConfig.Unpack<HttpConnectionManager>().Rds?.RouteConfigName
+            where routes is not null
+            select routes,
+        ];
+}

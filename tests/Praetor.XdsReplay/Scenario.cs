@@ -1,0 +1,199 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Envoy.Config.Core.V3;
+using Envoy.Service.Discovery.V3;
+using Google.Protobuf;
+using Praetor.Xds.Resources;
+
+namespace Praetor.XdsReplay;
+
+/// <summary>
+/// Plays one recorded scenario. After the setup and after each step it reads until the proxy has what it had in the recording, and has got again
+/// what was sent again there. How that is split into responses depends on timing, and is left to the protocol cases.
+/// </summary>
+internal sealed class Scenario(string name, JsonObject recording, Differences differences, AgentPool pool)
+{
+    private static readonly JsonFormatter Formatter = new(
+        JsonFormatter.Settings.Default.WithTypeRegistry(EnvoyJson.Types)
+    );
+
+    private readonly Dictionary<(string Type, string Name), JsonNode?> _recorded = [];
+    private readonly Dictionary<(string Type, string Name), JsonNode?> _sent = [];
+
+    // The types of which the recorder has rejected the first response.
+    private readonly HashSet<string> _rejected =
+    [
+        .. ItemsOf(recording["requests"])
+            .Where(static it => it["errorDetail"] is not null)
+            .Select(static it => it["typeUrl"]!.ToString()),
+    ];
+
+    public Task PlayAsync()
+    {
+        foreach (var pointer in ItemsOf(recording["volatile"]))
+        {
+            MarkVolatile(pointer.ToString());
+        }
+
+        var configs = ItemsOf(recording["agents"]).Select(static it => it["config"]!.AsObject()).ToList();
+
+        // What an agent remembers of an earlier case must not reach the one response that is rejected, nor outlast a change of the authority.
+        return
+            configs is [var only]
+            && _rejected.Count == 0
+            && !recording.ToJsonString().Contains("/connect/ca/", StringComparison.Ordinal)
+            ? pool.OnEmptyAsync(only, PlayAsync)
+            : pool.OnNewAsync(configs, PlayAsync);
+    }
+
+    public static IEnumerable<JsonNode> ItemsOf(JsonNode? list) => (list as JsonArray ?? []).OfType<JsonNode>();
+
+    private async Task PlayAsync(IReadOnlyList<RunningAgent> agents)
+    {
+        await CallAsync(recording["setup"]);
+        using var call = new XdsCall(XdsCall.ChannelTo(agents[0]), recording["token"]?.ToString() ?? "");
+        var envoy = new EnvoyClient(call, Node.Parser.ParseJson(recording["node"]!.ToJsonString()));
+        await envoy.BeginAsync();
+        await ExpectAsync(call, envoy, step: 0);
+        foreach (var (at, step) in ItemsOf(recording["steps"]).Index())
+        {
+            await CallAsync(step["calls"]);
+            await ExpectAsync(call, envoy, at + 1);
+        }
+
+        if (recording["end"] is { } end)
+        {
+            await ReadAsync(call, "the end of the stream");
+            if (
+                call.End is not { } status
+                || (int)status.StatusCode != (int)end["code"]!
+                || (status.Detail != end["message"]!.ToString() && !differences.Covers(name, "end"))
+            )
+            {
+                throw new ReplayException(
+                    $"recorded the end {end.ToJsonString()}, got {call.End?.ToString() ?? "a response"}"
+                );
+            }
+        }
+
+        async Task CallAsync(JsonNode? calls)
+        {
+            foreach (var each in ItemsOf(calls))
+            {
+                var agent = ItemsOf(recording["agents"])
+                    .Select(static it => it["name"]!.ToString())
+                    .ToList()
+                    .IndexOf(each["agent"]?.ToString() ?? "");
+                await agents[Math.Max(agent, 0)].PlayAsync(each);
+            }
+        }
+    }
+
+    private async Task ExpectAsync(XdsCall call, EnvoyClient envoy, int step)
+    {
+        var again = Record(step);
+        while (Faults(envoy, again) is { Count: > 0 } faults)
+        {
+            var lacking = $"after step {step}:\n  {string.Join("\n  ", faults.Take(8))}";
+            var response =
+                await ReadAsync(call, lacking)
+                ?? throw new ReplayException($"the stream has ended with {call.End} {lacking}");
+            foreach (var resource in response.Resources)
+            {
+                _sent[(response.TypeUrl, resource.Name)] = Decode(resource);
+                again.Remove((response.TypeUrl, resource.Name));
+            }
+
+            again.Remove((response.TypeUrl, ""));
+            response.RemovedResources.ToList().ForEach(removed => _sent.Remove((response.TypeUrl, removed)));
+            await envoy.AnswerAsync(response, rejects: _rejected.Remove(response.TypeUrl));
+        }
+    }
+
+    /// <summary>Applies the recorded responses of a step, and returns what they have sent unchanged; the empty name stands for an empty response.</summary>
+    private HashSet<(string Type, string Name)> Record(int step)
+    {
+        var again = new HashSet<(string, string)>();
+        var before = _recorded.ToDictionary();
+        foreach (var response in ItemsOf(recording["responses"]).Where(it => (int)it["afterStep"]! == step))
+        {
+            var type = response["typeUrl"]!.ToString();
+            foreach (var resource in ItemsOf(response["resources"]))
+            {
+                var key = (type, resource["name"]!.ToString());
+                _recorded[key] = resource["value"];
+                if (before.TryGetValue(key, out var old) && JsonNode.DeepEquals(old, resource["value"]))
+                {
+                    again.Add(key);
+                }
+            }
+
+            ItemsOf(response["removed"]).ToList().ForEach(removed => _recorded.Remove((type, removed.ToString())));
+            if (!ItemsOf(response["resources"]).Concat(ItemsOf(response["removed"])).Any())
+            {
+                again.Add((type, ""));
+            }
+        }
+
+        return again;
+    }
+
+    private List<string> Faults(EnvoyClient envoy, HashSet<(string Type, string Name)> again) =>
+        [
+            .. _recorded
+                .Keys.Union(_sent.Keys)
+                .Where(key => envoy.Wants(key.Type, key.Name))
+                .SelectMany(key =>
+                    differences.Between(
+                        name,
+                        PlaceOf(key),
+                        _recorded.GetValueOrDefault(key),
+                        _sent.GetValueOrDefault(key)
+                    )
+                ),
+            .. again.Select(static key => $"{PlaceOf(key)} again").Where(place => !differences.Covers(name, place)),
+        ];
+
+    private static string PlaceOf((string Type, string Name) key) => $"{key.Type.Split('.')[^1]}/{key.Name}";
+
+    private static JsonNode? Decode(Resource resource)
+    {
+        var message = resource.Resource_.Unpack(EnvoyJson.Types);
+        return EnvoyRules.FaultOf(message, unpacks: true) is { } fault
+            ? throw new ReplayException($"Envoy would refuse {resource.Name}: {fault}")
+            : JsonNode.Parse(Formatter.Format(message));
+    }
+
+    private static async Task<DeltaDiscoveryResponse?> ReadAsync(XdsCall call, string awaited)
+    {
+        try
+        {
+            return await call.ReadAsync().WaitAsync(RunningAgent.WaitMax);
+        }
+        catch (TimeoutException)
+        {
+            throw new ReplayException(awaited);
+        }
+    }
+
+    private void MarkVolatile(string pointer)
+    {
+        var keys = pointer
+            .Split('/')[1..]
+            .Select(static it =>
+                it.Replace("~1", "/", StringComparison.Ordinal).Replace("~0", "~", StringComparison.Ordinal)
+            )
+            .ToList();
+        if (keys is ["responses", _, "resources", _, "value", _, ..])
+        {
+            keys.Aggregate(
+                    (JsonNode?)recording,
+                    static (node, key) =>
+                        node is JsonArray list
+                            ? list.ElementAtOrDefault(int.Parse(key, CultureInfo.InvariantCulture))
+                            : node?[key]
+                )
+                ?.ReplaceWith(Differences.Volatile);
+        }
+    }
+}
