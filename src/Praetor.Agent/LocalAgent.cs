@@ -71,7 +71,16 @@ public sealed class LocalAgent
         var jitter = new Jitter(new Random(seams.Random.Next()));
         Cache = CreateCache(seams, jitter);
         Leaves = CreateLeafCache(config, seams, jitter);
-        _sidecarLeaves = new(Local, Leaves, entry => Tokens.Of(entry), seams.Time, jitter, Logger<SidecarLeaves>());
+        _sidecarLeaves = new(
+            Local,
+            Leaves,
+            Cache,
+            config.Node.Datacenter,
+            entry => Tokens.Of(entry),
+            seams.Time,
+            jitter,
+            Logger<SidecarLeaves>()
+        );
         _aliases = CreateAliasChecks(config, seams, jitter);
         _antiEntropy = CreateAntiEntropyLoop(config, seams);
         _proxies = new ProxyConfigLoop(

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Praetor.Agent.Caching;
 using Praetor.Agent.Local;
 using Praetor.Agent.Loops;
 using Praetor.Foundation.Loops;
@@ -8,12 +9,14 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Leaves;
 
 /// <summary>
-/// Has a leaf signed when a sidecar is registered, with the token of that registration, and keeps it renewed, as Consul does. So a proxy
-/// that starts while the servers are away still gets its certificate.
+/// Has a leaf signed when a sidecar is registered, with the token of that registration, and keeps it renewed, as Consul does. It also keeps
+/// the roots in the agent's cache. So a proxy that starts while the servers are away still gets its certificates.
 /// </summary>
 internal sealed partial class SidecarLeaves(
     LocalState local,
     LeafCache leaves,
+    AgentCache cache,
+    string datacenter,
     Func<ServiceEntry, string> tokenOf,
     TimeProvider time,
     Jitter jitter,
@@ -31,6 +34,14 @@ internal sealed partial class SidecarLeaves(
             time,
             jitter
         );
+        // A failure is that of the leaves too, which is logged.
+        var roots = new QueryWatches<string, IndexedCARoots>(
+            AskForRootsAsync,
+            wake.Raise,
+            static (_, _) => { },
+            time,
+            jitter
+        );
         local.Changed += wake.Raise;
         try
         {
@@ -39,7 +50,9 @@ internal sealed partial class SidecarLeaves(
                 if (local.View is var view && view.ProxyVersion != seen)
                 {
                     seen = view.ProxyVersion;
-                    watches.Follow(SidecarsOf(view), stopping);
+                    var sidecars = SidecarsOf(view);
+                    watches.Follow(sidecars, stopping);
+                    roots.Follow(sidecars.Select(static it => it.Token).ToHashSet(StringComparer.Ordinal), stopping);
                 }
             }
         }
@@ -47,6 +60,7 @@ internal sealed partial class SidecarLeaves(
         {
             local.Changed -= wake.Raise;
             await watches.StopAsync();
+            await roots.StopAsync();
         }
     }
 
@@ -72,6 +86,26 @@ internal sealed partial class SidecarLeaves(
         };
         return (await leaves.ReadAsync(query, cancellationToken)).Result.TryGet(out var leaf, out var error)
             ? new WatchedAnswer<IssuedCert>(leaf.ModifyIndex, leaf)
+            : error;
+    }
+
+    private async ValueTask<RpcResult<WatchedAnswer<IndexedCARoots>>> AskForRootsAsync(
+        string token,
+        ulong index,
+        CancellationToken cancellationToken
+    )
+    {
+        var request = new DCSpecificRequest
+        {
+            Datacenter = datacenter,
+            Token = token,
+            MinQueryIndex = index,
+        };
+        return (await cache.ReadAsync(CAMethods.Roots, request, cancellationToken)).Result.TryGet(
+            out var roots,
+            out var error
+        )
+            ? new WatchedAnswer<IndexedCARoots>(roots.Index, roots)
             : error;
     }
 
