@@ -86,7 +86,8 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
 
     private string? FaultOfChain(string service, ExportChecks exports)
     {
-        if (CheckedChain.Of(_after, service, changed) is { } chain)
+        var chain = CheckedChain.Of(_after, service, changed);
+        if (chain is not null)
         {
             if ((chain.Fault ?? FaultOfLimits(service, chain)) is { } fault)
             {
@@ -96,9 +97,11 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
             _compiled[service] = (chain.Protocol, chain.IsRouted);
         }
 
-        return exports.IsExported(service)
-            ? exports.FaultOfResolvers(service) ?? FaultOfExportedTargets(service)
-            : null;
+        // A chain that does not depend on the change has the targets that it had.
+        return !exports.IsExported(service)
+            ? null
+            : exports.FaultOfResolvers(service)
+                ?? (chain?.DependsOn(changed) == false ? null : FaultOfExportedTargets(service));
     }
 
     /// <summary>A chain counts only for the writes that it depends on, so that it cannot bar the writes of other services.</summary>

@@ -77,6 +77,16 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
         return Content.Field(links).SequenceEqual(other.Content.Field(links));
     }
 
+    /// <summary>
+    /// Whether a key is there twice, which only a caller of the server port can send. <see cref="Name"/> is then the first name, by which rights
+    /// are checked, and a decoded record has the last.
+    /// </summary>
+    public bool HasRepeatedKey()
+    {
+        var reader = new MsgPackReader(Content.Encoded);
+        return CanonicalMsgPack.HasRepeatedKey(ref reader);
+    }
+
     /// <summary>Appends the entry as Consul shows it.</summary>
     public void WriteJson(Utf8JsonWriter writer)
     {

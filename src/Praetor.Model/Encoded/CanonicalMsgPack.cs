@@ -38,6 +38,40 @@ internal static class CanonicalMsgPack
         }
     }
 
+    /// <summary>Whether a map at any depth of the next value, which <see cref="Copy"/> has written, has a text twice as its key.</summary>
+    public static bool HasRepeatedKey(ref MsgPackReader reader)
+    {
+        var kind = reader.NextKind;
+        if (kind is not (MsgPackKind.Map or MsgPackKind.Array))
+        {
+            reader.Skip();
+            return false;
+        }
+
+        ReadOnlySpan<byte> last = [];
+        var count = kind == MsgPackKind.Map ? 2 * reader.EnterMap() : reader.EnterArray();
+        for (var at = 0; at < count; at++)
+        {
+            if (kind == MsgPackKind.Map && at % 2 == 0 && reader.NextKind == MsgPackKind.Raw)
+            {
+                var key = reader.ReadRaw();
+                if (!key.IsEmpty && key.SequenceEqual(last))
+                {
+                    return true;
+                }
+
+                last = key;
+            }
+            else if (HasRepeatedKey(ref reader))
+            {
+                return true;
+            }
+        }
+
+        reader.Leave();
+        return false;
+    }
+
     private static void CopyMap(ref MsgPackReader reader, ReadOnlySpan<byte> source, IBufferWriter<byte> output)
     {
         var pairs = new Pair[reader.EnterMap()];

@@ -23,6 +23,11 @@ internal static class EntryDecision
             return RpcError.Invalid(unstorable);
         }
 
+        if (entry.HasRepeatedKey())
+        {
+            return RpcError.Invalid("The entry has a key twice");
+        }
+
         ConfigEntry normalized;
         string? fault;
         try

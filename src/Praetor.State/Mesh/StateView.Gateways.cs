@@ -27,8 +27,7 @@ public sealed partial class StateView
     public bool IsOutsideMesh(string service) =>
         !NameCase.Same(service, "consul")
         && (
-            CheckServiceNodes(null, service)
-                .Value.Any(static it => it.Service is { Kind: ServiceKinds.Typical, Connect.Native: false })
+            HasPlainInstance(service)
             || ConfigEntry(null, ConfigEntryKinds.ServiceDefaults, service).Value?.As<ServiceDefaults>().Destination
                 is not null
         );
@@ -57,6 +56,20 @@ public sealed partial class StateView
         }
 
         return new(index, instances);
+    }
+
+    /// <summary>It stops at the first one: the loop that applies the log asks for each change of an instance.</summary>
+    private bool HasPlainInstance(string service)
+    {
+        foreach (var instance in Schema.Instances.Prefix(_view, Keys.Of("", service)))
+        {
+            if (instance.Service is { Kind: ServiceKinds.Typical, Connect.Native: false })
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     private static HashSet<string> NamesOf(ConfigEntry gateway) =>

@@ -22,8 +22,13 @@ public sealed partial class StateView
     {
         var changes = IndexTable.Scoped("", IndexTable.OfKind(kind));
         WatchIndex(watch, changes);
-        var instances = NamesOfKind(null, kind).Value.SelectMany(name => CheckServiceNodes(null, name).Value);
-        return new(IndexTable.Max(_view, changes), [.. instances.Where(it => it.Service?.Kind == kind)]);
+
+        // An instance that gets another kind moves only the indexes of that kind, of its name and of all services.
+        var instances = NamesOfKind(null, kind).Value.SelectMany(name => CheckServiceNodes(watch, name).Value);
+        return new(
+            IndexTable.Max(_view, changes, IndexTable.Scoped("", IndexTable.Services)),
+            [.. instances.Where(it => it.Service?.Kind == kind)]
+        );
     }
 
     /// <summary>The names of the services outside of the mesh that <c>service-defaults</c> describe.</summary>

@@ -1,6 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Runtime.CompilerServices;
+using Grpc.Core;
+using Grpc.Net.Client;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Grpc.Calling;
 using Praetor.Grpc.Services;
@@ -8,6 +10,7 @@ using Praetor.Grpc.Serving;
 using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Membership;
+using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
@@ -143,6 +146,36 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
         Assert.Equal(RpcError.PermissionDenied, refused.Error);
     }
 
+    /// <summary>Only Consul's agents make this call, so it has no method in our client.</summary>
+    [Fact]
+    public async Task Trust_bundles_are_a_blocking_query_with_its_options_and_its_index_in_the_headers()
+    {
+        using var handler = new SocketsHttpHandler
+        {
+            ConnectCallback = async (_, cancellationToken) =>
+            {
+                var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+                await socket.ConnectAsync(IPEndPoint.Parse(_address.Address), cancellationToken);
+                await socket.SendAsync(new[] { (byte)ConnectionKind.Grpc }, cancellationToken);
+                return new NetworkStream(socket, ownsSocket: true);
+            },
+        };
+        using var channel = GrpcChannel.ForAddress("http://server", new() { HttpHandler = handler });
+        var options = new Metadata
+        {
+            { "x-consul-token", "secret" },
+            { "min-query-index", "7" },
+            { "max-query-time", "10m0s" },
+            { "allow-stale", "true" },
+        };
+
+        using var call = new Praetor.Grpc.Protos.PeeringService.PeeringServiceClient(
+            channel
+        ).TrustBundleListByServiceAsync(new(), options, cancellationToken: _stop.Token);
+
+        Assert.Equal((8UL, "8"), ((await call).Index, (await call.ResponseHeadersAsync).GetValue("index")));
+    }
+
     public ValueTask InitializeAsync()
     {
         var shares = new StreamShares(memoryBytes: 0);
@@ -191,7 +224,15 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
         ValueTask.FromResult(
             request is RaftPeerRequest { ID: "b", Token: "secret" }
                 ? (RpcResult<TReply>)(object)(RpcResult<EmptyReply>)new EmptyReply()
-                : RpcError.PermissionDenied
+            : request
+                is DCSpecificRequest
+                {
+                    Token: "secret",
+                    AllowStale: true,
+                    MaxQueryTime.Nanoseconds: 600_000_000_000
+                } query
+                ? (RpcResult<TReply>)(object)RpcResult.Of(new IndexedPeeredServices { Index = query.MinQueryIndex + 1 })
+            : RpcError.PermissionDenied
         );
 
     async IAsyncEnumerable<SubscriptionEvent> ISubscriptions.SubscribeAsync(

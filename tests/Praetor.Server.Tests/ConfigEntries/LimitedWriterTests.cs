@@ -2,6 +2,7 @@ using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Intentions;
+using Praetor.Model.Encoded;
 using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
 using Praetor.Model.Proxies;
@@ -162,6 +163,20 @@ public sealed class LimitedWriterTests : IAsyncLifetime
                     }
                 )
             ).Error;
+    }
+
+    /// <summary>Bug: the right was checked for the first name, and the decoded entry, also on a server of Consul, had the second.</summary>
+    [Fact]
+    public async Task Entry_with_two_names_is_refused()
+    {
+        var once = Entry("service-intentions", "web", "'Sources':[{'Name':'a','Action':'allow'}]")
+            .Content.Encoded.ToArray();
+        byte[] twice = [(byte)(once[0] + 1), .. once[1..], 0xa4, .. "Name"u8, 0xa5, .. "vault"u8];
+
+        Assert.Equal(
+            "The entry has a key twice",
+            (await _server.TryWriteAsync(new("service-intentions", EncodedRecord.Decode(twice)), _web))?.Text
+        );
     }
 
     [Theory]

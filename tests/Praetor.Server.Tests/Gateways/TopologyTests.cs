@@ -152,6 +152,20 @@ public sealed class TopologyTests : IAsyncLifetime
         Assert.Equal(["-a +b", "+b", "+web"], [await NextAsync(all), await NextAsync(one), await NextAsync(names)]);
     }
 
+    [Fact]
+    public async Task Query_for_a_kind_returns_when_its_last_instance_gets_another_kind()
+    {
+        await _server.AddAsync(Gateway);
+        var request = new ServiceDumpRequest { ServiceKind = Gateway.Kind, UseServiceKind = true };
+        var before = await _server.CallAsync(CatalogMethods.ServiceDump, request);
+        var waiting = _server.CallAsync(CatalogMethods.ServiceDump, request with { MinQueryIndex = before.Index });
+
+        await _server.AddAsync(Gateway with { Kind = ServiceKinds.MeshGateway });
+
+        Assert.Single(before.Nodes ?? []);
+        Assert.Empty((await waiting.WaitAsync(TimeSpan.FromMinutes(1))).Nodes ?? []);
+    }
+
     private async Task<string> UpstreamsAsync(
         RpcMethod<ServiceSpecificRequest, IndexedServiceList> method,
         string service

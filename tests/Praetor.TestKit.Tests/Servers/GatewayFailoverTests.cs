@@ -1,5 +1,6 @@
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.Model.Operations;
 using Praetor.Simulation.Servers;
 using Xunit;
 
@@ -79,6 +80,36 @@ public sealed class GatewayFailoverTests
                 (atRest?.Entry, (await ReadAsync("dc2", ConfigEntryKinds.TcpRoute, "r"))?.Index)
             );
         });
+
+    [Fact]
+    public void Newer_fields_are_written_among_servers_of_Praetor_and_listed_for_the_way_back()
+    {
+        var world = new ServerWorld(seed: 1);
+        world.Run(async () =>
+        {
+            await Task.WhenAll(world.Slots.Select(static slot => slot.StartAsync()));
+            await world.UntilAsync("a server leads", () => Task.FromResult(world.Leader is not null));
+            var server = world.Leader!.Running!; // It has just become the leader.
+            var entry = ConfigEntry.Of(
+                ConfigEntryKinds.ServiceDefaults,
+                new ServiceDefaults { Name = "web", MaxRequestHeadersKB = 96 }
+            );
+
+            Assert.Null((await server.CallAsync(ConfigEntryMethods.Apply, new(entry), CancellationToken.None)).Error);
+            var report = await server.CallAsync(VerificationMethods.DowngradeReport, new(), CancellationToken.None);
+            Assert.Equal(
+                [
+                    new()
+                    {
+                        Kind = "service-defaults",
+                        Name = "web",
+                        Uses = "MaxRequestHeadersKB",
+                    },
+                ],
+                report.Value.Obstacles
+            );
+        });
+    }
 
     private static ConfigEntry RouteTo(string service) =>
         ConfigEntry.Of(

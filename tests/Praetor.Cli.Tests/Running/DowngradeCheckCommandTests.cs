@@ -1,0 +1,22 @@
+using System.Net;
+using Xunit;
+
+namespace Praetor.Cli.Tests.Running;
+
+/// <summary>The command <c>operator downgrade-check</c>: scripts decide by its exit code.</summary>
+public sealed class DowngradeCheckCommandTests
+{
+    [Theory]
+    [InlineData("[]", 0, "Nothing in the state bars the way back")]
+    [InlineData("""[{"Kind":"mesh","Name":"mesh","Uses":"HTTP.Incoming"}]""", 2, "mesh  mesh  HTTP.Incoming")]
+    public async Task Exit_code_says_whether_anything_is_in_the_way(string answer, int exit, string words)
+    {
+        var run = await CliRun.OfAsync(
+            ["operator", "downgrade-check"],
+            [new Exchange("GET /v1/praetor/downgrade-check", HttpStatusCode.OK, answer)]
+        );
+
+        Assert.Equal(exit, run.Exit);
+        Assert.Contains(words, run.Output, StringComparison.Ordinal);
+    }
+}
