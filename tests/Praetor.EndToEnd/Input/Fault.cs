@@ -50,7 +50,7 @@ internal sealed record Fault(string Name, int Status)
         OfBody("a number", "7"),
         OfBody(
             "wrong types",
-            """{"ID":{},"Name":[],"Node":7,"Service":"x","Check":[],"Key":{},"Coord":[],"OverrideProtocol":{}}"""
+            """{"ID":{},"Name":[],"Node":7,"Service":"x","Check":[],"Key":{},"Coord":[],"OverrideProtocol":{},"ManualVIPs":7}"""
         ),
         OfBody("10,000 arrays in each other", new string('[', 10_000) + new string(']', 10_000)),
         OfBody("10,000 objects in each other", string.Concat(Enumerable.Repeat("{\"a\":", 10_000))),
