@@ -102,7 +102,7 @@ internal sealed class CatalogWriteHandlers(
 
     private CatalogWriteRights RightsOf(Caller caller) => new(caller.Rights, store.View());
 
-    // Lazy: without access control nobody asks for them.
+    // Lazy: without access control they are not needed.
     private static IEnumerable<RecordKey> RecordsOf(RegisterRequest request, CatalogWriteRights rights)
     {
         var node = rights.ChangesNode(request) ? RecordKey.OfNode(request.Node, request.ID) : [];

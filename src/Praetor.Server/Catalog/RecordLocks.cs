@@ -25,7 +25,7 @@ internal sealed class RecordLocks(bool isEnabled, Func<string, Authorizer, Cance
     /// Waits until the earlier writes of the records are applied, and checks the rights again. The caller disposes the result when its entry is
     /// applied, or will not be proposed.
     /// </summary>
-    /// <param name="records">Those of a request that was allowed, so that nobody holds up the records of others.</param>
+    /// <param name="records">Those of a request that was allowed, so that no caller holds up the records of others.</param>
     /// <param name="caller">Whose request it is.</param>
     /// <param name="denialOf">Checks the rights of the request against the present state.</param>
     public async ValueTask<Hold> LockAsync(IEnumerable<RecordKey> records, Caller caller, Func<RpcError?> denialOf)

@@ -86,6 +86,7 @@ internal sealed class CallerRights(TokenResolver tokens, StateStore store, CallT
     ) =>
         pace.RunAsync(
             method.Method,
+            request,
             caller,
             () => RunInTurnAsync(method, request, caller, cancellationToken),
             cancellationToken

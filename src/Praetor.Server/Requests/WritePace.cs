@@ -1,8 +1,10 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Loops;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.Kv;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
+using Praetor.Model.Transactions;
 
 namespace Praetor.Server.Requests;
 
@@ -42,6 +44,8 @@ internal sealed class WritePace(
     // Proposals are made deep within the methods, which would otherwise all have to pass their caller on.
     private static readonly AsyncLocal<Account?> Running = new();
 
+    // Transactions that may be large, of all tokens together: another write waits for at most so many of them, also before a cost is known.
+    private readonly AsyncSlots _large = new(4);
     private readonly Account?[] _accounts = new Account?[Accounts];
     private readonly long _began = time.GetTimestamp();
 
@@ -61,6 +65,7 @@ internal sealed class WritePace(
     /// <exception cref="OperationCanceledException">The client has disconnected.</exception>
     public async ValueTask<RpcResult<TReply>> RunAsync<TReply>(
         RpcMethod method,
+        object? request,
         Caller caller,
         Func<ValueTask<RpcResult<TReply>>> write,
         CancellationToken cancellationToken
@@ -77,8 +82,9 @@ internal sealed class WritePace(
                 method == ConfigEntryMethods.Apply
                 || method == ConfigEntryMethods.Delete
                 || method == IntentionMethods.Apply;
-            return changesEntry || PauseOf(account, changesEntry) > TimeSpan.Zero
-                ? await RunAloneAsync(changesEntry)
+            var isLarge = request is TxnRequest { Ops: { } operations } && operations.Any(MayBeLarge);
+            return changesEntry || isLarge || PauseOf(account, changesEntry) > TimeSpan.Zero
+                ? await RunAloneAsync(changesEntry, isLarge)
                 : await RunChargedAsync(hasWaited);
         }
         finally
@@ -86,7 +92,7 @@ internal sealed class WritePace(
             account.Concurrent.Release();
         }
 
-        async ValueTask<RpcResult<TReply>> RunAloneAsync(bool changesEntry)
+        async ValueTask<RpcResult<TReply>> RunAloneAsync(bool changesEntry, bool isLarge)
         {
             await account.Alone.AcquireAsync(cancellationToken);
             try
@@ -97,11 +103,24 @@ internal sealed class WritePace(
                     await Task.Delay(pause + CheapMax, time, cancellationToken);
                 }
 
-                return await RunChargedAsync(checksToken: true);
+                return isLarge ? await RunLargeAsync() : await RunChargedAsync(checksToken: true);
             }
             finally
             {
                 account.Alone.Release();
+            }
+        }
+
+        async ValueTask<RpcResult<TReply>> RunLargeAsync()
+        {
+            await _large.AcquireAsync(cancellationToken);
+            try
+            {
+                return await RunChargedAsync(checksToken: true);
+            }
+            finally
+            {
+                _large.Release();
             }
         }
 
@@ -117,6 +136,9 @@ internal sealed class WritePace(
             return await write();
         }
     }
+
+    /// <summary>Whether an operation can concern any number of records. A transaction that is rolled back leaves them for the next one.</summary>
+    private static bool MayBeLarge(TxnOp operation) => operation.KV?.Verb is null or KvOp.DeleteTree or KvOp.GetTree;
 
     private Account AccountOf(Authorizer rights)
     {

@@ -3,6 +3,7 @@ using Praetor.Acl.Rules;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
+using Praetor.Model.Transactions;
 using Praetor.Server.Requests;
 using Praetor.TestKit.Simulation;
 using Xunit;
@@ -56,6 +57,33 @@ public sealed class WritePaceTests
             Assert.Equal(RpcErrorKind.RateLimited, (await waiting).Error?.Kind);
         });
 
+    /// <summary>Bug: a hundred transactions that deleted many records and were rolled back all entered the log before the first was charged.</summary>
+    [Theory]
+    [InlineData(KvOp.DeleteTree, 1, 1)]
+    [InlineData(KvOp.DeleteTree, 100, 4)]
+    [InlineData(KvOp.Set, 1, 100)]
+    public void Few_transactions_that_may_be_large_are_in_the_log_at_once(string verb, int tokens, int expected) =>
+        Run(async () =>
+        {
+            var (running, most) = (0, 0);
+            var request = new TxnRequest { Ops = [new TxnOp { KV = new TxnKvOp { Verb = verb } }] };
+            await Task.WhenAll(
+                Enumerable
+                    .Range(0, 100)
+                    .Select(it => WriteAsync($"{it % tokens}", TxnMethods.Apply, request, CommitAsync))
+            );
+
+            Assert.Equal(expected, most);
+
+            async ValueTask<RpcResult<bool>> CommitAsync()
+            {
+                most = Math.Max(most, ++running);
+                await Task.Delay(Cost, _world);
+                running--;
+                return true;
+            }
+        });
+
     private void Run(Func<Task> test) => _world.Run(test, limit: TimeSpan.FromHours(1));
 
     /// <summary>Accounts are found by a hash that differs between processes; its lowest bit keeps two apart.</summary>
@@ -67,20 +95,27 @@ public sealed class WritePaceTests
                 ((it.GetHashCode(StringComparison.Ordinal) ^ name.GetHashCode(StringComparison.Ordinal)) & 1) == 1
             );
 
-    private async Task<RpcResult<bool>> WriteAsync(string token, RpcMethod method) =>
-        await _pace.RunAsync(
+    private Task<RpcResult<bool>> WriteAsync(string token, RpcMethod method) =>
+        WriteAsync(
+            token,
             method,
-            new Caller(
-                method.Name,
-                token,
-                new Authorizer(new RuleSet([], allowsByDefault: false), token),
-                IsStateConfirmed: false
-            ),
+            request: null,
             static () =>
             {
                 WritePace.Charge(Cost);
                 return ValueTask.FromResult(RpcResult.Of(true));
-            },
-            CancellationToken.None
+            }
         );
+
+    private async Task<RpcResult<bool>> WriteAsync(
+        string token,
+        RpcMethod method,
+        object? request,
+        Func<ValueTask<RpcResult<bool>>> write
+    )
+    {
+        var rights = new Authorizer(new RuleSet([], allowsByDefault: false), token);
+        var caller = new Caller(method.Name, token, rights, IsStateConfirmed: false);
+        return await _pace.RunAsync(method, request, caller, write, CancellationToken.None);
+    }
 }
