@@ -208,7 +208,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     [LoggerMessage(
         EventId = 5061,
         Level = LogLevel.Warning,
-        Message = "A server of Consul is in this datacenter. Calls for the service mesh and peering that reach this Praetor server fail and are not forwarded; a cluster that uses them cannot move yet: server={Server}"
+        Message = "A server of Consul is in this datacenter. Calls for peering and for the federation through mesh gateways that reach this Praetor server fail and are not forwarded; a cluster that uses them cannot move yet: server={Server}"
     )]
     private static partial void LogConsulJoined(ILogger logger, string server);
 }

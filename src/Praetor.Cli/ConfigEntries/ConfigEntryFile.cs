@@ -2,7 +2,6 @@ using System.Buffers;
 using System.Text;
 using System.Text.Json;
 using Praetor.Cli.Running;
-using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Hcl;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Json;

@@ -8,7 +8,6 @@ using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Http.Serving;
 using Praetor.Model.ConfigEntries;
-using Praetor.Model.Rpc;
 
 namespace Praetor.Http.ConfigEntries;
 

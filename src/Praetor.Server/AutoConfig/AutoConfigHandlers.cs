@@ -6,7 +6,6 @@ using Praetor.Mesh.Spiffe;
 using Praetor.Model.AutoConfig;
 using Praetor.Model.Membership;
 using Praetor.Model.Protos;
-using Praetor.Model.Rpc;
 using Praetor.Server.Acl.Objects;
 using Praetor.Server.Authority;
 using Praetor.Server.Requests;

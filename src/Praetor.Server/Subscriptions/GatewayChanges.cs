@@ -3,7 +3,6 @@ using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Subscriptions;
 using Praetor.State;
-using Praetor.State.Observers;
 
 namespace Praetor.Server.Subscriptions;
 

@@ -3,7 +3,6 @@ using Praetor.Foundation.Wire;
 using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Operations;
-using Praetor.Model.Rpc;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
 using Praetor.State;

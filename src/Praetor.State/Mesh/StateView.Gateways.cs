@@ -3,7 +3,6 @@ using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Gateways;
-using Praetor.State.Tables;
 using Praetor.State.Watches;
 
 namespace Praetor.State;

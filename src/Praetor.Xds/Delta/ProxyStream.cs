@@ -50,7 +50,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
 
         using var held = token;
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(aborted);
-        var next = Read(requests, ended.Token);
+        var next = ReadAsync(requests, ended.Token);
         server.Add(this);
         try
         {
@@ -59,7 +59,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
                 if (next.IsCompleted && await next)
                 {
                     Receive(requests.Current, token);
-                    next = Read(requests, ended.Token);
+                    next = ReadAsync(requests, ended.Token);
                 }
 
                 await ServeAsync(responses, aborted);
@@ -90,7 +90,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
     private void Wake() => _wakes.Writer.TryWrite(true);
 
     /// <summary>One request at a time: its bytes stay in the port's budget until it is handled.</summary>
-    private Task<bool> Read(IAsyncStreamReader<DeltaRequest> requests, CancellationToken ended)
+    private Task<bool> ReadAsync(IAsyncStreamReader<DeltaRequest> requests, CancellationToken ended)
     {
         var next = requests.MoveNext(ended);
         next.GetAwaiter().UnsafeOnCompleted(Wake);

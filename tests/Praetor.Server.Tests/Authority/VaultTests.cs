@@ -84,7 +84,7 @@ public sealed class VaultTests
         Run(async server =>
         {
             await ChangeAsync(server, Config(("PrivateKeyBits", 384L), ("LeafCertTTL", "40m"), ("SkipValidate", true)));
-            foreach (var count in new[] { 2, 1 })
+            foreach (var count in (int[])[2, 1])
             {
                 await PassAsync(minutes: 61);
                 Assert.Equal(count, (await server.CallAsync(CAMethods.Roots, new DCSpecificRequest())).Roots?.Count);

@@ -59,9 +59,9 @@ public sealed class AutoConfigTests : IAsyncLifetime
     [InlineData("b\" or \"x\" != \"", "b", "Invalid request field. node = `b\" or \"x\" != \"`")]
     [InlineData("a.\\x65xample", "b", "Invalid request field. node = `a.\\x65xample`")]
     [InlineData("", "b", "Invalid request field. node = ``")]
-    public async Task Auto_config_refuses_another_node_than_that_of_the_JWT(string node, string signed, string error)
+    public async Task Auto_config_refuses_another_node_than_that_of_the_JWT(string node, string requested, string error)
     {
-        var request = Request(signed);
+        var request = Request(requested);
         request.Node = node;
         Assert.Equal(error, (await _server.TryAsync(AutoConfigMethods.InitialConfiguration, request)).Error?.Text);
     }
