@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json;
-using Praetor.Cli.Acl;
 using Praetor.Cli.Acl.Templates;
 using Praetor.Cli.Kv;
+using Praetor.Cli.Running;
 using Praetor.Cli.Snapshots;
 using Praetor.Client;
 using Praetor.Client.Connecting;
@@ -41,7 +41,7 @@ public sealed class FileFuzzTests
     [Fact]
     [FuzzTarget(typeof(TemplateFile))]
     public void Decoder_survives_broken_files_of_templated_policies() =>
-        DecoderFuzz.Run<AclCommandException>(
+        DecoderFuzz.Run<CommandException>(
             [
                 """TemplatedPolicy "builtin/service" { Name = "web", Datacenters = ["dc1"] }"""u8.ToArray(),
                 """{"TemplatedPolicies":[{"TemplateName":"t","TemplateVariables":{"name":"n"}}]}"""u8.ToArray(),

@@ -16,7 +16,7 @@ internal sealed record AclCall(CommandContext Context, AclApi Api, ReadOptions R
     public async Task<string> LoadAsync(string argument, string failure, CancellationToken cancellationToken)
     {
         var (bytes, error) = await DataArgument.ReadAsync(Context, argument, cancellationToken);
-        return Encoding.UTF8.GetString(bytes ?? throw new AclCommandException($"{failure}: {error}"));
+        return Encoding.UTF8.GetString(bytes ?? throw new CommandException($"{failure}: {error}"));
     }
 
     /// <summary>For a value that replaces a stored one. Refuses a blank file or input, which is what a failed pipeline delivers.</summary>
@@ -24,7 +24,7 @@ internal sealed record AclCall(CommandContext Context, AclApi Api, ReadOptions R
     {
         var text = await LoadAsync(argument, failure, cancellationToken);
         return argument is "-" or ['@', ..] && string.IsNullOrWhiteSpace(text)
-            ? throw new AclCommandException(
+            ? throw new CommandException(
                 $"{failure}: The input is empty. To remove what is stored, pass \"\" instead of {argument}"
             )
             : text;

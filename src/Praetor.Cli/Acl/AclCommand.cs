@@ -17,17 +17,10 @@ internal abstract class AclCommand()
             "Error",
             async client =>
             {
-                try
-                {
-                    RefuseIgnored(arguments);
-                    var output = await RunAsync(new AclCall(context, client.Acl, Reading), cancellationToken);
-                    context.Output.Write(output.Length == 0 ? "" : output + "\n");
-                    return ExitCode;
-                }
-                catch (AclCommandException failure)
-                {
-                    return Fail(context, failure.Message);
-                }
+                RefuseIgnored(arguments);
+                var output = await RunAsync(new AclCall(context, client.Acl, Reading), cancellationToken);
+                context.Output.Write(output.Length == 0 ? "" : output + "\n");
+                return ExitCode;
             }
         );
 
@@ -37,11 +30,11 @@ internal abstract class AclCommand()
     protected virtual bool TakesArguments => false;
 
     /// <summary>Does the command's work, and returns the text to print.</summary>
-    /// <exception cref="AclCommandException">A flag is wrong, or a request failed.</exception>
+    /// <exception cref="CommandException">A flag is wrong, or a request failed.</exception>
     protected abstract Task<string> RunAsync(AclCall call, CancellationToken cancellationToken);
 
     protected static string Required(GoFlag<string> flag, string error) =>
-        flag.Value.Length > 0 ? flag.Value : throw new AclCommandException(error);
+        flag.Value.Length > 0 ? flag.Value : throw new CommandException(error);
 
     protected string Required(GoFlag<string> flag) => Required(flag, $"Missing required '-{flag.Name}' flag\n{Help}");
 
@@ -57,7 +50,7 @@ internal abstract class AclCommand()
             words is ["true"] && Flags.Flags.Any(static flag => flag is GoFlag<bool> { IsSet: true, Value: true });
         if (!TakesArguments && words.Count > 0 && !isRedundant)
         {
-            throw new AclCommandException(
+            throw new CommandException(
                 "Should have no non-flag arguments. Quote a value that has spaces, and write a boolean as -flag=false."
             );
         }

@@ -1,4 +1,5 @@
 using Praetor.Cli.Acl.Tokens;
+using Praetor.Cli.Running;
 
 namespace Praetor.Cli.Acl;
 
@@ -24,7 +25,7 @@ internal sealed class BootstrapCommand : AclCommand
             [] => "",
             ["-"] => "-",
             [var file] => "@" + file,
-            var all => throw new AclCommandException($"Too many arguments (expected 0 or 1, got {all.Count})"),
+            var all => throw new CommandException($"Too many arguments (expected 0 or 1, got {all.Count})"),
         };
         var secret = await call.LoadAsync(source, "Error reading provided token", cancellationToken);
 

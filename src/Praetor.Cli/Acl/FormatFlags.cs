@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Wire;
 
@@ -20,7 +21,7 @@ internal sealed class FormatFlags(GoFlagSet flags, string? metaHelp = "Shows met
         {
             "json" => true,
             "pretty" => false,
-            var other => throw new AclCommandException($"Unknown format: {other}"),
+            var other => throw new CommandException($"Unknown format: {other}"),
         };
 
     public bool ShowsMeta => _meta?.Value ?? false;

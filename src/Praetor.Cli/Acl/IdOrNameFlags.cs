@@ -1,3 +1,4 @@
+using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 
 namespace Praetor.Cli.Acl;
@@ -12,7 +13,7 @@ internal sealed class IdOrNameFlags(GoFlagSet flags, string missing = "Must spec
 
     /// <summary>Throws if neither flag was given.</summary>
     public bool IsByName =>
-        Id.Value.Length + Name.Value.Length > 0 ? Id.Value.Length == 0 : throw new AclCommandException(missing);
+        Id.Value.Length + Name.Value.Length > 0 ? Id.Value.Length == 0 : throw new CommandException(missing);
 
     public async Task<string> PolicyIdAsync(AclCall call, CancellationToken cancellationToken)
     {
@@ -25,7 +26,7 @@ internal sealed class IdOrNameFlags(GoFlagSet flags, string missing = "Must spec
         var policy = await call
             .Api.Policies.FindByNameAsync(Name.Value, call.Reading, cancellationToken)
             .OrFailAsync(Failure);
-        return policy?.ID ?? throw new AclCommandException($"{Failure}: No such policy with name: {Name.Value}");
+        return policy?.ID ?? throw new CommandException($"{Failure}: No such policy with name: {Name.Value}");
     }
 
     public async Task<string> RoleIdAsync(AclCall call, CancellationToken cancellationToken)
@@ -39,6 +40,6 @@ internal sealed class IdOrNameFlags(GoFlagSet flags, string missing = "Must spec
         var role = await call
             .Api.Roles.FindByNameAsync(Name.Value, call.Reading, cancellationToken)
             .OrFailAsync(Failure);
-        return role?.ID ?? throw new AclCommandException($"{Failure}: No such role with name {Name.Value}");
+        return role?.ID ?? throw new CommandException($"{Failure}: No such role with name {Name.Value}");
     }
 }

@@ -1,3 +1,4 @@
+using Praetor.Cli.Running;
 using Praetor.Foundation.Text;
 
 namespace Praetor.Cli.Acl;
@@ -18,14 +19,14 @@ internal sealed class SetAgentTokenCommand : AclCommand
     {
         var (type, source) = Flags.Arguments switch
         {
-            [] => throw new AclCommandException("Error! Missing TYPE and TOKEN arguments"),
-            [var only] => throw new AclCommandException(
+            [] => throw new CommandException("Error! Missing TYPE and TOKEN arguments"),
+            [var only] => throw new CommandException(
                 KindOf(only) is null ? "Error! Missing TYPE argument" : "Error! Missing TOKEN argument"
             ),
             [var first, var second] => (first, second),
-            var all => throw new AclCommandException($"Error! Too many arguments: expected 2 got {all.Count}"),
+            var all => throw new CommandException($"Error! Too many arguments: expected 2 got {all.Count}"),
         };
-        var kind = KindOf(type) ?? throw new AclCommandException("Unknown token type");
+        var kind = KindOf(type) ?? throw new CommandException("Unknown token type");
         var secret = await call.LoadReplacementAsync(source, "Error reading provided token", cancellationToken);
         await call
             .Api.SetAgentTokenAsync(kind, secret.Trim(), cancellationToken)

@@ -40,12 +40,20 @@ public abstract class Command : ICommand
                 context.Error.Write(Help);
                 return RepeatsFlagError ? Fail(context, $"Error parsing flags: {Flags.Error}") : ExitCodes.Failure;
             default:
-                return await ExecuteAsync(context, Flags.Arguments, cancellationToken);
+                try
+                {
+                    return await ExecuteAsync(context, Flags.Arguments, cancellationToken);
+                }
+                catch (CommandException failure)
+                {
+                    return Fail(context, failure.Message);
+                }
         }
     }
 
     /// <summary>Does the command's work, with its flags read.</summary>
     /// <param name="arguments">What follows the flags.</param>
+    /// <exception cref="CommandException">It has failed; the message is printed.</exception>
     protected abstract Task<int> ExecuteAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,

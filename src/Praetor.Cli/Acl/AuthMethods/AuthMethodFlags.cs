@@ -1,4 +1,5 @@
 using System.Text;
+using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
@@ -70,18 +71,18 @@ internal sealed class AuthMethodFlags(GoFlagSet flags)
         const string Failure = "Error parsing JSON configuration file";
         if (_kubernetes.Any(static member => member.Flag.IsSet))
         {
-            throw new AclCommandException("Cannot use command line arguments with '-config' flag");
+            throw new CommandException("Cannot use command line arguments with '-config' flag");
         }
 
         var text = await call.LoadAsync(_config.Value, "Error loading configuration file", cancellationToken);
         try
         {
             return GoJson.DecodeDynamic(Encoding.UTF8.GetBytes(text)) as IReadOnlyDictionary<string, object?>
-                ?? throw new AclCommandException($"{Failure}: expected an object");
+                ?? throw new CommandException($"{Failure}: expected an object");
         }
         catch (JsonFormatException unreadable)
         {
-            throw new AclCommandException($"{Failure}: {unreadable.Message}");
+            throw new CommandException($"{Failure}: {unreadable.Message}");
         }
     }
 
@@ -100,7 +101,7 @@ internal sealed class AuthMethodFlags(GoFlagSet flags)
             }
             else if (stored is null)
             {
-                throw new AclCommandException($"Missing required '-{flag.Name}' flag");
+                throw new CommandException($"Missing required '-{flag.Name}' flag");
             }
         }
 

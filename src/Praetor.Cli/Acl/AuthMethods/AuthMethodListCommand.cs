@@ -1,3 +1,5 @@
+using Praetor.Cli.Running;
+
 namespace Praetor.Cli.Acl.AuthMethods;
 
 /// <summary>Lists auth methods: <c>acl auth-method list</c>.</summary>

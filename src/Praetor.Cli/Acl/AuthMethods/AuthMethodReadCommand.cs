@@ -1,3 +1,4 @@
+using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
 
@@ -26,7 +27,7 @@ internal sealed class AuthMethodReadCommand : AclCommand
             await call
                 .Api.AuthMethods.FindAsync(name, Reading, cancellationToken)
                 .OrFailAsync($"Error reading auth method {GoQuote.Quote(name)}")
-            ?? throw new AclCommandException($"Auth method not found with name {GoQuote.Quote(name)}");
+            ?? throw new CommandException($"Auth method not found with name {GoQuote.Quote(name)}");
         return _format.Show(method, AuthMethodText.Of);
     }
 }

@@ -1,3 +1,4 @@
+using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
 using Praetor.Model.Acl;
@@ -31,7 +32,7 @@ internal sealed class AuthMethodUpdateCommand : AclCommand
             await call
                 .Api.AuthMethods.FindAsync(name, new(), cancellationToken)
                 .OrFailAsync("Error when retrieving current auth method")
-            ?? throw new AclCommandException($"Auth method not found with name {GoQuote.Quote(name)}");
+            ?? throw new CommandException($"Auth method not found with name {GoQuote.Quote(name)}");
         var kept = _noMerge.Value ? new AclAuthMethod { Name = stored.Name, Type = stored.Type } : stored;
         var method = await _members.ApplyAsync(call, kept, cancellationToken);
         var updated = await call

@@ -1,3 +1,4 @@
+using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Model.Acl;
 
@@ -42,7 +43,7 @@ internal sealed class BindingRuleFlags(GoFlagSet flags)
             {
                 [] => BindType.IsSet && BindType.Value != rule.BindType ? null : rule.BindVars,
                 [("name" or "Name", var name)] => new() { Name = name },
-                _ => throw new AclCommandException("Malformed -bind-vars argument: expected name=VALUE"),
+                _ => throw new CommandException("Malformed -bind-vars argument: expected name=VALUE"),
             },
         };
 }

@@ -1,3 +1,4 @@
+using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
 
@@ -28,7 +29,7 @@ internal sealed class BindingRuleReadCommand : AclCommand
             await call
                 .Api.BindingRules.FindAsync(id, Reading, cancellationToken)
                 .OrFailAsync($"Error reading binding rule {GoQuote.Quote(id)}")
-            ?? throw new AclCommandException($"Binding rule not found with ID {GoQuote.Quote(id)}");
+            ?? throw new CommandException($"Binding rule not found with ID {GoQuote.Quote(id)}");
         return _format.Show(rule, BindingRuleText.Of);
     }
 }

@@ -1,3 +1,4 @@
+using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
 using Praetor.Model.Acl;
@@ -33,7 +34,7 @@ internal sealed class BindingRuleUpdateCommand : AclCommand
             await call
                 .Api.BindingRules.FindAsync(id, new(), cancellationToken)
                 .OrFailAsync("Error when retrieving current binding rule")
-            ?? throw new AclCommandException($"Binding rule not found with ID {GoQuote.Quote(id)}");
+            ?? throw new CommandException($"Binding rule not found with ID {GoQuote.Quote(id)}");
         var kept = _noMerge.Value
             ? new AclBindingRule
             {

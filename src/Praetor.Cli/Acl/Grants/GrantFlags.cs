@@ -1,3 +1,4 @@
+using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
 using Praetor.Model.Acl;
@@ -57,13 +58,13 @@ internal sealed class GrantFlags(GoFlagSet flags, bool hasRoles, string prefix =
                 ServiceName = name,
                 Datacenters = datacenters.Split(','),
             },
-            _ => throw new AclCommandException($"Malformed -service-identity argument: {GoQuote.Quote(text)}"),
+            _ => throw new CommandException($"Malformed -service-identity argument: {GoQuote.Quote(text)}"),
         };
 
     private static AclNodeIdentity NodeOf(string text) =>
         text.Split(':') is [var name, var datacenter]
             ? new() { NodeName = name, Datacenter = datacenter }
-            : throw new AclCommandException($"Malformed -node-identity argument: {GoQuote.Quote(text)}");
+            : throw new CommandException($"Malformed -node-identity argument: {GoQuote.Quote(text)}");
 
     private static async Task<IReadOnlyList<AclLink>> LinksAsync(
         IReadOnlyList<string> names,

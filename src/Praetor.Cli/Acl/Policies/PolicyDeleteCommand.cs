@@ -1,3 +1,4 @@
+using Praetor.Cli.Running;
 using Praetor.Foundation.Text;
 
 namespace Praetor.Cli.Acl.Policies;

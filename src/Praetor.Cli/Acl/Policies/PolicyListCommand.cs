@@ -1,3 +1,5 @@
+using Praetor.Cli.Running;
+
 namespace Praetor.Cli.Acl.Policies;
 
 /// <summary>Lists policies: <c>acl policy list</c>.</summary>

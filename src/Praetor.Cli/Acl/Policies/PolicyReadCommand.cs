@@ -1,3 +1,4 @@
+using Praetor.Cli.Running;
 using Praetor.Foundation.Text;
 
 namespace Praetor.Cli.Acl.Policies;
@@ -25,6 +26,6 @@ internal sealed class PolicyReadCommand : AclCommand
         var policy = _which.IsByName
             ? await call.Api.Policies.FindByNameAsync(key, Reading, cancellationToken).OrFailAsync(failure)
             : await call.Api.Policies.ReadAsync(key, Reading, cancellationToken).OrFailAsync(failure);
-        return _format.Show(policy ?? throw new AclCommandException($"Error policy not found: {key}"), PolicyText.Of);
+        return _format.Show(policy ?? throw new CommandException($"Error policy not found: {key}"), PolicyText.Of);
     }
 }

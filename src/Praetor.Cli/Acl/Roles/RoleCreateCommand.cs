@@ -1,5 +1,6 @@
 using Praetor.Cli.Acl.Grants;
 using Praetor.Cli.Acl.Templates;
+using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Model.Acl;
 
@@ -36,7 +37,7 @@ internal sealed class RoleCreateCommand : AclCommand
         var grants = (await _grants.ReadAsync(call, cancellationToken)) with { Templated = templated };
         if (grants.IsEmpty)
         {
-            throw new AclCommandException(
+            throw new CommandException(
                 "Cannot create a role without specifying -policy-name, -policy-id, "
                     + "-service-identity, or -node-identity at least once"
             );

@@ -1,3 +1,5 @@
+using Praetor.Cli.Running;
+
 namespace Praetor.Cli.Acl.Roles;
 
 /// <summary>Lists roles: <c>acl role list</c>.</summary>

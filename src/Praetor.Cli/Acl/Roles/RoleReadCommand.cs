@@ -1,3 +1,4 @@
+using Praetor.Cli.Running;
 using Praetor.Foundation.Text;
 
 namespace Praetor.Cli.Acl.Roles;
@@ -26,7 +27,7 @@ internal sealed class RoleReadCommand : AclCommand
             : call.Api.Roles.FindAsync(key, Reading, cancellationToken);
         var role =
             await request.OrFailAsync($"Error reading role {GoQuote.Quote(key)}")
-            ?? throw new AclCommandException(
+            ?? throw new CommandException(
                 $"Role not found with {(_which.IsByName ? "name" : "ID")} {GoQuote.Quote(key)}"
             );
         return _format.Show(role, RoleText.Of);

@@ -1,5 +1,6 @@
 using Praetor.Cli.Acl.Grants;
 using Praetor.Cli.Acl.Templates;
+using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
 using Praetor.Model.Acl;
@@ -39,7 +40,7 @@ internal sealed class RoleUpdateCommand : AclCommand
             await call
                 .Api.Roles.FindAsync(id, new(), cancellationToken)
                 .OrFailAsync("Error when retrieving current role")
-            ?? throw new AclCommandException($"Role not found with ID {GoQuote.Quote(id)}");
+            ?? throw new CommandException($"Role not found with ID {GoQuote.Quote(id)}");
         var kept = _noMerge.Value ? new AclRole { ID = id } : stored;
         var grants = GrantSet.Of(kept).With(await _grants.ReadAsync(call, cancellationToken));
         grants = await _templates.ApplyAsync(call, grants, cancellationToken);

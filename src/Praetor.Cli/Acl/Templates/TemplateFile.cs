@@ -1,3 +1,4 @@
+using Praetor.Cli.Running;
 using Praetor.Foundation.Hcl;
 using Praetor.Model.Acl;
 
@@ -53,8 +54,8 @@ internal static class TemplateFile
     private static string KeyOf(ObjectEntry entry) =>
         entry.Key.Replace("_", "", StringComparison.Ordinal).ToUpperInvariant();
 
-    private static AclCommandException Unexpected(ObjectEntry entry) =>
+    private static CommandException Unexpected(ObjectEntry entry) =>
         Invalid($"At {entry.Position}: unexpected {entry.Key}");
 
-    private static AclCommandException Invalid(string error) => new($"Error loading templated policies: {error}");
+    private static CommandException Invalid(string error) => new($"Error loading templated policies: {error}");
 }

@@ -1,3 +1,4 @@
+using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
 using Praetor.Model.Acl;
@@ -41,7 +42,7 @@ internal sealed class TemplateFlags(
             ("", var file) => TemplateFile.Parse(
                 await call.LoadAsync("@" + file, "Error loading templated policies", cancellationToken)
             ),
-            _ => throw new AclCommandException($"Cannot combine -{_template.Name} with -{_file.Name}"),
+            _ => throw new CommandException($"Cannot combine -{_template.Name} with -{_file.Name}"),
         };
 
     /// <summary>The flags are lists only so that a second value is noticed and does not replace the first.</summary>
@@ -50,7 +51,7 @@ internal sealed class TemplateFlags(
         {
             [] => null,
             [var value] => value,
-            _ => throw new AclCommandException(
+            _ => throw new CommandException(
                 $"Cannot repeat -{flag.Name}. One -{_file.Name} can hold several templated policies."
             ),
         };
@@ -58,5 +59,5 @@ internal sealed class TemplateFlags(
     private static AclTemplateVariables VariableOf(string text) =>
         text.Split(':') is ["name" or "Name", var name]
             ? new() { Name = name }
-            : throw new AclCommandException($"Malformed -var argument: {GoQuote.Quote(text)}, expected name:VALUE");
+            : throw new CommandException($"Malformed -var argument: {GoQuote.Quote(text)}, expected name:VALUE");
 }

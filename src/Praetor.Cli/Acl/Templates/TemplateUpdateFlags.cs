@@ -1,4 +1,5 @@
 using Praetor.Cli.Acl.Grants;
+using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 
 namespace Praetor.Cli.Acl.Templates;
@@ -21,8 +22,6 @@ internal sealed class TemplateUpdateFlags
         {
             (var appended, []) => grants.With(new() { Templated = appended }),
             ([], var replacing) => grants with { Templated = replacing },
-            _ => throw new AclCommandException(
-                "Cannot combine -append-templated-policy with -replace-templated-policy"
-            ),
+            _ => throw new CommandException("Cannot combine -append-templated-policy with -replace-templated-policy"),
         };
 }

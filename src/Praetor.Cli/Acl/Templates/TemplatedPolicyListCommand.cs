@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Praetor.Cli.Running;
 
 namespace Praetor.Cli.Acl.Templates;
 

@@ -1,4 +1,5 @@
 using Praetor.Cli.Acl.Policies;
+using Praetor.Cli.Running;
 
 namespace Praetor.Cli.Acl.Templates;
 
@@ -23,12 +24,12 @@ internal sealed class TemplatedPolicyPreviewCommand : AclCommand
         const string Failure = "Failed to generate the templated policy preview";
         if (await _templates.ReadAsync(call, cancellationToken) is not [var templated])
         {
-            throw new AclCommandException("Must specify exactly one templated policy with -name or -file");
+            throw new CommandException("Must specify exactly one templated policy with -name or -file");
         }
 
         var policy =
             await call.Api.PreviewAsync(templated, cancellationToken).OrFailAsync(Failure)
-            ?? throw new AclCommandException($"{Failure}: the agent has no templates");
+            ?? throw new CommandException($"{Failure}: the agent has no templates");
         return _format.Show(policy, PolicyText.Of);
     }
 }

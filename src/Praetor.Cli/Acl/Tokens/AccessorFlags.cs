@@ -1,3 +1,4 @@
+using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 
 namespace Praetor.Cli.Acl.Tokens;
@@ -22,7 +23,7 @@ internal sealed class AccessorFlags(GoFlagSet flags, string warning = AccessorFl
         var prefix = _accessor.Value;
         if (prefix.Length == 0)
         {
-            prefix = _id.Value.Length > 0 ? _id.Value : throw new AclCommandException(missing);
+            prefix = _id.Value.Length > 0 ? _id.Value : throw new CommandException(missing);
             call.Context.Error.WriteLine(warning);
         }
 

@@ -1,3 +1,4 @@
+using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 
 namespace Praetor.Cli.Acl.Tokens;
@@ -17,7 +18,7 @@ internal sealed class MergeFlag(GoFlagSet flags, string name, string[] replacing
         var appending = replacing.Select(static flag => "append-" + flag).ToArray();
         if (IsAnySet(replacing) && IsAnySet(appending))
         {
-            throw new AclCommandException(
+            throw new CommandException(
                 $"Cannot combine the use of {string.Join('/', replacing)} flags with append- variants."
             );
         }

@@ -1,5 +1,6 @@
 using Praetor.Cli.Acl.Grants;
 using Praetor.Cli.Acl.Templates;
+using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
 using Praetor.Model.Acl;
@@ -41,7 +42,7 @@ internal sealed class TokenCreateCommand : AclCommand
         var grants = (await _grants.ReadAsync(call, cancellationToken)) with { Templated = templated };
         if (grants.IsEmpty)
         {
-            throw new AclCommandException(
+            throw new CommandException(
                 "Cannot create a token without specifying -policy-name, -policy-id, -role-name, -role-id, "
                     + "-service-identity, or -node-identity at least once"
             );

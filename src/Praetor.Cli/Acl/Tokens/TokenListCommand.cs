@@ -1,3 +1,5 @@
+using Praetor.Cli.Running;
+
 namespace Praetor.Cli.Acl.Tokens;
 
 /// <summary>Lists tokens: <c>acl token list</c>.</summary>

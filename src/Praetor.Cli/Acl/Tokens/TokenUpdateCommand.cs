@@ -1,5 +1,6 @@
 using Praetor.Cli.Acl.Grants;
 using Praetor.Cli.Acl.Templates;
+using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 
 namespace Praetor.Cli.Acl.Tokens;

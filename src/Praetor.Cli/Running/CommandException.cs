@@ -1,9 +1,9 @@
 using Praetor.Client;
 
-namespace Praetor.Cli.Acl;
+namespace Praetor.Cli.Running;
 
-/// <summary>Ends an <see cref="AclCommand"/>. The message is the whole error output.</summary>
-internal sealed class AclCommandException(string message) : Exception(message);
+/// <summary>Ends a <see cref="Command"/> with a failure. The message is the whole error output.</summary>
+internal sealed class CommandException(string message) : Exception(message);
 
 /// <summary>Puts what the command was doing before the error of a request.</summary>
 internal static class FailedRequests
@@ -16,7 +16,7 @@ internal static class FailedRequests
         }
         catch (ApiException refused)
         {
-            throw new AclCommandException($"{failure}: {refused.Message}");
+            throw new CommandException($"{failure}: {refused.Message}");
         }
     }
 
