@@ -65,6 +65,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
         Link = new IncomingLink(path, _limits, _raft, _parts.Metrics.Requests, IncomingLink.Internal);
         RemoteLink = new IncomingLink(path, _limits, _raft, _parts.Metrics.Requests, IncomingLink.Remote);
         Subscriptions = _parts.CreateSubscriptions();
+        Dataplanes = _parts.CreateDataplaneCalls(_limits);
         Snapshots = snapshots;
     }
 
@@ -101,6 +102,9 @@ public sealed partial class PraetorServer : IAsyncDisposable
 
     /// <summary>Answers those who follow the health of services.</summary>
     public ISubscriptions Subscriptions { get; }
+
+    /// <summary>Answers the clients that have no agent.</summary>
+    public IDataplaneCalls Dataplanes { get; }
 
     /// <summary>This server's Raft state.</summary>
     public RaftView Raft => _raft.View;

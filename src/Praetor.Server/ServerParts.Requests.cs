@@ -7,6 +7,7 @@ using Praetor.Server.AutoConfig;
 using Praetor.Server.Catalog;
 using Praetor.Server.ConfigEntries;
 using Praetor.Server.Coordinates;
+using Praetor.Server.Dataplanes;
 using Praetor.Server.Gossip;
 using Praetor.Server.Group;
 using Praetor.Server.Intentions;
@@ -138,16 +139,29 @@ internal sealed partial class ServerParts
             feeds,
             new ListSubscriptions(_callers, _queries, _leaving),
             Tokens,
-            Raft,
+            CreateStateWait(),
             _forwarding,
             _seams.RemoteSubscriptions,
             _settings,
             _seams.Time,
-            _jitter,
             Logger<ServiceSubscriptions>(),
             _leaving
         );
     }
+
+    public DataplaneCalls CreateDataplaneCalls(RequestLimiter limiter) =>
+        new(
+            _store,
+            new ReadyServers(Raft, _directory, _settings, _seams.Time),
+            Tokens,
+            limiter,
+            CreateStateWait(),
+            _turns,
+            _settings,
+            _leaving
+        );
+
+    private StateWait CreateStateWait() => new(Raft, _settings, _seams.Time, _jitter);
 
     public SnapshotHandlers CreateSnapshotHandlers()
     {

@@ -43,6 +43,25 @@ internal sealed class Responder(
     /// <summary>The zones it answers for, and how.</summary>
     public Zones Zones => zones;
 
+    /// <summary><see cref="Begin"/> and <see cref="Finish"/> in one, for a caller that can wait. Returns the answer's length; 0 where none is given.</summary>
+    public async ValueTask<int> AnswerAsync(
+        ReadOnlyMemory<byte> packet,
+        Transport transport,
+        SocketAddress client,
+        Memory<byte> answer,
+        CancellationToken cancellationToken
+    )
+    {
+        var beginning = Begin(packet.Span, transport, client, answer.Span, cancellationToken);
+        if (beginning.IsAnswered)
+        {
+            return beginning.Length;
+        }
+
+        var found = await beginning.Finding;
+        return Finish(packet.Span, transport, found, answer.Span);
+    }
+
     /// <summary>Answers a packet, or begins to.</summary>
     /// <param name="packet">Anything that came.</param>
     /// <param name="transport">How it came.</param>

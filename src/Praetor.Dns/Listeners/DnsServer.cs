@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Microsoft.Extensions.Logging;
 using Praetor.Dns.Answers;
+using Praetor.Dns.Messages;
 using Praetor.Dns.Recursion;
 using Praetor.Foundation.Loops;
 using Praetor.Links;
@@ -19,6 +20,7 @@ public sealed class DnsServer : IAsyncDisposable
     private readonly DnsMetrics _metrics;
     private readonly ResponderSource _responders;
     private readonly LaterAnswers _later;
+    private readonly RelayedQueries _relayed;
     private readonly List<DnsSockets> _sockets = [];
     private readonly List<IPEndPoint> _bound = [];
     private readonly CancellationTokenSource _stopping = new();
@@ -34,6 +36,7 @@ public sealed class DnsServer : IAsyncDisposable
         _seams = seams;
         _metrics = new DnsMetrics(seams.Meters, settings.NodeName);
         _responders = new ResponderSource(settings, link, new Recursors(seams), _metrics, seams.Time, seams.Random);
+        _relayed = new RelayedQueries(_responders);
         _later = new LaterAnswers(seams.Loggers.CreateLogger<LaterAnswers>());
     }
 
@@ -57,6 +60,15 @@ public sealed class DnsServer : IAsyncDisposable
             }
         }
     }
+
+    /// <summary>Answers a message that did not arrive at its sockets. From any thread.</summary>
+    /// <returns>The answer; empty if the message is no question; null if the client has too many questions open.</returns>
+    public ValueTask<byte[]?> AnswerAsync(
+        ReadOnlyMemory<byte> message,
+        bool isTcp,
+        IPAddress client,
+        CancellationToken cancellationToken
+    ) => _relayed.AnswerAsync(message, isTcp ? Transport.Tcp : Transport.Udp, client, cancellationToken);
 
     /// <summary>Makes the next answers use other settings. The listening addresses stay. From any thread.</summary>
     public void Apply(DnsSettings settings) => _responders.Apply(settings);

@@ -148,7 +148,13 @@ internal sealed partial class TcpListener(Socket socket, ResponderSource respond
 
             var began = responders.Now;
             using var span = QuerySpan.Begin();
-            var answered = await AnswerAsync(responder, client, packet.AsMemory(0, length), answer, cancellationToken);
+            var answered = await responder.AnswerAsync(
+                packet.AsMemory(0, length),
+                Transport.Tcp,
+                client,
+                answer.AsMemory(LengthPrefix),
+                cancellationToken
+            );
             if (answered == 0)
             {
                 return false;
@@ -169,25 +175,6 @@ internal sealed partial class TcpListener(Socket socket, ResponderSource respond
             ArrayPool<byte>.Shared.Return(packet);
             ArrayPool<byte>.Shared.Return(answer);
         }
-    }
-
-    private static async ValueTask<int> AnswerAsync(
-        Responder responder,
-        SocketAddress client,
-        ReadOnlyMemory<byte> packet,
-        Memory<byte> answer,
-        CancellationToken cancellationToken
-    )
-    {
-        var message = answer[LengthPrefix..];
-        var beginning = responder.Begin(packet.Span, Transport.Tcp, client, message.Span, cancellationToken);
-        if (beginning.IsAnswered)
-        {
-            return beginning.Length;
-        }
-
-        var found = await beginning.Finding;
-        return responder.Finish(packet.Span, Transport.Tcp, found, message.Span);
     }
 
     /// <summary>False when the client has closed.</summary>

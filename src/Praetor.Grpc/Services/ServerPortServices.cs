@@ -8,10 +8,16 @@ public static class ServerPortServices
 {
     /// <summary>One line for each service.</summary>
     /// <param name="link">Answers calls, after it has checked the caller's rights.</param>
+    /// <param name="dataplanes">The same for the calls that are no methods of the link.</param>
     /// <param name="subscriptions">Answers subscriptions; null: they are answered with Unimplemented (<c>rpc.enable_streaming</c>).</param>
-    public static IEnumerable<IGrpcService> Of(IServerLink link, ISubscriptions? subscriptions)
+    public static IEnumerable<IGrpcService> Of(
+        IServerLink link,
+        IDataplaneCalls dataplanes,
+        ISubscriptions? subscriptions
+    )
     {
         yield return new AclService(link);
+        yield return new AuthorityService(link, dataplanes);
         yield return new LeaderService(link);
         yield return new TrustBundleService(link);
         if (subscriptions is not null)

@@ -27,7 +27,7 @@ internal sealed partial class GrpcApplication(
     ILogger<GrpcApplication> logger
 ) : IHttpApplication<HttpContext>
 {
-    // Of an unknown service in the status. A client can make a long name of one byte, by the compression of headers.
+    // Of an unknown service or method in the status. A client can make a long name of one byte, by the compression of headers.
     private const int ShownNameLengthMax = 128;
 
     private static readonly Status TooMany = new(StatusCode.Unavailable, "too many calls from this address");
@@ -53,8 +53,7 @@ internal sealed partial class GrpcApplication(
         {
             if (!methods.TryGetValue(path, out var method))
             {
-                var service = string.Concat(path.Trim('/').Split('/')[0].Take(ShownNameLengthMax));
-                End(context, new Status(StatusCode.Unimplemented, $"unknown service {service}"));
+                End(context, UnknownStatusOf(path));
                 return;
             }
 
@@ -68,6 +67,23 @@ internal sealed partial class GrpcApplication(
         {
             calls.End();
         }
+    }
+
+    /// <summary>In the words of Go's library, by which a client can find out whether a service exists.</summary>
+    private Status UnknownStatusOf(string path)
+    {
+        var names = path.Trim('/')
+            .Split('/', 2)
+            .Select(static it => string.Concat(it.Take(ShownNameLengthMax)))
+            .ToList();
+        var prefix = $"/{names[0]}/";
+        return new Status(
+            StatusCode.Unimplemented,
+            names is [var service, var method]
+            && methods.Keys.Any(it => it.StartsWith(prefix, StringComparison.Ordinal))
+                ? $"unknown method {method} for service {service}"
+                : $"unknown service {names[0]}"
+        );
     }
 
     /// <summary>A stream of replies waits for changes, as a blocking query does.</summary>

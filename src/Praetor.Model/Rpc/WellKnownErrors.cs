@@ -42,6 +42,10 @@ public static class WellKnownErrors
     /// <summary>The token is unknown.</summary>
     public const string AclNotFound = "ACL not found";
 
+    /// <summary>A call of a dataplane needs no rights, but another token than the anonymous one.</summary>
+    public const string TokenRequired =
+        "An ACL token must be provided (via the `x-consul-token` metadata field) to call this endpoint";
+
     /// <summary>ACLs are asked for where they are off.</summary>
     public const string AclDisabled = "ACL support disabled";
 

@@ -29,7 +29,7 @@ internal sealed class IncomingLink(
         TRequest request,
         CancellationToken cancellationToken
     ) =>
-        limiter.FaultOf(method, request is QueryOptions) is { } refusal
+        limiter.FaultOf(method.Name, request is QueryOptions) is { } refusal
             ? ValueTask.FromResult<RpcResult<TReply>>(refusal)
         : metrics.MeasuresCalls ? MeasureAsync(method, request, cancellationToken)
         : inner.CallAsync(method, request, cancellationToken);

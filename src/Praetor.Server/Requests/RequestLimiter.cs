@@ -35,22 +35,18 @@ internal sealed partial class RequestLimiter(
     }
 
     /// <summary>The error for a request above its limit; null if it may pass. Counts the request.</summary>
-    public RpcError? FaultOf(RpcMethod method, bool isRead) =>
-        _rates is { } rates ? FaultOf(rates, method, isRead) : null;
+    public RpcError? FaultOf(string method, bool isRead) => _rates is { } rates ? FaultOf(rates, method, isRead) : null;
 
-    private RpcError? FaultOf(Rates rates, RpcMethod method, bool isRead)
+    private RpcError? FaultOf(Rates rates, string method, bool isRead)
     {
         // Servers and agents find out with these whether a server works.
-        if (
-            method.Name.StartsWith("Status.", StringComparison.Ordinal)
-            || (isRead ? rates.Reads : rates.Writes).TryTake()
-        )
+        if (method.StartsWith("Status.", StringComparison.Ordinal) || (isRead ? rates.Reads : rates.Writes).TryTake())
         {
             return null;
         }
 
         var isEnforced = rates.Limits.Mode == RequestLimitMode.Enforcing;
-        Report(method.Name, isRead ? "global/read" : "global/write", isEnforced);
+        Report(method, isRead ? "global/read" : "global/write", isEnforced);
         return !isEnforced ? null
             // No other server can do it.
             : !isRead && raft.View.IsLeader ? new RpcError(RpcErrorKind.RateLimited, WellKnownErrors.LeaderRateLimited)

@@ -2,8 +2,6 @@ using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Logging;
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Tokens;
-using Praetor.Consensus.Driver;
-using Praetor.Foundation.Loops;
 using Praetor.Links;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
@@ -21,12 +19,11 @@ internal sealed partial class ServiceSubscriptions(
     InstanceFeeds feeds,
     ListSubscriptions lists,
     TokenResolver tokens,
-    RaftNode raft,
+    StateWait state,
     RequestForwarding forwarding,
     IRemoteSubscriptions remote,
     ServerSettings settings,
     TimeProvider time,
-    Jitter jitter,
     ILogger<ServiceSubscriptions> logger,
     CancellationToken stopping
 ) : ISubscriptions
@@ -63,7 +60,7 @@ internal sealed partial class ServiceSubscriptions(
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        if (!await HasStateAsync(cancellationToken))
+        if (!await state.HasStateAsync(cancellationToken))
         {
             yield return new SubscriptionEnd(new CallStatus(CallCode.Unavailable, WellKnownErrors.NoLeader));
             yield break;
@@ -201,26 +198,6 @@ internal sealed partial class ServiceSubscriptions(
         {
             return null;
         }
-    }
-
-    /// <summary>
-    /// Waits until this server has a state to answer from: one that has just started has none, or an old one. False if that takes longer than
-    /// requests are held.
-    /// </summary>
-    private async ValueTask<bool> HasStateAsync(CancellationToken cancellationToken)
-    {
-        var hold = new RequestHold(request: null, time, jitter, settings.RpcHoldTimeout);
-        while (!(raft.ServesNewest || (!raft.View.IsLeader && raft.KnowsLeader && raft.HasCaughtUp)))
-        {
-            if (!hold.TryHold(out var pause))
-            {
-                return false;
-            }
-
-            await Task.Delay(pause, time, cancellationToken);
-        }
-
-        return true;
     }
 
     private static IReadOnlyList<InstanceChange> Readable(IReadOnlyList<InstanceChange> changes, Authorizer rights) =>

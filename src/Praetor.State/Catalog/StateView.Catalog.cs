@@ -133,6 +133,10 @@ public sealed partial class StateView
         return new(index, new NodeServices { Node = list.Node, Services = services });
     }
 
+    /// <summary>The instance with this ID on one of our own nodes; null if there is none.</summary>
+    public NodeService? ServiceOn(Node node, string id) =>
+        Schema.Services.Find(_view, Keys.Of("", node.Name, id))?.Service;
+
     /// <summary>A node with the list of its services, by ID; null if the node does not exist.</summary>
     public Indexed<NodeServiceList?> NodeServiceList(WatchSet? watch, string nameOrId, string peer = "")
     {

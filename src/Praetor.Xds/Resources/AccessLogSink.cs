@@ -12,36 +12,6 @@ namespace Praetor.Xds.Resources;
 /// <summary>The sink and the format of a proxy's access logs, as a typed configuration.</summary>
 internal sealed record AccessLogSink(AccessLogsConfig Logs) : Part<Any>
 {
-    /// <summary>Consul's line if the user names no format.</summary>
-    public const string DefaultFormat = """
-        {
-          "start_time": "%START_TIME%",
-          "route_name": "%ROUTE_NAME%",
-          "method": "%REQ(:METHOD)%",
-          "path": "%REQ(X-ENVOY-ORIGINAL-PATH?:PATH)%",
-          "protocol": "%PROTOCOL%",
-          "response_code": "%RESPONSE_CODE%",
-          "response_flags": "%RESPONSE_FLAGS%",
-          "response_code_details": "%RESPONSE_CODE_DETAILS%",
-          "connection_termination_details": "%CONNECTION_TERMINATION_DETAILS%",
-          "bytes_received": "%BYTES_RECEIVED%",
-          "bytes_sent": "%BYTES_SENT%",
-          "duration": "%DURATION%",
-          "upstream_service_time": "%RESP(X-ENVOY-UPSTREAM-SERVICE-TIME)%",
-          "x_forwarded_for": "%REQ(X-FORWARDED-FOR)%",
-          "user_agent": "%REQ(USER-AGENT)%",
-          "request_id": "%REQ(X-REQUEST-ID)%",
-          "authority": "%REQ(:AUTHORITY)%",
-          "upstream_host": "%UPSTREAM_HOST%",
-          "upstream_cluster": "%UPSTREAM_CLUSTER%",
-          "upstream_local_address": "%UPSTREAM_LOCAL_ADDRESS%",
-          "downstream_local_address": "%DOWNSTREAM_LOCAL_ADDRESS%",
-          "downstream_remote_address": "%DOWNSTREAM_REMOTE_ADDRESS%",
-          "requested_server_name": "%REQUESTED_SERVER_NAME%",
-          "upstream_transport_failure_reason": "%UPSTREAM_TRANSPORT_FAILURE_REASON%"
-        }
-        """;
-
     public override string Subject => "the access logs";
 
     public override bool IsCommon => true;
@@ -75,7 +45,12 @@ internal sealed record AccessLogSink(AccessLogsConfig Logs) : Part<Any>
                     Logs.TextFormat.EndsWith('\n') ? Logs.TextFormat : Logs.TextFormat + "\n"
                 ),
             }
-            : new() { JsonFormat = EnvoyJson.ObjectOf(Logs.JsonFormat.Length > 0 ? Logs.JsonFormat : DefaultFormat) };
+            : new()
+            {
+                JsonFormat = EnvoyJson.ObjectOf(
+                    Logs.JsonFormat.Length > 0 ? Logs.JsonFormat : AccessLogJson.DefaultFormat
+                ),
+            };
         IMessage sink = Logs.Type switch
         {
             "" or "stdout" => new StdoutAccessLog { LogFormat = format },

@@ -138,14 +138,14 @@ internal sealed partial class AgentNode : IAsyncDisposable
         _background.Run("memory-trim", new MemoryTrim(PreciseClock.Instance).RunAsync, _stopping.Token);
 
         // 6. The interfaces.
-        _grpc = new GrpcPorts(_agent, _role, certificates, _loggers);
+        var dns = StartDns(_agent, _role);
+        _grpc = new GrpcPorts(_agent, _role, dns.AnswerAsync, certificates, _loggers);
         _grpc.Start(_background, _stopping.Token);
         var api = new ApiAgent(_agent, Control(_reload, _role, _agent), View(), _role.Snapshots)
         {
             Proxies = _grpc.Xds.Proxies,
         };
         await StartHttpAsync(api, certificates, _access);
-        StartDns(_agent, _role);
 
         // They read from the HTTP API.
         _watches.Use(_config);
@@ -312,7 +312,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         UnixSockets.SetAccess(_config.Addresses);
     }
 
-    private void StartDns(LocalAgent agent, IAgentRole role)
+    private DnsServer StartDns(LocalAgent agent, IAgentRole role)
     {
         _dns = DnsInterface.Create(
             _config,
@@ -330,6 +330,8 @@ internal sealed partial class AgentNode : IAsyncDisposable
             LogDnsStarted(_logger, address, "udp");
             LogDnsStarted(_logger, address, "tcp");
         }
+
+        return _dns;
     }
 
     /// <summary>Gives a reloaded configuration to the parts that take it beside the local agent.</summary>

@@ -6,6 +6,7 @@ using Praetor.Agent;
 using Praetor.Configuration;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
+using Praetor.Grpc.Services;
 using Praetor.Grpc.Serving;
 using Praetor.Platform.Tls;
 using Praetor.Rpc.Port;
@@ -26,7 +27,13 @@ internal sealed class GrpcPorts : IDisposable
     private readonly PortListener _plain;
     private readonly PortListener _secured;
 
-    public GrpcPorts(LocalAgent agent, IAgentRole role, AgentCertificates certificates, ILoggerFactory loggers)
+    public GrpcPorts(
+        LocalAgent agent,
+        IAgentRole role,
+        DnsRelay dns,
+        AgentCertificates certificates,
+        ILoggerFactory loggers
+    )
     {
         (_addresses, _certificates) = (agent.Config.Addresses, certificates);
         var (server, memory) = (role as ServerRole, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
@@ -43,7 +50,13 @@ internal sealed class GrpcPorts : IDisposable
                 Loggers = loggers,
             }
         );
-        _server = new GrpcServer(Services(), new StreamShares(memory), TimeProvider.System, loggers, agent.Telemetry)
+        _server = new GrpcServer(
+            Services(server, dns),
+            new StreamShares(memory),
+            TimeProvider.System,
+            loggers,
+            agent.Telemetry
+        )
         {
             IdleTimeout = HandshakeTimeout,
         };
@@ -87,9 +100,14 @@ internal sealed class GrpcPorts : IDisposable
     }
 
     /// <summary>One line for each service. Enumerated for the first connection.</summary>
-    private IEnumerable<IGrpcService> Services()
+    private IEnumerable<IGrpcService> Services(ServerRole? server, DnsRelay dns)
     {
         yield return Xds.Service;
+        yield return ExternalServices.OfDns(dns);
+        foreach (var service in server?.DataplaneServices ?? [])
+        {
+            yield return service;
+        }
     }
 
     private async Task ServeSecuredAsync(NetworkStream connection, IPAddress client, CancellationToken stopping)

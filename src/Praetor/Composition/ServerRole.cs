@@ -42,6 +42,7 @@ internal sealed class ServerRole : IAgentRole
     private readonly ServerId _id;
     private readonly PraetorServer _server;
     private readonly OutgoingCalls _outgoing;
+    private readonly AuditedCalls _grpcCalls;
     private readonly GrpcServer _grpcServer;
     private readonly ServerPort _port;
     private readonly ServerPresence _presence;
@@ -95,13 +96,12 @@ internal sealed class ServerRole : IAgentRole
             access.Denials,
             config.Audit.IncludesRpc ? access.Audit : null
         );
+        _grpcCalls = calls with { Source = "grpc" };
         var shares = new StreamShares(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
         _grpcServer = new GrpcServer(
             ServerPortServices.Of(
-                calls with
-                {
-                    Source = "grpc",
-                },
+                _grpcCalls,
+                _server.Dataplanes,
                 config.Performance.ServesStreams ? _server.Subscriptions : null
             ),
             shares,
@@ -121,6 +121,9 @@ internal sealed class ServerRole : IAgentRole
     public TokenResolver Tokens => _server.Tokens;
 
     public ISnapshotLink Snapshots => _server.Snapshots;
+
+    /// <summary>What a server adds to the services of the gRPC ports.</summary>
+    public IEnumerable<IGrpcService> DataplaneServices => ExternalServices.OfServer(_grpcCalls, _server.Dataplanes);
 
     /// <inheritdoc cref="PraetorServer.ManagementSecret"/>
     public string ManagementSecret => _server.ManagementSecret;

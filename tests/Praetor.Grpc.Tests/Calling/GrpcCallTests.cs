@@ -7,6 +7,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Grpc.Calling;
 using Praetor.Grpc.Services;
 using Praetor.Grpc.Serving;
+using Praetor.Grpc.Tests.Serving;
 using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Membership;
@@ -180,7 +181,7 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
     {
         var shares = new StreamShares(memoryBytes: 0);
         _grpc = new GrpcServer(
-            ServerPortServices.Of(this, this),
+            ServerPortServices.Of(this, new NoDataplanes(), this),
             shares,
             TimeProvider.System,
             NullLoggerFactory.Instance,

@@ -33,7 +33,7 @@ internal sealed class EchoServer : Echo.EchoBase, IGrpcService, IServerLink, IAs
     public EchoServer()
     {
         _server = new GrpcServer(
-            [this, .. ServerPortServices.Of(this, null)],
+            [this, .. ServerPortServices.Of(this, new NoDataplanes(), null)],
             new StreamShares(memoryBytes: 0),
             _clock,
             _log,

@@ -1,0 +1,59 @@
+using System.Buffers;
+using System.Net;
+using Praetor.Dns.Answers;
+using Praetor.Dns.Messages;
+using Praetor.Foundation.Limits;
+
+namespace Praetor.Dns.Listeners;
+
+/// <summary>Answers messages that arrived by another protocol than DNS: dataplanes pass them on by gRPC. From any thread.</summary>
+internal sealed class RelayedQueries(ResponderSource responders)
+{
+    // An open query holds as much as a TCP connection, and has the same limits.
+    private const int OpenMax = 1024;
+    private const int OpenPerClientMax = 256;
+
+    private readonly ClientCounts<IPAddress> _open = new(OpenMax);
+
+    // Most queries are answered without waiting, so one responder serves nearly all of them.
+    private Responder? _spare;
+
+    /// <inheritdoc cref="DnsServer.AnswerAsync"/>
+    public async ValueTask<byte[]?> AnswerAsync(
+        ReadOnlyMemory<byte> packet,
+        Transport transport,
+        IPAddress client,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!_open.TryEnter(client, OpenPerClientMax))
+        {
+            return null;
+        }
+
+        var answer = ArrayPool<byte>.Shared.Rent(ushort.MaxValue);
+        try
+        {
+            var began = responders.Now;
+            var responder = Interlocked.Exchange(ref _spare, null) is { } spare
+                ? responders.Renew(spare)
+                : responders.Create();
+            var source = new IPEndPoint(client, 0).Serialize();
+            var length = await responder.AnswerAsync(
+                packet,
+                transport,
+                source,
+                answer.AsMemory(0, ushort.MaxValue),
+                cancellationToken
+            );
+            responders.Answered(responder, began);
+            Volatile.Write(ref _spare, responder);
+            return answer[..length];
+        }
+        finally
+        {
+            ArrayPool<byte>.Shared.Return(answer);
+            _open.Leave(client);
+        }
+    }
+}

@@ -1,0 +1,45 @@
+using Grpc.Core;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Grpc.Services;
+
+/// <summary>Turns a server's results into the replies and statuses of the services for dataplanes.</summary>
+internal static class DataplaneReplies
+{
+    /// <exception cref="RpcException">The result is an error.</exception>
+    public static T OrThrow<T>(this RpcResult<T> result) =>
+        result.TryGet(out var value, out var error) ? value : throw ExceptionOf(error);
+
+    /// <summary>Sends a message for each value, until an error ends the call.</summary>
+    public static async Task SendEachAsync<T, TMessage>(
+        this IServerStreamWriter<TMessage> replies,
+        IAsyncEnumerable<RpcResult<T>> results,
+        Func<T, TMessage> messageOf,
+        CancellationToken cancellationToken
+    )
+    {
+        await foreach (var result in results.WithCancellation(cancellationToken))
+        {
+            await replies.WriteAsync(messageOf(result.OrThrow()), cancellationToken);
+        }
+    }
+
+    /// <summary>After ResourceExhausted a client tries another server, and after Unavailable the same one again.</summary>
+    public static RpcException ExceptionOf(RpcError error)
+    {
+        var text = error.Text.Replace(WellKnownErrors.CallPrefix, "", StringComparison.Ordinal);
+        var code = (error.Kind, text) switch
+        {
+            (_, WellKnownErrors.AclNotFound or WellKnownErrors.TokenRequired) => StatusCode.Unauthenticated,
+            (_, WellKnownErrors.MeshDisabled) => StatusCode.FailedPrecondition,
+            (_, WellKnownErrors.LeaderRateLimited or WellKnownErrors.CANotInitialized) => StatusCode.Unavailable,
+            (RpcErrorKind.NoLeader or RpcErrorKind.Unavailable, _) => StatusCode.Unavailable,
+            (RpcErrorKind.RateLimited, _) => StatusCode.ResourceExhausted,
+            (RpcErrorKind.PermissionDenied, _) => StatusCode.PermissionDenied,
+            (RpcErrorKind.NotFound, _) => StatusCode.NotFound,
+            (RpcErrorKind.Invalid, _) => StatusCode.InvalidArgument,
+            _ => StatusCode.Internal,
+        };
+        return new RpcException(new Status(code, text));
+    }
+}

@@ -1,0 +1,22 @@
+using Praetor.Grpc.Serving;
+using Praetor.Links;
+
+namespace Praetor.Grpc.Services;
+
+/// <summary>The services of the gRPC ports (8502, 8503) beside xDS.</summary>
+public static class ExternalServices
+{
+    /// <summary>Those that only a server has, one line for each.</summary>
+    /// <param name="link">Answers calls, after it has checked the caller's rights.</param>
+    /// <param name="dataplanes">The same for the calls that are no methods of the link.</param>
+    public static IEnumerable<IGrpcService> OfServer(IServerLink link, IDataplaneCalls dataplanes) =>
+        [
+            new AclService(link),
+            new AuthorityService(link, dataplanes),
+            new BootstrapService(dataplanes),
+            new ServerListService(dataplanes),
+        ];
+
+    /// <summary>The service that every agent has.</summary>
+    public static IGrpcService OfDns(DnsRelay relay) => new DnsRelayService(relay);
+}

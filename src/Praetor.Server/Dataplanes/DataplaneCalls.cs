@@ -1,0 +1,197 @@
+using System.Runtime.CompilerServices;
+using Praetor.Acl.Authorizer;
+using Praetor.Acl.Tokens;
+using Praetor.Links;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+using Praetor.Server.ConfigEntries;
+using Praetor.Server.Requests;
+using Praetor.State;
+using Praetor.State.Watches;
+
+namespace Praetor.Server.Dataplanes;
+
+/// <summary>Answers the calls of dataplanes that have no method in the server's table. Each is counted, waits for a state, and has its token checked.</summary>
+internal sealed class DataplaneCalls(
+    StateStore store,
+    ReadyServers servers,
+    TokenResolver tokens,
+    RequestLimiter limiter,
+    StateWait state,
+    CallTurns turns,
+    ServerSettings settings,
+    CancellationToken stopping
+) : IDataplaneCalls
+{
+    private const string FindProxy = "DataplaneService/GetEnvoyBootstrapParams";
+
+    private static readonly RpcError ShuttingDown = new(RpcErrorKind.Unavailable, "the server is shutting down");
+    private static readonly RpcError TokenMissing = new(RpcErrorKind.PermissionDenied, WellKnownErrors.TokenRequired);
+
+    public async ValueTask<RpcError?> DenialOfFeaturesAsync(string token, CancellationToken cancellationToken) =>
+        await FaultOfCallAsync("DataplaneService/GetSupportedDataplaneFeatures", cancellationToken)
+        ?? (await IdentifyAsync(token, cancellationToken)).Error;
+
+    public IAsyncEnumerable<RpcResult<IndexedCARoots>> WatchRootsAsync(
+        string token,
+        CancellationToken cancellationToken
+    ) => WatchAsync<IndexedCARoots>("ConnectCAService/WatchRoots", token, NextRootsAsync, cancellationToken);
+
+    public IAsyncEnumerable<RpcResult<IReadOnlyList<ReadyServer>>> WatchServersAsync(
+        string token,
+        CancellationToken cancellationToken
+    ) =>
+        WatchAsync<IReadOnlyList<ReadyServer>>(
+            "ServerDiscoveryService/WatchServers",
+            token,
+            async (known, ended) => RpcResult.Of(await servers.NextAsync(known, ended)),
+            cancellationToken
+        );
+
+    public async ValueTask<RpcResult<CatalogProxy>> FindProxyAsync(
+        string token,
+        (string Node, string Id) instance,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await FaultOfCallAsync(FindProxy, cancellationToken) is { } fault)
+        {
+            return fault;
+        }
+
+        return (await tokens.ResolveAsync(token, cancellationToken)).TryGet(out var rights, out var refusal)
+            ? await turns.RunAsync(
+                new Caller(FindProxy, token, rights, IsStateConfirmed: false),
+                instance,
+                it => ValueTask.FromResult(Find(it.Node, it.Id, rights)),
+                cancellationToken
+            )
+            : refusal;
+    }
+
+    private RpcResult<CatalogProxy> Find(string nameOrId, string id, Authorizer rights)
+    {
+        var view = store.View();
+        if (view.Node(null, nameOrId).Value is not { } node)
+        {
+            return new RpcError(RpcErrorKind.NotFound, "node not found");
+        }
+
+        if (view.ServiceOn(node, id) is not { } service)
+        {
+            return new RpcError(RpcErrorKind.NotFound, "Service not found");
+        }
+
+        if (rights.Require(AclResource.Service, AclAccess.Read, service.Service) is { } denial)
+        {
+            return denial;
+        }
+
+        // Also for an ordinary service, as in Consul.
+        var central = ServiceConfigResolution.Resolve(
+            view,
+            null,
+            ServiceConfigRequest.For(service.Service, service.Proxy)
+        );
+        return central is null
+            ? RpcError.Invalid("the central settings of the proxy's upstreams are too long")
+            : new CatalogProxy(
+                node,
+                service with
+                {
+                    Proxy = CentralConfig.Merge(service.Proxy, central),
+                },
+                settings.Datacenter
+            );
+    }
+
+    private async ValueTask<RpcResult<IndexedCARoots>> NextRootsAsync(IndexedCARoots? known, CancellationToken ended)
+    {
+        while (settings.Authority is not null)
+        {
+            using var watch = new WatchSet();
+            var roots = store.View().CARoots(watch);
+            if (roots.ActiveRootID.Length > 0 && known?.SameContent(roots) != true)
+            {
+                return roots;
+            }
+
+            await watch.WaitAsync(ended);
+            ended.ThrowIfCancellationRequested();
+        }
+
+        return RpcError.Invalid(WellKnownErrors.MeshDisabled);
+    }
+
+    /// <param name="next">Waits for a value that differs from the given one, which is null at first.</param>
+    private async IAsyncEnumerable<RpcResult<T>> WatchAsync<T>(
+        string method,
+        string token,
+        Func<T?, CancellationToken, ValueTask<RpcResult<T>>> next,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+        where T : class
+    {
+        T? known = null;
+        var fault = await FaultOfCallAsync(method, cancellationToken);
+        while (fault is null)
+        {
+            if ((await WaitAsync(token, ended => next(known, ended), cancellationToken)).TryGet(out known, out fault))
+            {
+                yield return RpcResult.Of(known);
+            }
+        }
+
+        yield return fault;
+    }
+
+    /// <summary>Waits for as long as the token exists. Other rules for it change nothing: these streams need no rights.</summary>
+    private async ValueTask<RpcResult<T>> WaitAsync<T>(
+        string token,
+        Func<CancellationToken, ValueTask<RpcResult<T>>> wait,
+        CancellationToken cancellationToken
+    )
+    {
+        while (!stopping.IsCancellationRequested)
+        {
+            if (!(await IdentifyAsync(token, cancellationToken)).TryGet(out var rights, out var refusal))
+            {
+                return refusal;
+            }
+
+            using var watch = tokens.Watch(token, rights);
+            using var ended = CancellationTokenSource.CreateLinkedTokenSource(
+                stopping,
+                watch.Changed,
+                cancellationToken
+            );
+            try
+            {
+                var result = await wait(ended.Token);
+                if (await tokens.StillHasAsync(token, rights, cancellationToken))
+                {
+                    return result;
+                }
+            }
+            catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+            {
+                // The server stops or the token has changed: the next round finds out which.
+            }
+        }
+
+        return ShuttingDown;
+    }
+
+    private async ValueTask<RpcError?> FaultOfCallAsync(string method, CancellationToken cancellationToken) =>
+        limiter.FaultOf(method, isRead: true)
+        ?? (await state.HasStateAsync(cancellationToken) ? null : RpcError.NoLeader);
+
+    private async ValueTask<RpcResult<Authorizer>> IdentifyAsync(string token, CancellationToken cancellationToken)
+    {
+        var resolved = await tokens.ResolveAsync(token, cancellationToken);
+        return resolved.TryGet(out var rights, out _) && tokens.IsEnabled && rights.IsAnonymous
+            ? TokenMissing
+            : resolved;
+    }
+}

@@ -1,0 +1,122 @@
+using System.Net;
+using Praetor.Consensus;
+using Praetor.Consensus.Driver;
+using Praetor.Links;
+using Praetor.Server.Requests;
+
+namespace Praetor.Server.Dataplanes;
+
+/// <summary>
+/// The servers of the Raft group that are alive in gossip, but for those that still wait for their vote. The list depends on the group and on two
+/// pools, so one timer compares it for all callers, and only while one waits. From any thread.
+/// </summary>
+internal sealed class ReadyServers(RaftNode raft, ServerDirectory directory, ServerSettings settings, TimeProvider time)
+{
+    // Gossip takes longer to notice a failure. Consul looks every two seconds.
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+
+    // Guards the fields below.
+    private readonly Lock _gate = new();
+    private int _callers;
+    private ITimer? _timer;
+    private List<ReadyServer> _servers = [];
+    private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>The list, as soon as it differs from the one that the caller has.</summary>
+    /// <param name="known">Null for none.</param>
+    public async ValueTask<IReadOnlyList<ReadyServer>> NextAsync(
+        IReadOnlyList<ReadyServer>? known,
+        CancellationToken cancellationToken
+    )
+    {
+        while (true)
+        {
+            var (servers, changed) = Enter();
+            try
+            {
+                if (known is null || !servers.SequenceEqual(known))
+                {
+                    return servers;
+                }
+
+                await changed.WaitAsync(cancellationToken);
+            }
+            finally
+            {
+                Leave();
+            }
+        }
+    }
+
+    private (IReadOnlyList<ReadyServer> Servers, Task Changed) Enter()
+    {
+        lock (_gate)
+        {
+            if (_callers++ == 0)
+            {
+                _servers = Present();
+                _timer = time.CreateTimer(_ => Compare(), null, Interval, Interval);
+            }
+
+            return (_servers, _changed.Task);
+        }
+    }
+
+    private void Leave()
+    {
+        lock (_gate)
+        {
+            if (--_callers == 0)
+            {
+                _timer?.Dispose();
+            }
+        }
+    }
+
+    private void Compare()
+    {
+        lock (_gate)
+        {
+            if (_callers > 0 && Present() is var present && !present.SequenceEqual(_servers))
+            {
+                _servers = present;
+                _changed.SetResult();
+                _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+            }
+        }
+    }
+
+    private List<ReadyServer> Present()
+    {
+        var wan = directory.ServersOf(settings.Datacenter);
+        var ready = new List<ReadyServer>();
+        foreach (
+            var server in raft.View.Configuration.Servers.OrderBy(static it => it.Id.Value, StringComparer.Ordinal)
+        )
+        {
+            // The address is the one that the group has agreed on: any agent can claim an ID in gossip.
+            if (
+                directory.Find(server) is { IsAlive: true, Server: var member }
+                && member.Address.Address == server.Address
+                && (server.Suffrage == Suffrage.Voter || member.IsReadReplica)
+            )
+            {
+                var remote = wan.FirstOrDefault(it => it.IsAlive && it.Server.Id == member.Id)?.Server ?? member;
+                ready.Add(
+                    new ReadyServer
+                    {
+                        Id = member.Id,
+                        Address = HostOf(server.Address),
+                        WanAddress = HostOf(remote.Address.Address),
+                        Version = member.Version?.ToString() ?? "",
+                    }
+                );
+            }
+        }
+
+        return ready;
+    }
+
+    // The address of a member is made from an endpoint.
+    private static string HostOf(string address) => IPEndPoint.Parse(address).Address.ToString();
+}
