@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what stages of the tests need beside the .NET SDK: Debian packages, which takes root or sudo, npm packages, and programs of conda-forge.
 #
-#   eng/setup.sh GROUP...    native, go, clients, template-partners, deploy, packages, containers, console, other-tools, mesh, s3
+#   eng/setup.sh GROUP...    native, go, clients, template-partners, deploy, packages, containers, console, other-tools, mesh, s3, firewalls
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -69,6 +69,11 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     programs+=(consul vault traefik)
     ;;
   s3) programs+=(seaweedfs) ;;
+  firewalls)
+    need nft nftables
+    need iptables iptables
+    need /usr/lib/cni/bridge containernetworking-plugins
+    ;;
   containers)
     need dockerd docker.io
     need docker-compose docker-compose

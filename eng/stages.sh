@@ -57,6 +57,13 @@ stage_end-to-end() {
   local recordings=(--only 'upstream-*,router-*,intentions-l7-*,stream-intention-*,protocol/acl-*')
   [ "${PRAETOR_TESTS:-}" != full ] || recordings=()
   check dotnet artifacts/bin/Praetor.XdsReplay/debug/Praetor.XdsReplay.dll --binary "$PRAETOR_BINARY" "${recordings[@]}"
+  local bootstraps=(proxy-defaults-config ingress-gateway grpc-tls template)
+  [ "${PRAETOR_TESTS:-}" != full ] || bootstraps=()
+  if unshare --net true 2>/dev/null; then
+    check tests/bootstraps/run "$PRAETOR_BINARY" "${bootstraps[@]}"
+  else
+    echo "left out: this machine permits no network namespaces, in which Envoy's bootstraps are replayed"
+  fi
 }
 
 # Without the cases that need the service mesh or peering.
@@ -101,7 +108,7 @@ stage_console() {
 
 # Each agent has a network namespace, which takes root.
 stage_walkthroughs() {
-  eng/setup.sh native go clients other-tools mesh s3
+  eng/setup.sh native go clients other-tools mesh s3 firewalls
   partner
   published
   if ! ip netns add praetor-probe 2>/dev/null; then

@@ -14,6 +14,7 @@ using Praetor.Cli.Running;
 using Praetor.Cli.Services;
 using Praetor.Cli.Snapshots;
 using Praetor.Cli.Tls;
+using Praetor.Cli.Troubleshooting;
 using Praetor.Cli.Watches;
 
 namespace Praetor.Cli;
@@ -41,6 +42,7 @@ public static class Commands
             .. ServicesCommands.All(Group),
             .. SnapshotCommands.All(Group),
             .. TlsCommands.All(Group),
+            .. TroubleshootCommands.All(Group),
             new("debug", "Records an agent for a while", () => new DebugCommand()),
             new("event", "Fires an event", () => new EventCommand()),
             new("exec", "Runs a command on other nodes", () => new ExecCommand()),

@@ -32,6 +32,7 @@ public sealed class ApiClient : IDisposable
     {
         _transport = new ApiTransport(settings, handler);
         Datacenter = settings.Datacenter;
+        Tls = settings.Tls;
         Acl = new AclApi(_transport);
         Intentions = new IntentionApi(_transport);
         Kv = new KvApi(_transport);
@@ -53,6 +54,9 @@ public sealed class ApiClient : IDisposable
 
     /// <summary>The datacenter that requests are about; empty for the agent's own.</summary>
     public string Datacenter { get; }
+
+    /// <summary>The files and names for TLS, as the settings gave them.</summary>
+    public ClientTlsSettings Tls { get; }
 
     /// <summary>Sends any request, for callers that read the answer's JSON themselves.</summary>
     public ApiTransport Transport => _transport;

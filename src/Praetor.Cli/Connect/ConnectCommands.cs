@@ -1,3 +1,5 @@
+using Praetor.Cli.Connect.Envoy;
+using Praetor.Cli.Connect.Redirection;
 using Praetor.Cli.Running;
 
 namespace Praetor.Cli.Connect;
@@ -7,7 +9,11 @@ internal static class ConnectCommands
 {
     public static IEnumerable<CommandEntry> All(GroupEntry group) =>
         [
-            group("connect", "Manages the service mesh", "Manages the certificate authority of the service mesh."),
+            group(
+                "connect",
+                "Manages the service mesh",
+                "Runs the proxies of the service mesh, and manages its certificate authority."
+            ),
             group(
                 "connect ca",
                 "Manages the certificate authority",
@@ -15,5 +21,12 @@ internal static class ConnectCommands
             ),
             new("connect ca get-config", "Shows the configuration of the authority", () => new CAGetConfigCommand()),
             new("connect ca set-config", "Changes the configuration of the authority", () => new CASetConfigCommand()),
+            new("connect envoy", "Starts Envoy as a sidecar or gateway", () => new EnvoyCommand()),
+            new("connect expose", "Exposes a service through an ingress gateway", () => new ExposeCommand()),
+            new(
+                "connect redirect-traffic",
+                "Redirects traffic to a transparent proxy",
+                () => new RedirectTrafficCommand()
+            ),
         ];
 }

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text;
 using System.Text.Json;
 using Praetor.Client.Asking;
@@ -27,6 +28,12 @@ public sealed class AclApi
 
     /// <summary>Binding rules, by ID.</summary>
     public AclObjectApi<AclBindingRule> BindingRules => new(_transport, ("binding-rule", "binding-rules"));
+
+    /// <summary>Whether the agent has access control turned on. Needs no rights.</summary>
+    public async Task<bool> IsEnabledAsync(CancellationToken cancellationToken) =>
+        (await _transport.SendAsync(ApiRequest.Get("/v1/acl/token/self"), cancellationToken)).Status
+            is HttpStatusCode.OK
+                or HttpStatusCode.Forbidden;
 
     /// <summary>Creates the first management token. For an empty secret the server generates one.</summary>
     public async Task<AclToken> BootstrapAsync(string secret, CancellationToken cancellationToken)

@@ -14,6 +14,27 @@ public sealed partial record AgentSelf
 
     /// <summary>Itself as a member of the gossip pool.</summary>
     public AgentMember? Member { get; init; }
+
+    /// <summary>How it serves proxies; null if it does not say.</summary>
+    [FieldName("xDS")]
+    public AgentSelfXds? Xds { get; init; }
+}
+
+/// <summary>How an agent serves proxies.</summary>
+[JsonRecord(GoType = "map[string]interface {}", IgnoresUnknown = true)]
+public sealed partial record AgentSelfXds
+{
+    public AgentSelfXdsPorts? Ports { get; init; }
+}
+
+/// <summary>An agent's gRPC ports; -1 for one that is closed.</summary>
+[JsonRecord(GoType = "map[string]interface {}", IgnoresUnknown = true)]
+public sealed partial record AgentSelfXdsPorts
+{
+    public int Plaintext { get; init; }
+
+    [FieldName("TLS")]
+    public int Tls { get; init; }
 }
 
 /// <summary>An agent's settings that matter to others.</summary>

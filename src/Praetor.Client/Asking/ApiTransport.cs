@@ -30,6 +30,9 @@ public sealed class ApiTransport : IDisposable
         _http = new HttpClient(handler ?? Network(tls)) { Timeout = Timeout.InfiniteTimeSpan };
     }
 
+    /// <summary>The token of the requests, from the settings or their file; empty for none.</summary>
+    public string Secret => _token;
+
     /// <summary>Sends a request and reads the whole answer, whatever its status.</summary>
     /// <exception cref="ApiException">There is no answer, or a redirect that <see cref="Redirects"/> refuses.</exception>
     public Task<ApiAnswer> SendAsync(ApiRequest request, CancellationToken cancellationToken) =>

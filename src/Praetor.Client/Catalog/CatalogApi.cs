@@ -1,4 +1,5 @@
 using Praetor.Client.Asking;
+using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.Json;
@@ -51,9 +52,16 @@ public sealed class CatalogApi
     {
         var request = ApiRequest.Get("/v1/catalog/node/" + GoUrl.Segment(node), options);
         var answer = await _transport.SendAsync(request, cancellationToken);
-        return answer.Read(body =>
-            body.TrimStart(" \n"u8).StartsWith("null"u8) ? null : GoJson.Decode<NodeServices>(body)
-        );
+        return answer.Read(RecordOrNull<NodeServices>);
+    }
+
+    /// <summary>A node with its service of this ID, if it has one, and with the central configuration merged in; null when there is no such node.</summary>
+    public async Task<NodeServiceList?> MergedServiceAsync(string node, string id, CancellationToken cancellationToken)
+    {
+        var request = ApiRequest
+            .Get("/v1/catalog/node-services/" + GoUrl.Segment(node), new() { Filter = $"ID == {GoQuote.Quote(id)}" })
+            .With("merge-central-config", "");
+        return (await _transport.SendAsync(request, cancellationToken)).Read(RecordOrNull<NodeServiceList>).Value;
     }
 
     /// <summary>Writes a node, and a service or checks with it, without an agent.</summary>
@@ -63,6 +71,9 @@ public sealed class CatalogApi
     /// <summary>Removes what <see cref="RegisterAsync"/> wrote.</summary>
     public Task DeregisterAsync(DeregisterRequest removal, CancellationToken cancellationToken) =>
         ChangeAsync("/v1/catalog/deregister", removal, cancellationToken);
+
+    private static T? RecordOrNull<T>(ReadOnlySpan<byte> body)
+        where T : class, IJsonRecord<T> => body.TrimStart(" \n"u8).StartsWith("null"u8) ? null : GoJson.Decode<T>(body);
 
     private async Task ChangeAsync<T>(string path, T change, CancellationToken cancellationToken)
         where T : IJsonRecord<T>

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
+using Praetor.Client;
 using Praetor.Foundation.Processes;
 using Praetor.Foundation.Text;
 
@@ -11,16 +12,13 @@ namespace Praetor.Renderer.Commands;
 /// <param name="time">For the timeouts.</param>
 internal sealed class CommandStarter(IReadOnlyDictionary<string, string> exported, TimeProvider time)
 {
-    private const UnixFileMode Executable =
-        UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
-
-    /// <summary>Starts a program by its path, or from <c>PATH</c>. .NET would look in the working directory first, where others may write.</summary>
+    /// <summary>Starts a program by its path, or from <c>PATH</c>.</summary>
     /// <exception cref="RendererException">There is no such program, or it cannot be executed.</exception>
     public static Process Start(ProcessStartInfo info)
     {
         var name = info.FileName;
         info.FileName =
-            PathOf(name)
+            ProgramPath.Of(name)
             ?? throw new RendererException($"exec: {GoQuote.Quote(name)}: executable file not found in $PATH");
         try
         {
@@ -78,17 +76,4 @@ internal sealed class CommandStarter(IReadOnlyDictionary<string, string> exporte
 
     public static string OverdueText(CommandSettings command) =>
         $"command did not exit within time limit (\"{GoDuration.From(command.Timeout)}\")";
-
-    private static string? PathOf(string name) =>
-        OperatingSystem.IsWindows() ? name
-        : name.Contains('/', StringComparison.Ordinal) ? Path.Combine(Environment.CurrentDirectory, name)
-        : Environment
-            .GetEnvironmentVariable("PATH")
-            ?.Split(':')
-            .Where(Path.IsPathRooted)
-            .Select(folder => Path.Combine(folder, name))
-            .FirstOrDefault(IsProgram);
-
-    private static bool IsProgram(string path) =>
-        File.Exists(path) && (OperatingSystem.IsWindows() || (File.GetUnixFileMode(path) & Executable) != 0);
 }

@@ -1,8 +1,6 @@
-using System.Buffers.Text;
-using System.Security.Cryptography;
-using System.Text;
 using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.Proxies;
 using Praetor.Xds.Authorization;
 using Praetor.Xds.Resources;
 using Praetor.Xds.Snapshots;
@@ -34,14 +32,14 @@ internal static class Sidecar
             Add(UpstreamListener.Of(snapshot, upstream, proxy.MeshGateway, style));
         }
 
-        if (
-            settings.Text("envoy_telemetry_collector_bind_socket_dir") is { Length: > 0 } folder
-            && registration.Identity != Collector
-        )
+        if (TelemetrySocket.FolderOf(settings.Text) is { } folder && registration.Identity != Collector)
         {
             var target = new UpstreamTarget(Collector) { Chain = new ChainQuery(Collector), Protocol = "grpc" };
             Add(
-                new UpstreamListener(target, style) { SocketPath = CollectorSocketOf(folder, registration.Service.ID) }
+                new UpstreamListener(target, style)
+                {
+                    SocketPath = TelemetrySocket.PathOf(folder, registration.Service.ID),
+                }
             );
         }
 
@@ -64,14 +62,5 @@ internal static class Sidecar
                 resources.Add(listening);
             }
         }
-    }
-
-    /// <summary>Where a proxy listens for its own metrics. Its bootstrap configuration sends them there.</summary>
-    public static string CollectorSocketOf(string folder, string proxyId)
-    {
-#pragma warning disable CA5350 // It only makes a short name, which must be Consul's.
-        var hash = SHA1.HashData(Encoding.UTF8.GetBytes($"default_{proxyId}"));
-#pragma warning restore CA5350
-        return $"{folder.TrimEnd('/')}/{Base64Url.EncodeToString(hash)}.sock";
     }
 }

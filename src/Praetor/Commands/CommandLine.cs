@@ -1,5 +1,7 @@
 using Praetor.Cli.Running;
+using Praetor.Configuration.Build;
 using Praetor.Platform.Login;
+using Praetor.Platform.Network;
 using Praetor.Platform.ObjectStores;
 using Praetor.Platform.Processes;
 using Praetor.Platform.Storage;
@@ -41,6 +43,11 @@ internal static class CommandLine
             SyncFile = DurableWrites.SyncFile,
             RequestProcessEnd = ProcessTree.RequestEnd,
             EndProcess = ProcessTree.EndAsync,
+            HandOver = ProcessHandOver.Run,
+            ExpandAddress = static text =>
+                new AddressTemplates(new MachineNetwork()).TryExpand(text, out var expanded, out var fault)
+                    ? expanded
+                    : throw new FormatException(fault),
         };
         // Ctrl-C ends the process, as it does a client of Consul; the agent has its own way with signals.
         return await new CommandRunner(table).RunAsync(context, LineOf(args), CancellationToken.None);

@@ -27,6 +27,8 @@ public sealed class KvRawOutputTests
             SyncFile = static _ => { },
             BackupStoreOf = static _ => throw new IOException("no store"),
             CreateAwsBearerToken = static (_, _) => throw new IOException("no credentials"),
+            HandOver = static (_, _) => throw new IOException("no program"),
+            ExpandAddress = static text => text,
             RequestProcessEnd = static _ => { },
             EndProcess = static (_, _) => Task.CompletedTask,
             Network = agent,

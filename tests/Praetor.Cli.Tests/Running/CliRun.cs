@@ -45,6 +45,8 @@ internal sealed partial record CliRun(int Exit, string Output, string Error, Fak
             },
             BackupStoreOf = static _ => throw new IOException("no store"),
             CreateAwsBearerToken = static (_, _) => throw new IOException("no credentials"),
+            HandOver = static (_, _) => throw new IOException("no program"),
+            ExpandAddress = static text => text,
             RequestProcessEnd = static _ => { },
             EndProcess = static (process, _) =>
             {

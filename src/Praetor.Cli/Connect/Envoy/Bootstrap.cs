@@ -1,0 +1,158 @@
+using System.Text.Json.Nodes;
+using Praetor.Cli.Running;
+using static Praetor.Cli.Connect.Envoy.EnvoyJson;
+
+namespace Praetor.Cli.Connect.Envoy;
+
+/// <summary>
+/// The file with which Envoy starts: who it is, where it gets the rest of its configuration, and how it reports. It is built as data, so no value can
+/// change the structure around it. tests/bootstraps has what Consul writes.
+/// </summary>
+internal static class Bootstrap
+{
+    public const string AgentCluster = "local_agent";
+
+    /// <summary>The text of the file, which holds the token.</summary>
+    /// <exception cref="CommandException">A key of the proxy's configuration is wrong.</exception>
+    public static string TextOf(BootstrapSettings settings, CancellationToken cancellationToken)
+    {
+        var (resources, sinks) = (new StaticResources(settings), new StatsSinks(settings));
+        var parts = new BootstrapParts
+        {
+            Clusters = [.. resources.Clusters, .. sinks.Clusters],
+            Listeners = resources.Listeners,
+            Secrets = resources.Secrets,
+            Sinks = sinks.Sinks,
+            FlushInterval = sinks.FlushInterval,
+            Stats = StatsTags.ConfigOf(settings),
+            Tracing = settings.Keys.Object("envoy_tracing_json"),
+        };
+        return settings.Keys.Text(BootstrapTemplate.Key) is { Length: > 0 } template
+            ? EnvoyJson.TextOf(BootstrapTemplate.Render(template, settings, parts, cancellationToken))
+            : EnvoyJson.TextOf(DocumentOf(settings, parts)) + "\n";
+    }
+
+    private static JsonObject DocumentOf(BootstrapSettings settings, BootstrapParts parts) =>
+        new JsonObject
+        {
+            ["admin"] = AdminOf(settings),
+            ["node"] = NodeOf(settings),
+            ["layered_runtime"] = With("layers", ListOf(BaseLayer())),
+            ["static_resources"] = new JsonObject
+            {
+                ["clusters"] = ListOf(parts.Clusters.Prepend(AgentClusterOf(settings))),
+                ["listeners"] = ListOf(parts.Listeners),
+                ["secrets"] = ListOf(parts.Secrets),
+            }.WithoutAbsent(),
+            ["stats_sinks"] = ListOf(parts.Sinks),
+            ["stats_config"] = parts.Stats,
+            ["stats_flush_interval"] = parts.FlushInterval.Length > 0 ? parts.FlushInterval : null,
+            ["tracing"] = parts.Tracing,
+            ["dynamic_resources"] = DynamicResourcesOf(settings.Token),
+        }.WithoutAbsent();
+
+    private static JsonObject AdminOf(BootstrapSettings settings)
+    {
+        var admin = settings.AdminLog is { } log
+            ? With("access_log", ListOf(log))
+            : With("access_log_path", settings.AdminLogPath);
+        admin["address"] = AddressOf(settings.Admin);
+        return admin;
+    }
+
+    private static JsonObject NodeOf(BootstrapSettings settings) =>
+        new()
+        {
+            ["cluster"] = settings.Service,
+            ["id"] = settings.ProxyId,
+            ["metadata"] = new JsonObject
+            {
+                ["node_name"] = settings.Node.Length > 0 ? settings.Node : null,
+                ["namespace"] = "default",
+                ["partition"] = "default",
+            }.WithoutAbsent(),
+        };
+
+    // The patterns for identities in intentions are larger than Envoy allows by default.
+    private static JsonObject BaseLayer() =>
+        new() { ["name"] = "base", ["static_layer"] = With("re2.max_program_size.error_level", 1_048_576) };
+
+    private static JsonObject AgentClusterOf(BootstrapSettings settings)
+    {
+        var agent = settings.Agent;
+        return new JsonObject
+        {
+            ["name"] = AgentCluster,
+            ["ignore_health_on_host_removal"] = false,
+            ["connect_timeout"] = "1s",
+            ["type"] = "STATIC",
+            ["transport_socket"] = agent.Authorities is { } pem ? TlsOf(pem) : null,
+            ["http2_protocol_options"] = new JsonObject(),
+            ["loadAssignment"] = AssignmentOf(
+                AgentCluster,
+                agent.Port is { } port ? AddressOf(port) : PipeOf(agent.SocketPath)
+            ),
+        }.WithoutAbsent();
+    }
+
+    private static JsonObject TlsOf(string authorities) =>
+        new()
+        {
+            ["name"] = "tls",
+            ["typed_config"] = new JsonObject
+            {
+                ["@type"] = TypePrefix + "extensions.transport_sockets.tls.v3.UpstreamTlsContext",
+                ["common_tls_context"] = With(
+                    "validation_context",
+                    With("trusted_ca", With("inline_string", authorities))
+                ),
+            },
+        };
+
+    private static JsonObject DynamicResourcesOf(string token)
+    {
+        // Without a timeout, Envoy is not ready until it has its listeners and clusters.
+        static JsonObject Source() =>
+            new()
+            {
+                ["ads"] = new JsonObject(),
+                ["initial_fetch_timeout"] = "0s",
+                ["resource_api_version"] = "V3",
+            };
+
+        return new JsonObject
+        {
+            ["lds_config"] = Source(),
+            ["cds_config"] = Source(),
+            ["ads_config"] = new JsonObject
+            {
+                ["api_type"] = "DELTA_GRPC",
+                ["transport_api_version"] = "V3",
+                ["grpc_services"] = new JsonObject
+                {
+                    ["initial_metadata"] = ListOf(new JsonObject { ["key"] = "x-consul-token", ["value"] = token }),
+                    ["envoy_grpc"] = With("cluster_name", AgentCluster),
+                },
+            },
+        };
+    }
+}
+
+/// <summary>What the keys of a proxy's configuration add to a bootstrap, whether it is ours or a user's template.</summary>
+internal sealed record BootstrapParts
+{
+    public required IReadOnlyList<JsonObject> Clusters { get; init; }
+
+    public required IReadOnlyList<JsonObject> Listeners { get; init; }
+
+    public required IReadOnlyList<JsonObject> Secrets { get; init; }
+
+    public required IReadOnlyList<JsonObject> Sinks { get; init; }
+
+    /// <summary>Empty for Envoy's default.</summary>
+    public required string FlushInterval { get; init; }
+
+    public required JsonObject Stats { get; init; }
+
+    public required JsonObject? Tracing { get; init; }
+}

@@ -1,0 +1,99 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Praetor.Cli.Connect.Proxies;
+using Praetor.Cli.Running;
+using Praetor.Model.Proxies;
+using Praetor.Templates;
+using Praetor.Templates.Functions;
+using Praetor.Templates.Values;
+
+namespace Praetor.Cli.Connect.Envoy;
+
+/// <summary>A user's own bootstrap, as a Go template. docs/howto/run-envoy.md lists its fields.</summary>
+internal static class BootstrapTemplate
+{
+    public const string Key = "envoy_bootstrap_json_tpl";
+
+    // A bootstrap has about a hundred actions. A loop without end fails, and does not hang the start of the proxy.
+    private static readonly TemplateOptions Options = new() { Name = "bootstrap", StepsMax = 1_000_000 };
+
+    /// <exception cref="CommandException">The template fails, or its output is no JSON object.</exception>
+    public static JsonObject Render(
+        string template,
+        BootstrapSettings settings,
+        BootstrapParts parts,
+        CancellationToken cancellationToken
+    )
+    {
+        var fields = FieldsOf(settings, parts).ToList();
+        var type = new GoType("envoy.BootstrapTplArgs", GoKind.Struct)
+        {
+            Fields = [.. fields.Select(static it => new GoField(it.Name, it.Type))],
+        };
+        try
+        {
+            var output = Template
+                .Parse(template, new FunctionSet(), Options)
+                .Execute(new GoStruct(type, [.. fields.Select(static it => it.Value)]), cancellationToken);
+            return ProxyKeys.JsonOf($"the output of {Key}", () => UserJson.ObjectOf(output));
+        }
+        catch (TemplateException wrong)
+        {
+            throw new CommandException($"Invalid {Key}: {wrong.Message}");
+        }
+    }
+
+    private static IEnumerable<(string Name, GoType Type, object Value)> FieldsOf(
+        BootstrapSettings settings,
+        BootstrapParts parts
+    )
+    {
+        // Templates put these between quotes. Escaped, a value from a registration cannot add members to the operator's template.
+        foreach (var (name, text) in TextsOf(settings).Append(("StatsFlushInterval", parts.FlushInterval)))
+        {
+            yield return (name, GoType.String, EnvoyJson.TextOf(text ?? "")[1..^1]);
+        }
+
+        yield return ("StaticClustersJSON", GoType.String, Joined(parts.Clusters));
+        yield return ("StaticListenersJSON", GoType.String, Joined(parts.Listeners));
+        yield return ("StaticSecretsJSON", GoType.String, Joined(parts.Secrets));
+        yield return ("StatsSinksJSON", GoType.String, Joined(parts.Sinks));
+        yield return ("StatsConfigJSON", GoType.String, EnvoyJson.TextOf(parts.Stats));
+        yield return (
+            "TracingConfigJSON",
+            GoType.String,
+            parts.Tracing is { } tracing ? EnvoyJson.TextOf(tracing) : ""
+        );
+        yield return ("AgentTLS", GoType.Bool, settings.Agent.Authorities is not null);
+        var logs = new GoList(GoType.StringList, settings.AdminLog is { } log ? [EnvoyJson.TextOf(log)] : null);
+        yield return ("AdminAccessLogConfig", GoType.StringList, logs);
+    }
+
+    private static (string Name, string? Text)[] TextsOf(BootstrapSettings settings) =>
+        [
+            ("ProxyCluster", settings.Service),
+            ("ProxySourceService", settings.Service),
+            ("ProxyID", settings.ProxyId),
+            ("NodeName", settings.Node),
+            ("Namespace", "default"),
+            ("Partition", "default"),
+            ("Datacenter", settings.Datacenter),
+            ("Token", settings.Token),
+            ("LocalAgentClusterName", Bootstrap.AgentCluster),
+            ("AgentAddress", settings.Agent.Port?.Host),
+            ("AgentPort", settings.Agent.Port?.Port.ToString(CultureInfo.InvariantCulture)),
+            ("AgentSocket", settings.Agent.SocketPath),
+            ("AgentCAPEM", settings.Agent.Authorities),
+            ("AdminAccessLogPath", settings.AdminLogPath),
+            ("AdminBindAddress", settings.Admin.Host),
+            ("AdminBindPort", settings.Admin.Port.ToString(CultureInfo.InvariantCulture)),
+            ("PrometheusBackendPort", settings.Prometheus.BackendPort?.ToString(CultureInfo.InvariantCulture)),
+            ("PrometheusScrapePath", settings.Prometheus.ScrapePath),
+            ("PrometheusCAFile", settings.Prometheus.AuthorityFile),
+            ("PrometheusCAPath", settings.Prometheus.AuthorityFolder),
+            ("PrometheusCertFile", settings.Prometheus.CertificateFile),
+            ("PrometheusKeyFile", settings.Prometheus.KeyFile),
+        ];
+
+    private static string Joined(IEnumerable<JsonNode> objects) => string.Join(",\n", objects.Select(EnvoyJson.TextOf));
+}

@@ -1,0 +1,157 @@
+using Praetor.Cli.Connect.Proxies;
+using Praetor.Cli.Running;
+using Praetor.Client;
+using Praetor.Foundation.Flags;
+using Praetor.Model.Catalog;
+using Praetor.Model.Services;
+
+namespace Praetor.Cli.Connect.Envoy;
+
+/// <summary>Builds the bootstrap of a sidecar or gateway, and prints it or starts Envoy with it: <c>connect envoy</c>.</summary>
+internal sealed class EnvoyCommand : AgentAskingCommand
+{
+    private readonly ProxyFlags _proxy;
+    private readonly GatewayFlags _gateway;
+    private readonly XdsFlags _xds;
+    private readonly BootstrapFlags _bootstrap;
+    private readonly EnvoyProgram _envoy;
+    private readonly GoFlag<bool> _prints;
+    private readonly GoFlag<bool> _ignoresKeys;
+    private readonly GoFlag<bool> _omitsDeprecatedTags;
+    private readonly GoFlag<bool> _logs;
+
+    public EnvoyCommand()
+        : base(HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
+    {
+        (_proxy, _gateway, _xds, _bootstrap, _envoy) = (new(Flags), new(Flags), new(Flags), new(Flags), new(Flags));
+        _prints = Flags.AddBool("bootstrap", false, "Prints the bootstrap, which holds the token, and starts nothing.");
+        _ignoresKeys = Flags.AddBool(
+            "no-central-config",
+            false,
+            "Ignores the envoy_* keys in the proxy's configuration, also those from proxy-defaults."
+        );
+        _omitsDeprecatedTags = Flags.AddBool(
+            "omit-deprecated-tags",
+            false,
+            "Leaves out the tags of metrics that consul.destination.* replaced."
+        );
+        _logs = Flags.AddBool(
+            "enable-config-gen-logging",
+            false,
+            "Says on standard error what the bootstrap is made from."
+        );
+        Flags.AddString(
+            "envoy-version",
+            "",
+            "Has no effect, as in Consul: the bootstrap is the same for all versions."
+        );
+    }
+
+    protected override string Usage => "consul connect envoy [options] [-- options of Envoy]";
+
+    protected override string Description =>
+        "Starts Envoy as a sidecar or a gateway. Envoy gets the token of this command, which needs service:write for the proxy.";
+
+    protected override Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        var choice = _proxy.ChoiceOf(context);
+        return AskAsync(
+            context,
+            "Error asking the agent",
+            async client =>
+            {
+                var settings = await SettingsAsync(context, client, choice, cancellationToken);
+                if (_logs.Value)
+                {
+                    context.Error.WriteLine(
+                        $"[DEBUG] Generating the bootstrap: proxy_id={settings.ProxyId} service={settings.Service} datacenter={settings.Datacenter} "
+                            + $"xds={settings.Agent.Port?.ToString() ?? settings.Agent.SocketPath} tls={settings.Agent.Authorities is not null} admin={settings.Admin}"
+                    );
+                }
+
+                var bootstrap = Bootstrap.TextOf(settings, cancellationToken);
+                if (!_prints.Value)
+                {
+                    return await _envoy.RunAsync(context, bootstrap, arguments, cancellationToken);
+                }
+
+                context.Output.WriteLine(bootstrap);
+                return ExitCodes.Success;
+            }
+        );
+    }
+
+    private async Task<BootstrapSettings> SettingsAsync(
+        CommandContext context,
+        ApiClient client,
+        ProxyChoice choice,
+        CancellationToken cancellationToken
+    )
+    {
+        // Before the gateway is registered, so that a wrong flag leaves nothing behind.
+        var (admin, ready, prometheus) = (
+            await _bootstrap.AdminAsync(cancellationToken),
+            _bootstrap.Ready(),
+            _bootstrap.Prometheus()
+        );
+        var registered = await _gateway.RegisterAsync(context, client, choice, cancellationToken);
+        if (registered is not null && !_prints.Value)
+        {
+            context.Output.WriteLine($"Registered service: {registered}");
+        }
+
+        var id = registered ?? await choice.FindIdAsync(client, cancellationToken);
+        var agent = await _xds.FindAsync(context, client, cancellationToken);
+        await WarnOfMissingTokenAsync(context, client, cancellationToken);
+        var service = await choice.FetchAsync(client, id, cancellationToken);
+        return new BootstrapSettings
+        {
+            ProxyId = id,
+            Service = service.Proxy is { DestinationServiceName: { Length: > 0 } name } ? name : service.Service,
+            Node = choice.Node,
+            Datacenter = await DatacenterOfAsync(service, client, cancellationToken),
+            Token = client.Transport.Secret,
+            Agent = agent,
+            Admin = admin,
+            AdminLog = _bootstrap.AdminLog(service.Proxy?.AccessLogs),
+            AdminLogPath = _bootstrap.AdminLogPath(context),
+            // An ingress gateway has no listener on its own port, which its check connects to.
+            Ready =
+                ready is null && choice.GatewayKind == ServiceKinds.IngressGateway
+                    ? _gateway.LanAddress(context).Or(HostAndPort.Loopback)
+                    : ready,
+            Prometheus = prometheus,
+            OmitsDeprecatedTags = _omitsDeprecatedTags.Value,
+            Keys = new ProxyKeys(_ignoresKeys.Value ? null : service.Proxy?.Config),
+            Environment = context.Environment,
+        };
+    }
+
+    private static async Task WarnOfMissingTokenAsync(
+        CommandContext context,
+        ApiClient client,
+        CancellationToken cancellationToken
+    )
+    {
+        if (client.Transport.Secret.Length == 0 && await client.Acl.IsEnabledAsync(cancellationToken))
+        {
+            context.Error.WriteLine(
+                "No ACL token was provided to Envoy. Because the ACL system is enabled, pass a suitable ACL token for this service to Envoy to avoid potential communication failure."
+            );
+        }
+    }
+
+    // A node that was registered through the catalog may have none.
+    private static async Task<string> DatacenterOfAsync(
+        AgentService service,
+        ApiClient client,
+        CancellationToken cancellationToken
+    ) =>
+        service.Datacenter.Length > 0
+            ? service.Datacenter
+            : (await client.Agent.SelfAsync(cancellationToken)).Config.Datacenter;
+}

@@ -1,0 +1,94 @@
+using System.ComponentModel;
+using System.Text;
+using System.Text.RegularExpressions;
+using Praetor.Cli.Running;
+using Praetor.Foundation.Flags;
+
+namespace Praetor.Cli.Connect.Envoy;
+
+/// <summary>The flags that choose Envoy's executable, and its start.</summary>
+internal sealed partial class EnvoyProgram(GoFlagSet flags)
+{
+    // The agent ends the stream of an older one. There is no upper bound: Envoy keeps its API.
+    private static readonly Version VersionMin = new(1, 23, 0);
+
+    // With one of these the user manages hot restarts. Without, a second Envoy on the machine would fail on the first one's shared memory.
+    private static readonly string[] HotRestartOptions =
+    [
+        "--disable-hot-restart",
+        "--restart-epoch",
+        "--hot-restart-version",
+        "--drain-time-s",
+        "--parent-shutdown-time-s",
+    ];
+
+    private readonly GoFlag<string> _path = flags.AddString(
+        "envoy-binary",
+        "",
+        "The `path` of Envoy. By default envoy is looked for in PATH."
+    );
+    private readonly GoFlag<bool> _ignoresVersion = flags.AddBool(
+        "ignore-envoy-compatibility",
+        false,
+        "Starts Envoy without asking for its version."
+    );
+
+    private string Path => _path.Value.Length > 0 ? _path.Value : "envoy";
+
+    /// <summary>Replaces this process with Envoy; where the system cannot, returns Envoy's exit code.</summary>
+    /// <param name="arguments">The user's options for Envoy.</param>
+    /// <exception cref="CommandException">Envoy is too old, or cannot be started.</exception>
+    public async Task<int> RunAsync(
+        CommandContext context,
+        string bootstrap,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!_ignoresVersion.Value)
+        {
+            await RefuseOldAsync(context, cancellationToken);
+        }
+
+        string[] restart = arguments.Any(static it => HotRestartOptions.Contains(it.Split('=', ' ')[0]))
+            ? []
+            : [HotRestartOptions[0]];
+        context.Output.Flush();
+        context.Error.Flush();
+        try
+        {
+            return context.HandOver(
+                file => [Path, "--config-path", file, .. restart, .. arguments],
+                Encoding.UTF8.GetBytes(bootstrap)
+            );
+        }
+        catch (Exception failure) when (failure is Win32Exception or IOException or UnauthorizedAccessException)
+        {
+            throw new CommandException($"Couldn't start envoy binary {Path}: {failure.Message}");
+        }
+    }
+
+    private async Task RefuseOldAsync(CommandContext context, CancellationToken cancellationToken)
+    {
+        var run = await ProgramRun.OfAsync(context, [Path, "--version"], "", cancellationToken);
+        if (run.Fault is { } fault)
+        {
+            throw new CommandException($"Couldn't run envoy binary: {fault}");
+        }
+
+        if (!Version.TryParse(VersionText().Match(run.Output).Groups[1].Value, out var version))
+        {
+            context.Error.WriteLine($"The output of {Path} --version has no version. Starting it nevertheless.");
+        }
+        else if (version < VersionMin)
+        {
+            throw new CommandException(
+                $"Envoy version {version} is not supported: the oldest is {VersionMin}. -ignore-envoy-compatibility starts it nevertheless."
+            );
+        }
+    }
+
+    // envoy  version: COMMIT/1.26.4/Clean/RELEASE/BoringSSL
+    [GeneratedRegex(@"/([0-9]+\.[0-9]+\.[0-9]+)")]
+    private static partial Regex VersionText();
+}

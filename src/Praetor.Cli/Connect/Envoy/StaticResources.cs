@@ -1,0 +1,158 @@
+using System.Text.Json.Nodes;
+using Praetor.Cli.Connect.Proxies;
+using static Praetor.Cli.Connect.Envoy.EnvoyJson;
+
+namespace Praetor.Cli.Connect.Envoy;
+
+/// <summary>
+/// The clusters, listeners and secrets of a bootstrap beside the agent's cluster: the user's own, and listeners that each publish one path of the
+/// admin interface.
+/// </summary>
+internal sealed class StaticResources
+{
+    private const string AdminCluster = "self_admin";
+    private const string CertificateSecret = "prometheus_cert";
+    private const string AuthoritySecret = "prometheus_validation_context";
+
+    public StaticResources(BootstrapSettings settings)
+    {
+        var keys = settings.Keys;
+        Clusters = keys.Objects("envoy_extra_static_clusters_json");
+        Listeners = keys.Objects("envoy_extra_static_listeners_json");
+        var admin = settings.Admin.Host switch
+        {
+            "0.0.0.0" => settings.Admin with { Host = HostAndPort.Loopback },
+            "::" => settings.Admin with { Host = "::1" },
+            _ => settings.Admin,
+        };
+        if (keys.Address(ProxyKeys.PrometheusAddress) is { } prometheus)
+        {
+            AddPrometheus(prometheus, settings.Prometheus, admin);
+        }
+
+        if (keys.Address(ProxyKeys.StatsAddress) is { } stats)
+        {
+            AddListener("envoy_metrics", stats, RouteOf(With("prefix", "/stats"), AdminCluster, admin, "/stats"), null);
+        }
+
+        if ((keys.Address("envoy_ready_bind_addr") ?? settings.Ready) is { } ready)
+        {
+            AddListener("envoy_ready", ready, RouteOf(With("path", "/ready"), AdminCluster, admin, "/ready"), null);
+        }
+    }
+
+    public List<JsonObject> Clusters { get; }
+
+    public List<JsonObject> Listeners { get; }
+
+    public List<JsonObject> Secrets { get; } = [];
+
+    private void AddPrometheus(HostAndPort address, PrometheusSettings settings, HostAndPort admin)
+    {
+        var (cluster, backend) = settings.BackendPort is { } port
+            ? ("prometheus_backend", new HostAndPort(HostAndPort.Loopback, port))
+            : (AdminCluster, admin);
+        var route = RouteOf(With("path", settings.ScrapePath), cluster, backend, "/stats/prometheus");
+        AddListener(
+            "envoy_prometheus_metrics",
+            address,
+            route,
+            settings.CertificateFile.Length > 0 ? AddTls(settings) : null
+        );
+    }
+
+    /// <summary>Adds the secrets, and returns the transport socket that uses them.</summary>
+    private JsonObject AddTls(PrometheusSettings settings)
+    {
+        var certificate = new JsonObject
+        {
+            ["certificateChain"] = With("filename", settings.CertificateFile),
+            ["privateKey"] = With("filename", settings.KeyFile),
+        };
+        var authorities =
+            settings.AuthorityFile.Length > 0
+                ? With("trustedCa", With("filename", settings.AuthorityFile))
+                : With("watchedDirectory", With("path", settings.AuthorityFolder));
+        Secrets.Add(new JsonObject { ["name"] = CertificateSecret, ["tlsCertificate"] = certificate });
+        Secrets.Add(new JsonObject { ["name"] = AuthoritySecret, ["validationContext"] = authorities });
+        return new JsonObject
+        {
+            ["name"] = "tls",
+            ["typedConfig"] = new JsonObject
+            {
+                ["@type"] = TypePrefix + "extensions.transport_sockets.tls.v3.DownstreamTlsContext",
+                ["commonTlsContext"] = new JsonObject
+                {
+                    ["tlsCertificateSdsSecretConfigs"] = ListOf(With("name", CertificateSecret)),
+                    ["validationContextSdsSecretConfig"] = With("name", AuthoritySecret),
+                },
+            },
+        };
+    }
+
+    /// <summary>Adds the cluster too, unless the user or an earlier route has: Envoy refuses two of one name.</summary>
+    private JsonObject RouteOf(JsonObject match, string cluster, HostAndPort backend, string rewrite)
+    {
+        if (!Clusters.Exists(it => it["name"]?.ToString() == cluster))
+        {
+            Clusters.Add(
+                new JsonObject
+                {
+                    ["name"] = cluster,
+                    ["ignore_health_on_host_removal"] = false,
+                    ["connect_timeout"] = "5s",
+                    ["type"] = "STATIC",
+                    ["http_protocol_options"] = new JsonObject(),
+                    ["loadAssignment"] = AssignmentOf(cluster, AddressOf(backend)),
+                }
+            );
+        }
+
+        return new JsonObject
+        {
+            ["match"] = match,
+            ["route"] = new JsonObject { ["cluster"] = cluster, ["prefix_rewrite"] = rewrite },
+        };
+    }
+
+    private void AddListener(string name, HostAndPort address, JsonObject route, JsonObject? tls)
+    {
+        var chain = new JsonObject { ["filters"] = ListOf(HttpFilterOf(name, route)), ["transportSocket"] = tls };
+        Listeners.Add(
+            new JsonObject
+            {
+                ["name"] = $"{name}_listener",
+                ["address"] = AddressOf(address),
+                ["filter_chains"] = ListOf(chain.WithoutAbsent()),
+            }
+        );
+    }
+
+    private static JsonObject HttpFilterOf(string name, JsonObject route)
+    {
+        var notFound = new JsonObject { ["match"] = With("prefix", "/"), ["direct_response"] = With("status", 404) };
+        var host = new JsonObject
+        {
+            ["name"] = AdminCluster,
+            ["domains"] = ListOf((JsonNode)"*"),
+            ["routes"] = ListOf(route, notFound),
+        };
+        var router = new JsonObject
+        {
+            ["name"] = "envoy.filters.http.router",
+            ["typedConfig"] = With("@type", TypePrefix + "extensions.filters.http.router.v3.Router"),
+        };
+        return new JsonObject
+        {
+            ["name"] = "envoy.filters.network.http_connection_manager",
+            ["typedConfig"] = new JsonObject
+            {
+                ["@type"] = TypePrefix + "extensions.filters.network.http_connection_manager.v3.HttpConnectionManager",
+                ["stat_prefix"] = name,
+                ["codec_type"] = "HTTP1",
+                ["route_config"] = new JsonObject { ["name"] = "self_admin_route", ["virtual_hosts"] = ListOf(host) },
+                ["http_filters"] = ListOf(router),
+            },
+        };
+    }
+}

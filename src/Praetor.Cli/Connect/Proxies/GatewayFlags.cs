@@ -1,0 +1,181 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Text;
+using System.Text.Json.Nodes;
+using Praetor.Cli.Running;
+using Praetor.Client;
+using Praetor.Foundation.Flags;
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+
+namespace Praetor.Cli.Connect.Proxies;
+
+/// <summary>The flags with which a gateway registers itself with the agent before it starts. They do not depend on the kind of proxy.</summary>
+internal sealed class GatewayFlags(GoFlagSet flags)
+{
+    private const int DefaultPort = 8443;
+
+    private readonly GoFlag<bool> _registers = flags.AddBool(
+        "register",
+        false,
+        "Registers the gateway with the agent before it starts."
+    );
+    private readonly GoFlag<string> _lan = flags.AddString(
+        "address",
+        "",
+        "The `address` and port of the gateway in its datacenter; may be a go-sockaddr template. The default is the agent's address and 8443."
+    );
+    private readonly GoFlag<string> _wan = flags.AddString(
+        "wan-address",
+        "",
+        "The `address` and port at which other datacenters reach the gateway."
+    );
+    private readonly GoFlag<IReadOnlyDictionary<string, string>> _binds = flags.AddMap(
+        "bind-address",
+        "`name=address:port` to listen on instead of those that are advertised. May be repeated."
+    );
+    private readonly GoFlag<bool> _exposesServers = flags.AddBool(
+        "expose-servers",
+        false,
+        "Marks a mesh gateway as the way to this datacenter's servers, for WAN federation through gateways."
+    );
+    private readonly GoFlag<string> _deregisterAfter = flags.AddString(
+        "deregister-after-critical",
+        "6h",
+        "The agent removes the gateway when its check has failed for this long."
+    );
+
+    /// <summary>Where the gateway listens; the host is empty for the agent's address.</summary>
+    /// <exception cref="CommandException">The flag is no address.</exception>
+    public HostAndPort LanAddress(CommandContext context) =>
+        _lan.Value.Length > 0 ? AddressOf(context, _lan.Value, "-address") : new("", DefaultPort);
+
+    /// <summary>Registers the gateway if the flags ask for that, and returns its ID; otherwise null.</summary>
+    /// <exception cref="CommandException">The flags do not fit the choice, or the agent refuses.</exception>
+    public async Task<string?> RegisterAsync(
+        CommandContext context,
+        ApiClient client,
+        ProxyChoice choice,
+        CancellationToken cancellationToken
+    )
+    {
+        if (FaultOf(choice) is { } fault)
+        {
+            throw new CommandException(fault);
+        }
+
+        if (!_registers.Value)
+        {
+            return null;
+        }
+
+        var name = choice.GatewayName.Length > 0 ? choice.GatewayName : choice.GatewayKind;
+        var id = choice.Id.Length > 0 ? choice.Id : name;
+        var definition = DefinitionOf(context, choice.GatewayKind);
+        (definition["ID"], definition["Name"]) = (id, name);
+        await client
+            .Agent.RegisterServiceAsync(Encoding.UTF8.GetBytes(definition.ToJsonString()), cancellationToken)
+            .OrFailAsync($"Error registering service {GoQuote.Quote(name)}");
+        return id;
+    }
+
+    private string? FaultOf(ProxyChoice choice) =>
+        _registers.Value && choice.GatewayKind.Length == 0 ? "Auto-Registration can only be used for gateways"
+        : _registers.Value && choice.Node.Length > 0 ? "-register cannot be used with -node-name"
+        : _exposesServers.Value && !(_registers.Value && choice.GatewayKind == ServiceKinds.MeshGateway)
+            ? "-expose-servers requires -gateway=mesh and -register"
+        : null;
+
+    private JsonObject DefinitionOf(CommandContext context, string kind)
+    {
+        var lan = LanAddress(context);
+        var wan = _wan.Value.Length > 0 ? AddressOf(context, _wan.Value, "-wan-address") : null;
+        (string Tag, HostAndPort? Address)[] tagged = [("lan", lan), ("wan", wan)];
+        return new JsonObject
+        {
+            ["Kind"] = kind,
+            ["Address"] = lan.Host,
+            ["Port"] = lan.Port,
+            ["TaggedAddresses"] = MapOf(tagged.Where(static it => it.Address is { Host.Length: > 0 })),
+            ["Meta"] = _exposesServers.Value ? new JsonObject { ["consul-wan-federation"] = "1" } : null,
+            ["Proxy"] = new JsonObject { ["Config"] = BindingOf(context, lan, wan) },
+            // An api gateway listens only on the ports of its entry.
+            ["Check"] =
+                kind == ServiceKinds.ApiGateway
+                    ? null
+                    : new JsonObject
+                    {
+                        ["Name"] = $"{kind} listening",
+                        ["TCP"] = lan.Or(HostAndPort.Loopback).ToString(),
+                        ["Interval"] = "10s",
+                        ["DeregisterCriticalServiceAfter"] = _deregisterAfter.Value,
+                    },
+        };
+    }
+
+    /// <summary>The keys that make the gateway listen elsewhere than on its LAN address; null for none.</summary>
+    private JsonObject? BindingOf(CommandContext context, HostAndPort lan, HostAndPort? wan)
+    {
+        const string NoDefault = "envoy_gateway_no_default_bind";
+        if (_binds.Value.Count > 0)
+        {
+            var binds = _binds.Value.Select(it =>
+                (it.Key, (HostAndPort?)AddressOf(context, it.Value, "-bind-address"))
+            );
+            return new JsonObject { [NoDefault] = true, ["envoy_gateway_bind_addresses"] = MapOf(binds) };
+        }
+
+        if (lan.Host.Length > 0 && !CanBind(lan))
+        {
+            throw new CommandException(
+                $"The LAN address {GoQuote.Quote(lan.Host)} will not be bindable. Either set a bindable address or override the bind addresses with -bind-address"
+            );
+        }
+
+        return wan is not null && wan != lan && CanBind(lan) && CanBind(wan)
+            ? new JsonObject { [NoDefault] = true, ["envoy_gateway_bind_tagged_addresses"] = true }
+            : null;
+    }
+
+    private static bool CanBind(HostAndPort address)
+    {
+        if (!IPAddress.TryParse(address.Host, out var ip))
+        {
+            return false;
+        }
+
+        try
+        {
+            using var socket = new Socket(ip.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
+            socket.Bind(new IPEndPoint(ip, 0));
+            return true;
+        }
+        catch (SocketException)
+        {
+            // No interface of this machine has the address.
+            return false;
+        }
+    }
+
+    private static HostAndPort AddressOf(CommandContext context, string text, string flag)
+    {
+        try
+        {
+            return HostAndPort.Require(context.ExpandAddress(text), flag);
+        }
+        catch (FormatException wrong)
+        {
+            throw new CommandException($"Invalid {flag}: {wrong.Message}");
+        }
+    }
+
+    private static JsonObject MapOf(IEnumerable<(string Name, HostAndPort? Address)> addresses) =>
+        new(
+            addresses.Select(static it =>
+                KeyValuePair.Create<string, JsonNode?>(
+                    it.Name,
+                    new JsonObject { ["Address"] = it.Address?.Host, ["Port"] = it.Address?.Port }
+                )
+            )
+        );
+}

@@ -1,0 +1,72 @@
+using System.Globalization;
+using System.Net;
+using System.Net.Sockets;
+using Praetor.Cli.Running;
+using Praetor.Foundation.Text;
+
+namespace Praetor.Cli.Connect.Proxies;
+
+/// <summary>An address in a flag or in a proxy's configuration.</summary>
+/// <param name="Host">A name, or an IP address without brackets; may be empty.</param>
+internal sealed record HostAndPort(string Host, int Port)
+{
+    public const string Loopback = "127.0.0.1";
+
+    /// <summary>Takes <c>host:port</c>, <c>[IPv6]:port</c> or <c>:port</c> apart; null for anything else.</summary>
+    public static HostAndPort? Of(string address)
+    {
+        var colon = address.LastIndexOf(':');
+        if (
+            colon < 0
+            || !ushort.TryParse(
+                address.AsSpan(colon + 1),
+                NumberStyles.None,
+                CultureInfo.InvariantCulture,
+                out var port
+            )
+        )
+        {
+            return null;
+        }
+
+        var host = address[..colon];
+        return host is ['[', .. var inner, ']'] ? new(inner, port)
+            : host.Contains(':', StringComparison.Ordinal) ? null
+            : new(host, port);
+    }
+
+    /// <param name="source">The flag or key that has the address, for the error.</param>
+    /// <exception cref="CommandException">It is no host and port.</exception>
+    public static HostAndPort Require(string address, string source) =>
+        Of(address) ?? throw new CommandException($"Invalid {source} {GoQuote.Quote(address)}: expected host:port");
+
+    /// <summary>This address, with the given host if it has none.</summary>
+    public HostAndPort Or(string host) => Host.Length > 0 ? this : this with { Host = host };
+
+    /// <summary>With an IP address as host, which Envoy needs in a bootstrap. IPv4 is preferred, as by Consul.</summary>
+    /// <param name="source">The flag or key that has the address, for the error.</param>
+    /// <exception cref="CommandException">The name has no address.</exception>
+    public async Task<HostAndPort> ResolveAsync(string source, CancellationToken cancellationToken)
+    {
+        if (IPAddress.TryParse(Or(Loopback).Host, out var literal))
+        {
+            return this with { Host = literal.ToString() };
+        }
+
+        try
+        {
+            var all = await Dns.GetHostAddressesAsync(Host, cancellationToken);
+            var best =
+                all.MinBy(static it => it.AddressFamily != AddressFamily.InterNetwork)
+                ?? throw new SocketException((int)SocketError.NoData);
+            return this with { Host = best.ToString() };
+        }
+        catch (Exception failure) when (failure is SocketException or ArgumentException)
+        {
+            throw new CommandException($"Failed to resolve {source} {GoQuote.Quote(Host)}: {failure.Message}");
+        }
+    }
+
+    public override string ToString() =>
+        Host.Contains(':', StringComparison.Ordinal) ? $"[{Host}]:{Port}" : $"{Host}:{Port}";
+}

@@ -1,0 +1,165 @@
+using Praetor.Cli.Running;
+using Praetor.Client;
+using Praetor.Foundation.Flags;
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+using Praetor.Model.Services;
+
+namespace Praetor.Cli.Connect.Proxies;
+
+/// <summary>The flags and variables that say which registered sidecar or gateway a proxy's process is. They do not depend on the kind of proxy.</summary>
+internal sealed class ProxyFlags(GoFlagSet flags)
+{
+    private readonly GoFlag<string> _id = flags.AddString(
+        "proxy-id",
+        "",
+        "The ID of the proxy's registration. CONNECT_PROXY_ID sets it too."
+    );
+    private readonly GoFlag<string> _sidecarFor = flags.AddString(
+        "sidecar-for",
+        "",
+        "The ID of a service of the agent, whose only sidecar this is. CONNECT_SIDECAR_FOR sets it too."
+    );
+    private readonly GoFlag<string> _node = flags.AddString(
+        "node-name",
+        "",
+        "The node of the catalog that has the proxy, where it is not registered with the agent. Needs -proxy-id."
+    );
+    private readonly GoFlag<string> _gateway = flags.AddString(
+        "gateway",
+        "",
+        "Runs a gateway of this `kind`: api, ingress, mesh or terminating."
+    );
+    private readonly GoFlag<bool> _isMeshGateway = flags.AddBool(
+        "mesh-gateway",
+        false,
+        "Deprecated: use -gateway=mesh."
+    );
+    private readonly GoFlag<string> _service = flags.AddString(
+        "service",
+        "",
+        "The name of the gateway's service. With -register the default is its kind, such as mesh-gateway."
+    );
+
+    /// <summary>What the flags and variables choose.</summary>
+    /// <exception cref="CommandException">They name no proxy, or contradict each other.</exception>
+    public ProxyChoice ChoiceOf(CommandContext context)
+    {
+        string Text(GoFlag<string> flag, string variable) =>
+            flag.Value.Length > 0 ? flag.Value : context.Environment(variable) ?? "";
+
+        var choice = new ProxyChoice
+        {
+            Id = Text(_id, "CONNECT_PROXY_ID"),
+            SidecarFor = Text(_sidecarFor, "CONNECT_SIDECAR_FOR"),
+            Node = _node.Value,
+            GatewayKind = GatewayKind(),
+            GatewayName = _service.Value,
+        };
+        return choice switch
+        {
+            { Id: "", SidecarFor: "", GatewayKind: "" } => throw new CommandException(
+                "No proxy ID specified. One of -proxy-id, -sidecar-for, or -gateway is required"
+            ),
+            { Id: "", Node: not "" } => throw new CommandException("-node-name requires -proxy-id"),
+            _ => choice,
+        };
+    }
+
+    private string GatewayKind() =>
+        (_gateway.Value, _isMeshGateway.Value) switch
+        {
+            ("", false) => "",
+            ("" or "mesh", _) => ServiceKinds.MeshGateway,
+            (_, true) => throw new CommandException("-mesh-gateway is deprecated and cannot be used with -gateway"),
+            ("api", _) => ServiceKinds.ApiGateway,
+            ("ingress", _) => ServiceKinds.IngressGateway,
+            ("terminating", _) => ServiceKinds.TerminatingGateway,
+            _ => throw new CommandException("Gateway must be one of: api, terminating, mesh, or ingress"),
+        };
+}
+
+/// <summary>Names a proxy: by its ID, else by the service beside it, else as the agent's only gateway of a kind. Empty texts were not given.</summary>
+internal sealed record ProxyChoice
+{
+    public string Id { get; init; } = "";
+
+    public string SidecarFor { get; init; } = "";
+
+    /// <summary>The node of the catalog; empty for a proxy of the agent.</summary>
+    public string Node { get; init; } = "";
+
+    /// <summary>One of <see cref="ServiceKinds"/>.</summary>
+    public string GatewayKind { get; init; } = "";
+
+    public string GatewayName { get; init; } = "";
+
+    /// <summary>The ID of the proxy's registration.</summary>
+    /// <exception cref="CommandException">The agent has no such proxy, or several.</exception>
+    public async Task<string> FindIdAsync(ApiClient client, CancellationToken cancellationToken)
+    {
+        if (Id.Length > 0)
+        {
+            return Id;
+        }
+
+        var services = await client.Agent.ServicesAsync(cancellationToken).OrFailAsync("Failed looking up the proxy");
+        var what =
+            SidecarFor.Length > 0
+                ? $"sidecar proxy registered for {SidecarFor}"
+                : $"{GatewayKind} {GatewayName}".TrimEnd() + " registered with this agent";
+        return services.Values.Where(IsChosen).Select(static it => it.ID).ToList() switch
+        {
+            [var only] => only,
+            [] => throw new CommandException($"No {what}"),
+            var several => throw new CommandException(
+                $"More than one {what}.\n    Start proxy with -proxy-id and one of the following IDs: {string.Join(", ", several)}"
+            ),
+        };
+    }
+
+    /// <summary>The registration with that ID, with the central configuration merged in.</summary>
+    /// <exception cref="CommandException">There is none, it cannot be read, or it is no proxy.</exception>
+    public async Task<AgentService> FetchAsync(ApiClient client, string id, CancellationToken cancellationToken)
+    {
+        var service =
+            Node.Length == 0
+                ? await client
+                    .Agent.ServiceAsync(id, "", cancellationToken)
+                    .OrFailAsync("failed fetch proxy config from local agent")
+                : await FetchFromCatalogAsync(client, id, cancellationToken);
+        return service.Kind != ServiceKinds.Typical
+            ? service
+            : throw new CommandException($"Service {id} is not a proxy or gateway");
+    }
+
+    private bool IsChosen(AgentService service) =>
+        SidecarFor.Length > 0
+            ? service is { Kind: ServiceKinds.ConnectProxy, Proxy: { } proxy }
+                && NameCase.Same(proxy.DestinationServiceID, SidecarFor)
+            : service.Kind == GatewayKind && (GatewayName.Length == 0 || service.Service == GatewayName);
+
+    private async Task<AgentService> FetchFromCatalogAsync(
+        ApiClient client,
+        string id,
+        CancellationToken cancellationToken
+    )
+    {
+        var list = await client
+            .Catalog.MergedServiceAsync(Node, id, cancellationToken)
+            .OrFailAsync($"failed to fetch proxy config from catalog for node {GoQuote.Quote(Node)}");
+        return list is { Node: { } node, Services: [var service] }
+            ? new AgentService
+            {
+                Kind = service.Kind,
+                ID = service.ID,
+                Service = service.Service,
+                Port = service.Port,
+                Proxy = AgentServiceProxy.From(service.Proxy),
+                Datacenter = node.Datacenter,
+            }
+            : throw new CommandException(
+                $"The catalog has no proxy {id} on the node {Node}, or the token cannot read it"
+            );
+    }
+}

@@ -1,0 +1,62 @@
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Praetor.Cli.Running;
+using Praetor.Model.Proxies;
+
+namespace Praetor.Cli.Connect.Proxies;
+
+/// <summary>
+/// The free-form <c>Config</c> of a proxy. Keys are compared exactly, so that no other spelling gets past the rights that some of them need. Every
+/// method throws a <see cref="CommandException"/> that names the key if the value has another form.
+/// </summary>
+internal sealed class ProxyKeys(IReadOnlyDictionary<string, object?>? config)
+{
+    public const string PrometheusAddress = "envoy_prometheus_bind_addr";
+    public const string StatsAddress = "envoy_stats_bind_addr";
+
+    /// <summary>A text, or a number as text; empty if the key is not set.</summary>
+    public string Text(string key) => TextOf(key, config?.GetValueOrDefault(key));
+
+    /// <summary>A list of texts; one text counts as a list of one.</summary>
+    public IReadOnlyList<string> Texts(string key) =>
+        config?.GetValueOrDefault(key) switch
+        {
+            null or "" => [],
+            IReadOnlyList<object?> items => [.. items.Select(item => TextOf(key, item))],
+            var single => [TextOf(key, single)],
+        };
+
+    /// <summary>An address to listen on; null if the key is not set.</summary>
+    public HostAndPort? Address(string key) =>
+        Text(key) is { Length: > 0 } text ? HostAndPort.Require(text, key).Or("0.0.0.0") : null;
+
+    /// <summary>JSON objects with commas between them.</summary>
+    public List<JsonObject> Objects(string key) => JsonOf(key, () => UserJson.ObjectsOf(Text(key)));
+
+    /// <summary>One JSON object; null if the key is not set.</summary>
+    public JsonObject? Object(string key) =>
+        Text(key) is { Length: > 0 } text ? JsonOf(key, () => UserJson.ObjectOf(text)) : null;
+
+    /// <summary>Runs what reads a user's JSON, and names its source if that fails.</summary>
+    public static T JsonOf<T>(string source, Func<T> read)
+    {
+        try
+        {
+            return read();
+        }
+        catch (JsonException wrong)
+        {
+            throw new CommandException($"Invalid JSON in {source}: {wrong.Message}");
+        }
+    }
+
+    private static string TextOf(string key, object? value) =>
+        value switch
+        {
+            null => "",
+            string text => text,
+            IFormattable number => number.ToString(null, CultureInfo.InvariantCulture),
+            _ => throw new CommandException($"failed parsing Proxy.Config: {key} must be a string"),
+        };
+}

@@ -1,0 +1,128 @@
+using Praetor.Certificates.Pem;
+using Praetor.Cli.Running;
+using Praetor.Client;
+using Praetor.Foundation.Flags;
+
+namespace Praetor.Cli.Connect.Proxies;
+
+/// <summary>The flags and variables that say where a proxy finds the agent's gRPC port. They do not depend on the kind of proxy.</summary>
+internal sealed class XdsFlags(GoFlagSet flags)
+{
+    private const string DefaultAddress = "localhost:8502";
+
+    private readonly GoFlag<string> _address = flags.AddString(
+        "grpc-addr",
+        "",
+        "The `address` of the agent's gRPC port: host and port, with https:// before them for TLS, or unix://path. "
+            + "CONSUL_GRPC_ADDR sets it too. By default the agent is asked."
+    );
+    private readonly GoFlag<string> _authorityFile = flags.AddString(
+        "grpc-ca-file",
+        "",
+        "A file of authorities to trust for gRPC. CONSUL_GRPC_CACERT sets it too. The default is that of -ca-file."
+    );
+    private readonly GoFlag<string> _authorityFolder = flags.AddString(
+        "grpc-ca-path",
+        "",
+        "A folder of such files. CONSUL_GRPC_CAPATH sets it too. The default is that of -ca-path."
+    );
+
+    /// <exception cref="CommandException">The address or a file cannot be read.</exception>
+    public async Task<XdsAddress> FindAsync(
+        CommandContext context,
+        ApiClient client,
+        CancellationToken cancellationToken
+    )
+    {
+        string Text(GoFlag<string> flag, string variable) =>
+            flag.Value.Length > 0 ? flag.Value : context.Environment(variable) ?? "";
+
+        var address = Text(_address, "CONSUL_GRPC_ADDR") is { Length: > 0 } given
+            ? given
+            : await DiscoverAsync(context, client, cancellationToken);
+        var (file, folder) = (Text(_authorityFile, "CONSUL_GRPC_CACERT"), Text(_authorityFolder, "CONSUL_GRPC_CAPATH"));
+        var hasOwnAuthorities = file.Length + folder.Length > 0;
+        if (!hasOwnAuthorities)
+        {
+            (file, folder) = (client.Tls.AuthorityFile, client.Tls.AuthorityFolder);
+        }
+
+        var (scheme, rest) = address.Split("://", 2) is [var before, var after]
+            ? (before.ToLowerInvariant(), after)
+            : ("http", address);
+        if (scheme == "unix")
+        {
+            // The address of a socket has no place to ask for TLS. Nomad forwards such a socket to the port with TLS.
+            return new XdsAddress(null, rest, hasOwnAuthorities ? AuthoritiesOf(file, folder) : null);
+        }
+
+        var port = await HostAndPort.Require(rest, "gRPC address").ResolveAsync("gRPC address", cancellationToken);
+        return scheme switch
+        {
+            "http" => new XdsAddress(port, "", null),
+            "https" => new XdsAddress(port, "", AuthoritiesOf(file, folder)),
+            _ => throw new CommandException($"Unknown protocol scheme: {scheme}"),
+        };
+    }
+
+    private static async Task<string> DiscoverAsync(
+        CommandContext context,
+        ApiClient client,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return (await client.Agent.SelfAsync(cancellationToken)).Xds?.Ports switch
+            {
+                { Tls: > 0 and var port } => $"https://localhost:{port}",
+                { Plaintext: > 0 and var port } => $"localhost:{port}",
+                null => Default(context),
+                _ => throw new CommandException("The agent has no gRPC port for xDS: set ports.grpc or ports.grpc_tls"),
+            };
+        }
+        catch (ApiException)
+        {
+            // The token of a service usually lacks agent:read. If the agent is away, the next request says so.
+            return Default(context);
+        }
+    }
+
+    private static string Default(CommandContext context)
+    {
+        context.Error.WriteLine(
+            $"-grpc-addr not provided and unable to discover a gRPC address for xDS. Defaulting to {DefaultAddress}"
+        );
+        return DefaultAddress;
+    }
+
+    private static string AuthoritiesOf(string file, string folder)
+    {
+        var path = file.Length > 0 ? file : folder;
+        if (path.Length == 0)
+        {
+            return "";
+        }
+
+        try
+        {
+            var texts = (file.Length > 0 ? [file] : AuthorityFiles.Under(folder)).Select(File.ReadAllText);
+            var pem = string.Concat(texts.Select(static text => text.EndsWith('\n') ? text : text + "\n"));
+
+            // Without a certificate Envoy would accept any server.
+            return pem.Contains("-----BEGIN CERTIFICATE-----", StringComparison.Ordinal)
+                ? pem
+                : throw new CommandException($"Error loading CA: {path} has no certificate");
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            throw new CommandException($"Error loading CA: {FileFailure.Opening(path, failure)}");
+        }
+    }
+}
+
+/// <summary>Where and how a proxy connects to the agent for its configuration.</summary>
+/// <param name="Port">An IP address and a port; null for a socket.</param>
+/// <param name="SocketPath">The Unix socket; empty for a port.</param>
+/// <param name="Authorities">What to trust, in PEM. Null without TLS; empty for TLS without a check of the agent.</param>
+internal sealed record XdsAddress(HostAndPort? Port, string SocketPath, string? Authorities);

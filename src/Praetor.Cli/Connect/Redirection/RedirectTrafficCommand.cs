@@ -1,0 +1,149 @@
+using System.Globalization;
+using Praetor.Cli.Connect.Proxies;
+using Praetor.Cli.Running;
+using Praetor.Client;
+using Praetor.Foundation.Flags;
+using Praetor.Model.Services;
+
+namespace Praetor.Cli.Connect.Redirection;
+
+/// <summary>Makes the kernel send the TCP traffic of a network namespace through a transparent proxy: <c>connect redirect-traffic</c>.</summary>
+internal sealed class RedirectTrafficCommand : AgentAskingCommand
+{
+    private const string Nftables = "nftables";
+    private const string Iptables = "iptables";
+
+    private readonly RedirectionFlags _redirection;
+    private readonly GoFlag<string> _id;
+    private readonly GoFlag<string> _node;
+    private readonly GoFlag<string> _namespace;
+    private readonly GoFlag<string> _firewall;
+
+    public RedirectTrafficCommand()
+        : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
+    {
+        _redirection = new RedirectionFlags(Flags);
+        _id = Flags.AddString("proxy-id", "", "The ID of the proxy's registration, which gives its ports.");
+        _node = Flags.AddString("node-name", "", "The node of the catalog that has the proxy, instead of the agent.");
+        _namespace = Flags.AddString(
+            "netns",
+            "",
+            "The `path` of the network namespace. The default is this process's."
+        );
+        _firewall = Flags.AddString("firewall", "", "nftables or iptables. The default is nftables where nft works.");
+    }
+
+    protected override string Usage => "consul connect redirect-traffic [options]";
+
+    protected override string Description =>
+        "Redirects all TCP traffic over IPv4 of a network namespace through a transparent proxy. Needs Linux and root.";
+
+    protected override async Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        var plan = _redirection.PlanOf(hasProxy: _id.Value.Length > 0);
+        if (_firewall.Value is not ("" or Nftables or Iptables))
+        {
+            return Fail(context, $"-firewall must be {Nftables} or {Iptables}");
+        }
+
+        return _id.Value.Length == 0
+            ? await ApplyAsync(context, plan, cancellationToken)
+            : await AskAsync(
+                context,
+                "Failed to fetch the proxy's checks",
+                async client =>
+                    await ApplyAsync(context, await WithProxyAsync(plan, client, cancellationToken), cancellationToken)
+            );
+    }
+
+    /// <summary>Takes the ports from the registration, and excludes the proxy's listeners that serve without mutual TLS.</summary>
+    private async Task<RedirectionPlan> WithProxyAsync(
+        RedirectionPlan plan,
+        ApiClient client,
+        CancellationToken cancellationToken
+    )
+    {
+        var service = await new ProxyChoice { Node = _node.Value }.FetchAsync(client, _id.Value, cancellationToken);
+        var proxy = service.Proxy ?? AgentServiceProxy.Empty;
+        var keys = new ProxyKeys(proxy.Config);
+        int?[] open =
+        [
+            keys.Address(ProxyKeys.PrometheusAddress)?.Port,
+            keys.Address(ProxyKeys.StatsAddress)?.Port,
+            .. (proxy.Expose.Paths ?? []).Select(static path => path.ListenerPort),
+            .. await PortsOfChecksAsync(proxy, client, cancellationToken),
+        ];
+        var inbound =
+            ushort.TryParse(keys.Text("bind_port"), CultureInfo.InvariantCulture, out var bound) && bound > 0
+                ? bound
+                : service.Port;
+        return plan with
+        {
+            InboundPort =
+                inbound > 0
+                    ? inbound
+                    : throw new CommandException("ProxyInboundPort is required to set up traffic redirection"),
+            OutboundPort = proxy.TransparentProxy is { OutboundListenerPort: > 0 and var own }
+                ? own
+                : plan.OutboundPort,
+            ExcludedInboundPorts =
+            [
+                .. plan.ExcludedInboundPorts,
+                .. open.Where(static port => port > 0).Select(static port => $"{port}"),
+            ],
+        };
+    }
+
+    /// <summary>Only an agent exposes checks, so a proxy of the catalog has none.</summary>
+    private async Task<IEnumerable<int>> PortsOfChecksAsync(
+        AgentServiceProxy proxy,
+        ApiClient client,
+        CancellationToken cancellationToken
+    ) =>
+        proxy.Expose.Checks && _node.Value.Length == 0
+            ? (await client.Agent.ChecksAsync(cancellationToken))
+                .Values.Where(check => check.ServiceID == proxy.DestinationServiceID)
+                .Select(static check => check.ExposedPort)
+            : [];
+
+    private async Task<int> ApplyAsync(
+        CommandContext context,
+        RedirectionPlan plan,
+        CancellationToken cancellationToken
+    )
+    {
+        string[] enter = _namespace.Value.Length > 0 ? ["nsenter", $"--net={_namespace.Value}", "--"] : [];
+        Task<ProgramRun> RunAsync(string[] command, string input) =>
+            ProgramRun.OfAsync(context, [.. enter, .. command], input, cancellationToken);
+
+        var unusable = _firewall.Value.Length == 0 ? (await RunAsync(["nft", "list", "tables"], "")).Fault : null;
+        ProgramRun run;
+        if (_firewall.Value != Iptables && unusable is null)
+        {
+            run = await RunAsync(["nft", "-f", "-"], FirewallScripts.ForNftables(plan));
+        }
+        else
+        {
+            run = await RunAsync(["iptables-save", "-t", "nat"], "");
+            if (run.Fault is null)
+            {
+                run = await RunAsync(
+                    ["iptables-restore", "--wait", "--noflush"],
+                    FirewallScripts.ForIptables(plan, run.Output)
+                );
+            }
+        }
+
+        if (run.Fault is { } fault)
+        {
+            return Fail(context, $"Error setting up traffic redirection rules: {fault}\n{unusable}".TrimEnd());
+        }
+
+        context.Output.WriteLine("Successfully applied traffic redirection rules");
+        return ExitCodes.Success;
+    }
+}

@@ -1,0 +1,110 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Praetor.Cli.Running;
+using Praetor.Foundation.Flags;
+using Praetor.Foundation.Text;
+
+namespace Praetor.Cli.Connect.Redirection;
+
+/// <summary>The flags that say which traffic is redirected, and where to.</summary>
+internal sealed partial class RedirectionFlags(GoFlagSet flags)
+{
+    private const int DefaultOutboundPort = 15001;
+    private const string AddressPattern = @"[0-9]{1,3}(\.[0-9]{1,3}){3}";
+
+    private readonly GoFlag<string> _user = flags.AddString(
+        "proxy-uid",
+        "",
+        "The user ID of the proxy's process. Required."
+    );
+    private readonly GoFlag<long> _inbound = flags.AddInteger(
+        "proxy-inbound-port",
+        0,
+        "The port of the proxy's public listener."
+    );
+    private readonly GoFlag<long> _outbound = flags.AddInteger(
+        "proxy-outbound-port",
+        DefaultOutboundPort,
+        "The port of the proxy's outbound listener."
+    );
+    private readonly GoFlag<IReadOnlyList<string>> _inboundPorts = flags.AddList(
+        "exclude-inbound-port",
+        "A `port`, or first:last, that others reach directly. May be repeated."
+    );
+    private readonly GoFlag<IReadOnlyList<string>> _outboundPorts = flags.AddList(
+        "exclude-outbound-port",
+        "A `port`, or first:last, that is dialed directly. May be repeated."
+    );
+    private readonly GoFlag<IReadOnlyList<string>> _networks = flags.AddList(
+        "exclude-outbound-cidr",
+        "An IPv4 `network` that is dialed directly. May be repeated."
+    );
+    private readonly GoFlag<IReadOnlyList<string>> _users = flags.AddList(
+        "exclude-uid",
+        "Another `user` whose connections go out directly. May be repeated."
+    );
+    private readonly GoFlag<string> _dnsAddress = flags.AddString(
+        "consul-dns-ip",
+        "",
+        "Sends DNS queries to this IPv4 address."
+    );
+    private readonly GoFlag<long> _dnsPort = flags.AddInteger(
+        "consul-dns-port",
+        0,
+        "Sends only the DNS queries for that address (by default 127.0.0.1) to this port of it."
+    );
+
+    /// <summary>What the flags alone say.</summary>
+    /// <param name="hasProxy">Whether a registration will give the two ports.</param>
+    /// <exception cref="CommandException">A flag is missing or has a wrong value.</exception>
+    public RedirectionPlan PlanOf(bool hasProxy)
+    {
+        var fault =
+            _user.Value.Length == 0 ? "-proxy-uid is required"
+            : !hasProxy && _inbound.Value == 0 ? "either -proxy-id or -proxy-inbound-port are required"
+            : hasProxy && (_inbound.Value != 0 || _outbound.Value != DefaultOutboundPort)
+                ? "-proxy-inbound-port or -proxy-outbound-port cannot be provided together with -proxy-id"
+            : null;
+        return fault is not null
+            ? throw new CommandException(fault)
+            : new RedirectionPlan
+            {
+                InboundPort = PortOf(_inbound),
+                OutboundPort = PortOf(_outbound) is > 0 and var port ? port : DefaultOutboundPort,
+                ExcludedUsers = [Checked(_user, _user.Value, User()), .. Checked(_users, User())],
+                ExcludedInboundPorts = Checked(_inboundPorts, Ports()),
+                ExcludedOutboundPorts = Checked(_outboundPorts, Ports()),
+                ExcludedNetworks = Checked(_networks, Network()),
+                AgentDnsAddress =
+                    _dnsAddress.Value.Length > 0 ? Checked(_dnsAddress, _dnsAddress.Value, Address()) : null,
+                AgentDnsPort = PortOf(_dnsPort),
+            };
+    }
+
+    private static int PortOf(GoFlag<long> flag) =>
+        flag.Value is >= 0 and <= ushort.MaxValue
+            ? (int)flag.Value
+            : throw Invalid(flag, flag.Value.ToString(CultureInfo.InvariantCulture));
+
+    private static List<string> Checked(GoFlag<IReadOnlyList<string>> flag, Regex form) =>
+        [.. flag.Value.Select(value => Checked(flag, value, form))];
+
+    /// <summary>The form keeps a value from adding words to a script that root runs. The firewall's program checks the ranges.</summary>
+    private static string Checked(GoFlag flag, string value, Regex form) =>
+        form.IsMatch(value) ? value : throw Invalid(flag, value);
+
+    private static CommandException Invalid(GoFlag flag, string value) =>
+        new($"invalid value {GoQuote.Quote(value)} for flag -{flag.Name}");
+
+    [GeneratedRegex(@"\A([0-9]+(-[0-9]+)?|[A-Za-z_][A-Za-z0-9_.-]*)\z")]
+    private static partial Regex User();
+
+    [GeneratedRegex(@"\A[0-9]+(:[0-9]+)?\z")]
+    private static partial Regex Ports();
+
+    [GeneratedRegex(@"\A" + AddressPattern + @"(/[0-9]{1,2})?\z")]
+    private static partial Regex Network();
+
+    [GeneratedRegex(@"\A" + AddressPattern + @"\z")]
+    private static partial Regex Address();
+}

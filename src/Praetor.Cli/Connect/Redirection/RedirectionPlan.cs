@@ -1,0 +1,80 @@
+namespace Praetor.Cli.Connect.Redirection;
+
+/// <summary>Which IPv4 traffic of a network namespace goes to a transparent proxy. All texts are checked: they become part of a script.</summary>
+internal sealed record RedirectionPlan
+{
+    private const string Loopback = "127.0.0.1";
+    private const string DnsPort = "53";
+
+    public required int InboundPort { get; init; }
+
+    public required int OutboundPort { get; init; }
+
+    /// <summary>The users whose connections go out directly, the proxy's among them: IDs, ranges of IDs, or names.</summary>
+    public required IReadOnlyList<string> ExcludedUsers { get; init; }
+
+    /// <summary>Ports, or ranges as <c>first:last</c>.</summary>
+    public required IReadOnlyList<string> ExcludedInboundPorts { get; init; }
+
+    /// <inheritdoc cref="ExcludedInboundPorts"/>
+    public required IReadOnlyList<string> ExcludedOutboundPorts { get; init; }
+
+    /// <summary>Addresses, with or without the length of a prefix.</summary>
+    public required IReadOnlyList<string> ExcludedNetworks { get; init; }
+
+    /// <summary>The address of the agent's DNS; null if none was given.</summary>
+    public required string? AgentDnsAddress { get; init; }
+
+    /// <summary>The port of the agent's DNS; 0 if none was given.</summary>
+    public required int AgentDnsPort { get; init; }
+
+    /// <summary>The rules for new connections that arrive; the first that matches decides.</summary>
+    public IEnumerable<NatRule> Inbound() =>
+        [.. ExcludedInboundPorts.Select(static port => new NatRule { Port = port }), new() { LocalPort = InboundPort }];
+
+    /// <summary>The rules for new connections that leave. Those for DNS are first, so they hold for the proxy's user too.</summary>
+    public IEnumerable<NatRule> Outbound() =>
+        [
+            .. Dns(),
+            .. ExcludedUsers.Select(static user => new NatRule { User = user }),
+            .. ExcludedOutboundPorts.Select(static port => new NatRule { Port = port }),
+            .. ExcludedNetworks.Append(Loopback).Select(static network => new NatRule { Network = network }),
+            new() { LocalPort = OutboundPort },
+        ];
+
+    private NatRule[] Dns()
+    {
+        var address = AgentDnsAddress ?? Loopback;
+
+        // With a port, other name servers stay reachable: the agent may be the one that asks them.
+        var rule =
+            AgentDnsPort > 0
+                ? new NatRule
+                {
+                    Network = address,
+                    Port = DnsPort,
+                    Target = $"{address}:{AgentDnsPort}",
+                }
+            : AgentDnsAddress is not null ? new NatRule { Port = DnsPort, Target = address }
+            : null;
+        return rule is null ? [] : [rule with { Protocol = "udp" }, rule];
+    }
+}
+
+/// <summary>A condition, of which null parts match everything, and where a connection goes. Without a port or a target it keeps its destination.</summary>
+internal sealed record NatRule
+{
+    public string Protocol { get; init; } = "tcp";
+
+    public string? User { get; init; }
+
+    public string? Network { get; init; }
+
+    public string? Port { get; init; }
+
+    /// <summary>The port of this machine to which the connection is redirected.</summary>
+    public int? LocalPort { get; init; }
+
+    /// <summary>The address, perhaps with a port, that replaces the destination.</summary>
+    public string? Target { get; init; }
+}

@@ -1,0 +1,83 @@
+using System.Globalization;
+using System.Net.Sockets;
+using Praetor.Cli.Running;
+using Praetor.Foundation.Flags;
+
+namespace Praetor.Cli.Troubleshooting;
+
+/// <summary>Connects to the TCP ports of an agent, and says which accept: <c>troubleshoot ports</c>.</summary>
+internal sealed class PortsCommand : Command
+{
+    // Enough for two lost SYN packets. A firewall that drops packets never answers.
+    private static readonly TimeSpan ConnectTimeMax = TimeSpan.FromSeconds(5);
+
+    private readonly GoFlag<string> _host;
+    private readonly GoFlag<string> _ports;
+
+    public PortsCommand()
+    {
+        _host = Flags.AddString(
+            "host",
+            "",
+            "The name or address of the agent. The default is the host of CONSUL_HTTP_ADDR."
+        );
+        _ports = Flags.AddString(
+            "ports",
+            "8600,8300,8301,8302,8500,8501,8502,8503",
+            "The ports, with commas between them."
+        );
+    }
+
+    protected override string Usage => "consul troubleshoot ports [options]";
+
+    protected override string Description => "Says which TCP ports of an agent can be reached from this machine.";
+
+    protected override async Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        var host = _host.Value.Length > 0 ? _host.Value : HostOf(context.Environment("CONSUL_HTTP_ADDR") ?? "");
+        var ports = _ports.Value.Split(',').Select(PortOf).ToList();
+        var accepted = await Task.WhenAll(ports.Select(port => AcceptsAsync(context, host, port, cancellationToken)));
+        foreach (var (port, isOpen) in ports.Zip(accepted))
+        {
+            var state = isOpen ? "open" : "closed, unreachable, or the connection timed out.";
+            context.Output.WriteLine($"TCP: Port {port} on {host} is {state}");
+        }
+
+        return ExitCodes.Success;
+    }
+
+    private static string HostOf(string address) =>
+        Uri.TryCreate($"http://{address.Split("://")[^1]}", UriKind.Absolute, out var uri)
+            ? uri.IdnHost
+            : throw new CommandException("-host is required, or the environment variable CONSUL_HTTP_ADDR");
+
+    private static ushort PortOf(string port) =>
+        ushort.TryParse(port, CultureInfo.InvariantCulture, out var number)
+            ? number
+            : throw new CommandException($"Invalid port \"{port}\" in -ports");
+
+    private static async Task<bool> AcceptsAsync(
+        CommandContext context,
+        string host,
+        int port,
+        CancellationToken cancellationToken
+    )
+    {
+        using var late = new CancellationTokenSource(ConnectTimeMax, context.Clock);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
+        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        try
+        {
+            await socket.ConnectAsync(host, port, ended.Token);
+            return true;
+        }
+        catch (Exception failure) when (failure is SocketException or ArgumentException || late.IsCancellationRequested)
+        {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,19 @@
+using Praetor.Cli.Running;
+
+namespace Praetor.Cli.Troubleshooting;
+
+/// <summary>The entries of the command table below <c>troubleshoot</c>.</summary>
+internal static class TroubleshootCommands
+{
+    public static IEnumerable<CommandEntry> All(GroupEntry group) =>
+        [
+            group(
+                "troubleshoot",
+                "Finds out why a connection fails",
+                "Examines an Envoy on this machine, or the ports of an agent."
+            ),
+            new("troubleshoot ports", "Tries the TCP ports of an agent", () => new PortsCommand()),
+            new("troubleshoot proxy", "Checks Envoy's way to an upstream", () => new ProxyCommand()),
+            new("troubleshoot upstreams", "Lists the upstreams that Envoy has", () => new UpstreamsCommand()),
+        ];
+}

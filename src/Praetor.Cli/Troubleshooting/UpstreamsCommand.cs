@@ -1,0 +1,61 @@
+using System.Net;
+using Praetor.Cli.Running;
+using Praetor.Client.Asking;
+
+namespace Praetor.Cli.Troubleshooting;
+
+/// <summary>Lists the upstreams of an Envoy, as <c>troubleshoot proxy</c> takes them: <c>troubleshoot upstreams</c>.</summary>
+internal sealed class UpstreamsCommand : Command
+{
+    private static readonly IPNetwork VirtualAddresses = IPNetwork.Parse("240.0.0.0/4");
+
+    private readonly EnvoyAdmin _admin;
+
+    public UpstreamsCommand() => _admin = new EnvoyAdmin(Flags);
+
+    protected override string Usage => "consul troubleshoot upstreams [options]";
+
+    protected override string Description =>
+        "Lists the explicit upstreams of an Envoy by ID. For transparent mode it lists their addresses, whether one of them is virtual, and their clusters.";
+
+    protected override async Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        var dump = await _admin
+            .AskAsync(context, ApiRequest.Get("/config_dump"), cancellationToken)
+            .OrFailAsync("error calling GetUpstreams");
+        var upstreams = new ConfigDump(dump).Upstreams.ToList();
+        WriteSection(
+            context,
+            "Upstreams (explicit upstreams only)",
+            [.. upstreams.Select(static it => it.Id).Where(static id => id.Length > 0).Distinct()]
+        );
+        WriteSection(
+            context,
+            "Upstream IPs (transparent proxy only)",
+            [.. upstreams.Where(static it => it is { Id: "", Addresses.Count: > 0 }).Select(LineOf)]
+        );
+        context.Output.WriteLine("If an upstream of a transparent proxy is missing:");
+        context.Output.WriteLine("-> Check that an intention allows this service to call it.");
+        context.Output.WriteLine("-> Look up NAME.virtual.consul in DNS, and compare the address with those above.");
+        return ExitCodes.Success;
+    }
+
+    private static string LineOf(DumpedUpstream upstream)
+    {
+        var isVirtual = upstream.Addresses.Any(static it =>
+            IPAddress.TryParse(it, out var ip) && VirtualAddresses.Contains(ip)
+        );
+        return $"[{string.Join(' ', upstream.Addresses)}] {(isVirtual ? "true" : "false")} [{string.Join(' ', upstream.Clusters)}]";
+    }
+
+    private static void WriteSection(CommandContext context, string title, List<string> lines)
+    {
+        context.Output.WriteLine($"==> {title} ({lines.Count})");
+        lines.ForEach(context.Output.WriteLine);
+        context.Output.WriteLine("");
+    }
+}

@@ -1,0 +1,30 @@
+using System.Buffers.Text;
+using System.Security.Cryptography;
+using System.Text;
+
+namespace Praetor.Model.Proxies;
+
+/// <summary>The Unix socket on which Envoy sends its metrics to its own listener for the telemetry collector. Bootstrap and xDS must agree on it.</summary>
+public static class TelemetrySocket
+{
+    /// <summary>The keys of a proxy's configuration that name the folder; the second is the older name. The first that is set counts.</summary>
+    private static readonly string[] Keys =
+    [
+        "envoy_telemetry_collector_bind_socket_dir",
+        "envoy_hcp_metrics_bind_socket_dir",
+    ];
+
+    /// <summary>The folder of the socket; null if the proxy sends nothing to the collector.</summary>
+    /// <param name="textOf">Gives the text of a key of the proxy's configuration, or an empty one.</param>
+    public static string? FolderOf(Func<string, string> textOf) =>
+        Keys.Select(textOf).FirstOrDefault(static it => it.Length > 0);
+
+    /// <summary>The name is a hash of namespace and ID, because the path of a socket is short.</summary>
+    public static string PathOf(string folder, string proxyId)
+    {
+#pragma warning disable CA5350 // Consul's name for the file, which protects nothing.
+        var hash = SHA1.HashData(Encoding.UTF8.GetBytes($"default_{proxyId}"));
+#pragma warning restore CA5350
+        return $"{folder.TrimEnd('/')}/{Base64Url.EncodeToString(hash)}.sock";
+    }
+}

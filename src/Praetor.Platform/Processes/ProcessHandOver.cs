@@ -1,0 +1,91 @@
+using System.ComponentModel;
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
+
+namespace Praetor.Platform.Processes;
+
+/// <summary>
+/// Runs another program in the place of this one, with a file of secrets that other users cannot read. On Unix the program replaces this process,
+/// so it gets the signals and gives the exit code; the file has no name and is inherited. Windows cannot do either: there the program is a child,
+/// and the file is in the user's temporary folder until the child ends.
+/// </summary>
+public static partial class ProcessHandOver
+{
+    /// <summary>Returns only on Windows, with the program's exit code.</summary>
+    /// <param name="commandOf">The program and its arguments, for the path of the file.</param>
+    /// <param name="content">What the file holds.</param>
+    /// <exception cref="Win32Exception">The program cannot be started.</exception>
+    /// <exception cref="IOException">The file cannot be written.</exception>
+    public static int Run(Func<string, IReadOnlyList<string>> commandOf, byte[] content)
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return RunChild(commandOf, content);
+        }
+
+        using var file = CreateInheritedFile();
+        RandomAccess.Write(file, content, 0);
+        var command = commandOf($"/dev/fd/{file.DangerousGetHandle()}");
+        SignalDispositions.RestoreDefaults();
+        _ = Execute(command[0], [.. command, null]);
+        throw new Win32Exception(Marshal.GetLastPInvokeError());
+    }
+
+    private static SafeFileHandle CreateInheritedFile()
+    {
+        int descriptor;
+        if (OperatingSystem.IsLinux())
+        {
+            // In memory: a container may have no folder that can be written.
+            descriptor = CreateMemoryFile("bootstrap", flags: 0);
+        }
+        else
+        {
+            // Only its owner can open it. .NET's own descriptors are closed by exec, and a duplicate is not.
+            var path = Path.GetTempFileName();
+            using var named = File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite);
+            File.Delete(path);
+            descriptor = Duplicate((int)named.DangerousGetHandle());
+        }
+
+        return descriptor >= 0
+            ? new SafeFileHandle(descriptor, ownsHandle: true)
+            : throw new IOException(Marshal.GetLastPInvokeErrorMessage());
+    }
+
+    private static int RunChild(Func<string, IReadOnlyList<string>> commandOf, byte[] content)
+    {
+        var folder = Directory.CreateTempSubdirectory("praetor-");
+        try
+        {
+            var path = Path.Combine(folder.FullName, "bootstrap.json");
+            File.WriteAllBytes(path, content);
+            var command = commandOf(path);
+
+            // The console sends Ctrl-C to the child too. This process stays, to delete the file and to pass the exit code on.
+            using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, static it => it.Cancel = true);
+            using var child = Process.Start(command[0], command.Skip(1));
+            child.WaitForExit();
+            return child.ExitCode;
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+
+    [LibraryImport("libc", EntryPoint = "execvp", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int Execute(string program, [In] string?[] arguments);
+
+    [LibraryImport(
+        "libc",
+        EntryPoint = "memfd_create",
+        SetLastError = true,
+        StringMarshalling = StringMarshalling.Utf8
+    )]
+    private static partial int CreateMemoryFile(string name, uint flags);
+
+    [LibraryImport("libc", EntryPoint = "dup", SetLastError = true)]
+    private static partial int Duplicate(int descriptor);
+}

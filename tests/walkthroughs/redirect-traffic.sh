@@ -1,0 +1,65 @@
+#!/usr/bin/env bash
+# `connect redirect-traffic` with each firewall: where connections of a host arrive. The table is in docs/howto/run-envoy.md.
+source "$(dirname "$0")/lib.sh"
+who=$(dirname "$0")/who.py
+hosts far=10.0.0.2 other=10.0.0.3 nftables=10.0.0.11 iptables=10.0.0.12 legacy=10.0.0.13
+for host in far other nftables iptables legacy; do
+  on "$host" "$who" serve "$host" 53 80 81 83 8601 9102 15001 15002 20000 21000 21500 21600 >>"$work/$host.log" 2>&1 &
+  started+=($!)
+  disown
+  eventually "$host listens" on "$host" "$who" tcp 127.0.0.1 21600
+done
+mkdir "$work/legacy"
+for name in save restore; do ln -s "$(command -v xtables-legacy-multi)" "$work/legacy/iptables-$name"; done
+
+# arrives WHERE FROM PROTOCOL ADDRESS PORT [USER]
+arrives() {
+  local found
+  found=$(on "$2" "$who" "${@:3}")
+  [ "$found" = "$1" ] || { echo "${*:2} arrived at $found, not at $1"; return 1; }
+}
+redirect() { output '^Successfully applied' on "$pod" consul connect redirect-traffic -firewall "$firewall" -proxy-uid 1000 "$@"; }
+
+for each in nftables/nftables/10.0.0.11 iptables/iptables/10.0.0.12 legacy/iptables/10.0.0.13; do
+  IFS=/ read -r pod firewall address <<<"$each"
+  [ "$pod" != legacy ] || PATH=$work/legacy:$PATH
+  arrives far:80 "$pod" tcp 10.0.0.2 80
+
+  redirect -proxy-inbound-port 20000 -exclude-inbound-port 81 -exclude-outbound-port 81:82 -exclude-outbound-cidr 10.0.0.3/32 \
+    -exclude-uid 1001 -exclude-uid daemon -consul-dns-ip 10.0.0.3
+  for protocol in udp tcp; do for user in 0 1000; do arrives other:53 "$pod" $protocol 10.0.0.2 53 $user; done; done
+  for user in 1000 1001 "$(id -u daemon)"; do arrives far:80 "$pod" tcp 10.0.0.2 80 "$user"; done
+  arrives far:81 "$pod" tcp 10.0.0.2 81
+  arrives other:80 "$pod" tcp 10.0.0.3 80
+  arrives "$pod:80" "$pod" tcp 127.0.0.1 80
+  arrives "$pod:15001" "$pod" tcp 10.0.0.2 80
+  arrives "$pod:15001" "$pod" tcp 10.0.0.2 83 1002
+  arrives far:80 "$pod" udp 10.0.0.2 80
+  arrives "$pod:81" far tcp "$address" 81
+  arrives "$pod:20000" far tcp "$address" 80
+  arrives "$pod:80" far udp "$address" 80
+  echo "ok: $pod, with flags"
+
+  # A failed run leaves the rules as they are, and one that succeeds replaces them.
+  if redirect -proxy-inbound-port 21000 -exclude-outbound-port 99999; then exit 1; fi
+  arrives "$pod:20000" far tcp "$address" 80
+  start "$pod" -dev
+  eventually "the agent takes a proxy" on "$pod" curl -sfX PUT 127.0.0.1:8500/v1/agent/service/register -d '{
+    "Name": "web", "Port": 80, "Connect": {"SidecarService": {"Port": 21000, "Proxy": {
+      "Config": {"envoy_prometheus_bind_addr": "0.0.0.0:9102"}, "TransparentProxy": {"OutboundListenerPort": 15002},
+      "Expose": {"Paths": [{"Path": "/up", "LocalPathPort": 80, "ListenerPort": 21600}]}}}}}'
+  redirect -proxy-id web-sidecar-proxy -consul-dns-port 8601
+  stop "$pod" TERM
+  for protocol in udp tcp; do for user in 0 1000; do arrives "$pod:8601" "$pod" $protocol 127.0.0.1 53 $user; done; done
+  arrives far:53 "$pod" udp 10.0.0.2 53
+  arrives "$pod:15002" "$pod" tcp 10.0.0.2 81
+  arrives "$pod:21000" far tcp "$address" 81
+  for port in 9102 21600; do arrives "$pod:$port" far tcp "$address" $port; done
+  [ "$firewall" = nftables ] || count 2 '^-A (OUTPUT|PREROUTING)' on "$pod" iptables-save -t nat >/dev/null
+  echo "ok: $pod, from the registration"
+done
+
+on far consul connect redirect-traffic -netns "/run/netns/$prefix-other" -proxy-uid 1000 -proxy-inbound-port 20000
+arrives other:20000 far tcp 10.0.0.3 80
+output consul_proxy on other nft list tables
+echo "ok: another namespace, and nftables by default"

@@ -1,0 +1,31 @@
+#!/usr/bin/env python3
+"""Shows where a connection arrives.
+
+who.py serve NAME PORT...             answers NAME:PORT on each port, by TCP and UDP
+who.py tcp|udp ADDRESS PORT [USER]    prints the answer that a user gets
+"""
+import os, select, socket, sys
+
+KINDS = {"tcp": socket.SOCK_STREAM, "udp": socket.SOCK_DGRAM}
+if sys.argv[1] != "serve":
+    os.setuid(int(sys.argv[4]) if len(sys.argv) > 4 else 0)
+    client = socket.socket(type=KINDS[sys.argv[1]])
+    client.settimeout(10)
+    client.connect((sys.argv[2], int(sys.argv[3])))
+    if sys.argv[1] == "udp":
+        client.send(b"?")
+    print(client.recv(99).decode())
+    sys.exit()
+
+sockets = []
+for port in map(int, sys.argv[3:]):
+    sockets += [socket.socket(type=KINDS["udp"]), socket.create_server(("", port))]
+    sockets[-2].bind(("", port))
+while True:
+    for ready in select.select(sockets, [], [])[0]:
+        answer = f"{sys.argv[2]}:{ready.getsockname()[1]}".encode()
+        if ready.type == KINDS["udp"]:
+            ready.sendto(answer, ready.recvfrom(99)[1])
+        else:
+            with ready.accept()[0] as connection:
+                connection.sendall(answer)
