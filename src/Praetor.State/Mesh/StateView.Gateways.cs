@@ -3,6 +3,7 @@ using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.State.Tables;
 using Praetor.State.Watches;
 
 namespace Praetor.State;
