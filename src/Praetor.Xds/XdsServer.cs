@@ -180,10 +180,14 @@ public sealed class XdsServer
             sources.Add((IPAddress.IPv6Loopback, 128));
         }
 
+        string[] domains = [agent.Config.Node.Domain.Trim('.'), agent.Config.Node.AltDomain.Trim('.')];
         return new Site(
             agent.Config.Node.Datacenter,
             agent.Config.Acl.Settings.AllowsWithoutIntention,
             [.. sources.Distinct()]
-        );
+        )
+        {
+            Domains = Array.FindAll(domains, static it => it.Length > 0),
+        };
     }
 }

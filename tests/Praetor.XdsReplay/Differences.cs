@@ -33,6 +33,7 @@ internal sealed class Differences(string file)
         (recorded, sent) switch
         {
             _ when JsonNode.DeepEquals(recorded, sent) || Covers(scenario, place) => [],
+            (null, _) when Covers(scenario, $"{place} added") => [],
             (JsonValue mark, _) when mark.GetValueKind() == JsonValueKind.String && mark.ToString() == Volatile => [],
             (JsonObject one, JsonObject other) => one.Concat(other)
                 .Select(static it => it.Key)

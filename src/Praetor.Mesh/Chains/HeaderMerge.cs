@@ -3,7 +3,7 @@ using Praetor.Model.ConfigEntries;
 namespace Praetor.Mesh.Chains;
 
 /// <summary>Joins two changes of headers that apply one after the other.</summary>
-internal static class HeaderMerge
+public static class HeaderMerge
 {
     /// <summary>For a header that both add or both set, the later value wins. Null if neither change exists.</summary>
     public static HeaderChanges? Of((HeaderChanges? Earlier, HeaderChanges? Later) changes) =>

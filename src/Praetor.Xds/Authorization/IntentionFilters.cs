@@ -49,19 +49,10 @@ internal sealed record RequestIntentions(string Service) : Part<IReadOnlyList<Ht
             return null;
         }
 
-        var names = JwtProviders.NamedBy(intentions);
-        var known = names.Count > 0 ? snapshot.Read(new JwtProviders())?.ByName : null;
-        var providers = names
-            .Where(name => known?.ContainsKey(name) == true)
-            .Select(name => (Name: name, Provider: known![name]))
-            .ToList(); // Just found in it.
-        var issuers = providers.ToDictionary(
-            static it => it.Name,
-            static it => it.Provider.Issuer,
-            StringComparer.Ordinal
-        );
+        var providers = JwtProviders.Usable(snapshot, JwtProviders.NamedBy(intentions));
+        var issuers = JwtProviders.IssuersOf(providers);
         var rules = new RbacRules(snapshot, Subject, roots.TrustDomain, issuers).Of(intentions);
-        var rbac = ListenerStyle.HttpFilterOf("envoy.filters.http.rbac", new HttpRbac { Rules = rules });
+        var rbac = ListenerStyle.HttpFilterOf(RbacRules.HttpFilterName, new HttpRbac { Rules = rules });
         HttpFilter[] filters = providers.Count > 0 ? [JwtProviders.FilterOf(providers), rbac] : [rbac];
         snapshot.Budget.Charge(filters.Sum(static filter => filter.CalculateSize()));
         return filters;

@@ -42,6 +42,20 @@ internal sealed record JwtProviders : Part<KnownProviders>
                 .Distinct(StringComparer.Ordinal),
         ];
 
+    /// <summary>Those of the named providers that are usable, in the order of the names.</summary>
+    public static List<(string Name, Authn.JwtProvider Provider)> Usable(
+        Snapshot snapshot,
+        IReadOnlyList<string> names
+    ) =>
+        names.Count > 0 && snapshot.Read(new JwtProviders())?.ByName is { } known
+            ? [.. names.Where(known.ContainsKey).Select(name => (name, known[name]))]
+            : [];
+
+    /// <summary>The issuer of each provider by its name, for <see cref="RbacRules"/>.</summary>
+    public static Dictionary<string, string> IssuersOf(
+        IEnumerable<(string Name, Authn.JwtProvider Provider)> providers
+    ) => providers.ToDictionary(static it => it.Name, static it => it.Provider.Issuer, StringComparer.Ordinal);
+
     /// <summary>The filter that verifies the tokens of these providers. It refuses no request: RBAC decides.</summary>
     public static HttpFilter FilterOf(IReadOnlyList<(string Name, Authn.JwtProvider Provider)> providers)
     {

@@ -32,6 +32,8 @@ internal sealed class RbacRules(
     IReadOnlyDictionary<string, string>? issuers
 )
 {
+    public const string HttpFilterName = "envoy.filters.http.rbac";
+
     private const string Allow = "allow";
 
     // Each permission repeats those before it, and each source the entry's JWT requirement. Enough for 250 permissions of one source.
@@ -85,6 +87,19 @@ internal sealed class RbacRules(
         }
 
         return rules;
+    }
+
+    /// <summary>The rules that allow the requests which meet all requirements, from any caller.</summary>
+    /// <param name="requirements">At least one, each with a provider.</param>
+    /// <exception cref="RenderException">A provider is not usable.</exception>
+    public RBAC Requiring(IEnumerable<JwtRequirement> requirements)
+    {
+        Principal[] tokens =
+        [
+            .. requirements.Select(it => RequirementOf<Principal>(it, PrincipalOf, Some)).OfType<Principal>(),
+        ];
+        var policy = new Policy { Permissions = { new Permission { Any = true } }, Principals = { All(tokens) } };
+        return new RBAC { Action = RBAC.Types.Action.Allow, Policies = { ["consul-jwt"] = policy } };
     }
 
     /// <summary>The callers for whom all traffic differs from the default, and the policy for single requests; either may be null.</summary>

@@ -7,7 +7,7 @@ namespace Praetor.Xds.Delta;
 /// The incremental xDS protocol of one stream: what the proxy has asked for, what it has, and what is sent next. Pure.
 /// </summary>
 /// <remarks>
-/// So that nothing refers to what the proxy does not have, responses go in this order: 1. clusters; 2. load assignments; and when both are
+/// So that nothing refers to what the proxy does not have, responses go in this order: 1. clusters; 2. load assignments and secrets; and when the first two are
 /// acknowledged 3. listeners; 4. routes; 5. the removal of clusters. At most one response of a type is unacknowledged.
 /// https://www.envoyproxy.io/docs/envoy/latest/api-docs/xds_protocol#incremental-xds
 /// </remarks>
@@ -61,10 +61,11 @@ internal sealed class DeltaSession
             ? null
             : Next(resources, ResourceType.Cluster, removes: false)
                 ?? Next(resources, ResourceType.Assignment, removes: false)
+                ?? Next(resources, ResourceType.Secret, removes: false)
                 ?? (
                     Of(ResourceType.Cluster)?.IsPending == true || Of(ResourceType.Assignment)?.IsPending == true
                         ? null
-                        : Next(resources, ResourceType.Listener, removes: !_keepsAll)
+                        : Next(resources, ResourceType.Listener, removes: !_keepsAll || resources.HasAllListeners)
                             ?? Next(resources, ResourceType.Route, removes: false)
                             ?? Next(
                                 resources,

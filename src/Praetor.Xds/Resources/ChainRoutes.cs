@@ -10,6 +10,12 @@ using RetryPolicy = Envoy.Config.Route.V3.RetryPolicy;
 
 namespace Praetor.Xds.Resources;
 
+/// <summary>A part of the requests of a route.</summary>
+/// <param name="Cluster">Where they go.</param>
+/// <param name="Weight">In percent.</param>
+/// <param name="Definition">Has the changes of their headers.</param>
+internal sealed record Share(string Cluster, float Weight, ServiceSplit? Definition);
+
 /// <summary>Makes Envoy's routes of a discovery chain with an HTTP protocol.</summary>
 internal static class ChainRoutes
 {
@@ -67,15 +73,21 @@ internal static class ChainRoutes
 
     private static Route RouteOf(DiscoveryChain chain, ChainRoute route, RenderBudget budget)
     {
-        var destination = route.Definition?.Destination ?? ServiceRouteDestination.Empty;
         var action = ActionOf(chain, chain.NodeOf(route.NextNode), budget);
+        var match = MatchOf(route.Definition?.Match?.Http ?? HttpRequestMatch.Empty, budget);
+        return RouteOf(match, action, route.Definition?.Destination ?? ServiceRouteDestination.Empty);
+    }
+
+    /// <summary>The route that rewrites, waits, retries and changes headers as a destination says. It changes the action.</summary>
+    public static Route RouteOf(RouteMatch match, RouteAction action, ServiceRouteDestination destination)
+    {
         action.PrefixRewrite = destination.PrefixRewrite;
         action.Timeout = destination.RequestTimeout.IfPositive();
         action.IdleTimeout = destination.IdleTimeout.IfPositive();
         action.RetryPolicy = RetriesOf(destination);
         return new Route
         {
-            Match = MatchOf(route.Definition?.Match?.Http ?? HttpRequestMatch.Empty, budget),
+            Match = match,
             Route_ = action,
             RequestHeadersToAdd = { HeadersToAdd(destination.RequestHeaders) },
             RequestHeadersToRemove = { destination.RequestHeaders?.Remove ?? [] },
@@ -84,7 +96,7 @@ internal static class ChainRoutes
         };
     }
 
-    private static RouteMatch MatchOf(HttpRequestMatch http, RenderBudget budget)
+    public static RouteMatch MatchOf(HttpRequestMatch http, RenderBudget budget)
     {
         RouteMatch match = http switch
         {
@@ -114,23 +126,30 @@ internal static class ChainRoutes
             _ => new() { Name = parameter.Name, PresentMatch = true },
         };
 
-    private static RouteAction ActionOf(DiscoveryChain chain, ChainNode node, RenderBudget budget)
+    /// <summary>Sends requests to a splitter or a resolver.</summary>
+    public static RouteAction ActionOf(DiscoveryChain chain, ChainNode node, RenderBudget budget)
     {
-        RouteAction action = node.Splits is { Count: > 0 } splits
-            ? new() { WeightedClusters = SplitsOf(chain, splits) }
+        RouteAction action = node.Splits is { Count: > 0 }
+            ? new() { WeightedClusters = SplitsOf([.. SharesOf(chain, node)]) }
             : new() { Cluster = chain.ClusterOf(node) };
-        if (node.LoadBalancer?.IsHashBased() == true)
-        {
-            action.HashPolicy.Add(
-                (node.LoadBalancer.HashPolicies ?? []).Select(HashOf).OfType<RouteAction.Types.HashPolicy>()
-            );
-        }
-
+        action.HashPolicy.Add(HashesOf(node.LoadBalancer));
         budget.Charge(action.CalculateSize());
         return action;
     }
 
-    private static WeightedCluster SplitsOf(DiscoveryChain chain, IReadOnlyList<ChainSplit> splits)
+    /// <summary>The splits of a splitter; for a resolver, one share of all requests.</summary>
+    public static IEnumerable<Share> SharesOf(DiscoveryChain chain, ChainNode node) =>
+        node.Splits is { Count: > 0 } splits
+            ? splits.Select(it => new Share(chain.ClusterOf(chain.NodeOf(it.NextNode)), it.Weight, it.Definition))
+            : [new Share(chain.ClusterOf(node), 100, null)];
+
+    /// <summary>What a route hashes; nothing for a policy that needs no hash.</summary>
+    public static IEnumerable<RouteAction.Types.HashPolicy> HashesOf(LoadBalancer? balancer) =>
+        balancer?.IsHashBased() == true
+            ? (balancer.HashPolicies ?? []).Select(HashOf).OfType<RouteAction.Types.HashPolicy>()
+            : [];
+
+    public static WeightedCluster SplitsOf(IReadOnlyList<Share> splits)
     {
         // In 32 bits and cut off, as in Consul. A single weight may be negative or above 100.
         var weights = splits.Select(static split => Math.Clamp((long)(split.Weight * 100f), 0, WeightsTotal)).ToArray();
@@ -152,7 +171,7 @@ internal static class ChainRoutes
                     (split, at) =>
                         new WeightedCluster.Types.ClusterWeight
                         {
-                            Name = chain.ClusterOf(chain.NodeOf(split.NextNode)),
+                            Name = split.Cluster,
                             Weight = (uint)weights[at],
                             RequestHeadersToAdd = { HeadersToAdd(split.Definition?.RequestHeaders) },
                             RequestHeadersToRemove = { split.Definition?.RequestHeaders?.Remove ?? [] },

@@ -16,6 +16,19 @@ internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? valu
 
     public bool IsPresent => values is not null;
 
+    public IEnumerable<string> Keys => values?.Keys ?? [];
+
+    /// <summary>False if it is not set.</summary>
+    public bool Flag(string key) =>
+        Find(key) switch
+        {
+            null or "" => false,
+            bool flag => flag,
+            string text when bool.TryParse(text, out var flag) => flag,
+            var value when NumberOf(value) is { } number => number != 0,
+            _ => Unusable<bool>(key, "true or false"),
+        };
+
     /// <summary>Empty if it is not set.</summary>
     public string Text(string key) =>
         Find(key) switch

@@ -121,6 +121,27 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
         }
     }
 
+    /// <summary>Has a manager append the caller's certificate to the header <c>x-forwarded-client-cert</c>.</summary>
+    public static void ForwardCaller(HttpConnectionManager manager)
+    {
+        manager.ForwardClientCertDetails = HttpConnectionManager.Types.ForwardClientCertDetails.AppendForward;
+        manager.SetCurrentClientCertDetails = new()
+        {
+            Subject = true,
+            Cert = true,
+            Chain = true,
+            Dns = true,
+            Uri = true,
+        };
+    }
+
+    /// <summary>Lets filter chains match the name in a TLS handshake.</summary>
+    public static ListenerFilter TlsInspector() =>
+        ListenerFilterOf(
+            "envoy.filters.listener.tls_inspector",
+            new Envoy.Extensions.Filters.Listener.TlsInspector.V3.TlsInspector()
+        );
+
     /// <summary>For <c>exact_balance</c>, which spreads connections evenly over Envoy's threads; null otherwise.</summary>
     public static Listener.Types.ConnectionBalanceConfig? BalanceOf(string setting) =>
         setting == "exact_balance" ? new() { ExactBalance = new() } : null;

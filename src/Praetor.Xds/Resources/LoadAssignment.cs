@@ -36,7 +36,9 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : Pa
         if (isKnown && !MayBeEmpty && (!isAnyHealthy || called is []))
         {
             snapshot.Note(
-                instances is [] ? $"{Query.Subject}: there is none in the mesh"
+                instances is [] && Query is MeshInstancesQuery { IsBehindGateway: true }
+                    ? $"{Query.Subject}: there is none"
+                : instances is [] ? $"{Query.Subject}: there is none in the mesh"
                 : !isAnyHealthy ? $"{Query.Subject}: none is healthy"
                 : $"{Gateways?.Subject}: there is none"
             );
@@ -62,11 +64,11 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : Pa
         };
     }
 
-    private bool IsHealthy(Instance instance) =>
+    public bool IsHealthy(Instance instance) =>
         instance.Weight > 0
         && (OnlyPassing ? instance.Health == HealthStatus.Passing : instance.Health != HealthStatus.Critical);
 
-    private static LbEndpoint EndpointOf(Instance instance, bool isHealthy) =>
+    public static LbEndpoint EndpointOf(Instance instance, bool isHealthy) =>
         new()
         {
             Endpoint = new Endpoint { Address = Basics.AddressOf(instance.Host, instance.Port) },

@@ -40,9 +40,12 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
     }
 
     /// <summary>For connections that the proxy accepts.</summary>
-    public TransportSocket Incoming(string protocol)
+    public TransportSocket Incoming(string protocol) =>
+        Accepting(Common(Mesh.Tls?.Incoming), protocol, requiresCertificate: true);
+
+    /// <summary>For connections that a listener accepts with any certificate. It offers the protocol by ALPN.</summary>
+    public static TransportSocket Accepting(CommonTlsContext common, string protocol, bool requiresCertificate)
     {
-        var common = Common(Mesh.Tls?.Incoming);
         common.AlpnProtocols.Add(
             protocol switch
             {
@@ -51,7 +54,9 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
                 _ => Array.Empty<string>(),
             }
         );
-        return SocketOf(new DownstreamTlsContext { CommonTlsContext = common, RequireClientCertificate = true });
+        return SocketOf(
+            new DownstreamTlsContext { CommonTlsContext = common, RequireClientCertificate = requiresCertificate }
+        );
     }
 
     public static TransportSocket SocketOf(IMessage context) =>
@@ -66,20 +71,30 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
             CipherSuites = { (suites ?? []).Select(OpenSslNameOf) },
         };
 
-    private CommonTlsContext Common(MeshTlsParameters? parameters) =>
+    /// <summary>The leaf and the roots, with other versions and suites than those of the entry <c>mesh</c>.</summary>
+    public CommonTlsContext ContextOf(TlsParameters parameters) =>
         new()
         {
-            TlsParams = ParametersOf(
-                parameters?.TlsMinVersion ?? "",
-                parameters?.TlsMaxVersion ?? "",
-                parameters?.CipherSuites
-            ),
-            TlsCertificates =
-            {
-                new TlsCertificate { CertificateChain = PemOf(Leaf.CertPEM), PrivateKey = PemOf(Leaf.PrivateKeyPEM) },
-            },
+            TlsParams = parameters,
+            TlsCertificates = { InlineOf((Leaf.CertPEM, Leaf.PrivateKeyPEM)) },
             ValidationContext = new CertificateValidationContext { TrustedCa = Basics.Inline(Roots.Pem) },
         };
+
+    public static TlsCertificate InlineOf((string Certificate, string Key) pem) =>
+        new() { CertificateChain = PemOf(pem.Certificate), PrivateKey = PemOf(pem.Key) };
+
+    /// <summary>A certificate that the proxy reads from its own disk.</summary>
+    public static TlsCertificate FilesOf((string Certificate, string Key) paths) =>
+        new()
+        {
+            CertificateChain = new DataSource { Filename = paths.Certificate },
+            PrivateKey = new DataSource { Filename = paths.Key },
+        };
+
+    private CommonTlsContext Common(MeshTlsParameters? parameters) =>
+        ContextOf(
+            ParametersOf(parameters?.TlsMinVersion ?? "", parameters?.TlsMaxVersion ?? "", parameters?.CipherSuites)
+        );
 
     private static DataSource PemOf(string pem) => Basics.Inline(pem.EndsWith('\n') ? pem : pem + "\n");
 

@@ -1,6 +1,7 @@
 using Envoy.Config.Cluster.V3;
 using Envoy.Config.Listener.V3;
 using Envoy.Config.Route.V3;
+using Envoy.Extensions.TransportSockets.Tls.V3;
 using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Resources;
@@ -30,6 +31,9 @@ internal sealed class ResourceSet(RenderBudget budget)
     /// <summary>The types of which the proxy gets a first response also if there is no resource. Envoy waits 15 s for one otherwise.</summary>
     public IReadOnlyList<ResourceType> AnsweredWhenEmpty { get; init; } = [];
 
+    /// <summary>Whether a listener that is not here is removed also while a part is missing: one faulty service must not keep a gateway's port open.</summary>
+    public bool HasAllListeners { get; init; }
+
     /// <summary>The load assignments, which are rendered apart: instances change far more often than anything else.</summary>
     public IReadOnlyList<Fact<XdsResource>> Assignments => _assignments;
 
@@ -52,6 +56,8 @@ internal sealed class ResourceSet(RenderBudget budget)
 
     public void Add(RouteConfiguration routes) => Add(XdsResource.Of(ResourceType.Route, routes.Name, routes, budget));
 
+    public void Add(Secret secret) => Add(XdsResource.Of(ResourceType.Secret, secret.Name, secret, budget));
+
     public void Add(Fact<XdsResource> assignment)
     {
         budget.Charge(BytesPerAssignment);
@@ -72,7 +78,12 @@ internal sealed class ResourceSet(RenderBudget budget)
     /// <summary>The set with its load assignments rendered. The other resources are shared, not copied.</summary>
     public ResourceSet WithAssignments(Snapshot snapshot)
     {
-        var whole = new ResourceSet(snapshot.Budget) { Refusal = Refusal, AnsweredWhenEmpty = AnsweredWhenEmpty };
+        var whole = new ResourceSet(snapshot.Budget)
+        {
+            Refusal = Refusal,
+            AnsweredWhenEmpty = AnsweredWhenEmpty,
+            HasAllListeners = HasAllListeners,
+        };
         _byType.CopyTo(whole._byType, 0);
         foreach (var assignment in _assignments)
         {

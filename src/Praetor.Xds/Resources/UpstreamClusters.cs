@@ -13,6 +13,9 @@ namespace Praetor.Xds.Resources;
 /// <param name="FetchTimeout">See <see cref="ListenerStyle"/>.</param>
 internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, GoDuration FetchTimeout) : ResourcePart
 {
+    /// <summary>Whether the caller is a gateway, whose aggregate clusters have an outlier detection in Consul.</summary>
+    public bool IsOfGateway { get; init; }
+
     public override string Subject => Upstream.Subject;
 
     /// <summary>Finds the instances of a target of a chain.</summary>
@@ -106,7 +109,9 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
 
         if (ids.Count > 1)
         {
-            resources.Add(Clusters.Aggregate(name, step.Resolver.ConnectTimeout, members));
+            var aggregate = Clusters.Aggregate(name, step.Resolver.ConnectTimeout, members);
+            aggregate.OutlierDetection = IsOfGateway ? new OutlierDetection() : null;
+            resources.Add(aggregate);
         }
     }
 

@@ -5,13 +5,14 @@ using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Resources;
 
-/// <summary>The types of resources that proxies get. Certificates are inside clusters and listeners, so there are no secrets.</summary>
+/// <summary>The types of resources that proxies get. Certificates are inside clusters and listeners; a secret only names files.</summary>
 internal enum ResourceType
 {
     Cluster,
     Assignment,
     Listener,
     Route,
+    Secret,
 }
 
 /// <summary>The names of the <see cref="ResourceType"/> values.</summary>
@@ -23,6 +24,7 @@ internal static class ResourceTypes
         ("type.googleapis.com/envoy.config.endpoint.v3.ClusterLoadAssignment", "load assignments"),
         ("type.googleapis.com/envoy.config.listener.v3.Listener", "listeners"),
         ("type.googleapis.com/envoy.config.route.v3.RouteConfiguration", "routes"),
+        ("type.googleapis.com/envoy.extensions.transport_sockets.tls.v3.Secret", "secrets"),
     ];
 
     public static IReadOnlyList<ResourceType> All { get; } = Enum.GetValues<ResourceType>();

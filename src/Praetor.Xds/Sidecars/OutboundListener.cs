@@ -4,7 +4,6 @@ using Envoy.Config.Core.V3;
 using Envoy.Config.Listener.V3;
 using Envoy.Config.Route.V3;
 using Envoy.Extensions.Filters.Listener.OriginalDst.V3;
-using Envoy.Extensions.Filters.Listener.TlsInspector.V3;
 using Praetor.Mesh.Chains;
 using Praetor.Model.Chains;
 using Praetor.Model.Proxies;
@@ -58,9 +57,7 @@ internal sealed class OutboundListener(
         listener.ListenerFilters.Add(OriginalDestination());
         if (_chains.Exists(static it => it.FilterChainMatch.ServerNames.Count > 0))
         {
-            listener.ListenerFilters.Add(
-                ListenerStyle.ListenerFilterOf("envoy.filters.listener.tls_inspector", new TlsInspector())
-            );
+            listener.ListenerFilters.Add(ListenerStyle.TlsInspector());
         }
 
         if (identity?.Mesh.TransparentProxy.MeshDestinationsOnly == false)

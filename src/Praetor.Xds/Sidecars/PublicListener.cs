@@ -126,15 +126,7 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
         ListenerStyle.Normalize(manager, mesh);
         if (forwardsCaller)
         {
-            manager.ForwardClientCertDetails = HttpConnectionManager.Types.ForwardClientCertDetails.AppendForward;
-            manager.SetCurrentClientCertDetails = new()
-            {
-                Subject = true,
-                Cert = true,
-                Chain = true,
-                Dns = true,
-                Uri = true,
-            };
+            ListenerStyle.ForwardCaller(manager);
         }
 
         return manager;

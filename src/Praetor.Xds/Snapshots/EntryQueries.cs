@@ -26,6 +26,11 @@ internal sealed record EntriesQuery(string Kind, string Name = "") : Query<IRead
                 or ConfigEntryKinds.ServiceDefaults
                 or ConfigEntryKinds.ServiceResolver;
 
+    /// <summary>One entry as the record of its kind; null if there is none, or the token may not read it.</summary>
+    public static T? One<T>(Snapshot snapshot, string kind, string name)
+        where T : class, IWireRecord<T> =>
+        name.Length > 0 && snapshot.Read(new EntriesQuery(kind, name)) is [var entry, ..] ? entry.As<T>() : null;
+
     public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken)
     {
         var request = new ConfigEntryQuery

@@ -38,6 +38,9 @@ internal sealed record RootsQuery : Query<TrustRoots>
 /// <summary>The leaf of a service with its key, from the agent's cache, which renews it while this query waits.</summary>
 internal sealed record ServiceLeafQuery(string Service) : Query<IssuedCert>
 {
+    /// <summary>The DNS names beside the SPIFFE ID, with blanks between them: a fact is compared by value.</summary>
+    public string DnsNames { get; init; } = "";
+
     public override string Subject => $"the leaf certificate of {GoQuote.Quote(Service)}";
 
     public override async ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken)
@@ -45,6 +48,7 @@ internal sealed record ServiceLeafQuery(string Service) : Query<IssuedCert>
         var query = new LeafQuery
         {
             Service = Service,
+            DnsNames = DnsNames.Split(' ', StringSplitOptions.RemoveEmptyEntries),
             Token = asking.Token,
             Index = asking.Index,
         };

@@ -29,6 +29,9 @@ internal abstract record InstancesQuery(string Datacenter) : Query<Instances>
 /// <param name="Filter">That of a subset; empty for all.</param>
 internal sealed record MeshInstancesQuery(string Service, string Datacenter, string Filter) : InstancesQuery(Datacenter)
 {
+    /// <summary>Whether the service's own instances are meant instead, which a terminating gateway calls.</summary>
+    public bool IsBehindGateway { get; init; }
+
     public override string Subject =>
         $"the instances of {GoQuote.Quote(Service)}{Place}{(Filter.Length > 0 ? $" where {Filter}" : "")}";
 
@@ -39,7 +42,7 @@ internal sealed record MeshInstancesQuery(string Service, string Datacenter, str
             {
                 Datacenter = DatacenterFor(asking),
                 ServiceName = Service,
-                Connect = true,
+                Connect = !IsBehindGateway,
                 Filter = Filter,
                 AllowStale = true,
             },

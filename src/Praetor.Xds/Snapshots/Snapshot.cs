@@ -88,6 +88,24 @@ internal sealed class Snapshot
         return value;
     }
 
+    /// <summary>Renders a piece that the part can do without. Null, with a note, if the piece fails; a budget that is used up still fails the part.</summary>
+    /// <param name="consequence">Begins the note: <c>the service "db" is left out</c>.</param>
+    /// <param name="render">May throw a <see cref="RenderException"/>.</param>
+    public T? Attempt<T>(string consequence, Func<T?> render)
+        where T : class
+    {
+        try
+        {
+            return render();
+        }
+        catch (RenderException fault)
+        {
+            Budget.Charge(0);
+            Note($"{consequence}: {fault.Message}");
+            return null;
+        }
+    }
+
     /// <summary>Tells the operator why the proxy does not get what it might expect. No secret may be in the text.</summary>
     public void Note(string note) => Add(FactState.Shorten(note), isFirst: false);
 
@@ -111,7 +129,11 @@ internal sealed record Site(
     string Datacenter,
     bool AllowsByDefault,
     IReadOnlyList<(IPAddress Address, int Bits)> CheckSources
-);
+)
+{
+    /// <summary>The agent's DNS domain and its alternative one, without dots at their ends.</summary>
+    public IReadOnlyList<string> Domains { get; init; } = [];
+}
 
 /// <summary>Bounds what one rendering makes: a few small entries can describe gigabytes. It is charged before or while things are made.</summary>
 internal sealed class RenderBudget(long bytesMax)

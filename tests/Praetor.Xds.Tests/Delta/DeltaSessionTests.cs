@@ -1,6 +1,7 @@
 using Envoy.Config.Cluster.V3;
 using Envoy.Config.Listener.V3;
 using Envoy.Config.Route.V3;
+using Envoy.Extensions.TransportSockets.Tls.V3;
 using Praetor.Xds.Delta;
 using Praetor.Xds.Resources;
 using Praetor.Xds.Snapshots;
@@ -87,6 +88,16 @@ public sealed class DeltaSessionTests
     }
 
     [Fact]
+    public void A_gateway_loses_a_listener_also_while_a_part_is_missing()
+    {
+        Settle(SetOf("db"));
+
+        _session.Offer(new ResourceSet(new RenderBudget(0)) { HasAllListeners = true }, isPartial: true);
+
+        Assert.Equal(["in"], Expect(ResourceType.Listener).Removed);
+    }
+
+    [Fact]
     public void A_changed_listener_brings_its_unchanged_routes()
     {
         _session.Receive(new DeltaRequest { TypeUrl = ResourceType.Route.Url(), Subscribe = { "routes" } });
@@ -97,6 +108,18 @@ public sealed class DeltaSessionTests
         Expect(ResourceType.Listener, "in");
 
         Expect(ResourceType.Route, "routes");
+    }
+
+    [Fact]
+    public void A_secret_is_sent_when_a_listener_has_asked_for_it()
+    {
+        var resources = SetOf("db");
+        resources.Add(new Secret { Name = "files" });
+        Settle(resources);
+
+        _session.Receive(new DeltaRequest { TypeUrl = ResourceType.Secret.Url(), Subscribe = { "files" } });
+
+        Expect(ResourceType.Secret, "files");
     }
 
     /// <summary>A cluster, a listener that changes with it, and routes that do not.</summary>

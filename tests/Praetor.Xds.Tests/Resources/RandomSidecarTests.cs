@@ -1,17 +1,10 @@
-using System.Text;
-using System.Text.RegularExpressions;
-using Praetor.Foundation.Wire;
-using Praetor.Mesh.Chains;
-using Praetor.Mesh.Entries;
 using Praetor.Model.Catalog;
-using Praetor.Model.Chains;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
-using Praetor.Model.Json;
-using Praetor.Model.Mesh;
 using Praetor.Xds.Resources;
 using Praetor.Xds.Snapshots;
 using Xunit;
+using static Praetor.Xds.Tests.GivenFacts;
 
 namespace Praetor.Xds.Tests.Resources;
 
@@ -21,10 +14,10 @@ namespace Praetor.Xds.Tests.Resources;
 /// </summary>
 public sealed class RandomSidecarTests
 {
-    private const string Name = "'<a|a|b|A|v.a|*|a b||ü>'";
-    private const string Port = "<9000|9000|9001|0|-1|70000>";
-    private const string Setting = "<1|1|0|-1|1e30|'5'|'x'|null|[1]|{}>";
-    private const string Protocol = "'<http|http|tcp|grpc|http2|x|>'";
+    internal const string Name = "'<a|a|b|A|v.a|*|a b||ü>'";
+    internal const string Port = "<9000|9000|9001|0|-1|70000>";
+    internal const string Setting = "<1|1|0|-1|1e30|'5'|'x'|null|[1]|{}>";
+    internal const string Protocol = "'<http|http|tcp|grpc|http2|x|>'";
 
     private const string Upstream = $$"""
         {'DestinationName':{{Name}},'DestinationType':'<service|service|prepared_query|>','Datacenter':'<||dc2>','LocalBindPort':{{Port}},
@@ -40,16 +33,16 @@ public sealed class RandomSidecarTests
           'AccessLogs':{'Enabled':<true|false>,'JSONFormat':'<||{}|[>'} } }
         """;
 
-    private const string Router = $$"""
+    internal const string Router = $$"""
         {'Name':{{Name}},'Routes':[{'Match':{'HTTP':{'<PathExact|PathPrefix|PathRegex>':'</|(|/a.*|>','Header':[{'Name':'<h||a\nb>','<Exact|Regex>':'<1|[|>'}]} },
          'Destination':{'Service':{{Name}},'PrefixRewrite':'<|/|\n>','NumRetries':<0|3>} }]}
         """;
 
-    private const string Splitter = $$"""
+    internal const string Splitter = $$"""
         {'Name':{{Name}},'Splits':[{'Service':{{Name}},'Weight':<50|0|-1|1e16>},{'Service':{{Name}},'Weight':<50|100>}]}
         """;
 
-    private const string Resolver = $$"""
+    internal const string Resolver = $$"""
         {'Name':{{Name}},'Failover':{'*':{'Service':{{Name}},'Datacenters':<null|['dc2','dc2']>} },'LoadBalancer':{'Policy':'<|ring_hash|maglev|x>'} }
         """;
 
@@ -72,7 +65,7 @@ public sealed class RandomSidecarTests
             ];
             var proxy = new ProxyResources(new ProxyRegistration(Choose<NodeService>(Registration, random)));
 
-            var (first, second) = (StateOf(proxy, entries), StateOf(proxy, entries));
+            var (first, second) = (new GivenFacts(entries).StateOf(proxy), new GivenFacts(entries).StateOf(proxy));
 
             Assert.True(
                 first.Value is not null || first.Notes.Count > 0,
@@ -86,51 +79,5 @@ public sealed class RandomSidecarTests
         }
 
         Assert.True(routed > 5, $"Only {routed} proxies had routes.");
-    }
-
-    private static T Choose<T>(string text, Random random)
-        where T : IJsonRecord<T> =>
-        GoJson.Decode<T>(
-            Encoding.UTF8.GetBytes(
-                Regex
-                    .Replace(text, "<([^>]*)>", it => random.GetItems(it.Groups[1].Value.Split('|'), 1)[0])
-                    .Replace('\'', '"')
-            )
-        );
-
-    private static FactState StateOf(Fact fact, ConfigEntry[] entries) =>
-        fact is IPart
-            ? Snapshot.Render(fact, new Site("dc1", AllowsByDefault: false, []), it => StateOf(it, entries), new())
-        : AnswerTo(fact, entries) is { } value ? new FactState { Value = value }
-        : new FactState().Failed(fact, "no chain");
-
-    private static object? AnswerTo(Fact query, ConfigEntry[] entries) =>
-        query switch
-        {
-            RootsQuery => new TrustRoots("td.consul", "roots"),
-            ServiceLeafQuery => new IssuedCert { CertPEM = "leaf", PrivateKeyPEM = "key" },
-            IntentionsQuery => Array.Empty<Intention>(),
-            EntriesQuery => Array.Empty<ConfigEntry>(),
-            AllowedUpstreamsQuery => (string[])["a", "b"],
-            InstancesQuery => new Instances("a", "dc1", []),
-            ChainQuery chain => ChainOf(chain, entries),
-            _ => throw new NotSupportedException(query.Subject),
-        };
-
-    private static DiscoveryChain? ChainOf(ChainQuery query, ConfigEntry[] entries)
-    {
-        var set = new EntrySet(
-            (kind, name) => Array.Find(entries, it => it.Kind == kind && it.Name == name),
-            kind => entries.Where(it => it.Kind == kind)
-        );
-        var request = new DiscoveryChainRequest
-        {
-            Name = query.Service,
-            EvaluateInDatacenter = query.Datacenter.Length > 0 ? query.Datacenter : "dc1",
-            OverrideProtocol = query.Protocol,
-            OverrideConnectTimeout = query.ConnectTimeout,
-            OverrideMeshGateway = new() { Mode = query.GatewayMode },
-        };
-        return ChainCompiler.TryCompile(set, request, "td.consul", out var chain, out _) ? chain : null;
     }
 }
