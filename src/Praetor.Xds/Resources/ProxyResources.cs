@@ -1,5 +1,6 @@
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
+using Praetor.Xds.Gateways;
 using Praetor.Xds.Sidecars;
 using Praetor.Xds.Snapshots;
 
@@ -28,6 +29,7 @@ internal sealed record ProxyPlan(ProxyRegistration Proxy) : ResourcePart
         var resources = Proxy.Service.Kind switch
         {
             ServiceKinds.ConnectProxy => Sidecar.Render(snapshot, Proxy),
+            ServiceKinds.TerminatingGateway => TerminatingProxy.Render(snapshot, Proxy),
             var kind => Refused(
                 snapshot,
                 $"this version of Praetor does not configure proxies of the kind {GoQuote.Quote(kind)}"

@@ -1,0 +1,63 @@
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Gateways;
+
+/// <summary>An address at which a gateway listens. Ingress and api gateways take their ports from their entries instead.</summary>
+/// <param name="Name"><c>default</c>, the tag, or the key in <c>envoy_gateway_bind_addresses</c>.</param>
+/// <param name="Host">An IP address.</param>
+/// <param name="Port">As it is registered.</param>
+internal sealed record BindAddress(string Name, string Host, int Port)
+{
+    // The second is from before Consul 1.8, and still accepted there.
+    private static readonly string[] Prefixes = ["envoy_gateway_", "envoy_mesh_gateway_"];
+
+    /// <summary>Each address once, under the first of its names.</summary>
+    public static List<BindAddress> AllOf(Snapshot snapshot, NodeService service)
+    {
+        var settings = new FreeSettings(service.Proxy.Config, snapshot);
+        List<BindAddress> all = IsSet("no_default_bind")
+            ? []
+            : [new("default", service.Address.Length > 0 ? service.Address : "0.0.0.0", service.Port)];
+        if (IsSet("bind_tagged_addresses") && service.TaggedAddresses is { } tagged)
+        {
+            // The virtual addresses of a terminating gateway's services are on no machine.
+            all.AddRange(
+                tagged
+                    .Where(static it => !it.Key.StartsWith("consul-virtual", StringComparison.Ordinal))
+                    .Select(static it => new BindAddress(it.Key, it.Value.Address, it.Value.Port))
+            );
+        }
+
+        all.AddRange(
+            from prefix in Prefixes
+            let listed = settings.Map($"{prefix}bind_addresses")
+            from name in listed.Keys
+            let address = listed.Map(name)
+            select new BindAddress(name, address.Text("address"), address.Number("port") ?? 0)
+        );
+        return
+        [
+            .. all.Where(IsUsable)
+                .OrderBy(static it => it.Name, StringComparer.Ordinal)
+                .DistinctBy(static it => (it.Host, it.Port)),
+        ];
+
+        bool IsSet(string key) => Array.Exists(Prefixes, prefix => settings.Flag(prefix + key));
+
+        bool IsUsable(BindAddress address)
+        {
+            var isUsable = Basics.IPOf(address.Host) is not null && address.Port is >= 0 and <= ushort.MaxValue;
+            if (!isUsable)
+            {
+                snapshot.Note(
+                    $"the bind address {GoQuote.Quote(address.Name)} is left out: it is no IP address and port"
+                );
+            }
+
+            return isUsable;
+        }
+    }
+}

@@ -1,0 +1,67 @@
+using Envoy.Config.Cluster.V3;
+using Envoy.Config.Endpoint.V3;
+using Praetor.Foundation.Text;
+using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Gateways;
+
+/// <summary>What a gateway's registration says about all its resources, as plain values; and the clusters that need no discovery chain.</summary>
+/// <param name="Name">That of its service and of its config entry.</param>
+/// <param name="Style">Its logs and tracing.</param>
+internal sealed record Gateway(string Name, ListenerStyle Style)
+{
+    // As in Consul.
+    private static readonly GoDuration DnsRefresh = GoDuration.FromSeconds(10);
+
+    /// <summary>The setting <c>connect_timeout_ms</c>; zero for the default.</summary>
+    public GoDuration ConnectTimeout { get; init; }
+
+    /// <summary>Whether <c>envoy_dns_discovery_type</c> has it use all addresses of a host name, not the first.</summary>
+    public bool IsStrictDns { get; init; }
+
+    public static Gateway Of(Snapshot snapshot, ProxyRegistration proxy)
+    {
+        var settings = new FreeSettings(proxy.Service.Proxy.Config, snapshot);
+        return new(proxy.Identity, ListenerStyle.Of(proxy.Service.Proxy, settings))
+        {
+            ConnectTimeout = settings.Milliseconds("connect_timeout_ms") ?? default,
+            IsStrictDns = NameCase.Lower(settings.Text("envoy_dns_discovery_type")) == "strict_dns",
+        };
+    }
+
+    /// <summary>The settings for one service: the timeout of its resolver wins.</summary>
+    public Gateway For(ServiceResolver resolver) =>
+        resolver.ConnectTimeout > GoDuration.Zero ? this with { ConnectTimeout = resolver.ConnectTimeout } : this;
+
+    /// <summary>A cluster whose instances come as a load assignment, which is added to the resources.</summary>
+    public Cluster Discovered(LoadAssignment instances, ResourceSet resources)
+    {
+        resources.Add(instances);
+        return Clusters.Discovered(instances.Cluster, ConnectTimeout, Style.FetchTimeout);
+    }
+
+    /// <summary>The same, unless an instance has a host name: a load assignment cannot hold one, so the cluster is then that of one host.</summary>
+    public Cluster Reaching(Snapshot snapshot, LoadAssignment instances, ResourceSet resources) =>
+        snapshot.Read(new InstanceSurvey(instances))?.Named is { } endpoint
+            ? OfEndpoint(instances.Cluster, endpoint)
+            : Discovered(instances, resources);
+
+    /// <summary>A cluster of one IP address or host name.</summary>
+    public Cluster OfEndpoint(string name, LbEndpoint endpoint)
+    {
+        var cluster = Clusters.Static(name, endpoint.Endpoint.Address);
+        cluster.LoadAssignment.Endpoints[0].LbEndpoints[0] = endpoint;
+        cluster.ConnectTimeout = Clusters.TimeoutOf(ConnectTimeout);
+        cluster.OutlierDetection = new OutlierDetection();
+        if (Basics.IPOf(endpoint.Endpoint.Address.SocketAddress.Address) is null)
+        {
+            cluster.Type = IsStrictDns ? Cluster.Types.DiscoveryType.StrictDns : Cluster.Types.DiscoveryType.LogicalDns;
+            cluster.DnsRefreshRate = DnsRefresh.ToDuration();
+            cluster.DnsLookupFamily = Cluster.Types.DnsLookupFamily.V4Only;
+        }
+
+        return cluster;
+    }
+}

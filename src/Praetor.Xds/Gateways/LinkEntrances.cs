@@ -1,0 +1,196 @@
+using Envoy.Config.Cluster.V3;
+using Envoy.Config.Core.V3;
+using Envoy.Config.Endpoint.V3;
+using Envoy.Config.Listener.V3;
+using Envoy.Config.Route.V3;
+using Envoy.Extensions.TransportSockets.Tls.V3;
+using Envoy.Type.Matcher.V3;
+using Praetor.Foundation.Text;
+using Praetor.Mesh.Chains;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Xds.Authorization;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Sidecars;
+using Praetor.Xds.Snapshots;
+using Filter = Envoy.Config.Listener.V3.Filter;
+
+namespace Praetor.Xds.Gateways;
+
+/// <summary>One name under which a terminating gateway takes connections for a service.</summary>
+/// <param name="Name">The SNI, which is also the name of the cluster and the routes.</param>
+/// <param name="Chain">Mutual TLS, then the intentions, then the cluster. Shared, and never changed.</param>
+/// <param name="Resources">The cluster, with its load assignment and routes.</param>
+internal sealed record Entrance(string Name, FilterChain Chain, ResourceSet Resources);
+
+/// <summary>The entrances of one linked service: its own, those of its subsets, and those of the addresses of its destination.</summary>
+/// <remarks>
+/// It does not wait for what the token may not have, which would keep the gateway from all other services. It does not fail either: the last
+/// value would stay, and the service's owner could keep old intentions in force by writing a resolver that Envoy refuses.
+/// </remarks>
+internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Part<IReadOnlyList<Entrance>>
+{
+    public override string Subject => $"the linked service {GoQuote.Quote(Service)}";
+
+    private string Service => Link.Service.Name;
+
+    protected override IReadOnlyList<Entrance>? Render(Snapshot snapshot)
+    {
+        var entrances = new List<Entrance>();
+        try
+        {
+            foreach (var entrance in Entrances(snapshot))
+            {
+                entrances.Add(entrance);
+            }
+        }
+        catch (RenderException fault)
+        {
+            snapshot.Note($"{Subject} is left out, in whole or in part: {fault.Message}");
+        }
+
+        return entrances;
+    }
+
+    private IEnumerable<Entrance> Entrances(Snapshot snapshot)
+    {
+        var (roots, mesh) = (snapshot.Require(new RootsQuery()), MeshIdentity.MeshOf(snapshot));
+        var (leaf, intentions) = (
+            snapshot.Read(new ServiceLeafQuery(Service)),
+            snapshot.Read(new IntentionsQuery(Service))
+        );
+        var defaults = EntriesQuery.One<ServiceDefaults>(snapshot, ConfigEntryKinds.ServiceDefaults, Service);
+        var resolver =
+            EntriesQuery.One<ServiceResolver>(snapshot, ConfigEntryKinds.ServiceResolver, Service)
+            ?? ServiceResolver.Empty;
+        var protocol = ProtocolOf(snapshot, defaults);
+        if (roots is null || mesh is null || leaf is null || intentions is null)
+        {
+            yield break;
+        }
+
+        var identity = new MeshIdentity(leaf, roots, mesh);
+        var gateway = Gateway.For(resolver);
+        var names =
+            Link.ServiceKind == "destination" ? [] : ServerNames.OfService(Service, resolver, snapshot.Site, roots);
+        foreach (var (name, subset) in names)
+        {
+            var resources = new ResourceSet(snapshot.Budget);
+            var query = new MeshInstancesQuery(Service, "", subset.Filter) { IsBehindGateway = true };
+            var instances = new LoadAssignment(name, query) { OnlyPassing = subset.OnlyPassing };
+            var route = ChainRoutes.ToCluster(name);
+            (route.Route_.AutoHostRewrite, route.Route_.Timeout) = (true, resolver.RequestTimeout.IfPositive());
+            route.Route_.HashPolicy.Add(ChainRoutes.HashesOf(resolver.LoadBalancer));
+            yield return Of(
+                gateway.Reaching(snapshot, instances, resources).Balanced(resolver.LoadBalancer),
+                route,
+                resources
+            );
+        }
+
+        foreach (var address in defaults?.Destination?.Addresses ?? [])
+        {
+            var name = Destination.ClusterOf(Service, address, snapshot.Site.Datacenter, roots);
+            var endpoint = new LbEndpoint
+            {
+                Endpoint = new() { Address = Basics.AddressOf(address, defaults?.Destination?.Port ?? 0) },
+            };
+            yield return Of(
+                gateway.OfEndpoint(name, endpoint),
+                ChainRoutes.ToCluster(name),
+                new ResourceSet(snapshot.Budget)
+            );
+        }
+
+        Entrance Of(Cluster cluster, Route route, ResourceSet resources)
+        {
+            cluster.TransportSocket = TlsToService();
+            resources.Add(cluster.Speaking(protocol));
+            var chain = new FilterChain
+            {
+                FilterChainMatch = new FilterChainMatch { ServerNames = { cluster.Name } },
+                Filters = { FiltersOf(snapshot, protocol, identity.Mesh, route, resources) },
+                TransportSocket = identity.Incoming(Protocols.Tcp),
+            };
+            snapshot.Budget.Charge(chain.CalculateSize());
+            return new Entrance(cluster.Name, chain, resources);
+        }
+    }
+
+    /// <summary>As a sidecar of the service would have it.</summary>
+    private static string ProtocolOf(Snapshot snapshot, ServiceDefaults? defaults)
+    {
+        var global = EntriesQuery.One<ProxyDefaults>(snapshot, ConfigEntryKinds.ProxyDefaults, "global");
+        return NameCase.Lower(
+            defaults is { Protocol.Length: > 0 }
+                ? defaults.Protocol
+                : new FreeSettings(global?.Config, snapshot).Text("protocol")
+        );
+    }
+
+    private Filter[] FiltersOf(Snapshot snapshot, string protocol, MeshConfig mesh, Route route, ResourceSet resources)
+    {
+        var (name, statPrefix) = (
+            route.Route_.Cluster,
+            $"upstream.{Service}.default.default.{snapshot.Site.Datacenter}"
+        );
+        if (!Protocols.IsHttp(protocol))
+        {
+            return
+            [
+                Known(snapshot.Read(new ConnectionIntentions(Service))),
+                Gateway.Style.Tcp(snapshot, statPrefix, name),
+            ];
+        }
+
+        var manager = Gateway.Style.Http(
+            snapshot,
+            statPrefix,
+            protocol,
+            Known(snapshot.Read(new RequestIntentions(Service)))
+        );
+        ListenerStyle.Normalize(manager, mesh);
+        if (mesh.Http?.SanitizeXForwardedClientCert != true)
+        {
+            ListenerStyle.ForwardCaller(manager);
+        }
+
+        var routes = ChainRoutes.ForAllHosts(name, name, [route]);
+        routes.ValidateClusters = true;
+        resources.Add(routes);
+        return [Gateway.Style.WithRoutesNamed(manager, name)];
+
+        static T Known<T>(T? intentions)
+            where T : class => intentions ?? throw new RenderException("its intentions are not known");
+    }
+
+    /// <summary>Null without a <c>CAFile</c>. The name in the service's certificate is checked only if the link has an <c>SNI</c>.</summary>
+    private TransportSocket? TlsToService()
+    {
+        if (Link.CAFile.Length == 0)
+        {
+            return null;
+        }
+
+        var common = new CommonTlsContext
+        {
+            TlsParams = new TlsParameters(),
+            ValidationContext = new CertificateValidationContext
+            {
+                TrustedCa = new DataSource { Filename = Link.CAFile },
+            },
+        };
+        if (Link.CertFile.Length > 0)
+        {
+            common.TlsCertificates.Add(MeshIdentity.FilesOf((Link.CertFile, Link.KeyFile)));
+        }
+
+        if (Link.Sni.Length > 0)
+        {
+            common.ValidationContext.MatchSubjectAltNames.Add(new StringMatcher { Exact = Link.Sni });
+        }
+
+        return MeshIdentity.SocketOf(new UpstreamTlsContext { CommonTlsContext = common, Sni = Link.Sni });
+    }
+}

@@ -1,0 +1,45 @@
+using Envoy.Config.Listener.V3;
+using Envoy.Extensions.Filters.Network.SniCluster.V3;
+using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Gateways;
+
+/// <summary>The names in TLS handshakes (SNI) by which gateways choose a filter chain or a cluster.</summary>
+internal static class ServerNames
+{
+    /// <summary>The name of a service of this datacenter, for its default subset, and then that of each subset.</summary>
+    public static IEnumerable<(string Name, ServiceSubset Subset)> OfService(
+        string service,
+        ServiceResolver resolver,
+        Site site,
+        TrustRoots roots
+    )
+    {
+        var name = $"{service}.default.{site.Datacenter}.internal.{roots.TrustDomain}";
+        yield return (name, resolver.Subsets?.GetValueOrDefault(resolver.DefaultSubset) ?? ServiceSubset.Empty);
+        foreach (
+            var (key, subset) in resolver.Subsets?.OrderBy(static it => it.Key, StringComparer.Ordinal).ToList() ?? []
+        )
+        {
+            yield return ($"{key}.{name}", subset);
+        }
+    }
+
+    /// <summary>Envoy rejects a listener that matches a name with a star anywhere but in a first label of its own.</summary>
+    public static bool CanBeMatched(string name) =>
+        (name is ['*', '.', .. var rest] ? rest : name) is { Length: > 0 } exact
+        && !exact.Contains('*', StringComparison.Ordinal);
+
+    /// <summary>The chain that passes a connection, as it is, to the cluster that has the name in its handshake.</summary>
+    public static FilterChain ToClusterOfName(Snapshot snapshot, ListenerStyle style, string statPrefix) =>
+        new()
+        {
+            Filters =
+            {
+                ListenerStyle.FilterOf("envoy.filters.network.sni_cluster", new SniCluster()),
+                style.Tcp(snapshot, statPrefix, cluster: ""),
+            },
+        };
+}

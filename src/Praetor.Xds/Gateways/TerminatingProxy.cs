@@ -1,0 +1,68 @@
+using Envoy.Config.Core.V3;
+using Envoy.Config.Listener.V3;
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+using Praetor.Xds.Authorization;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Gateways;
+
+/// <summary>Puts together the resources of a terminating gateway: at each address a listener with a filter chain for each name that it serves.</summary>
+internal static class TerminatingProxy
+{
+    public static ResourceSet Render(Snapshot snapshot, ProxyRegistration proxy)
+    {
+        var gateway = Gateway.Of(snapshot, proxy);
+        var resources = new ResourceSet(snapshot.Budget)
+        {
+            AnsweredWhenEmpty = [ResourceType.Cluster],
+            HasAllListeners = true,
+        };
+        resources.Add(snapshot.Read(new JwtProviders())?.Clusters);
+        var entrances = EntrancesOf(snapshot, gateway);
+        entrances.ForEach(it => resources.Add(it.Resources));
+        foreach (var address in BindAddress.AllOf(snapshot, proxy.Service))
+        {
+            var listener = gateway.Style.NewListener(
+                snapshot,
+                address.Name,
+                Basics.AddressOf(address.Host, address.Port),
+                TrafficDirection.Inbound
+            );
+
+            // Envoy needs one chain. In Consul this one also takes TLS, and so leads past the intentions to every cluster that has no chain.
+            var last = ServerNames.ToClusterOfName(snapshot, gateway.Style, $"terminating_gateway.{address.Name}");
+            last.FilterChainMatch = new FilterChainMatch { TransportProtocol = "raw_buffer" };
+            listener.FilterChains.Add(entrances.Select(static it => it.Chain).Append(last));
+            listener.ListenerFilters.Add(ListenerStyle.TlsInspector());
+            resources.Add(listener, entrances.SelectMany(static it => it.Resources[ResourceType.Route].Keys));
+        }
+
+        return resources;
+    }
+
+    /// <summary>The subset <c>a</c> of <c>b</c> has the name of the service <c>a.b</c>. The chain and the cluster of a name are those of one service.</summary>
+    private static List<Entrance> EntrancesOf(Snapshot snapshot, Gateway gateway)
+    {
+        var byName = new SortedDictionary<string, Entrance>(StringComparer.Ordinal);
+        var links = snapshot.Read(new GatewayLinksQuery(gateway.Name)) ?? [];
+        foreach (var link in links.Where(static it => it.GatewayKind == ServiceKinds.TerminatingGateway))
+        {
+            foreach (var entrance in snapshot.Read(new LinkEntrances(gateway, link)) ?? [])
+            {
+                if (
+                    entrance.Name.Contains('*', StringComparison.Ordinal)
+                    || !byName.TryAdd(NameCase.Lower(entrance.Name), entrance)
+                )
+                {
+                    snapshot.Note(
+                        $"the service {GoQuote.Quote(link.Service.Name)} is not served as {GoQuote.Quote(entrance.Name)}: that name is taken, or has a star"
+                    );
+                }
+            }
+        }
+
+        return [.. byName.Values];
+    }
+}

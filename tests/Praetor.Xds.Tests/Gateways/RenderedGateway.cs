@@ -1,0 +1,73 @@
+using Envoy.Config.Cluster.V3;
+using Envoy.Config.Listener.V3;
+using Envoy.Config.Route.V3;
+using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
+using Envoy.Extensions.TransportSockets.Tls.V3;
+using Google.Protobuf;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+using Xunit;
+
+namespace Praetor.Xds.Tests.Gateways;
+
+/// <summary>The decoded resources and the notes of the gateway <c>gw</c>.</summary>
+internal sealed class RenderedGateway(FactState state)
+{
+    public RenderedGateway(string kind, GivenFacts facts)
+        : this(
+            facts.StateOf(
+                new ProxyResources(
+                    new ProxyRegistration(
+                        new NodeService
+                        {
+                            Kind = kind,
+                            ID = "gw",
+                            Service = "gw",
+                            Port = 8443,
+                        }
+                    )
+                )
+            )
+        ) { }
+
+    /// <summary>Makes all services speak HTTP.</summary>
+    public static ConfigEntry AllHttp { get; } =
+        Entry<ProxyDefaults>(ConfigEntryKinds.ProxyDefaults, "{'Name':'global','Config':{'protocol':'http'}}");
+
+    public string Notes => string.Join('\n', state.Notes);
+
+    public List<Cluster> Clusters => All<Cluster>(ResourceType.Cluster);
+
+    public List<Listener> Listeners => All<Listener>(ResourceType.Listener);
+
+    public List<RouteConfiguration> Routes => All<RouteConfiguration>(ResourceType.Route);
+
+    public List<Secret> Secrets => All<Secret>(ResourceType.Secret);
+
+    /// <summary>From the text of <see cref="GivenFacts.Choose"/>.</summary>
+    public static ConfigEntry Entry<T>(string kind, string text, Random? random = null)
+        where T : IJsonRecord<T>, IWireRecord<T> =>
+        ConfigEntry.Of(kind, GivenFacts.Choose<T>(text, random ?? new Random(0)));
+
+    public static HttpConnectionManager ManagerOf(FilterChain chain) =>
+        chain.Filters[^1].TypedConfig.Unpack<HttpConnectionManager>();
+
+    public static CommonTlsContext TlsOf(FilterChain chain) =>
+        chain.TransportSocket.TypedConfig.Unpack<DownstreamTlsContext>().CommonTlsContext;
+
+    private List<T> All<T>(ResourceType type)
+        where T : IMessage<T>, new()
+    {
+        Assert.False(state.IsWaiting, Notes);
+        var parser = new MessageParser<T>(() => new T());
+        return
+        [
+            .. Assert
+                .IsType<ResourceSet>(state.Value)[type]
+                .Values.Select(it => parser.ParseFrom(it.Message.Resource.Value)),
+        ];
+    }
+}

@@ -1,0 +1,76 @@
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Xds.Gateways;
+using Praetor.Xds.Snapshots;
+using Xunit;
+using static Praetor.Xds.Tests.Gateways.RenderedGateway;
+
+namespace Praetor.Xds.Tests.Gateways;
+
+public sealed class TerminatingProxyTests
+{
+    private const string Kind = ServiceKinds.TerminatingGateway;
+    private const string Ending = ".default.dc1.internal.td.consul";
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Service_whose_leaf_or_intentions_are_denied_is_left_out_alone(bool isLeaf)
+    {
+        Fact denied = isLeaf ? new ServiceLeafQuery("a") : new IntentionsQuery("a");
+
+        var gateway = new RenderedGateway(Kind, new([]) { Links = Links("a", "b"), Denies = denied.Equals });
+
+        Assert.Equal([$"b{Ending}"], NamesOf(gateway));
+        Assert.Equal([$"b{Ending}"], gateway.Clusters.Select(it => it.Name));
+        Assert.Contains(denied.Subject, gateway.Notes, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Resolver_that_Envoy_would_refuse_closes_its_service_and_keeps_no_old_intentions()
+    {
+        var resolver = Entry<ServiceResolver>(
+            ConfigEntryKinds.ServiceResolver,
+            "{'Name':'a','LoadBalancer':{'Policy':'least_request','LeastRequestConfig':{'ChoiceCount':1}}}"
+        );
+        var facts = new GivenFacts([resolver]) { Links = Links("a", "b") };
+        var part = new LinkEntrances(new("gw", new(new(), "", default)), facts.Links[0]);
+
+        Assert.Empty(Assert.IsType<List<Entrance>>(facts.StateOf(part).Value));
+        Assert.Equal([$"b{Ending}"], NamesOf(new RenderedGateway(Kind, facts)));
+    }
+
+    [Fact]
+    public void Name_of_both_a_subset_and_a_service_has_one_chain()
+    {
+        var resolver = Entry<ServiceResolver>(ConfigEntryKinds.ServiceResolver, "{'Name':'a','Subsets':{'v':{}}}");
+
+        var gateway = new RenderedGateway(Kind, new([resolver]) { Links = Links("a", "v.a", "x*") });
+
+        Assert.Equal([$"a{Ending}", $"v.a{Ending}"], NamesOf(gateway));
+    }
+
+    [Fact]
+    public void Paths_are_normalized_and_no_handshake_reaches_a_cluster_past_the_intentions()
+    {
+        var chains = Assert
+            .Single(new RenderedGateway(Kind, new([AllHttp]) { Links = Links("a") }).Listeners)
+            .FilterChains;
+
+        Assert.True(ManagerOf(chains[0]).NormalizePath);
+        Assert.Equal("raw_buffer", chains[1].FilterChainMatch.TransportProtocol);
+    }
+
+    private static GatewayService[] Links(params string[] services) =>
+        [
+            .. services.Select(it => new GatewayService
+            {
+                GatewayKind = Kind,
+                Service = new() { Name = it },
+            }),
+        ];
+
+    private static IEnumerable<string> NamesOf(RenderedGateway gateway) =>
+        Assert.Single(gateway.Listeners).FilterChains.SelectMany(it => it.FilterChainMatch.ServerNames);
+}
