@@ -1,0 +1,45 @@
+using Envoy.Config.Route.V3;
+using Praetor.Model.Chains;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Gateways;
+
+/// <summary>A service to which an ingress or api gateway sends traffic.</summary>
+/// <param name="Chain">Its discovery chain.</param>
+/// <param name="Clusters">Every cluster that the chain names.</param>
+/// <param name="Routes">Those of the chain. Shared, and never changed.</param>
+internal sealed record Backend(DiscoveryChain Chain, ResourceSet Clusters, IReadOnlyList<Route> Routes)
+{
+    /// <summary>The cluster for whole connections.</summary>
+    /// <exception cref="RenderException">The chain begins with a router or a splitter.</exception>
+    public string Cluster => Chain.ClusterOf(Chain.NodeOf(Chain.StartNode));
+}
+
+/// <summary>
+/// Renders the routes of a service together with its clusters. Services share a route configuration, and Envoy rejects all of it for one route that
+/// is invalid or lacks its cluster; so a service whose entries are faulty keeps the last pair that fitted.
+/// </summary>
+internal sealed record BackendPart(ChainQuery Query, UpstreamClusters Clusters) : Part<Backend>
+{
+    public override string Subject => Clusters.Subject;
+
+    /// <summary>The clusters have a bound of their own, and count here again.</summary>
+    public override long BytesMax => 2 * base.BytesMax;
+
+    protected override Backend? Render(Snapshot snapshot)
+    {
+        if ((snapshot.Read(Query), snapshot.Read(Clusters)) is not ({ } chain, { } clusters))
+        {
+            return null;
+        }
+
+        var resolvers = (chain.Nodes?.Values ?? []).Where(static it => it.Resolver is not null);
+        if (!resolvers.All(it => clusters[ResourceType.Cluster].ContainsKey(chain.ClusterOf(it))))
+        {
+            throw new RenderException("a cluster of its routes is missing");
+        }
+
+        return new Backend(chain, clusters, ChainRoutes.Of(chain, snapshot.Budget).ConvertAll(EnvoyRules.Checked));
+    }
+}

@@ -1,0 +1,129 @@
+using System.Globalization;
+using Envoy.Config.Core.V3;
+using Envoy.Config.Listener.V3;
+using Envoy.Config.Route.V3;
+using Praetor.Foundation.Text;
+using Praetor.Model.ConfigEntries;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Gateways;
+
+/// <summary>What an ingress or api gateway does at one port.</summary>
+/// <param name="Name">Begins the names of its listeners: the protocol, or for TCP the service.</param>
+/// <param name="Chains">Without any, the gateway does not listen.</param>
+/// <param name="Routes">What the chains ask for.</param>
+internal sealed record FrontPort(
+    string Name,
+    IReadOnlyList<FilterChain> Chains,
+    IReadOnlyList<RouteConfiguration> Routes
+)
+{
+    /// <summary>Whether the listener reads the name in the TLS handshake.</summary>
+    public bool InspectsTls { get; init; }
+}
+
+/// <summary>Collects the resources of a gateway that lets traffic into the mesh, during one rendering: its ports, and the clusters behind them.</summary>
+internal sealed class Frontend(Snapshot snapshot, ProxyRegistration proxy)
+{
+    private readonly Dictionary<string, Backend?> _backends = new(StringComparer.Ordinal);
+    private readonly List<string> _hosts =
+    [
+        .. BindAddress.AllOf(snapshot, proxy.Service).Select(static it => it.Host).Distinct(StringComparer.Ordinal),
+    ];
+
+    public Gateway Gateway { get; } = Gateway.Of(snapshot, proxy);
+
+    public ResourceSet Resources { get; } =
+        new(snapshot.Budget)
+        {
+            AnsweredWhenEmpty = [ResourceType.Cluster, ResourceType.Listener],
+            HasAllListeners = true,
+        };
+
+    /// <summary>Adds the clusters of a service, with the limits of the first call for it. Null if the gateway cannot reach the service.</summary>
+    public Backend? Reach(string service, UpstreamLimits? limits = null, PassiveHealthCheck? check = null)
+    {
+        if (_backends.TryGetValue(service, out var backend))
+        {
+            return backend;
+        }
+
+        var chain = new ChainQuery(service) { GatewayMode = proxy.Service.Proxy.MeshGateway.Mode };
+        var target = new UpstreamTarget(service)
+        {
+            Chain = chain,
+            Limits = limits,
+            HealthCheck = check,
+        };
+        var part = new UpstreamClusters(target, Gateway.Name, Gateway.Style.FetchTimeout) { IsOfGateway = true };
+        (var latest, backend) = (snapshot.Read(part), snapshot.Read(new BackendPart(chain, part)));
+
+        // The latest come first, so that a service whose routes are faulty still gets a renewed leaf.
+        Resources.Add(latest);
+        Resources.Add(backend?.Clusters == latest ? null : backend?.Clusters);
+        return _backends[service] = backend;
+    }
+
+    /// <summary>Listens at a port of each address. A port that cannot be rendered is closed, with a note, and leaves the others alone.</summary>
+    public void Listen(int port, Func<FrontPort?> render) =>
+        snapshot.Attempt(
+            string.Create(CultureInfo.InvariantCulture, $"the port {port} is closed"),
+            () => render() is { Chains.Count: > 0 } front ? Add(port, front) : null
+        );
+
+    /// <summary>The routes of a port. Each domain goes to the first host that has it, also with the port appended: Envoy rejects one that is there twice.</summary>
+    /// <param name="name">That of the resource.</param>
+    /// <param name="port">The listener's.</param>
+    /// <param name="hosts">They are changed.</param>
+    public static RouteConfiguration RoutesOf(string name, int port, IReadOnlyList<VirtualHost> hosts)
+    {
+        var claimed = new HashSet<string>(NameCase.Comparer);
+        var named = hosts.Select(host => host.Domains.Where(claimed.Add).ToList()).ToList();
+        foreach (var (host, domains) in hosts.Zip(named))
+        {
+            host.Domains.Clear();
+            host.Domains.Add(domains);
+            host.Domains.Add(
+                domains
+                    .Where(static it => !it.Contains(':', StringComparison.Ordinal))
+                    .Select(it => string.Create(CultureInfo.InvariantCulture, $"{it}:{port}"))
+                    .Where(claimed.Add)
+            );
+        }
+
+        return new RouteConfiguration
+        {
+            Name = name,
+            VirtualHosts = { hosts.Where(static it => it.Domains.Count > 0) },
+            ValidateClusters = true,
+        };
+    }
+
+    private FrontPort Add(int port, FrontPort front)
+    {
+        foreach (var routes in front.Routes)
+        {
+            Resources.Add(routes);
+        }
+
+        foreach (var host in _hosts)
+        {
+            var listener = Gateway.Style.NewListener(
+                snapshot,
+                front.Name,
+                Basics.AddressOf(host, port),
+                TrafficDirection.Outbound
+            );
+            listener.FilterChains.Add(front.Chains);
+            if (front.InspectsTls)
+            {
+                listener.ListenerFilters.Add(ListenerStyle.TlsInspector());
+            }
+
+            Resources.Add(listener, front.Routes.Select(static it => it.Name));
+        }
+
+        return front;
+    }
+}

@@ -1,0 +1,183 @@
+using System.Globalization;
+using Envoy.Config.Core.V3;
+using Envoy.Config.Listener.V3;
+using Envoy.Config.Route.V3;
+using Praetor.Foundation.Text;
+using Praetor.Mesh.Chains;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Gateways;
+
+/// <summary>Puts together the resources of an ingress gateway from its entry. A service that it cannot reach is left out.</summary>
+internal sealed class IngressProxy(Snapshot snapshot, Frontend frontend, IngressGateway entry)
+{
+    private const string Wildcard = "*";
+
+    private readonly ListenerStyle _style = frontend.Gateway.Style;
+    private readonly IngressCertificates _certificates = new(snapshot, frontend.Gateway.Name, entry);
+
+    public static ResourceSet Render(Snapshot snapshot, ProxyRegistration proxy)
+    {
+        var frontend = new Frontend(snapshot, proxy);
+        if (EntriesQuery.One<IngressGateway>(snapshot, ConfigEntryKinds.IngressGateway, proxy.Identity) is { } entry)
+        {
+            var ingress = new IngressProxy(snapshot, frontend, entry);
+            foreach (var listener in entry.Listeners ?? [])
+            {
+                frontend.Listen(
+                    listener.Port,
+                    () => Protocols.IsHttp(listener.Protocol) ? ingress.Http(listener) : ingress.Tcp(listener)
+                );
+            }
+        }
+
+        return frontend.Resources;
+    }
+
+    private FrontPort? Tcp(IngressListener listener)
+    {
+        if (listener.Services is not [var service] || Reach(service) is not { } backend)
+        {
+            return null;
+        }
+
+        var chain = new FilterChain
+        {
+            Filters = { _style.Tcp(snapshot, $"upstream.{backend.Chain.StatName()}", backend.Cluster) },
+            TransportSocket = _certificates.Of(listener),
+        };
+        return new FrontPort(service.Name, [chain], []);
+    }
+
+    /// <summary>A service with a certificate of its own has a filter chain and routes of its own. The others share the last chain.</summary>
+    private FrontPort Http(IngressListener listener)
+    {
+        var port = listener.Port.ToString(CultureInfo.InvariantCulture);
+        var (chains, routes, shared) = (
+            new List<FilterChain>(),
+            new List<RouteConfiguration>(),
+            new List<VirtualHost>()
+        );
+        var claimed = new HashSet<string>(NameCase.Comparer);
+        foreach (var service in ServicesOf(listener))
+        {
+            var leftOut = $"the service {GoQuote.Quote(service.Name)} is left out of the port {port}";
+            if (snapshot.Attempt(leftOut, () => HostOf(service)) is not { } host)
+            {
+                continue;
+            }
+
+            if (_certificates.Of(listener, service) is not { } own)
+            {
+                shared.Add(host);
+                continue;
+            }
+
+            List<string> names =
+            [
+                .. host
+                    .Domains.Select(static it => it.Split(':')[0])
+                    .Where(ServerNames.CanBeMatched)
+                    .Where(claimed.Add),
+            ];
+            if (names.Count == 0)
+            {
+                snapshot.Note($"{leftOut}: it has a certificate, and no host name of its own");
+                continue;
+            }
+
+            Add($"{port}_{service.Name}", [host], own).FilterChainMatch = new FilterChainMatch
+            {
+                ServerNames = { names },
+            };
+        }
+
+        var inspects = chains.Count > 0;
+        if (shared.Count > 0)
+        {
+            Add(port, shared, _certificates.Of(listener));
+        }
+
+        return new FrontPort(listener.Protocol, chains, routes) { InspectsTls = inspects };
+
+        FilterChain Add(string name, List<VirtualHost> hosts, TransportSocket? tls)
+        {
+            var manager = _style.Http(snapshot, $"ingress_upstream_{name}", listener.Protocol, []);
+            routes.Add(Frontend.RoutesOf(name, listener.Port, hosts));
+            chains.Add(new FilterChain { Filters = { _style.WithRoutesNamed(manager, name) }, TransportSocket = tls });
+            snapshot.Budget.Charge(chains[^1].CalculateSize());
+            return chains[^1];
+        }
+    }
+
+    /// <summary>By name. Those that the servers find for a wildcard have its settings.</summary>
+    private IEnumerable<IngressService> ServicesOf(IngressListener listener)
+    {
+        var listed = (listener.Services ?? []).ToLookup(static it => it.Name == Wildcard);
+        var found =
+            from wildcard in listed[true].Take(1)
+            from link in snapshot.Read(new GatewayLinksQuery(frontend.Gateway.Name)) ?? []
+            where link.FromWildcard && (link.Port, link.Protocol) == (listener.Port, listener.Protocol)
+            select wildcard with
+            {
+                Name = link.Service.Name,
+            };
+        return listed[false]
+            .Concat(found)
+            .DistinctBy(static it => NameCase.Lower(it.Name))
+            .OrderBy(static it => NameCase.Lower(it.Name), StringComparer.Ordinal);
+    }
+
+    private VirtualHost? HostOf(IngressService service)
+    {
+        if (Reach(service) is not { } backend)
+        {
+            return null;
+        }
+
+        var host = EnvoyRules.Checked(
+            new VirtualHost
+            {
+                Name = service.Name,
+                Domains = { service.Hosts is { Count: > 0 } hosts ? hosts : [$"{service.Name}.ingress.*"] },
+                RequestHeadersToAdd = { ChainRoutes.HeadersToAdd(service.RequestHeaders) },
+                RequestHeadersToRemove = { service.RequestHeaders?.Remove ?? [] },
+                ResponseHeadersToAdd = { ChainRoutes.HeadersToAdd(service.ResponseHeaders) },
+                ResponseHeadersToRemove = { service.ResponseHeaders?.Remove ?? [] },
+            }
+        );
+        snapshot.Budget.Charge(host.CalculateSize());
+        host.Routes.Add(backend.Routes);
+        return host;
+    }
+
+    /// <summary>The service's limits and health check win over the gateway's defaults, field by field.</summary>
+    private Backend? Reach(IngressService service)
+    {
+        var defaults = entry.Defaults ?? IngressLimits.Empty;
+        var limits = new UpstreamLimits
+        {
+            MaxConnections = Limit(service.MaxConnections) ?? Limit(defaults.MaxConnections),
+            MaxPendingRequests = Limit(service.MaxPendingRequests) ?? Limit(defaults.MaxPendingRequests),
+            MaxConcurrentRequests = Limit(service.MaxConcurrentRequests) ?? Limit(defaults.MaxConcurrentRequests),
+        };
+        var (own, common) = (
+            service.PassiveHealthCheck ?? PassiveHealthCheck.Empty,
+            defaults.PassiveHealthCheck ?? PassiveHealthCheck.Empty
+        );
+        var check = new PassiveHealthCheck
+        {
+            Interval = own.Interval > GoDuration.Zero ? own.Interval : common.Interval,
+            MaxFailures = own.MaxFailures > 0 ? own.MaxFailures : common.MaxFailures,
+            EnforcingConsecutive5xx = own.EnforcingConsecutive5xx ?? common.EnforcingConsecutive5xx,
+            MaxEjectionPercent = own.MaxEjectionPercent ?? common.MaxEjectionPercent,
+            BaseEjectionTime = own.BaseEjectionTime ?? common.BaseEjectionTime,
+        };
+        return frontend.Reach(service.Name, limits == UpstreamLimits.Empty ? null : limits, check);
+
+        static int? Limit(uint count) => count > 0 ? (int)Math.Min(count, int.MaxValue) : null;
+    }
+}

@@ -1,0 +1,66 @@
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Xds.Snapshots;
+using Xunit;
+using static Praetor.Xds.Tests.Gateways.RenderedGateway;
+
+namespace Praetor.Xds.Tests.Gateways;
+
+public sealed class IngressProxyTests
+{
+    private const string Kind = ServiceKinds.IngressGateway;
+
+    private static readonly ConfigEntry Ingress = Entry<IngressGateway>(
+        Kind,
+        """
+        {'Name':'gw','Listeners':[
+         {'Port':80,'Protocol':'http','Services':[{'Name':'a','Hosts':['x.org']},{'Name':'b','Hosts':['X.org','x.org:80']}]},
+         {'Port':443,'Protocol':'http','TLS':{'Enabled':true},'Services':[{'Name':'b','Hosts':['y.org:443']}]}]}
+        """
+    );
+
+    [Fact]
+    public void Leaf_has_the_names_of_DNS_and_all_hosts()
+    {
+        var chain = new RenderedGateway(Kind, new([AllHttp, Ingress])).Listeners[1].FilterChains[0];
+
+        Assert.Equal(
+            "gw *.ingress.consul *.ingress.dc1.consul x.org X.org y.org\n",
+            TlsOf(chain).TlsCertificates[0].CertificateChain.InlineString
+        );
+    }
+
+    [Fact]
+    public void Port_whose_leaf_is_refused_is_closed_alone()
+    {
+        var gateway = new RenderedGateway(
+            Kind,
+            new([AllHttp, Ingress]) { Denies = it => it is ServiceLeafQuery { DnsNames.Length: > 0 } }
+        );
+
+        Assert.Equal("http:0.0.0.0:80", Assert.Single(gateway.Listeners).Name);
+    }
+
+    [Fact]
+    public void No_domain_is_in_two_virtual_hosts()
+    {
+        var hosts = new RenderedGateway(Kind, new([AllHttp, Ingress])).Routes[0].VirtualHosts;
+
+        Assert.Equal(["a x.org", "b x.org:80"], hosts.Select(it => $"{it.Name} {string.Join(' ', it.Domains)}"));
+    }
+
+    [Fact]
+    public void Service_with_a_faulty_router_leaves_the_others_of_its_port_alone()
+    {
+        var router = Entry<ServiceRouter>(
+            ConfigEntryKinds.ServiceRouter,
+            "{'Name':'a','Routes':[{'Match':{'HTTP':{'PathRegex':'('}}}]}"
+        );
+
+        var gateway = new RenderedGateway(Kind, new([AllHttp, Ingress, router]));
+
+        Assert.Equal("b", Assert.Single(gateway.Routes[0].VirtualHosts).Name);
+    }
+}
