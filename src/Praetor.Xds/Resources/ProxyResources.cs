@@ -31,6 +31,7 @@ internal sealed record ProxyPlan(ProxyRegistration Proxy) : ResourcePart
             ServiceKinds.ConnectProxy => Sidecar.Render(snapshot, Proxy),
             ServiceKinds.TerminatingGateway => TerminatingProxy.Render(snapshot, Proxy),
             ServiceKinds.IngressGateway => IngressProxy.Render(snapshot, Proxy),
+            ServiceKinds.MeshGateway => MeshProxy.Render(snapshot, Proxy),
             var kind => Refused(
                 snapshot,
                 $"this version of Praetor does not configure proxies of the kind {GoQuote.Quote(kind)}"

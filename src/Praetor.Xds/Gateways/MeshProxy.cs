@@ -1,0 +1,142 @@
+using Envoy.Config.Cluster.V3;
+using Envoy.Config.Core.V3;
+using Envoy.Config.Listener.V3;
+using Praetor.Foundation.Text;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Gateways;
+
+/// <summary>
+/// Puts together the resources of a mesh gateway. It does not end TLS: by the name in the handshake it passes a connection to a proxy of this
+/// datacenter, or to a gateway of another.
+/// </summary>
+internal static class MeshProxy
+{
+    public static ResourceSet Render(Snapshot snapshot, ProxyRegistration proxy)
+    {
+        var gateway = Gateway.Of(snapshot, proxy);
+        var resources = new ResourceSet(snapshot.Budget)
+        {
+            AnsweredWhenEmpty = [ResourceType.Cluster],
+            HasAllListeners = true,
+        };
+        var domain = snapshot.Require(new RootsQuery())?.TrustDomain;
+        var others = (snapshot.Read(new DatacentersQuery()) ?? [])
+            .Where(it => it != snapshot.Site.Datacenter)
+            .Select(it => (Datacenter: it, Cluster: $"{it}.internal.{domain}"))
+            .ToList();
+        foreach (var (datacenter, name) in others)
+        {
+            var cluster = gateway.Reaching(
+                snapshot,
+                new LoadAssignment(name, new MeshGatewaysQuery(datacenter)),
+                resources
+            );
+            cluster.UpstreamConnectionOptions = KeepaliveOf(new FreeSettings(proxy.Service.Proxy.Config, snapshot));
+            resources.Add(cluster);
+        }
+
+        foreach (var service in snapshot.Read(new ServiceNamesQuery()) ?? [])
+        {
+            resources.Add(snapshot.Read(new PassedService(gateway, service)));
+        }
+
+        foreach (var address in BindAddress.AllOf(snapshot, proxy.Service))
+        {
+            resources.Add(ListenerOf(snapshot, gateway.Style, address, others), routes: []);
+        }
+
+        if (proxy.Service.Meta?.GetValueOrDefault("consul-wan-federation") == "1")
+        {
+            snapshot.Note("this version of Praetor does not pass the traffic of servers through mesh gateways");
+        }
+
+        return resources;
+    }
+
+    private static Listener ListenerOf(
+        Snapshot snapshot,
+        ListenerStyle style,
+        BindAddress address,
+        List<(string Datacenter, string Cluster)> others
+    )
+    {
+        var listener = style.NewListener(
+            snapshot,
+            address.Name,
+            Basics.AddressOf(address.Host, address.Port),
+            TrafficDirection.Unspecified
+        );
+        listener.FilterChains.Add(
+            others.Select(it => new FilterChain
+            {
+                FilterChainMatch = new FilterChainMatch { ServerNames = { $"*.{it.Cluster}" } },
+                Filters = { style.Tcp(snapshot, $"mesh_gateway_remote.{address.Name}.{it.Datacenter}", it.Cluster) },
+            })
+        );
+        listener.FilterChains.Add(ServerNames.ToClusterOfName(snapshot, style, $"mesh_gateway_local.{address.Name}"));
+        listener.ListenerFilters.Add(ListenerStyle.TlsInspector());
+        return listener;
+    }
+
+    /// <summary>For connections to other datacenters; null unless the settings ask for it. Times are in seconds.</summary>
+    private static UpstreamConnectionOptions? KeepaliveOf(FreeSettings settings)
+    {
+        return !settings.Flag("envoy_gateway_remote_tcp_enable_keepalive")
+            ? null
+            : new UpstreamConnectionOptions
+            {
+                TcpKeepalive = new TcpKeepalive
+                {
+                    KeepaliveTime = Setting("time"),
+                    KeepaliveInterval = Setting("interval"),
+                    KeepaliveProbes = Setting("probes"),
+                },
+            };
+
+        uint? Setting(string name) =>
+            settings.Number($"envoy_gateway_remote_tcp_keepalive_{name}") is > 0 and var value ? (uint)value : null;
+    }
+
+    /// <summary>The clusters of a service and of its subsets; none while it has no instance in the mesh.</summary>
+    private sealed record PassedService(Gateway Gateway, string Service) : ResourcePart
+    {
+        public override string Subject => $"the service {GoQuote.Quote(Service)}";
+
+        public override bool IsCommon => true;
+
+        protected override ResourceSet? Render(Snapshot snapshot)
+        {
+            var resources = new ResourceSet(snapshot.Budget);
+            var all = new MeshInstancesQuery(Service, "", "");
+            if (
+                snapshot.Read(new InstanceSurvey(new LoadAssignment(Service, all))) is not { HasAny: true }
+                || snapshot.Require(new RootsQuery()) is not { } roots
+            )
+            {
+                return resources;
+            }
+
+            var resolver =
+                EntriesQuery.One<ServiceResolver>(snapshot, ConfigEntryKinds.ServiceResolver, Service)
+                ?? ServiceResolver.Empty;
+
+            // The gateway sees no request to hash.
+            var balancer = resolver.LoadBalancer?.IsHashBased() == true ? null : resolver.LoadBalancer;
+            foreach (var (name, subset) in ServerNames.OfService(Service, resolver, snapshot.Site, roots))
+            {
+                var instances = new LoadAssignment(name, all with { Filter = subset.Filter })
+                {
+                    OnlyPassing = subset.OnlyPassing,
+                    MayBeEmpty = true,
+                };
+                resources.Add(Gateway.For(resolver).Discovered(instances, resources).Balanced(balancer));
+            }
+
+            return resources;
+        }
+    }
+}
