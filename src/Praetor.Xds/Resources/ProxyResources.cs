@@ -32,6 +32,7 @@ internal sealed record ProxyPlan(ProxyRegistration Proxy) : ResourcePart
             ServiceKinds.TerminatingGateway => TerminatingProxy.Render(snapshot, Proxy),
             ServiceKinds.IngressGateway => IngressProxy.Render(snapshot, Proxy),
             ServiceKinds.MeshGateway => MeshProxy.Render(snapshot, Proxy),
+            ServiceKinds.ApiGateway => ApiProxy.Render(snapshot, Proxy),
             var kind => Refused(
                 snapshot,
                 $"this version of Praetor does not configure proxies of the kind {GoQuote.Quote(kind)}"

@@ -19,6 +19,9 @@ public sealed partial record InlineCertificate : ConfigEntryRecord, IConfigEntry
     /// <summary>In PEM. A token that may read the entry sees it.</summary>
     public string PrivateKey { get; init; } = "";
 
+    /// <summary>The certificate's common name, and then its DNS names; empty if it cannot be parsed.</summary>
+    public IReadOnlyList<string> Hosts() => InlineCertificateRules.HostsOf(this);
+
     public InlineCertificate Normalize() => this with { Kind = ConfigEntryKinds.InlineCertificate };
 
     public string? Fault() => EntryRules.FaultOfMeta(Meta) ?? InlineCertificateRules.FaultOf(this);

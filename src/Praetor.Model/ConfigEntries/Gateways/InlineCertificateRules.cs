@@ -40,6 +40,20 @@ internal static class InlineCertificateRules
         }
     }
 
+    public static IReadOnlyList<string> HostsOf(InlineCertificate entry)
+    {
+        try
+        {
+            using var certificate = X509Certificate2.CreateFromPem(entry.Certificate);
+            return [.. HostsOf(certificate)];
+        }
+        catch (CryptographicException)
+        {
+            // A server of Consul may have stored what only Go can parse.
+            return [];
+        }
+    }
+
     private static string? FaultOfKey(InlineCertificate entry)
     {
         try

@@ -1,0 +1,109 @@
+using Envoy.Config.Listener.V3;
+using Envoy.Extensions.TransportSockets.Tls.V3;
+using Praetor.Foundation.Text;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Gateways;
+
+/// <summary>How one port of an api gateway accepts TLS. It does if any of its listeners names a certificate.</summary>
+/// <remarks>
+/// One certificate serves all clients. Of several inline ones, each serves the names that it is the first to have. Only the proxy knows the names
+/// in files, so those certificates serve all other clients; without any, the gateway's leaf does.
+/// </remarks>
+internal sealed class ApiCertificates(Snapshot snapshot, Frontend frontend, IReadOnlyList<ApiGatewayListener> listeners)
+{
+    private readonly ApiGatewayTls _settings = listeners
+        .Select(static it => it.Tls)
+        .FirstOrDefault(static it => it.Certificates?.Count > 0, ApiGatewayTls.Empty);
+
+    /// <summary>Filter chains without filters, each with the name of its certificate; none for a port without TLS.</summary>
+    /// <exception cref="RenderException">A certificate is missing. The port must not go on without TLS.</exception>
+    public List<(string Certificate, FilterChain Chain)> Chains()
+    {
+        var named = listeners
+            .SelectMany(static it => it.Tls.Certificates ?? [])
+            .DistinctBy(static it => (it.Kind, it.Name))
+            .ToList();
+        var byKind = named.ToLookup(static it => it.Kind == ConfigEntryKinds.FileSystemCertificate);
+        var inline = byKind[false]
+            .Select(it => EntriesQuery.One<InlineCertificate>(snapshot, it.Kind, it.Name))
+            .ToList();
+        var files = byKind[true]
+            .Select(it => EntriesQuery.One<FileSystemCertificate>(snapshot, it.Kind, it.Name))
+            .ToList();
+        if (inline.Contains(null) || files.Contains(null))
+        {
+            throw new RenderException("a certificate does not exist, or the token may not read it");
+        }
+
+        return named switch
+        {
+            [] => [],
+            [var only] => [(only.Name, ChainOf(inline is [{ } entry] ? ContextOf(entry) : ContextOf(files)))],
+            _ => [.. ByName(inline), ("default", ChainOf(files.Count > 0 ? ContextOf(files) : ContextOfLeaf()))],
+        };
+    }
+
+    private IEnumerable<(string Certificate, FilterChain Chain)> ByName(List<InlineCertificate?> certificates)
+    {
+        var claimed = new HashSet<string>(NameCase.Comparer);
+        foreach (var certificate in certificates.OfType<InlineCertificate>())
+        {
+            if (
+                certificate.Hosts().Where(ServerNames.CanBeMatched).Where(claimed.Add).ToList()
+                is not { Count: > 0 } names
+            )
+            {
+                snapshot.Note(
+                    $"the certificate {GoQuote.Quote(certificate.Name)} is not served: earlier ones have all its names"
+                );
+                continue;
+            }
+
+            var chain = ChainOf(ContextOf(certificate));
+            chain.FilterChainMatch = new FilterChainMatch { ServerNames = { names } };
+            yield return (certificate.Name, chain);
+        }
+    }
+
+    private CommonTlsContext ContextOf(InlineCertificate certificate) =>
+        new()
+        {
+            TlsParams = Parameters(),
+            TlsCertificates = { MeshIdentity.InlineOf((certificate.Certificate, certificate.PrivateKey)) },
+        };
+
+    /// <summary>As secrets: Envoy reads the files of a secret again when they are replaced, and those of a listener only once.</summary>
+    private CommonTlsContext ContextOf(List<FileSystemCertificate?> certificates)
+    {
+        var common = new CommonTlsContext { TlsParams = Parameters() };
+        foreach (var it in certificates.OfType<FileSystemCertificate>())
+        {
+            frontend.Resources.Add(
+                new Secret { Name = it.Name, TlsCertificate = MeshIdentity.FilesOf((it.Certificate, it.PrivateKey)) }
+            );
+            common.TlsCertificateSdsSecretConfigs.Add(
+                new SdsSecretConfig
+                {
+                    Name = it.Name,
+                    SdsConfig = Basics.SameStream(frontend.Gateway.Style.FetchTimeout),
+                }
+            );
+        }
+
+        return common;
+    }
+
+    private CommonTlsContext ContextOfLeaf() =>
+        MeshIdentity.Of(snapshot, frontend.Gateway.Name)?.ContextOf(Parameters())
+        ?? throw new RenderException("the gateway has no leaf certificate");
+
+    private TlsParameters Parameters() =>
+        MeshIdentity.ParametersOf(_settings.MinVersion, _settings.MaxVersion, _settings.CipherSuites);
+
+    private FilterChain ChainOf(CommonTlsContext common) =>
+        new() { TransportSocket = MeshIdentity.Accepting(common, listeners[0].Protocol, requiresCertificate: false) };
+}

@@ -1,0 +1,139 @@
+using System.Globalization;
+using System.IO.Hashing;
+using System.Text;
+using Envoy.Config.Route.V3;
+using Praetor.Foundation.Text;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Gateways;
+
+/// <summary>An <c>http-route</c> with the listeners of one port to which it is bound; there is at least one.</summary>
+internal sealed record BoundRoute(HttpRoute Entry, IReadOnlyList<ApiGatewayListener> Listeners);
+
+/// <summary>Makes the route configuration of one port of an api gateway: a virtual host for each host name, with a route for each match of each rule.</summary>
+/// <remarks>
+/// A rule that cannot be served answers 500. If it were left out, its requests would go to a later rule, which may lead to the same service without
+/// asking for a token.
+/// </remarks>
+internal sealed class ApiRoutes(Snapshot snapshot, Frontend frontend, JwtPolicies policies)
+{
+    private static readonly HttpRouteMatch AllRequests = new()
+    {
+        Path = new PathMatch { Match = "prefix", Value = "/" },
+    };
+
+    public RouteConfiguration Of(IReadOnlyList<BoundRoute> routes, int port)
+    {
+        var byHost =
+            from route in routes
+            let made = RoutesOf(route)
+            let bytes = made.Sum(static it => (long)it.Route.CalculateSize())
+            from host in route.Entry.HostsAt(route.Listeners[0]).Distinct(NameCase.Comparer)
+            group (Host: host, Listener: route.Listeners[0].Name, Routes: made, Bytes: bytes) by NameCase.Lower(host);
+        var hosts = new List<VirtualHost>();
+        foreach (var shared in byHost)
+        {
+            snapshot.Budget.Charge(shared.Sum(static it => it.Bytes));
+            var (host, listener, _, _) = shared.First();
+            var hash = Crc32.HashToUInt32(Encoding.UTF8.GetBytes(host));
+            hosts.Add(
+                new VirtualHost
+                {
+                    Name = string.Create(CultureInfo.InvariantCulture, $"{frontend.Gateway.Name}-{listener}-{hash:x}"),
+                    Domains = { host },
+                    Routes =
+                    {
+                        shared
+                            .SelectMany(static it => it.Routes)
+                            .OrderByDescending(static it => RankOf(it.Match))
+                            .Select(static it => it.Route),
+                    },
+                }
+            );
+        }
+
+        // Envoy drains a replaced listener for minutes. One without the RBAC filter must not get routes that rely on that filter.
+        var name = string.Create(CultureInfo.InvariantCulture, $"{port}{(policies.HasAny ? "_jwt" : "")}");
+        return Frontend.RoutesOf(name, port, [.. hosts.OrderBy(static it => it.Name, StringComparer.Ordinal)]);
+    }
+
+    private static (int Path, int Headers, int Query) RankOf(HttpRouteMatch match) =>
+        (match.Path.Value.Length, match.Headers?.Count ?? 0, match.Query?.Count ?? 0);
+
+    private List<(HttpRouteMatch Match, Route Route)> RoutesOf(BoundRoute bound)
+    {
+        var routes = new List<(HttpRouteMatch, Route)>();
+        foreach (var (index, rule) in (bound.Entry.Rules ?? []).Index())
+        {
+            var subject = string.Create(
+                CultureInfo.InvariantCulture,
+                $"rule {index} of the http-route {GoQuote.Quote(bound.Entry.Name)}"
+            );
+            var requirements = JwtPolicies.Of(bound, rule);
+            var served = snapshot.Attempt(
+                $"{subject} answers 500",
+                () =>
+                {
+                    var made = ApiRule.RouteOf(snapshot, frontend, rule, subject);
+                    policies.Guard(made, requirements);
+                    return EnvoyRules.Checked(made);
+                }
+            );
+            foreach (var match in rule.Matches is { Count: > 0 } matches ? matches : [AllRequests])
+            {
+                var consequence =
+                    requirements.Count > 0 ? "answers 500 for all that no earlier one takes" : "is left out";
+                var condition = snapshot.Attempt($"a match of {subject} {consequence}", () => ConditionOf(match));
+                if (condition is not null || requirements.Count > 0)
+                {
+                    var route =
+                        (condition is null ? null : served?.Clone())
+                        ?? new Route { DirectResponse = new() { Status = 500 } };
+                    route.Match = condition ?? ConditionOf(AllRequests);
+                    snapshot.Budget.Charge(route.CalculateSize());
+                    routes.Add((match, route));
+                }
+            }
+        }
+
+        return routes;
+    }
+
+    private RouteMatch ConditionOf(HttpRouteMatch match)
+    {
+        var http = new HttpRequestMatch
+        {
+            PathExact = match.Path.Match == "exact" ? match.Path.Value : "",
+            PathPrefix = match.Path.Match == "prefix" ? match.Path.Value : "",
+            PathRegex = match.Path.Match == "regex" ? match.Path.Value : "",
+            Methods = match.Method.Length > 0 ? [match.Method] : null,
+            Header =
+            [
+                .. (match.Headers ?? []).Select(static it => new HeaderMatch
+                {
+                    Name = it.Name,
+                    Exact = ValueOf(it, "exact"),
+                    Prefix = ValueOf(it, "prefix"),
+                    Suffix = ValueOf(it, "suffix"),
+                    Regex = ValueOf(it, "regex"),
+                }),
+            ],
+            QueryParam =
+            [
+                .. (match.Query ?? []).Select(static it => new QueryParameterMatch
+                {
+                    Name = it.Name,
+                    Exact = ValueOf(it, "exact"),
+                    Regex = ValueOf(it, "regex"),
+                }),
+            ],
+        };
+        return EnvoyRules.Checked(ChainRoutes.MatchOf(http, snapshot.Budget));
+
+        static string ValueOf(NamedValueMatch condition, string kind) => condition.Match == kind ? condition.Value : "";
+    }
+}

@@ -1,0 +1,130 @@
+using Envoy.Config.Route.V3;
+using Praetor.Foundation.Text;
+using Praetor.Mesh.Chains;
+using Praetor.Model.Chains;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Gateways;
+
+/// <summary>Translates what a rule of an <c>http-route</c> does with its requests, as if it were a route of a router that leads to a splitter.</summary>
+internal static class ApiRule
+{
+    // A weighted cluster, or one change of a header in it. Services and their splits multiply, so each is charged as it is made.
+    private const int BytesPerItem = 128;
+
+    /// <summary>The route for all requests. With one service, its filters win over the rule's; with several, only their changes of headers count.</summary>
+    /// <exception cref="RenderException">The gateway cannot reach one of the services.</exception>
+    public static Route RouteOf(Snapshot snapshot, Frontend frontend, HttpRouteRule rule, string subject)
+    {
+        // All are asked for before the first may fail.
+        var backends = (rule.Services ?? []).Select(it => (Service: it, Backend: frontend.Reach(it.Name))).ToList();
+        var steps = backends.ConvertAll(static it => StepOf(it.Service, it.Backend));
+        var own = steps is [var only] ? only.Service : HttpRouteService.Empty;
+        if (
+            steps.Count > 1
+            && steps.Exists(static it =>
+                it.Service.Filters is not { UrlRewrite: null, RetryFilter: null, TimeoutFilter: null }
+            )
+        )
+        {
+            snapshot.Note($"{subject} has several services, so their own rewrites, retries and timeouts are ignored");
+        }
+
+        var action = steps switch
+        {
+            [] => throw new RenderException("it has no service"),
+            [var step] => ChainRoutes.ActionOf(step.Chain, step.Node, snapshot.Budget),
+            _ => SplitOf(steps, snapshot.Budget),
+        };
+        var retries = own.Filters.RetryFilter ?? rule.Filters.RetryFilter ?? RetryFilter.Empty;
+        var timeouts = own.Filters.TimeoutFilter ?? rule.Filters.TimeoutFilter ?? TimeoutFilter.Empty;
+        var destination = new ServiceRouteDestination
+        {
+            PrefixRewrite = (own.Filters.UrlRewrite ?? rule.Filters.UrlRewrite)?.Path ?? "",
+            RequestTimeout = timeouts.RequestTimeout,
+            IdleTimeout = timeouts.IdleTimeout,
+            NumRetries = retries.NumRetries,
+            RetryOn = retries.RetryOn,
+            RetryOnStatusCodes = retries.RetryOnStatusCodes,
+            RetryOnConnectFailure = retries.RetryOnConnectFailure,
+            RequestHeaders = Joined([.. rule.Filters.Headers ?? [], .. own.Filters.Headers ?? []]),
+            ResponseHeaders = Joined([.. rule.ResponseFilters.Headers ?? [], .. own.ResponseFilters.Headers ?? []]),
+        };
+        return ChainRoutes.RouteOf(new RouteMatch { Prefix = "/" }, action, destination);
+    }
+
+    /// <summary>As in Consul, the service's router is skipped: its last route leads to the service's own splitter or resolver.</summary>
+    private static Step StepOf(HttpRouteService service, Backend? backend)
+    {
+        var chain =
+            backend?.Chain ?? throw new RenderException($"the service {GoQuote.Quote(service.Name)} cannot be reached");
+        var start = chain.NodeOf(chain.StartNode);
+        return new Step(service, chain, start.Routes is [.., var last] ? chain.NodeOf(last.NextNode) : start);
+    }
+
+    /// <summary>The splitter of a service is flattened into the rule's, by the rules for nested splitters.</summary>
+    private static RouteAction SplitOf(List<Step> steps, RenderBudget budget)
+    {
+        var total = steps.Sum(static it => (long)Math.Max(it.Service.Weight, 1));
+        var shares = new List<Share>();
+        foreach (var (service, chain, node) in steps)
+        {
+            var weight = (float)Math.Max(service.Weight, 1) / total * 100;
+            var (request, response) = (
+                Joined(service.Filters.Headers ?? []),
+                Joined(service.ResponseFilters.Headers ?? [])
+            );
+            foreach (var inner in ChainRoutes.SharesOf(chain, node))
+            {
+                var both = new ServiceSplit
+                {
+                    RequestHeaders = HeaderMerge.Of((request, inner.Definition?.RequestHeaders)),
+                    ResponseHeaders = HeaderMerge.Of((inner.Definition?.ResponseHeaders, response)),
+                };
+                budget.Charge(BytesPerItem * (1L + CountOf(both.RequestHeaders) + CountOf(both.ResponseHeaders)));
+                shares.Add(
+                    new Share(
+                        inner.Cluster,
+                        node.Splits is null ? weight : ServiceSplit.Rounded(weight * inner.Weight / 100),
+                        both
+                    )
+                );
+            }
+        }
+
+        var hashed = steps.Find(static it =>
+            it.Node.Resolver is not null && it.Node.LoadBalancer?.IsHashBased() == true
+        );
+        return new RouteAction
+        {
+            WeightedClusters = ChainRoutes.SplitsOf(shares),
+            HashPolicy = { ChainRoutes.HashesOf(hashed?.Node.LoadBalancer) },
+        };
+
+        static int CountOf(HeaderChanges? changes) =>
+            (changes?.Add?.Count ?? 0) + (changes?.Set?.Count ?? 0) + (changes?.Remove?.Count ?? 0);
+    }
+
+    /// <summary>For one header the later filter wins. Halves are joined, so that thousands of filters take no quadratic time.</summary>
+    private static HeaderChanges? Joined(IReadOnlyList<HttpHeaderFilter> filters) =>
+        filters switch
+        {
+            [] => null,
+            [var only] => new HeaderChanges
+            {
+                Add = only.Add,
+                Set = only.Set,
+                Remove = only.Remove,
+            },
+            _ => HeaderMerge.Of(
+                (Joined([.. filters.Take(filters.Count / 2)]), Joined([.. filters.Skip(filters.Count / 2)]))
+            ),
+        };
+
+    /// <summary>A service of the rule, with the splitter or resolver of its chain at which requests arrive.</summary>
+    private sealed record Step(HttpRouteService Service, DiscoveryChain Chain, ChainNode Node);
+}

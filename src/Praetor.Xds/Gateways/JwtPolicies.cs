@@ -1,0 +1,81 @@
+using Envoy.Config.Route.V3;
+using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
+using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.Model.ConfigEntries.Intentions;
+using Praetor.Xds.Authorization;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+using Authn = Envoy.Extensions.Filters.Http.JwtAuthn.V3;
+using HttpRbac = Envoy.Extensions.Filters.Http.Rbac.V3;
+
+namespace Praetor.Xds.Gateways;
+
+/// <summary>Enforces the JWT policies of one port of an api gateway: a filter verifies the tokens of all providers, and the RBAC rules of each route decide.</summary>
+internal sealed class JwtPolicies
+{
+    private readonly Snapshot _snapshot;
+    private readonly List<(string Name, Authn.JwtProvider Provider)> _providers;
+    private readonly Dictionary<string, string> _issuers;
+
+    public JwtPolicies(Snapshot snapshot, IReadOnlyList<BoundRoute> routes)
+    {
+        List<string> names =
+        [
+            .. routes
+                .SelectMany(static route => (route.Entry.Rules ?? []).SelectMany(rule => Of(route, rule)))
+                .Distinct<JwtRequirement>(ReferenceEqualityComparer.Instance)
+                .SelectMany(static it => it.Providers ?? [])
+                .Select(static it => it.Name)
+                .Distinct(StringComparer.Ordinal),
+        ];
+        (_snapshot, HasAny, _providers) = (snapshot, names.Count > 0, JwtProviders.Usable(snapshot, names));
+        _issuers = JwtProviders.IssuersOf(_providers);
+    }
+
+    /// <summary>Whether a route of the port requires a token.</summary>
+    public bool HasAny { get; }
+
+    /// <summary>
+    /// What the requests of a rule must meet, all of it. At each listener that is its <c>Override</c>, else the policies of the rule and its services,
+    /// else its <c>Default</c>.
+    /// </summary>
+    public static List<JwtRequirement> Of(BoundRoute route, HttpRouteRule rule)
+    {
+        var own = Set([rule.Filters.Jwt, .. (rule.Services ?? []).Select(static it => it.Filters.Jwt)]);
+        return
+        [
+            .. route
+                .Listeners.SelectMany(listener =>
+                    Set([listener.Override?.Jwt]) is { Count: > 0 } overriding ? overriding
+                    : own.Count > 0 ? own
+                    : Set([listener.Default?.Jwt])
+                )
+                .Distinct<JwtRequirement>(ReferenceEqualityComparer.Instance),
+        ];
+
+        static List<JwtRequirement> Set(JwtRequirement?[] policies) =>
+            [.. policies.OfType<JwtRequirement>().Where(static it => it.Providers?.Count > 0)];
+    }
+
+    /// <summary>What stands before the router. The RBAC filter has no rules of its own.</summary>
+    public List<HttpFilter> Filters()
+    {
+        List<HttpFilter> filters = _providers.Count > 0 ? [JwtProviders.FilterOf(_providers)] : [];
+        return HasAny
+            ? [.. filters, ListenerStyle.HttpFilterOf(RbacRules.HttpFilterName, new HttpRbac.RBAC())]
+            : filters;
+    }
+
+    /// <summary>Has a route refuse the requests that do not meet the requirements.</summary>
+    /// <exception cref="RenderException">A provider is not usable.</exception>
+    public void Guard(Route route, IReadOnlyList<JwtRequirement> requirements)
+    {
+        if (requirements.Count > 0)
+        {
+            var rules = new RbacRules(_snapshot, subject: "", trustDomain: "", _issuers).Requiring(requirements);
+            route.TypedPerFilterConfig[RbacRules.HttpFilterName] = Basics.Pack(
+                new HttpRbac.RBACPerRoute { Rbac = new HttpRbac.RBAC { Rules = rules } }
+            );
+        }
+    }
+}
