@@ -22,6 +22,7 @@ public sealed partial class PureCores
         "src/Praetor.Mesh/",
         "src/Praetor.State/",
         "src/Praetor.Xds/Authorization/",
+        "src/Praetor.Xds/EnvoyExtensions/",
         "src/Praetor.Xds/Gateways/",
         "src/Praetor.Xds/Resources/",
         "src/Praetor.Xds/Sidecars/",

@@ -43,16 +43,15 @@ public static class NewerFields
         [
             ("RateLimits", defaults.RateLimits is not null),
             ("MaxRequestHeadersKB", defaults.MaxRequestHeadersKB is not null),
-            Of(defaults.EnvoyExtensions),
+            .. Of(defaults.EnvoyExtensions),
         ];
 
     private static IEnumerable<(string Name, bool IsSet)> Of(ProxyDefaults defaults) =>
-        [("PrioritizeByLocality", defaults.PrioritizeByLocality is { Mode: not "" }), Of(defaults.EnvoyExtensions)];
+        [("PrioritizeByLocality", defaults.PrioritizeByLocality is { Mode: not "" }), .. Of(defaults.EnvoyExtensions)];
 
-    private static (string Name, bool IsSet) Of(IReadOnlyList<EnvoyExtension>? extensions) =>
-        (
-            EnvoyExtensionRules.OtelAccessLogging,
-            extensions?.Any(static it => it.Name == EnvoyExtensionRules.OtelAccessLogging) == true
+    private static IEnumerable<(string Name, bool IsSet)> Of(IReadOnlyList<EnvoyExtension>? extensions) =>
+        (extensions ?? []).Select(static it =>
+            (it.Name, it.Name is EnvoyExtensionRules.OtelAccessLogging or EnvoyExtensionRules.FaultInjection)
         );
 
     private static IEnumerable<(string Name, bool IsSet)> Of(ServiceResolver resolver) =>

@@ -11,30 +11,35 @@ namespace Praetor.Model.Extensions;
 /// <summary>The built-in extensions of Envoy's configuration: their names, the records of their arguments, and what makes them valid.</summary>
 public static partial class EnvoyExtensionRules
 {
-    public const string Lambda = "builtin/aws/lambda";
     public const string ExtAuthz = "builtin/ext-authz";
     public const string Lua = "builtin/lua";
     public const string PropertyOverride = "builtin/property-override";
     public const string Wasm = "builtin/wasm";
 
-    /// <summary>From Consul 1.17. Its arguments have no record, and are not checked.</summary>
+    /// <summary>Consul has it from 1.17.</summary>
     public const string OtelAccessLogging = "builtin/otel-access-logging";
+
+    /// <summary>Consul sells it from 1.18.</summary>
+    public const string FaultInjection = "builtin/fault-injection";
+
+    private const string Lambda = "builtin/aws/lambda";
 
     /// <summary>The arguments of an extension as the record of its name. Keys are found without regard to case, and unknown ones are ignored.</summary>
     /// <param name="extension">From an entry or a registration; it need not be valid.</param>
     /// <param name="fault">What is wrong, in Consul's words; null if nothing is.</param>
-    /// <returns>Null if there is a fault, and for <see cref="OtelAccessLogging"/>.</returns>
+    /// <returns>Null if there is a fault.</returns>
     public static IExtensionArguments? ArgumentsOf(EnvoyExtension extension, out string? fault)
     {
         var text = UntypedValue.ObjectOf(extension.Arguments ?? WireMap<object?>.Empty);
         (var arguments, fault) = extension.Name switch
         {
-            Lambda => Decoded<LambdaArguments>(text),
             ExtAuthz => Decoded<ExtAuthzArguments>(text),
             Lua => Decoded<LuaArguments>(text),
             PropertyOverride => Decoded<PropertyOverrideArguments>(text),
             Wasm => Decoded<WasmArguments>(text),
-            OtelAccessLogging => (null, null),
+            OtelAccessLogging => Decoded<OtelLogArguments>(text),
+            FaultInjection => Decoded<FaultInjectionArguments>(text),
+            Lambda => (null, "Praetor does not have this extension: its proxies cannot invoke functions of AWS Lambda"),
             _ => (null, $"name {GoQuote.Quote(extension.Name)} is not a built-in extension"),
         };
         return fault is null ? arguments : null;
@@ -58,6 +63,15 @@ public static partial class EnvoyExtensionRules
         type is "inbound" or "outbound"
             ? null
             : $"unsupported ListenerType {GoQuote.Quote(type)}, expected \"inbound\" or \"outbound\"";
+
+    /// <summary>
+    /// Envoy replaces operators in the values of headers and logs, and some of them read its environment or its files. A service's own token can
+    /// write these values, so they may have only the operators that describe the traffic.
+    /// </summary>
+    internal static string? FaultOfFormats(string field, IEnumerable<string>? formats) =>
+        formats?.All(TrafficFormat().IsMatch) == false
+            ? $"{field} may have only operators that describe the request or the connection; a percent sign is written %%"
+            : null;
 
     /// <summary>The text continues the position of the extension.</summary>
     private static string? FaultOf(EnvoyExtension extension) =>
@@ -94,4 +108,10 @@ public static partial class EnvoyExtensionRules
         @"^(?>\s*)(?:!=|>=|<=|~>|[=<>])?(?>\s*)v?(?>[0-9]+(?:\.[0-9]+)*)(?>[-+A-Za-z~][-+.0-9A-Za-z~]*)?(?>\s*)$"
     )]
     private static partial Regex Constraint();
+
+    /// <summary>See https://www.envoyproxy.io/docs/envoy/latest/configuration/observability/access_log/usage. The time is linear, as above.</summary>
+    [GeneratedRegex(
+        @"^(?>(?:[^%]+|%%|%(?:DOWNSTREAM_|UPSTREAM_|CONNECTION_|BYTES_|GRPC_|REQ|RESP|TRAILER|DURATION|START_TIME|PROTOCOL|ROUTE_NAME|DYNAMIC_METADATA|HOSTNAME|STREAM_ID|TRACE_ID)(?>[A-Z0-9_]*)(?:\((?>[-A-Za-z0-9_:?.%/ ]*)\))?(?::(?>[0-9]+))?%)*)\z"
+    )]
+    private static partial Regex TrafficFormat();
 }

@@ -1,6 +1,4 @@
-using System.Globalization;
 using Praetor.Foundation.Decoding;
-using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Extensions;
@@ -26,37 +24,15 @@ public sealed partial record ExtAuthzArguments : IExtensionArguments
             ListenerType.Length == 0 ? null : EnvoyExtensionRules.FaultOfListenerType(ListenerType),
             (Config.GrpcService, Config.HttpService) switch
             {
-                ({ } grpc, null) => FaultOf("GrpcService", grpc.Target),
-                (null, { } http) => FaultOf("HttpService", http.Target),
+                ({ } grpc, null) => grpc.Fault(),
+                (null, { } http) => ExtensionTarget.FaultOf("HttpService", http.Target)
+                    ?? EnvoyExtensionRules.FaultOfFormats(
+                        "HeadersToAdd",
+                        http.AuthorizationRequest?.HeadersToAdd?.Select(static it => it.Value)
+                    ),
                 _ => "exactly one of GrpcService or HttpService must be set",
             }
         );
-
-    private static string? FaultOf(string field, ExtensionTarget? target)
-    {
-        var faults = target is null
-            ? EnvoyExtensionRules.ListOf($"{field}.Target must be set")
-            : EnvoyExtensionRules.ListOf(
-                (target.Service.Name.Length == 0) == (target.Uri.Length == 0)
-                    ? "exactly one of Target.Service or Target.URI must be set"
-                    : null,
-                target.Uri.Length == 0 ? null : FaultOfAddress(target.Uri),
-                target.FaultOfTimeout("Target")
-            );
-        return faults is null ? null : $"failed to validate Config.{field}: {faults}";
-    }
-
-    /// <summary>A call to an address has no TLS, so it must stay on the machine.</summary>
-    private static string? FaultOfAddress(string uri)
-    {
-        var address = uri[(uri.IndexOf("://", StringComparison.Ordinal) is var scheme and >= 0 ? scheme + 3 : 0)..];
-        var colon = address.LastIndexOf(':');
-        return colon < 0
-            || !ushort.TryParse(address.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out _)
-                ? $"invalid format for Target.URI {GoQuote.Quote(uri)}: expected host:port"
-            : address[..colon] is "localhost" or "127.0.0.1" or "[::1]" ? null
-            : $"invalid host for Target.URI {GoQuote.Quote(uri)}: expected \"localhost\", \"127.0.0.1\", or \"::1\"";
-    }
 }
 
 /// <summary>Where a new filter stands among those of a listener.</summary>
@@ -76,7 +52,7 @@ public sealed partial record FilterPlace
 [ShapedRecord]
 public sealed partial record ExtAuthzConfig
 {
-    public ExtAuthzGrpcService? GrpcService { get; init; }
+    public ExtensionGrpcService? GrpcService { get; init; }
 
     public ExtAuthzHttpService? HttpService { get; init; }
 
@@ -109,16 +85,20 @@ public sealed partial record ExtAuthzRequestBody
     public bool PackAsBytes { get; init; }
 }
 
-/// <summary>A service that decides by gRPC.</summary>
+/// <summary>A service that an extension calls by gRPC.</summary>
 [WireRecord]
 [ShapedRecord]
-public sealed partial record ExtAuthzGrpcService
+public sealed partial record ExtensionGrpcService
 {
     public ExtensionTarget? Target { get; init; }
 
     public string Authority { get; init; } = "";
 
     public IReadOnlyList<HeaderValue>? InitialMetadata { get; init; }
+
+    internal string? Fault() =>
+        ExtensionTarget.FaultOf("GrpcService", Target)
+        ?? EnvoyExtensionRules.FaultOfFormats("InitialMetadata", InitialMetadata?.Select(static it => it.Value));
 }
 
 /// <summary>A service that decides by HTTP.</summary>

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
@@ -18,8 +19,44 @@ public sealed partial record ExtensionTarget
     /// <summary>A Go duration; empty for the default of the extension.</summary>
     public string Timeout { get; init; } = "";
 
+    /// <summary>The host and the port of <see cref="Uri"/>, without a scheme and brackets; null if it has no port.</summary>
+    public (string Host, int Port)? Address()
+    {
+        var address = Uri[(Uri.IndexOf("://", StringComparison.Ordinal) is var scheme and >= 0 ? scheme + 3 : 0)..];
+        var colon = address.LastIndexOf(':');
+        return
+            colon >= 0
+            && ushort.TryParse(address.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var port)
+            ? (address[..colon] is ['[', .. var inner, ']'] ? inner : address[..colon], port)
+            : null;
+    }
+
+    /// <summary>For the target of the service in a field of <c>Config</c>, which has either a name or an address.</summary>
+    internal static string? FaultOf(string field, ExtensionTarget? target)
+    {
+        var faults = target is null
+            ? EnvoyExtensionRules.ListOf($"{field}.Target must be set")
+            : EnvoyExtensionRules.ListOf(
+                (target.Service.Name.Length == 0) == (target.Uri.Length == 0)
+                    ? "exactly one of Target.Service or Target.URI must be set"
+                    : null,
+                target.Uri.Length == 0 ? null : target.FaultOfAddress(),
+                target.FaultOfTimeout("Target")
+            );
+        return faults is null ? null : $"failed to validate Config.{field}: {faults}";
+    }
+
     internal string? FaultOfTimeout(string field) =>
         Timeout.Length == 0 || GoDuration.TryParse(Timeout, out _, out var cause)
             ? null
             : $"failed to parse {field}.Timeout {GoQuote.Quote(Timeout)} as a duration: {cause}";
+
+    /// <summary>A call to an address has no TLS, so it must stay on the machine.</summary>
+    private string? FaultOfAddress() =>
+        Address() switch
+        {
+            null => $"invalid format for Target.URI {GoQuote.Quote(Uri)}: expected host:port",
+            ("localhost" or "127.0.0.1" or "::1", _) => null,
+            _ => $"invalid host for Target.URI {GoQuote.Quote(Uri)}: expected \"localhost\", \"127.0.0.1\", or \"::1\"",
+        };
 }

@@ -18,7 +18,7 @@ public sealed partial record PropertyOverrideArguments : IExtensionArguments
 
     public IReadOnlyList<ResourcePatch>? Patches { get; init; }
 
-    /// <summary>Whether a path names a field is known only where the resource is made.</summary>
+    /// <summary>Only the first field of a path is checked here; the rest, and the value, where the resource is made.</summary>
     public string? Fault() =>
         Patches is not { Count: > 0 } patches
             ? "at least one patch is required"
@@ -68,8 +68,16 @@ public sealed partial record ResourcePatch
             { Op: "remove", Value: not null } => "field Value is not supported for remove operation",
             { Path: "" } => "field Path is required",
             { Op: "add", Value: null } => "field Value is required",
-            _ => null,
+            _ => FaultOfPath(PatchableFields.ByType[ResourceFilter.ResourceType]),
         };
+
+    /// <summary>The names in the path, from the resource inwards. There is at least one.</summary>
+    public string[] Fields() => (Path is ['/', .. var rest] ? rest : Path).Split('/');
+
+    private string? FaultOfPath(string[] allowed) =>
+        Fields()[0] is var first && !allowed.Contains(first)
+            ? $"no match for field {GoQuote.Quote(first)} among those that a patch may change: {string.Join(", ", allowed)}"
+            : null;
 
     private static string? FaultOf((string Name, string Value) field, params string[] supported) =>
         field.Value.Length == 0 ? $"field {field.Name} is required"

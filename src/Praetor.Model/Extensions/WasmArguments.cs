@@ -128,23 +128,23 @@ public sealed partial record WasmDownload
     [FieldName("SHA256")]
     public string Sha256 { get; init; } = "";
 
-    public WasmRetryPolicy RetryPolicy { get; init; } = WasmRetryPolicy.Empty;
+    public ExtensionRetries RetryPolicy { get; init; } = ExtensionRetries.Empty;
 }
 
-/// <summary>How often the proxy repeats a download that failed.</summary>
+/// <summary>How often the proxy repeats a call that failed.</summary>
 [WireRecord]
 [ShapedRecord]
-public sealed partial record WasmRetryPolicy
+public sealed partial record ExtensionRetries
 {
     public int NumRetries { get; init; }
 
-    public WasmBackoff RetryBackOff { get; init; } = WasmBackoff.Empty;
+    public ExtensionBackoff RetryBackOff { get; init; } = ExtensionBackoff.Empty;
 }
 
-/// <summary>The first and the longest wait between two downloads; null for the proxy's default.</summary>
+/// <summary>The first and the longest wait between two calls; null for the proxy's default.</summary>
 [WireRecord]
 [ShapedRecord]
-public sealed partial record WasmBackoff
+public sealed partial record ExtensionBackoff
 {
     public GoDuration? BaseInterval { get; init; }
 

@@ -28,6 +28,7 @@ internal sealed class ServedProxy : IDisposable
     private readonly Action _wake;
     private readonly string _node;
     private readonly string _build;
+    private readonly Version? _envoyVersion;
     private readonly FactLease _registrations;
     private ProxyRegistration? _registration;
     private TokenLease? _reader;
@@ -63,6 +64,7 @@ internal sealed class ServedProxy : IDisposable
         }
 
         _build = $"{node.UserAgent} {version}".Trim();
+        _envoyVersion = node.UserAgent == "envoy" && Version.TryParse(version, out var parsed) ? parsed : null;
         _registrations = server.Facts.Follow(new RegisteredProxy(Id, _node), caller.Secret, caller.Rights, wake);
     }
 
@@ -143,7 +145,7 @@ internal sealed class ServedProxy : IDisposable
         {
             _server.Kept.Keep(
                 Id,
-                _server.Facts.Follow(new ProxyResources(registration), reader.Secret, reader.Rights, static () => { })
+                _server.Facts.Follow(ResourcesOf(registration), reader.Secret, reader.Rights, static () => { })
             );
         }
 
@@ -166,12 +168,15 @@ internal sealed class ServedProxy : IDisposable
         using var oldReader = _reader;
         using var old = _resources;
         (_registration, _reader) = (registration, reader);
-        _resources = _server.Facts.Follow(new ProxyResources(registration), reader.Secret, reader.Rights, _wake);
+        _resources = _server.Facts.Follow(ResourcesOf(registration), reader.Secret, reader.Rights, _wake);
 
         // Before the old resources are released, so that the queries which both need go on.
         _resources.Read();
         return true;
     }
+
+    private ProxyResources ResourcesOf(ProxyRegistration registration) =>
+        new(registration) { EnvoyVersion = _envoyVersion };
 
     private void Admit(ProxyRegistration registration)
     {

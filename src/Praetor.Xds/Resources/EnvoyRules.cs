@@ -36,7 +36,10 @@ internal static class EnvoyRules
             case Any packed:
                 return unpacks && packed.Unpack(EnvoyJson.Types) is { } inner ? FaultOf(inner, unpacks) : null;
             case Duration duration:
-                return Math.Abs(duration.Seconds) > Duration.MaxSeconds ? ": is no duration" : null;
+                return
+                    Math.Abs(duration.Seconds) > Duration.MaxSeconds || duration.Nanos >= Duration.NanosecondsPerSecond
+                    ? ": is no duration"
+                    : null;
             case Struct:
                 return null;
         }

@@ -65,17 +65,8 @@ internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? valu
         };
     }
 
-    private bool IsInner { get; init; }
-
-    private long? Whole(string key, long max) =>
-        Find(key) switch
-        {
-            null or "" => null,
-            var value when NumberOf(value) is { } number && number >= 0 && number <= max => (long)number,
-            _ => Unusable<long?>(key, "a number that is neither negative nor too large"),
-        };
-
-    private static decimal? NumberOf(object value) =>
+    /// <summary>A number of any type, or a whole one as text; null for other values.</summary>
+    public static decimal? NumberOf(object value) =>
         value switch
         {
             int number => number,
@@ -84,6 +75,16 @@ internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? valu
             double number when Math.Abs(number) < 1e20 => (decimal)number,
             string text when long.TryParse(text, CultureInfo.InvariantCulture, out var number) => number,
             _ => null,
+        };
+
+    private bool IsInner { get; init; }
+
+    private long? Whole(string key, long max) =>
+        Find(key) switch
+        {
+            null or "" => null,
+            var value when NumberOf(value) is { } number && number >= 0 && number <= max => (long)number,
+            _ => Unusable<long?>(key, "a number that is neither negative nor too large"),
         };
 
     private object? Find(string key)

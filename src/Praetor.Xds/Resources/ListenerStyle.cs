@@ -6,6 +6,7 @@ using Envoy.Extensions.Filters.Http.Router.V3;
 using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Envoy.Extensions.Filters.Network.TcpProxy.V3;
 using Google.Protobuf;
+using Google.Protobuf.Collections;
 using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
@@ -145,6 +146,20 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
     /// <summary>For <c>exact_balance</c>, which spreads connections evenly over Envoy's threads; null otherwise.</summary>
     public static Listener.Types.ConnectionBalanceConfig? BalanceOf(string setting) =>
         setting == "exact_balance" ? new() { ExactBalance = new() } : null;
+
+    public static IEnumerable<FilterChain> ChainsOf(Listener listener) =>
+        listener.DefaultFilterChain is { } other ? listener.FilterChains.Append(other) : listener.FilterChains;
+
+    /// <summary>The filter of a chain that manages HTTP connections; null if there is none.</summary>
+    public static Filter? ManagerIn(FilterChain chain) =>
+        chain.Filters.FirstOrDefault(static it => it.TypedConfig?.Is(HttpConnectionManager.Descriptor) == true);
+
+    /// <summary>Each list that a request can pass through. An upgrade with filters of its own does not pass through the others.</summary>
+    public static IEnumerable<RepeatedField<HttpFilter>> FilterListsOf(HttpConnectionManager manager) =>
+        manager
+            .UpgradeConfigs.Select(static it => it.Filters)
+            .Where(static it => it.Count > 0)
+            .Append(manager.HttpFilters);
 
     public static Filter FilterOf(string name, IMessage config) =>
         new() { Name = name, TypedConfig = Basics.Pack(config) };

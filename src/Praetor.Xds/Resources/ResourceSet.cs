@@ -34,6 +34,9 @@ internal sealed class ResourceSet(RenderBudget budget)
     /// <summary>Whether a listener that is not here is removed also while a part is missing: one faulty service must not keep a gateway's port open.</summary>
     public bool HasAllListeners { get; init; }
 
+    /// <summary>What the clusters, listeners and routes carry that are added from now on. Those of a part keep their own.</summary>
+    public Traffic? Traffic { private get; set; }
+
     /// <summary>The load assignments, which are rendered apart: instances change far more often than anything else.</summary>
     public IReadOnlyList<Fact<XdsResource>> Assignments => _assignments;
 
@@ -46,15 +49,23 @@ internal sealed class ResourceSet(RenderBudget budget)
             XdsResource.Of(ResourceType.Cluster, cluster.Name, cluster, budget) with
             {
                 Children = cluster.Type == Cluster.Types.DiscoveryType.Eds ? [cluster.Name] : [],
+                Traffic = Traffic,
             }
         );
 
     /// <param name="listener">What is added.</param>
     /// <param name="routes">The names of the route configurations that its filters ask for.</param>
     public void Add(Listener listener, IEnumerable<string> routes) =>
-        Add(XdsResource.Of(ResourceType.Listener, listener.Name, listener, budget) with { Children = [.. routes] });
+        Add(
+            XdsResource.Of(ResourceType.Listener, listener.Name, listener, budget) with
+            {
+                Children = [.. routes],
+                Traffic = Traffic,
+            }
+        );
 
-    public void Add(RouteConfiguration routes) => Add(XdsResource.Of(ResourceType.Route, routes.Name, routes, budget));
+    public void Add(RouteConfiguration routes) =>
+        Add(XdsResource.Of(ResourceType.Route, routes.Name, routes, budget) with { Traffic = Traffic });
 
     public void Add(Secret secret) => Add(XdsResource.Of(ResourceType.Secret, secret.Name, secret, budget));
 
@@ -78,12 +89,7 @@ internal sealed class ResourceSet(RenderBudget budget)
     /// <summary>The set with its load assignments rendered. The other resources are shared, not copied.</summary>
     public ResourceSet WithAssignments(Snapshot snapshot)
     {
-        var whole = new ResourceSet(snapshot.Budget)
-        {
-            Refusal = Refusal,
-            AnsweredWhenEmpty = AnsweredWhenEmpty,
-            HasAllListeners = HasAllListeners,
-        };
+        var whole = EmptyLike(snapshot.Budget);
         _byType.CopyTo(whole._byType, 0);
         foreach (var assignment in _assignments)
         {
@@ -96,10 +102,36 @@ internal sealed class ResourceSet(RenderBudget budget)
         return whole;
     }
 
+    /// <summary>A copy in which resources are replaced or added, and which has other load assignments.</summary>
+    public ResourceSet With(
+        IEnumerable<XdsResource> changed,
+        IEnumerable<Fact<XdsResource>> assignments,
+        RenderBudget copying
+    )
+    {
+        var copy = EmptyLike(copying);
+        foreach (var resource in ResourceTypes.All.SelectMany(type => this[type].Values).Concat(changed))
+        {
+            copying.Charge(BytesPerName);
+            (copy._byType[(int)resource.Type] ??= new(StringComparer.Ordinal))[resource.Name] = resource;
+        }
+
+        copy._assignments.AddRange(assignments);
+        return copy;
+    }
+
     public bool IsSameAs(ResourceSet other) =>
         Refusal == other.Refusal
         && _assignments.SequenceEqual(other._assignments)
         && ResourceTypes.All.All(type => this[type].Values.SequenceEqual(other[type].Values));
+
+    private ResourceSet EmptyLike(RenderBudget other) =>
+        new(other)
+        {
+            Refusal = Refusal,
+            AnsweredWhenEmpty = AnsweredWhenEmpty,
+            HasAllListeners = HasAllListeners,
+        };
 
     private void Add(XdsResource resource)
     {

@@ -13,6 +13,9 @@ namespace Praetor.Xds.Resources;
 /// <param name="FetchTimeout">See <see cref="ListenerStyle"/>.</param>
 internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, GoDuration FetchTimeout) : ResourcePart
 {
+    /// <summary>How the names of the members of a failover begin.</summary>
+    public const string MemberPrefix = "failover-target~";
+
     /// <summary>Whether the caller is a gateway, whose aggregate clusters have an outlier detection in Consul.</summary>
     public bool IsOfGateway { get; init; }
 
@@ -32,7 +35,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
             return null;
         }
 
-        var resources = new ResourceSet(snapshot.Budget);
+        var resources = new ResourceSet(snapshot.Budget) { Traffic = Upstream.Traffic };
         if (Upstream.Query is { } instances && found is not null)
         {
             AddQuery(snapshot, resources, instances, identity, found);
@@ -85,6 +88,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
         var name = chain.ClusterOf(step.Node);
         IReadOnlyList<string> ids = [step.Resolver.Target, .. step.Resolver.Failover?.Targets ?? []];
         var members = new List<string>();
+        resources.Traffic = Upstream.Traffic with { Target = chain.TargetOf(step.Resolver.Target).Service };
         foreach (var (index, target) in ids.Select(chain.TargetOf).Index())
         {
             if (target.Peer.Length > 0)
@@ -94,7 +98,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
             }
 
             var member =
-                ids.Count > 1 ? string.Create(CultureInfo.InvariantCulture, $"failover-target~{index}~{name}") : name;
+                ids.Count > 1 ? string.Create(CultureInfo.InvariantCulture, $"{MemberPrefix}{index}~{name}") : name;
             var cluster =
                 UsersCluster(snapshot, applies: chain.Default)
                 ?? Clusters

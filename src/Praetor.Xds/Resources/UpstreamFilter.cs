@@ -22,7 +22,7 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
 
     protected override RoutedFilter? Render(Snapshot snapshot)
     {
-        var routes = new ResourceSet(snapshot.Budget);
+        var routes = new ResourceSet(snapshot.Budget) { Traffic = Upstream.Traffic };
         var filter = (Upstream.Chain, Upstream.Query) switch
         {
             ({ } query, _) when snapshot.Read(query) is { } chain => OfChain(snapshot, chain, routes),

@@ -33,6 +33,9 @@ internal sealed record UpstreamTarget(string Name)
     /// <summary>The setting <c>envoy_cluster_json</c>; empty for none.</summary>
     public string ClusterJson { get; init; } = "";
 
+    /// <summary>Extensions know it by the name of its service or query alone.</summary>
+    public Traffic Traffic => Traffic.To(Chain?.Service ?? Query?.Name ?? "");
+
     public string Subject => $"the upstream {GoQuote.Quote(Name)}";
 
     /// <param name="snapshot">For notes.</param>

@@ -61,6 +61,9 @@ internal sealed record XdsResource
     /// <summary>Whether it only stands for a resource that is not known. It never replaces one that a proxy has.</summary>
     public bool IsPlaceholder { get; init; }
 
+    /// <summary>Null if no extension selects it, as for an exposed path.</summary>
+    public Traffic? Traffic { get; init; }
+
     /// <exception cref="RenderException">Envoy would refuse it, or it is too large.</exception>
     public static XdsResource Of(ResourceType type, string name, IMessage value, RenderBudget budget)
     {
@@ -77,7 +80,24 @@ internal sealed record XdsResource
         );
     }
 
-    public bool Equals(XdsResource? other) => Version == other?.Version && IsPlaceholder == other.IsPlaceholder;
+    /// <summary>A copy with a changed value, whose name and children must stay as they are.</summary>
+    /// <exception cref="RenderException">Envoy would refuse it, or it is too large.</exception>
+    public XdsResource Changed<T>(Action<T> change, RenderBudget budget)
+        where T : IMessage, new()
+    {
+        var value = new T();
+        value.MergeFrom(Message.Resource.Value);
+        change(value);
+        return Of(Type, Name, value, budget) with
+        {
+            Children = Children,
+            IsPlaceholder = IsPlaceholder,
+            Traffic = Traffic,
+        };
+    }
+
+    public bool Equals(XdsResource? other) =>
+        Version == other?.Version && IsPlaceholder == other.IsPlaceholder && Traffic == other.Traffic;
 
     public override int GetHashCode() => Version.GetHashCode(StringComparison.Ordinal);
 }

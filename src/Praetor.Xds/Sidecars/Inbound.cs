@@ -35,13 +35,14 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : R
             return null;
         }
 
-        var resources = new ResourceSet(snapshot.Budget);
+        var resources = new ResourceSet(snapshot.Budget) { Traffic = Traffic.Inbound };
         resources.Add(listener, routes: []);
         resources.Add(
             settings.Text("envoy_local_cluster_json") is { Length: > 0 } json
                 ? EnvoyJson.Parse<Cluster>(json)
                 : ApplicationCluster(LocalCluster, settings, Config.LocalServicePort).Speaking(protocol)
         );
+        resources.Traffic = null;
         foreach (var path in (Config.Expose.Paths ?? []).Concat(Config.Expose.Checks ? Proxy.CheckPaths : []))
         {
             try

@@ -52,7 +52,7 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
         }
 
         var tls = identity.Incoming(protocol);
-        foreach (var chain in ChainsOf(listener))
+        foreach (var chain in ListenerStyle.ChainsOf(listener))
         {
             chain.TransportSocket = tls;
         }
@@ -135,23 +135,15 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
     /// <summary>Every filter chain of a user's listener gets the intentions: for requests if it has an HTTP manager, else for connections.</summary>
     private Listener? Users(Listener listener, MeshConfig? mesh)
     {
-        foreach (var chain in ChainsOf(listener))
+        foreach (var chain in ListenerStyle.ChainsOf(listener))
         {
-            var filter = chain.Filters.FirstOrDefault(static it =>
-                it.TypedConfig?.Is(HttpConnectionManager.Descriptor) == true
-            );
+            var filter = ListenerStyle.ManagerIn(chain);
             var manager = filter?.TypedConfig.Unpack<HttpConnectionManager>();
             if (manager is not null && Protocols.IsHttp(protocol))
             {
                 var intentions = snapshot.Require(new RequestIntentions(proxy.Identity)) ?? [];
-                foreach (
-                    var filters in manager
-                        .UpgradeConfigs.Select(static it => it.Filters)
-                        .Where(static it => it.Count > 0)
-                        .Append(manager.HttpFilters)
-                )
+                foreach (var filters in ListenerStyle.FilterListsOf(manager))
                 {
-                    // An upgrade with filters of its own does not pass through the others.
                     intentions.Reverse().ToList().ForEach(it => filters.Insert(0, it));
                 }
             }
@@ -183,9 +175,6 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
         );
         listener.ListenerFilters.Add(OutboundListener.OriginalDestination());
     }
-
-    private static IEnumerable<FilterChain> ChainsOf(Listener listener) =>
-        listener.DefaultFilterChain is { } other ? listener.FilterChains.Append(other) : listener.FilterChains;
 
     private static HeaderToMetadata.Types.Rule CallerRuleOf(string key, int index) =>
         new()

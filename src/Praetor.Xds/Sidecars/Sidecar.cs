@@ -17,7 +17,7 @@ internal static class Sidecar
         var proxy = registration.Service.Proxy;
         var settings = new FreeSettings(proxy.Config, snapshot);
         var style = ListenerStyle.Of(proxy, settings);
-        var resources = new ResourceSet(snapshot.Budget);
+        var resources = new ResourceSet(snapshot.Budget) { Traffic = Traffic.Outbound };
         resources.Add(snapshot.Require(new Inbound(registration, style)));
         resources.Add(snapshot.Read(new JwtProviders())?.Clusters);
 

@@ -47,7 +47,7 @@ internal sealed record DirectCluster(string Sni, string Service, string Caller, 
             return null;
         }
 
-        var resources = new ResourceSet(snapshot.Budget);
+        var resources = new ResourceSet(snapshot.Budget) { Traffic = Traffic.To(Service) };
         var tls = identity.Outgoing(Sni, identity.IdOf(Service, snapshot.Site.Datacenter));
         resources.Add(Clusters.OfOriginalDestination(NameOf(Sni), ConnectTimeout).Secured(tls));
         return resources;
@@ -88,7 +88,10 @@ internal sealed record Destination(string Service, string Caller, GoDuration Fet
             return null;
         }
 
-        var (resources, addresses) = (new ResourceSet(snapshot.Budget), new List<(string, string)>());
+        var (resources, addresses) = (
+            new ResourceSet(snapshot.Budget) { Traffic = Traffic.To(Service) },
+            new List<(string, string)>()
+        );
         foreach (var address in destination.Addresses ?? [])
         {
             var name = ClusterOf(Service, address, snapshot.Site.Datacenter, identity.Roots);

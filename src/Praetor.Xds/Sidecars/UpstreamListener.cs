@@ -51,7 +51,7 @@ internal sealed record UpstreamListener(UpstreamTarget Upstream, ListenerStyle S
 
     protected override ResourceSet? Render(Snapshot snapshot)
     {
-        var resources = new ResourceSet(snapshot.Budget);
+        var resources = new ResourceSet(snapshot.Budget) { Traffic = Upstream.Traffic };
         if (Json.Length > 0)
         {
             if (Upstream.Chain is null || snapshot.Read(Upstream.Chain)?.Default != false)

@@ -16,6 +16,11 @@ public sealed class NewerFieldsTests
     )]
     [InlineData("service-defaults", "'max_request_headers_kb':96", "MaxRequestHeadersKB")]
     [InlineData(
+        "service-defaults",
+        "'EnvoyExtensions':[{'Name':'builtin/fault-injection','Arguments':{'Config':{'Abort':{'HttpStatus':503,'Percentage':1}}}},{'Name':'builtin/otel-access-logging','Arguments':{'Config':{'GrpcService':{'Target':{'URI':'localhost:4317'}}}}}]",
+        "builtin/fault-injection builtin/otel-access-logging"
+    )]
+    [InlineData(
         "service-resolver",
         "'PrioritizeByLocality':{'Mode':'failover'},'Failover':{'*':{'Service':'b','Policy':{'Mode':'order-by-locality'}}}",
         "PrioritizeByLocality Policy"
@@ -80,7 +85,7 @@ public sealed class NewerFieldsTests
     [InlineData(
         "service-defaults",
         "'EnvoyExtensions':[{'Name':'builtin/aws/lambda','EnvoyVersion':'>= 1.25, < 1.27.0-rc1','Arguments':{}}]",
-        "ARN is required"
+        "cannot invoke functions of AWS Lambda"
     )]
     [InlineData(
         "mesh",

@@ -1,0 +1,90 @@
+using Praetor.Foundation.Decoding;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+
+namespace Praetor.Model.Extensions;
+
+/// <summary>The arguments of <c>builtin/fault-injection</c>, which delays, aborts or slows a share of the HTTP requests.</summary>
+[WireRecord]
+[ShapedRecord]
+public sealed partial record FaultInjectionArguments : IExtensionArguments
+{
+    /// <summary>Empty is <c>connect-proxy</c>.</summary>
+    public string ProxyType { get; init; } = "";
+
+    /// <summary><c>inbound</c>, which empty means too, or <c>outbound</c>.</summary>
+    public string ListenerType { get; init; } = "";
+
+    public InjectedFaults Config { get; init; } = InjectedFaults.Empty;
+
+    public string? Fault() =>
+        EnvoyExtensionRules.ListOf(
+            EnvoyExtensionRules.FaultOfProxyType(ProxyType),
+            ListenerType.Length == 0 ? null : EnvoyExtensionRules.FaultOfListenerType(ListenerType),
+            Config is { Delay: null, Abort: null, Bandwidth: null }
+                ? "at least one of Config.Delay, Config.Abort or Config.Bandwidth must be set"
+                : null,
+            // A number is nanoseconds, and one that was meant as milliseconds is refused here.
+            Config.Delay?.Duration < GoDuration.FromMilliseconds(1)
+                ? "Delay.Duration must be at least 1ms"
+                : null,
+            Config.Abort
+                is null
+                    or { HttpStatus: >= 200 and <= 599, GrpcStatus: 0 }
+                    or { HttpStatus: 0, GrpcStatus: >= 1 and <= 16 }
+                ? null
+                : "Abort must have either an HttpStatus from 200 to 599 or a GrpcStatus from 1 to 16",
+            Config.Bandwidth is { Limit: < 1 } ? "Bandwidth.Limit must be at least 1" : null,
+            FaultOfShare("Delay", Config.Delay?.Percentage),
+            FaultOfShare("Abort", Config.Abort?.Percentage),
+            FaultOfShare("Bandwidth", Config.Bandwidth?.Percentage)
+        );
+
+    private static string? FaultOfShare(string field, float? percentage) =>
+        percentage is null or (> 0 and <= 100) ? null : $"{field}.Percentage must be above 0 and at most 100";
+}
+
+/// <summary>What happens to requests. At least one field is set, and each draws its share of the requests by itself.</summary>
+[WireRecord]
+[ShapedRecord]
+public sealed partial record InjectedFaults
+{
+    public InjectedDelay? Delay { get; init; }
+
+    public InjectedAbort? Abort { get; init; }
+
+    public InjectedBandwidth? Bandwidth { get; init; }
+}
+
+/// <summary>The proxy waits before it passes a request on.</summary>
+[WireRecord]
+[ShapedRecord]
+public sealed partial record InjectedDelay
+{
+    public GoDuration Duration { get; init; }
+
+    public float Percentage { get; init; }
+}
+
+/// <summary>The proxy answers a request itself. Exactly one status is set.</summary>
+[WireRecord]
+[ShapedRecord]
+public sealed partial record InjectedAbort
+{
+    public int HttpStatus { get; init; }
+
+    public int GrpcStatus { get; init; }
+
+    public float Percentage { get; init; }
+}
+
+/// <summary>The proxy sends the body of an answer slowly.</summary>
+[WireRecord]
+[ShapedRecord]
+public sealed partial record InjectedBandwidth
+{
+    /// <summary>In KiB a second, for each answer.</summary>
+    public int Limit { get; init; }
+
+    public float Percentage { get; init; }
+}

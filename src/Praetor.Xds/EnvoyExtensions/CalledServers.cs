@@ -1,0 +1,106 @@
+using System.Globalization;
+using Envoy.Config.Cluster.V3;
+using Envoy.Config.Core.V3;
+using Google.Protobuf.WellKnownTypes;
+using Praetor.Foundation.Text;
+using Praetor.Model.Extensions;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+using Header = Envoy.Config.Core.V3.HeaderValue;
+using HeaderArgument = Praetor.Model.Extensions.HeaderValue;
+
+namespace Praetor.Xds.EnvoyExtensions;
+
+/// <summary>Tells the filter of an extension how to reach the server that it calls.</summary>
+internal static class CalledServers
+{
+    private static readonly GoDuration HttpTimeoutDefault = GoDuration.FromSeconds(1);
+
+    /// <param name="draft">Gets a cluster if the target is an address.</param>
+    /// <param name="service">Valid, so it has a target.</param>
+    /// <param name="localName">The name of that cluster.</param>
+    public static GrpcService Grpc(ResourceDraft draft, ExtensionGrpcService service, string localName)
+    {
+        var target = service.Target ?? ExtensionTarget.Empty;
+        return new GrpcService
+        {
+            EnvoyGrpc = new()
+            {
+                ClusterName = ClusterOf(draft, target, localName, "grpc"),
+                Authority = service.Authority,
+            },
+            Timeout = TimeoutOf(target),
+            InitialMetadata = { HeadersOf(service.InitialMetadata) },
+        };
+    }
+
+    /// <param name="draft">Gets a cluster if the target names no service.</param>
+    /// <param name="target">A valid one.</param>
+    /// <param name="localName">The name of that cluster.</param>
+    public static HttpUri Http(ResourceDraft draft, ExtensionTarget target, string localName)
+    {
+        var cluster = ClusterOf(draft, target, localName, "http");
+        return new HttpUri
+        {
+            Uri = target.Uri.Length > 0 ? target.Uri : cluster,
+            Cluster = cluster,
+            Timeout = TimeoutOf(target) ?? HttpTimeoutDefault.ToDuration(),
+        };
+    }
+
+    public static IEnumerable<Header> HeadersOf(IReadOnlyList<HeaderArgument>? headers) =>
+        (headers ?? []).Select(static it => new Header { Key = it.Key, Value = it.Value });
+
+    /// <summary>Null, which is Envoy's default, if nothing is set.</summary>
+    public static RetryPolicy? RetriesOf(ExtensionRetries retries) =>
+        retries is { NumRetries: <= 0, RetryBackOff: { BaseInterval: null, MaxInterval: null } }
+            ? null
+            : new RetryPolicy
+            {
+                NumRetries = retries.NumRetries > 0 ? (uint)retries.NumRetries : null,
+                RetryBackOff = retries.RetryBackOff is { BaseInterval: null, MaxInterval: null }
+                    ? null
+                    : new BackoffStrategy
+                    {
+                        // Envoy requires it here, and this is its default.
+                        BaseInterval = (retries.RetryBackOff.BaseInterval ?? GoDuration.FromSeconds(1)).ToDuration(),
+                        MaxInterval = retries.RetryBackOff.MaxInterval?.ToDuration(),
+                    },
+            };
+
+    private static Duration? TimeoutOf(ExtensionTarget target) =>
+        GoDuration.TryParse(target.Timeout, out var timeout, out _) ? timeout.IfPositive() : null;
+
+    private static string ClusterOf(ResourceDraft draft, ExtensionTarget target, string localName, string protocol)
+    {
+        var clusters = draft.Before[ResourceType.Cluster];
+        if (target.Service.Name.Length > 0 || target.Address() is not var (host, port))
+        {
+            return UpstreamClusterOf(clusters.Values, target.Service.Name);
+        }
+
+        // An earlier extension of the same kind may call another address.
+        var name = localName;
+        for (var number = 2; clusters.ContainsKey(name); number++)
+        {
+            name = string.Create(CultureInfo.InvariantCulture, $"{localName}_{number}");
+        }
+
+        var cluster = Clusters.Static(name, Basics.AddressOf(host, port)).Speaking(protocol);
+        cluster.Type = Basics.IPOf(host) is null ? Cluster.Types.DiscoveryType.StrictDns : cluster.Type;
+        draft.Add(cluster);
+        return name;
+    }
+
+    /// <summary>The first cluster of the service itself, else the first that its chain leads to. Each has the mesh's TLS and checks the identity.</summary>
+    private static string UpstreamClusterOf(IEnumerable<XdsResource> clusters, string service) =>
+        clusters
+            .Where(it =>
+                it.Traffic is { Target.Length: > 0 } traffic
+                && (traffic.Target == service || traffic.Upstream == service)
+                && !it.Name.StartsWith(UpstreamClusters.MemberPrefix, StringComparison.Ordinal)
+            )
+            .MinBy(it => (it.Traffic?.Target == service ? 0 : 2) + (it.Traffic?.Upstream == service ? 0 : 1))
+            ?.Name
+        ?? throw new RenderException($"no upstream definition found for service {GoQuote.Quote(service)}");
+}

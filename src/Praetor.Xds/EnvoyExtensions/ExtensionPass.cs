@@ -1,0 +1,116 @@
+using Praetor.Foundation.Text;
+using Praetor.Model;
+using Praetor.Model.Catalog;
+using Praetor.Model.Extensions;
+using Praetor.Model.Proxies;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.EnvoyExtensions;
+
+/// <summary>
+/// Applies the extensions of a proxy's own registration to its rendered resources, in their order, each one wholly or not at all. Those in the
+/// chains of its upstreams are never read, so no entry changes the proxies of another service.
+/// </summary>
+internal static class ExtensionPass
+{
+    // For all extensions of a proxy: a copy of some four thousand upstreams. The budget is not that of the proxy, which would keep its old
+    // intentions if an extension used that up.
+    private const long BytesMax = 32 * 1024 * 1024;
+
+    /// <summary>The changed resources. A required extension may be what authorizes requests, so the result is a refusal if one fails.</summary>
+    /// <param name="snapshot">For notes.</param>
+    /// <param name="proxy">A sidecar or a gateway.</param>
+    /// <param name="envoy">The proxy's version; null if it is no Envoy, for which every constraint holds.</param>
+    /// <param name="resources">They are shared, and stay as they are.</param>
+    public static ResourceSet Apply(Snapshot snapshot, ProxyRegistration proxy, Version? envoy, ResourceSet resources)
+    {
+        if (proxy.Service.Proxy.EnvoyExtensions is not { Count: > 0 } || resources.Refusal is not null)
+        {
+            return resources;
+        }
+
+        var budget = new RenderBudget(BytesMax);
+        foreach (var decoded in snapshot.Require(new DecodedExtensions(proxy)) ?? [])
+        {
+            var name = GoQuote.Quote(decoded.Extension.Name);
+            try
+            {
+                if (Concerns(decoded, proxy.Service.Kind, envoy))
+                {
+                    var draft = new ResourceDraft(resources, budget, decoded.Extension.Required);
+                    Change(snapshot, draft, decoded);
+                    resources = draft.Finish();
+                }
+            }
+            catch (RenderException fault) when (decoded.Extension.Required)
+            {
+                return new ResourceSet(budget)
+                {
+                    Refusal = FactState.Shorten(
+                        $"failed to patch xDS resources in the {name} extension: 1 error occurred:\n\t* {fault.Message}\n\n"
+                    ),
+                };
+            }
+            catch (RenderException fault)
+            {
+                snapshot.Note($"the extension {name} is left out: {fault.Message.ReplaceLineEndings(" ")}");
+            }
+        }
+
+        snapshot.Budget.Spend(Math.Min(budget.Spent, BytesMax));
+        return resources;
+    }
+
+    /// <summary>Gateways get the extensions of <c>proxy-defaults</c> too, but only Lua can be meant for one.</summary>
+    private static bool Concerns(DecodedExtension decoded, string kind, Version? envoy) =>
+        kind
+            == (decoded.Arguments is LuaArguments { ProxyType: not "" and var type } ? type : ServiceKinds.ConnectProxy)
+        && VersionConstraints.Hold(decoded.Extension.ConsulVersion, Version.Parse(Release.ConsulVersion))
+        && (envoy is null || VersionConstraints.Hold(decoded.Extension.EnvoyVersion, envoy));
+
+    private static void Change(Snapshot snapshot, ResourceDraft draft, DecodedExtension decoded)
+    {
+        switch (decoded.Arguments)
+        {
+            case LuaArguments lua:
+                CodeFilters.Add(draft, lua);
+                break;
+            case WasmArguments wasm:
+                CodeFilters.Add(draft, wasm);
+                break;
+            case ExtAuthzArguments authorization:
+                ExternalAuthorization.Add(draft, authorization);
+                break;
+            case OtelLogArguments log:
+                OtelLog.Add(draft, log);
+                break;
+            case FaultInjectionArguments faults:
+                FaultInjection.Add(draft, faults);
+                break;
+            case PropertyOverrideArguments overrides:
+                PropertyOverride.Apply(snapshot, draft, overrides.Patches ?? []);
+                break;
+            default:
+                throw new RenderException(decoded.Fault);
+        }
+    }
+
+    /// <summary>The arguments are null if there is a fault: a server of Consul, or a registration, can have what ours refuse in an entry.</summary>
+    private sealed record DecodedExtension(EnvoyExtension Extension, IExtensionArguments? Arguments, string Fault);
+
+    /// <summary>A part of its own, so that a megabyte of arguments is not decoded again for each change of an intention.</summary>
+    private sealed record DecodedExtensions(ProxyRegistration Proxy) : Part<IReadOnlyList<DecodedExtension>>
+    {
+        public override string Subject => $"the extensions of {GoQuote.Quote(Proxy.Service.ID)}";
+
+        protected override IReadOnlyList<DecodedExtension>? Render(Snapshot snapshot) =>
+            [
+                .. (Proxy.Service.Proxy.EnvoyExtensions ?? []).Select(static it => new DecodedExtension(
+                    it,
+                    EnvoyExtensionRules.ArgumentsOf(it, out var fault),
+                    FactState.Shorten(fault ?? "")
+                )),
+            ];
+    }
+}

@@ -1,0 +1,124 @@
+using System.Collections;
+using Google.Protobuf;
+using Google.Protobuf.Reflection;
+using Google.Protobuf.WellKnownTypes;
+using Praetor.Foundation.Text;
+using Praetor.Model.Extensions;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.EnvoyExtensions;
+
+/// <summary>Sets or clears the field of a message that a path names. It makes no map, no list of messages and no <c>Any</c>, so no filter or plugin.</summary>
+internal static class FieldPatch
+{
+    // The work of finding a field or converting a value, in the unit of the budget.
+    private const int BytesPerStep = 32;
+
+    /// <exception cref="RenderException">A path or a value does not fit the message.</exception>
+    public static void Apply(IMessage resource, IEnumerable<ResourcePatch> patches, RenderBudget budget)
+    {
+        foreach (var patch in patches)
+        {
+            budget.Charge(BytesPerStep + patch.Path.Length);
+            var (message, names) = (resource, patch.Fields());
+            foreach (var name in names[..^1])
+            {
+                message = Inner(message, FieldOf(message, name), keeps: patch.Op == "add");
+            }
+
+            var field = FieldOf(message, names[^1]);
+            field.Accessor.Clear(message);
+            if (patch.Op == "add")
+            {
+                Set(message, field, patch.Value, budget);
+            }
+        }
+    }
+
+    /// <summary>Whether a path may lead into the field.</summary>
+    public static bool HasFields(FieldDescriptor field) =>
+        field is { FieldType: FieldType.Message, IsRepeated: false }
+        && field.MessageType != Any.Descriptor
+        && !IsWrapper(field);
+
+    private static bool IsWrapper(FieldDescriptor field) =>
+        field.FieldType == FieldType.Message && field.MessageType.File == WrappersReflection.Descriptor;
+
+    private static FieldDescriptor FieldOf(IMessage message, string name) =>
+        message.Descriptor.FindFieldByName(name)
+        ?? throw new RenderException($"no match for field {GoQuote.Quote(name)} in {message.Descriptor.FullName}");
+
+    /// <summary>The message in a field. A missing one is made, and becomes the field's value only if <paramref name="keeps"/> says so.</summary>
+    private static IMessage Inner(IMessage message, FieldDescriptor field, bool keeps)
+    {
+        if (!HasFields(field))
+        {
+            throw new RenderException($"a patch cannot lead into {field.FullName}");
+        }
+
+        var inner =
+            field.Accessor.GetValue(message) as IMessage ?? field.MessageType.Parser.ParseFrom(ByteString.Empty);
+        if (keeps)
+        {
+            field.Accessor.SetValue(message, inner);
+        }
+
+        return inner;
+    }
+
+    /// <summary>Sets a field that is clear. HCL gives a map as a list of one.</summary>
+    private static void Set(IMessage message, FieldDescriptor field, object? value, RenderBudget budget)
+    {
+        if (field is { IsRepeated: true, FieldType: not FieldType.Message } && value is IReadOnlyList<object?> items)
+        {
+            var list = (IList)field.Accessor.GetValue(message);
+            foreach (var item in items)
+            {
+                list.Add(ScalarOf(field, item, budget));
+            }
+        }
+        else if (
+            HasFields(field)
+            && (value is IReadOnlyList<object?> and [var only] ? only : value)
+                is IReadOnlyDictionary<string, object?> members
+        )
+        {
+            var inner = Inner(message, field, keeps: true);
+            foreach (var (name, member) in members.OrderBy(static it => it.Key, StringComparer.Ordinal))
+            {
+                budget.Charge(BytesPerStep);
+                Set(inner, FieldOf(inner, name), member, budget);
+            }
+        }
+        else
+        {
+            field.Accessor.SetValue(message, field.IsRepeated ? throw Unfit(field) : ScalarOf(field, value, budget));
+        }
+    }
+
+    /// <summary>As the accessor of the field takes it. No field that may be patched has a use for a negative number.</summary>
+    private static object ScalarOf(FieldDescriptor field, object? value, RenderBudget budget)
+    {
+        budget.Charge(BytesPerStep + ((value as string)?.Length ?? 0));
+        var type = IsWrapper(field) ? field.MessageType.Fields[1].FieldType : field.FieldType;
+        var number = value is not null && FreeSettings.NumberOf(value) is >= 0 and var found ? found : (decimal?)null;
+        var whole = number is { } it && it == decimal.Truncate(it) ? number : null;
+        object? scalar = (type, value) switch
+        {
+            (FieldType.String, string text) => text,
+            (FieldType.Bool, bool flag) => flag,
+            (FieldType.Enum, string name) => field.EnumType.FindValueByName(name)?.Number,
+            (FieldType.Double, _) => (double?)number,
+            (FieldType.Int32, _) when whole <= int.MaxValue => (int?)whole,
+            (FieldType.UInt32, _) when whole <= uint.MaxValue => (uint?)whole,
+            (FieldType.Int64, _) when whole <= long.MaxValue => (long?)whole,
+            (FieldType.UInt64, _) when whole <= ulong.MaxValue => (ulong?)whole,
+            _ => null,
+        };
+        return scalar ?? throw Unfit(field);
+    }
+
+    private static RenderException Unfit(FieldDescriptor field) =>
+        new($"the value of a patch does not fit the type of {field.FullName}");
+}

@@ -1,0 +1,241 @@
+using Envoy.Extensions.AccessLoggers.OpenTelemetry.V3;
+using Envoy.Extensions.Filters.Http.ExtAuthz.V3;
+using Envoy.Extensions.Filters.Http.Fault.V3;
+using Envoy.Extensions.Filters.Network.TcpProxy.V3;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Xds.EnvoyExtensions;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+using Xunit;
+using static Praetor.Xds.Tests.RenderedSidecar;
+
+namespace Praetor.Xds.Tests.EnvoyExtensions;
+
+/// <summary>What the recordings of extensions do not show.</summary>
+public sealed class ExtensionPassTests
+{
+    private const string Public = "public_listener";
+    private const string Plain = "rbac header_to_metadata router";
+    private const string Grpc = "'GrpcService':{'Target':{'URI':'127.0.0.1:9191'}}";
+    private const string Lua = "'Name':'builtin/lua','Arguments':{'Listener':'inbound','Script':'x'}";
+
+    [Theory]
+    [InlineData("'Location':'First'", "rbac ext_authz header_to_metadata router")]
+    [InlineData(
+        "'Location':'BeforeFirstMatch','FilterName':'envoy.filters.http.rbac'",
+        "rbac ext_authz header_to_metadata router"
+    )]
+    [InlineData("'Location':'Last'", "rbac header_to_metadata ext_authz router")]
+    [InlineData(
+        "'Location':'AfterLastMatch','FilterName':'envoy.filters.http.router'",
+        "rbac header_to_metadata ext_authz router"
+    )]
+    [InlineData("'Location':'AfterFirstMatch','FilterName':'none'", Plain)]
+    public void A_filter_stands_after_the_intentions_and_before_the_router(string place, string filters) =>
+        Assert.Equal(
+            filters,
+            With(Of("ext-authz", $"'InsertOptions':{{{place}}},'Config':{{{Grpc}}}")).FiltersOf(Public)
+        );
+
+    [Fact]
+    public void Outbound_authorization_reaches_upstreams_of_both_kinds_and_no_other_listener()
+    {
+        var proxy = With(Of("ext-authz", $"'ListenerType':'outbound','Config':{{{Grpc}}}"));
+
+        Assert.Equal(
+            ["ext_authz router", "ext_authz tcp_proxy", Plain],
+            [proxy.FiltersOf("a:"), proxy.FiltersOf("b:"), proxy.FiltersOf(Public)]
+        );
+    }
+
+    [Fact]
+    public void Required_authorization_by_HTTP_refuses_a_service_without_HTTP()
+    {
+        var proxy = new RenderedSidecar(
+            "'EnvoyExtensions':[{'Name':'builtin/ext-authz','Required':true,'Arguments':{'Config':{'HttpService':{'Target':{'Service':{'Name':'a'}}}}}}]"
+        );
+
+        Assert.Contains("only a GrpcService", proxy.Resources.Refusal, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Two_local_services_get_a_cluster_each()
+    {
+        var proxy = With(
+            Of("ext-authz", $"'Config':{{{Grpc}}}"),
+            Of("ext-authz", "'Config':{'HttpService':{'Target':{'URI':'http://[::1]:7'}}}")
+        );
+
+        var second = proxy.ManagerOf(Public).HttpFilters[^2].TypedConfig.Unpack<ExtAuthz>();
+        var called = proxy.ClusterOf(second.HttpService.ServerUri.Cluster).LoadAssignment.Endpoints[0].LbEndpoints[0];
+        Assert.Equal("::1", called.Endpoint.Address.SocketAddress.Address);
+        Assert.Contains("local_ext_authz", proxy.Resources[ResourceType.Cluster].Keys);
+    }
+
+    [Theory]
+    [InlineData("%DOWNSTREAM_PEER_URI_SAN% 5%% %REQ(:PATH):10%", true)]
+    [InlineData("%ENVIRONMENT(CONSUL_HTTP_TOKEN)%", false)]
+    [InlineData("%%%FILE_CONTENT(/etc/key)%", false)]
+    [InlineData("%REQ(%ENVIRONMENT(A)%", false)]
+    public void Values_cannot_read_the_environment_or_files_of_the_proxy(string format, bool isAllowed)
+    {
+        var header = $"[{{'Key':'k','Value':'{format}'}}]";
+        string[] extensions =
+        [
+            Of(
+                "ext-authz",
+                "'Config':{'GrpcService':{'Target':{'URI':'localhost:1'},'InitialMetadata':" + header + "}}"
+            ),
+            Of(
+                "ext-authz",
+                "'Config':{'HttpService':{'Target':{'URI':'localhost:1'},'AuthorizationRequest':{'HeadersToAdd':"
+                    + header
+                    + "}}}"
+            ),
+            Of("otel-access-logging", $"'Config':{{{Grpc},'Body':'{format}'}}"),
+            Of("otel-access-logging", "'Config':{" + Grpc + ",'Attributes':{'k':'" + format + "'}}"),
+        ];
+
+        Assert.All(extensions, it => Assert.Equal(isAllowed, With(it).State.Notes.Count == 0));
+    }
+
+    [Fact]
+    public void An_extension_of_an_upstream_does_not_change_its_caller()
+    {
+        var entry = ConfigEntry.Of(
+            ConfigEntryKinds.ServiceDefaults,
+            Json<ServiceDefaults>(
+                $"{{'Name':'a','EnvoyExtensions':[{Of("lua", "'Listener':'outbound','Script':'x'")}]}}"
+            )
+        );
+
+        Assert.Equal("router", new RenderedSidecar(Http, entry).FiltersOf("a:"));
+    }
+
+    [Fact]
+    public void Extensions_that_copy_too_much_are_left_out_and_the_proxy_is_still_served()
+    {
+        var large = Of("lua", $"'Listener':'inbound','Script':'{new string('x', 100_000)}'");
+
+        var proxy = With([.. Enumerable.Repeat(large, 30)]);
+
+        Assert.InRange(proxy.ManagerOf(Public).HttpFilters.Count, 20, 30);
+        Assert.All(proxy.State.Notes, it => Assert.Contains("larger than", it, StringComparison.Ordinal));
+        Assert.NotEmpty(proxy.State.Notes);
+    }
+
+    [Theory]
+    [InlineData("'EnvoyVersion':'>= 1.25, < 1.27'", true)]
+    [InlineData("'EnvoyVersion':'< 1.26.4'", false)]
+    [InlineData("'EnvoyVersion':'> v1.26.4-rc1'", true)]
+    [InlineData("'EnvoyVersion':'1.26.4'", true)]
+    [InlineData("'EnvoyVersion':'!= 1.26.4'", false)]
+    [InlineData("'EnvoyVersion':'~> 1.25'", true)]
+    [InlineData("'EnvoyVersion':'~> 1.25.0'", false)]
+    [InlineData("'EnvoyVersion':'new'", false)]
+    [InlineData("'ConsulVersion':'>= 1.16'", true)]
+    [InlineData("'ConsulVersion':'< 1.16'", false)]
+    public void An_extension_is_applied_if_its_constraints_hold(string constraint, bool holds)
+    {
+        var proxy = new RenderedSidecar($"{Http},'EnvoyExtensions':[{{{Lua},{constraint}}}]")
+        {
+            EnvoyVersion = new(1, 26, 4),
+        };
+
+        Assert.Equal(holds ? "rbac header_to_metadata lua router" : Plain, proxy.FiltersOf(Public));
+    }
+
+    [Theory]
+    [InlineData("api-gateway", "api-gateway", true)]
+    [InlineData("api-gateway", "", false)]
+    [InlineData("ingress-gateway", "", false)]
+    [InlineData("connect-proxy", "api-gateway", false)]
+    public void A_script_changes_only_the_kind_of_proxy_that_it_names(string kind, string named, bool changes)
+    {
+        var script = Of("lua", $"'ProxyType':'{named}','Listener':'outbound','Script':'x'");
+        var proxy = new ProxyRegistration(
+            Json<NodeService>($"{{'Kind':'{kind}','Proxy':{{'EnvoyExtensions':[{script}]}}}}")
+        );
+        var plain = With().Resources;
+
+        var state = new GivenFacts([]).StateOf(
+            new Rendering<ResourceSet>(snapshot => ExtensionPass.Apply(snapshot, proxy, envoy: null, plain))
+        );
+
+        Assert.Equal(changes, !plain.IsSameAs(Assert.IsType<ResourceSet>(state.Value)));
+    }
+
+    [Fact]
+    public void A_plugin_for_TCP_is_a_network_filter()
+    {
+        var proxy = With(
+            Of(
+                "wasm",
+                "'Protocol':'tcp','ListenerType':'outbound','PluginConfig':{'VmConfig':{'Code':{'Local':{'Filename':'/p'}}}}"
+            )
+        );
+
+        Assert.Equal(("router", "wasm tcp_proxy"), (proxy.FiltersOf("a:"), proxy.FiltersOf("b:")));
+    }
+
+    [Fact]
+    public void Requests_and_connections_are_logged_to_a_collector()
+    {
+        var proxy = With(
+            Of(
+                "otel-access-logging",
+                "'ListenerType':'outbound','Config':{'GrpcService':{'Target':{'Service':{'Name':'b'}}},'Attributes':{'code':'%RESPONSE_CODE%'}}"
+            )
+        );
+
+        var log = Assert.Single(proxy.ManagerOf("a:").AccessLog);
+        var config = log.TypedConfig.Unpack<OpenTelemetryAccessLogConfig>();
+        Assert.Equal(proxy.ClusterOf("b.").Name, config.CommonConfig.GrpcService.EnvoyGrpc.ClusterName);
+        Assert.Equal("%RESPONSE_CODE%", Assert.Single(config.Attributes.Values).Value.StringValue);
+        Assert.Equal(
+            log,
+            Assert.Single(proxy.ListenerOf("b:").FilterChains[0].Filters[0].TypedConfig.Unpack<TcpProxy>().AccessLog)
+        );
+        Assert.Empty(proxy.ManagerOf(Public).AccessLog);
+    }
+
+    [Fact]
+    public void Faults_are_injected_into_shares_of_the_requests()
+    {
+        var proxy = With(
+            Of(
+                "fault-injection",
+                "'Config':{'Delay':{'Duration':'2s','Percentage':0.1},'Abort':{'GrpcStatus':14,'Percentage':100},'Bandwidth':{'Limit':8,'Percentage':5}}"
+            )
+        );
+
+        var expected = """
+            {'delay':{'fixedDelay':'2s','percentage':{'numerator':1000,'denominator':'MILLION'}},
+             'abort':{'grpcStatus':14,'percentage':{'numerator':1000000,'denominator':'MILLION'}},
+             'responseRateLimit':{'fixedLimit':{'limitKbps':8},'percentage':{'numerator':50000,'denominator':'MILLION'}}}
+            """;
+        Assert.Equal(
+            HTTPFault.Parser.ParseJson(expected.Replace('\'', '"')),
+            proxy.ManagerOf(Public).HttpFilters[^2].TypedConfig.Unpack<HTTPFault>()
+        );
+    }
+
+    [Theory]
+    [InlineData("", "at least one of")]
+    [InlineData("'Delay':{'Duration':500,'Percentage':1}", "at least 1ms")]
+    [InlineData("'Abort':{'HttpStatus':503,'GrpcStatus':14,'Percentage':1}", "either an HttpStatus")]
+    [InlineData("'Abort':{'HttpStatus':503}", "Abort.Percentage")]
+    public void Faults_that_say_too_little_or_too_much_are_refused(string config, string cause) =>
+        Assert.Contains(
+            cause,
+            Assert.Single(With(Of("fault-injection", $"'Config':{{{config}}}")).State.Notes),
+            StringComparison.Ordinal
+        );
+
+    internal static string Of(string name, string arguments) =>
+        $"{{'Name':'builtin/{name}','Arguments':{{{arguments}}}}}";
+
+    private static RenderedSidecar With(params string[] extensions) =>
+        new($"{Http},'EnvoyExtensions':[{string.Join(',', extensions)}]");
+}
