@@ -38,8 +38,8 @@ internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? valu
             _ => Unusable<string>(key, "a text") ?? "",
         };
 
-    /// <summary>A number from 0 to the largest of 32 bits with a sign.</summary>
-    public int? Number(string key) => (int?)Whole(key, int.MaxValue);
+    /// <summary>A whole number that is not negative.</summary>
+    public int? Number(string key, int max = int.MaxValue) => (int?)Whole(key, max);
 
     public GoDuration? Milliseconds(string key) =>
         Whole(key, MillisecondsMax) is { } count ? GoDuration.FromMilliseconds(count) : null;

@@ -23,12 +23,23 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
 {
     public const string HttpManagerName = "envoy.filters.network.http_connection_manager";
 
+    // Envoy's bound.
+    private const int HeadersKiBMax = 8192;
+
+    /// <summary>The setting <c>max_request_headers_kb</c>; null for Envoy's default.</summary>
+    public uint? HeadersKiB { get; init; }
+
     public static ListenerStyle Of(ConnectProxyConfig proxy, FreeSettings settings) =>
         new(
             proxy.AccessLogs,
             settings.Text("envoy_listener_tracing_json"),
             settings.Milliseconds("xds_fetch_timeout_ms") ?? default
-        );
+        )
+        {
+            HeadersKiB = settings.Number("max_request_headers_kb", HeadersKiBMax) is > 0 and var size
+                ? (uint)size
+                : null,
+        };
 
     /// <summary>A listener without filters. Its name ends with its address.</summary>
     public Listener NewListener(Snapshot snapshot, string name, Address address, TrafficDirection direction) =>
@@ -82,6 +93,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
                 ?? new Tracing { RandomSampling = new() },
             Http2ProtocolOptions = protocol is "http2" or "grpc" ? new Http2ProtocolOptions() : null,
             AccessLog = { AccessLogSink.OfFilter(snapshot, Logs) },
+            MaxRequestHeadersKb = HeadersKiB,
             UpgradeConfigs = { new HttpConnectionManager.Types.UpgradeConfig { UpgradeType = "websocket" } },
         };
 

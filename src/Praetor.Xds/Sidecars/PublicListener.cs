@@ -80,6 +80,7 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
         var idleTimeout = _settings.Milliseconds("local_idle_timeout_ms");
         if (Protocols.IsHttp(protocol))
         {
+            var limits = snapshot.Read(new RequestLimits(proxy.Identity)) ?? Buckets.None;
             if (snapshot.Require(new RequestIntentions(proxy.Identity)) is not { } intentions || mesh is null)
             {
                 return null;
@@ -88,8 +89,11 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
             var route = ChainRoutes.ToCluster(Inbound.LocalCluster);
             route.Route_.Timeout = _settings.Milliseconds("local_request_timeout_ms")?.ToDuration();
             route.Route_.IdleTimeout = idleTimeout?.ToDuration();
+
+            // After the intentions, so that a caller whom they deny takes no tokens from the others.
+            var manager = ManagerOf([.. intentions, .. limits.Filters], mesh);
             chain.Filters.Add(
-                ListenerStyle.WithRoutes(ManagerOf(intentions, mesh), ChainRoutes.ForAllHosts(Name, Name, [route]))
+                ListenerStyle.WithRoutes(manager, ChainRoutes.ForAllHosts(Name, Name, limits.Before(route)))
             );
         }
         else
@@ -114,14 +118,14 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
         return listener;
     }
 
-    private HttpConnectionManager ManagerOf(IReadOnlyList<HttpFilter> intentions, MeshConfig mesh)
+    private HttpConnectionManager ManagerOf(IReadOnlyList<HttpFilter> filters, MeshConfig mesh)
     {
         var forwardsCaller = protocol != "grpc" && mesh.Http?.SanitizeXForwardedClientCert != true;
         var manager = style.Http(
             snapshot,
             Name,
             protocol,
-            forwardsCaller ? intentions.Append(CallerMetadata.Value) : intentions
+            forwardsCaller ? filters.Append(CallerMetadata.Value) : filters
         );
         ListenerStyle.Normalize(manager, mesh);
         if (forwardsCaller)

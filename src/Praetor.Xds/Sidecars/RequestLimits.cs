@@ -1,0 +1,106 @@
+using Envoy.Config.Core.V3;
+using Envoy.Config.Route.V3;
+using Envoy.Extensions.Filters.Http.LocalRatelimit.V3;
+using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
+using Praetor.Foundation.Text;
+using Praetor.Model.ConfigEntries;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Sidecars;
+
+/// <summary>What limits the rate of requests at a public listener. Shared, and never changed.</summary>
+/// <param name="Filters">None if there is no limit.</param>
+/// <param name="Routes">Those with a bucket of their own, without an action.</param>
+internal sealed record Buckets(IReadOnlyList<HttpFilter> Filters, IReadOnlyList<Route> Routes)
+{
+    public static Buckets None { get; } = new([], []);
+
+    /// <summary>Routes that do what the given one does, and then that one.</summary>
+    public IEnumerable<Route> Before(Route last) =>
+        Routes.Select(it => new Route(it) { Route_ = last.Route_ }).Append(last);
+}
+
+/// <summary>The <c>RateLimits</c> of a service's defaults. A part of its own, so that a bad limit does not hold back the intentions.</summary>
+internal sealed record RequestLimits(string Service) : Part<Buckets>
+{
+    private const string FilterName = "envoy.filters.http.local_ratelimit";
+    private const string StatPrefix = "public_listener";
+
+    public override string Subject => $"the rate limits of {GoQuote.Quote(Service)}";
+
+    public override bool IsCommon => true;
+
+    protected override Buckets? Render(Snapshot snapshot)
+    {
+        if (
+            snapshot.Read(new EntriesQuery(ConfigEntryKinds.ServiceDefaults, Service)) is not [var entry, ..]
+            || entry.As<ServiceDefaults>().RateLimits?.InstanceLevel is not { } limits
+            || limits is { RequestsPerSecond: <= 0, Routes: null or [] }
+        )
+        {
+            return Buckets.None;
+        }
+
+        var routes = new List<Route>();
+        foreach (var limit in limits.Routes ?? [])
+        {
+            try
+            {
+                routes.Add(RouteOf(limit, snapshot.Budget));
+            }
+            catch (RenderException fault)
+            {
+                // If the budget is used up, this ends the rendering.
+                snapshot.Budget.Charge(0);
+                snapshot.Note($"{Subject}: a route is left out: {fault.Message}");
+            }
+        }
+
+        var filter = BucketOf((limits.RequestsPerSecond, limits.RequestsMaxBurst));
+        return new Buckets([ListenerStyle.HttpFilterOf(FilterName, filter)], routes);
+    }
+
+    protected override bool IsSameValue(Buckets before, Buckets after) =>
+        before.Filters.SequenceEqual(after.Filters) && before.Routes.SequenceEqual(after.Routes);
+
+    private static Route RouteOf(RouteRateLimits limit, RenderBudget budget)
+    {
+        RouteMatch match = limit switch
+        {
+            { PathExact.Length: > 0 } => new() { Path = limit.PathExact },
+            { PathRegex.Length: > 0 } => new() { SafeRegex = Matchers.UsersPattern(limit.PathRegex, budget) },
+            _ => new() { Prefix = limit.PathPrefix },
+        };
+        var route = new Route
+        {
+            Match = EnvoyRules.Checked(match),
+            TypedPerFilterConfig =
+            {
+                [FilterName] = Basics.Pack(BucketOf((limit.RequestsPerSecond, limit.RequestsMaxBurst))),
+            },
+        };
+        budget.Charge(route.CalculateSize());
+        return route;
+    }
+
+    /// <summary>Without a rate the filter limits only the routes that have one.</summary>
+    private static LocalRateLimit BucketOf((int Rate, int Burst) limit) =>
+        limit.Rate <= 0
+            ? new() { StatPrefix = StatPrefix }
+            : new()
+            {
+                StatPrefix = StatPrefix,
+                TokenBucket = new()
+                {
+                    MaxTokens = (uint)Math.Max(limit.Rate, limit.Burst),
+                    TokensPerFill = (uint)limit.Rate,
+                    FillInterval = GoDuration.FromSeconds(1).ToDuration(),
+                },
+                FilterEnabled = Always(),
+                FilterEnforced = Always(),
+            };
+
+    /// <summary>Envoy's default is no request at all.</summary>
+    private static RuntimeFractionalPercent Always() => new() { DefaultValue = new() { Numerator = 100 } };
+}
