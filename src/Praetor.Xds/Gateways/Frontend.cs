@@ -56,7 +56,11 @@ internal sealed class Frontend(Snapshot snapshot, ProxyRegistration proxy)
             Limits = limits,
             HealthCheck = check,
         };
-        var part = new UpstreamClusters(target, Gateway.Name, Gateway.Style.FetchTimeout) { IsOfGateway = true };
+        var part = new UpstreamClusters(target, Gateway.Name, Gateway.Style.FetchTimeout)
+        {
+            IsOfGateway = true,
+            Place = Gateway.Place,
+        };
         (var latest, backend) = (snapshot.Read(part), snapshot.Read(new BackendPart(chain, part)));
 
         // The latest come first, so that a service whose routes are faulty still gets a renewed leaf.

@@ -21,6 +21,9 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
     /// <summary>Whether <c>envoy_dns_discovery_type</c> has it use all addresses of a host name, not the first.</summary>
     public bool IsStrictDns { get; init; }
 
+    /// <summary>Decides which instances of an upstream are near.</summary>
+    public Place Place { get; init; } = Place.Unknown;
+
     public static Gateway Of(Snapshot snapshot, ProxyRegistration proxy)
     {
         var settings = new FreeSettings(proxy.Service.Proxy.Config, snapshot);
@@ -28,6 +31,7 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
         {
             ConnectTimeout = settings.Milliseconds("connect_timeout_ms") ?? default,
             IsStrictDns = NameCase.Lower(settings.Text("envoy_dns_discovery_type")) == "strict_dns",
+            Place = proxy.Place,
         };
     }
 

@@ -22,6 +22,9 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : Pa
     /// <summary>Whether it is normal that it has no instance, as for a target of a failover.</summary>
     public bool MayBeEmpty { get; init; }
 
+    /// <summary>The caller's place, if the instances nearest to it come first; null if all are alike.</summary>
+    public Place? Near { get; init; }
+
     public override string Subject => $"the endpoints of {GoQuote.Quote(Cluster)}";
 
     public override bool IsCommon => Query.IsCommon && Gateways?.IsCommon != false;
@@ -44,7 +47,7 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : Pa
             );
         }
 
-        var endpoints = new LocalityLbEndpoints();
+        var endpoints = new List<(int Distance, LbEndpoint Endpoint)>();
         foreach (var instance in isKnown ? called ?? [] : [])
         {
             if (Basics.IPOf(instance.Host) is null || instance.Port is < 0 or > ushort.MaxValue)
@@ -54,10 +57,17 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : Pa
                 continue;
             }
 
-            endpoints.LbEndpoints.Add(EndpointOf(instance, Gateways is null ? IsHealthy(instance) : isAnyHealthy));
+            var distance = Near?.DistanceTo(instance.Place) ?? 0;
+            endpoints.Add((distance, EndpointOf(instance, Gateways is null ? IsHealthy(instance) : isAnyHealthy)));
         }
 
-        var assignment = new ClusterLoadAssignment { ClusterName = Cluster, Endpoints = { endpoints } };
+        // Envoy wants priorities without a gap.
+        var priorities = endpoints
+            .GroupBy(static it => it.Distance, static it => it.Endpoint)
+            .OrderBy(static it => it.Key)
+            .Select(static (group, at) => new LocalityLbEndpoints { Priority = (uint)at, LbEndpoints = { group } })
+            .DefaultIfEmpty(new LocalityLbEndpoints());
+        var assignment = new ClusterLoadAssignment { ClusterName = Cluster, Endpoints = { priorities } };
         return XdsResource.Of(ResourceType.Assignment, Cluster, assignment, snapshot.Budget) with
         {
             IsPlaceholder = !isKnown,

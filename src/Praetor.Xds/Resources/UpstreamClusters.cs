@@ -19,6 +19,9 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
     /// <summary>Whether the caller is a gateway, whose aggregate clusters have an outlier detection in Consul.</summary>
     public bool IsOfGateway { get; init; }
 
+    /// <summary>Where the caller runs.</summary>
+    public Place Place { get; init; } = Place.Unknown;
+
     public override string Subject => Upstream.Subject;
 
     /// <summary>Finds the instances of a target of a chain.</summary>
@@ -86,7 +89,11 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
     )
     {
         var name = chain.ClusterOf(step.Node);
-        IReadOnlyList<string> ids = [step.Resolver.Target, .. step.Resolver.Failover?.Targets ?? []];
+        IReadOnlyList<string> ids =
+        [
+            step.Resolver.Target,
+            .. FailoverOrder.Of(snapshot, chain, step.Resolver.Failover, Place),
+        ];
         var members = new List<string>();
         resources.Traffic = Upstream.Traffic with { Target = chain.TargetOf(step.Resolver.Target).Service };
         foreach (var (index, target) in ids.Select(chain.TargetOf).Index())
@@ -107,7 +114,13 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
                     .Balanced(step.Node.LoadBalancer)
                     .Speaking(Upstream.ProtocolOr(chain.Protocol));
             resources.Add(cluster.Secured(TlsOf(target, identity)));
-            resources.Add(AssignmentOf(cluster.Name, target, snapshot.Site) with { MayBeEmpty = index > 0 });
+            resources.Add(
+                AssignmentOf(cluster.Name, target, snapshot.Site) with
+                {
+                    MayBeEmpty = index > 0,
+                    Near = NearOf(snapshot, target),
+                }
+            );
             members.Add(member);
         }
 
@@ -117,6 +130,18 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
             aggregate.OutlierDetection = IsOfGateway ? new OutlierDetection() : null;
             resources.Add(aggregate);
         }
+    }
+
+    /// <summary>Null unless the target wants priorities, so that callers in all places share its load assignment.</summary>
+    private Place? NearOf(Snapshot snapshot, ChainTarget target)
+    {
+        var isWanted = target.PrioritizeByLocality?.Mode == "failover";
+        if (isWanted && Place == Place.Unknown)
+        {
+            snapshot.Note("PrioritizeByLocality has no effect: the proxy has no locality");
+        }
+
+        return isWanted && Place != Place.Unknown ? Place : null;
     }
 
     private Cluster? UsersCluster(Snapshot snapshot, bool applies)

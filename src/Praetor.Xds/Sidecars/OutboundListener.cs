@@ -90,7 +90,9 @@ internal sealed class OutboundListener(
                 DestinationName = name,
             };
             var target = UpstreamTarget.Of(snapshot, upstream, _config.MeshGateway);
-            var clusters = snapshot.Read(new UpstreamClusters(target, proxy.Identity, style.FetchTimeout));
+            var clusters = snapshot.Read(
+                new UpstreamClusters(target, proxy.Identity, style.FetchTimeout) { Place = proxy.Place }
+            );
             var (filter, chain) = (snapshot.Read(new UpstreamFilter(target, style)), snapshot.Read(target.Chain!)); // It is a service.
             if (clusters is not null && filter is not null && chain is not null)
             {

@@ -54,6 +54,9 @@ internal static class Sidecar
         {
             var clusters = snapshot.Read(
                 new UpstreamClusters(listener.Upstream, registration.Identity, style.FetchTimeout)
+                {
+                    Place = registration.Place,
+                }
             );
             var listening = snapshot.Read(listener);
             if (clusters is not null)

@@ -49,6 +49,9 @@ internal sealed record Instance
     /// <summary>Whether transparent proxies may call it by its own address.</summary>
     public bool IsDialedDirectly { get; init; }
 
+    /// <summary>Its own locality, else that of its node.</summary>
+    public Place Place { get; init; } = Place.Unknown;
+
     /// <param name="found">As the catalog has it.</param>
     /// <param name="service">The service that it was found for, which is not its own name if it is a terminating gateway.</param>
     /// <param name="isRemote">Whether it is in another datacenter than the proxy.</param>
@@ -77,6 +80,7 @@ internal sealed record Instance
             ),
             PlatformIP = own.Kind == ServiceKinds.TerminatingGateway ? "" : Tagged("virtual"),
             IsDialedDirectly = own.Proxy.TransparentProxy.DialedDirectly,
+            Place = Place.Of(own.Locality ?? node.Locality),
         };
 
         string Tagged(string tag) => own.TaggedAddresses?.GetValueOrDefault(tag)?.Address ?? "";

@@ -21,6 +21,12 @@ internal sealed class ProxyRegistration(NodeService service)
     /// <summary>The paths of the checks that the agent sends through it.</summary>
     public IReadOnlyList<ExposePath> CheckPaths { get; init; } = [];
 
+    public Place Place { get; } = Place.Of(service.Locality);
+
+    /// <summary>A service without a locality has that of its node.</summary>
+    public static NodeService Located(NodeService service, Locality? ofNode) =>
+        service.Locality is null && ofNode is { Region.Length: > 0 } ? service with { Locality = ofNode } : service;
+
     public bool IsSameAs(ProxyRegistration other) =>
         Token == other.Token && CheckPaths.SequenceEqual(other.CheckPaths) && Service.SameContent(other.Service);
 }
@@ -57,7 +63,7 @@ internal sealed record RegisteredProxy(string Id, string Node) : Part<ProxyRegis
             return null;
         }
 
-        return new ProxyRegistration(entry.Service)
+        return new ProxyRegistration(ProxyRegistration.Located(entry.Service, local.Locality))
         {
             Token = local.TokenOf(entry),
             CheckPaths = [.. local.View.Exposed.Values.Where(it => it.ProxyId == Id).Select(static it => it.Path)],
@@ -77,8 +83,8 @@ internal sealed record RegisteredProxy(string Id, string Node) : Part<ProxyRegis
     }
 }
 
-/// <summary>The services of this agent, and the token of each.</summary>
-internal sealed record LocalServices(LocalView View, Func<ServiceEntry, string> TokenOf);
+/// <summary>The services of this agent, the token of each, and the locality of its node.</summary>
+internal sealed record LocalServices(LocalView View, Func<ServiceEntry, string> TokenOf, Locality Locality);
 
 /// <summary>Follows the agent's own services. It needs no rights: a stream checks its token before it uses a registration.</summary>
 internal sealed record LocalServicesQuery : Query<LocalServices>
@@ -99,7 +105,8 @@ internal sealed record LocalServicesQuery : Query<LocalServices>
                     asking.Time,
                     cancellationToken
                 );
-        return new Answer((ulong)view.Version + 1, new LocalServices(view, asking.Agent.TokenOf));
+        var locality = new Locality { Region = asking.Agent.Config.Node.Region, Zone = asking.Agent.Config.Node.Zone };
+        return new Answer((ulong)view.Version + 1, new LocalServices(view, asking.Agent.TokenOf, locality));
     }
 
     /// <summary>Most changes are results of checks.</summary>
@@ -126,7 +133,10 @@ internal sealed record NodeServicesQuery(string Node) : Query<IReadOnlyList<Node
                 MergeCentralConfig = true,
                 AllowStale = true,
             },
-            static reply => reply.NodeServices.Services ?? [],
+            static reply =>
+                (reply.NodeServices.Services ?? [])
+                    .Select(it => ProxyRegistration.Located(it, reply.NodeServices.Node?.Locality))
+                    .ToArray(),
             cancellationToken
         );
 }
