@@ -47,7 +47,9 @@ public sealed partial class PortListener(
         {
             try
             {
-                _sockets.Add(new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Unspecified));
+                // .NET sets SO_REUSEADDR only if the protocol is named. Without it a restart fails while closed connections are in TIME_WAIT.
+                var type = address is IPEndPoint ? ProtocolType.Tcp : ProtocolType.Unspecified;
+                _sockets.Add(new Socket(address.AddressFamily, SocketType.Stream, type));
                 if (address is IPEndPoint ip && ip.Address.Equals(IPAddress.IPv6Any))
                 {
                     _sockets[^1].DualMode = true;

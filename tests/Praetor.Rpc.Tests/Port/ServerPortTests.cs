@@ -180,7 +180,7 @@ public sealed class ServerPortTests : IServerLink
         );
     }
 
-    private static IPEndPoint FreeAddress()
+    internal static IPEndPoint FreeAddress()
     {
         using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
         socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
