@@ -64,12 +64,8 @@ public static partial class EnvoyExtensionRules
             ? null
             : $"unsupported ListenerType {GoQuote.Quote(type)}, expected \"inbound\" or \"outbound\"";
 
-    /// <summary>
-    /// Envoy replaces operators in the values of headers and logs, and some of them read its environment or its files. A service's own token can
-    /// write these values, so they may have only the operators that describe the traffic.
-    /// </summary>
     internal static string? FaultOfFormats(string field, IEnumerable<string>? formats) =>
-        formats?.All(TrafficFormat().IsMatch) == false
+        formats?.All(EnvoyFormats.DescribesOnlyTraffic) == false
             ? $"{field} may have only operators that describe the request or the connection; a percent sign is written %%"
             : null;
 
@@ -108,10 +104,4 @@ public static partial class EnvoyExtensionRules
         @"^(?>\s*)(?:!=|>=|<=|~>|[=<>])?(?>\s*)v?(?>[0-9]+(?:\.[0-9]+)*)(?>[-+A-Za-z~][-+.0-9A-Za-z~]*)?(?>\s*)$"
     )]
     private static partial Regex Constraint();
-
-    /// <summary>See https://www.envoyproxy.io/docs/envoy/latest/configuration/observability/access_log/usage. The time is linear, as above.</summary>
-    [GeneratedRegex(
-        @"^(?>(?:[^%]+|%%|%(?:DOWNSTREAM_|UPSTREAM_|CONNECTION_|BYTES_|GRPC_|REQ|RESP|TRAILER|DURATION|START_TIME|PROTOCOL|ROUTE_NAME|DYNAMIC_METADATA|HOSTNAME|STREAM_ID|TRACE_ID)(?>[A-Z0-9_]*)(?:\((?>[-A-Za-z0-9_:?.%/ ]*)\))?(?::(?>[0-9]+))?%)*)\z"
-    )]
-    private static partial Regex TrafficFormat();
 }

@@ -5,6 +5,7 @@ using Praetor.Foundation.Text;
 using Praetor.Model.Chains;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Model.Proxies;
 using Praetor.Xds.Snapshots;
 using RetryPolicy = Envoy.Config.Route.V3.RetryPolicy;
 
@@ -234,7 +235,7 @@ internal static class ChainRoutes
             ?.OrderBy(static it => it.Key, StringComparer.Ordinal)
             .Select(it => new HeaderValueOption
             {
-                Header = new HeaderValue { Key = it.Key, Value = it.Value },
+                Header = new HeaderValue { Key = it.Key, Value = EnvoyFormats.Confined(it.Value) },
                 Append = appends,
             })
         ?? [];
