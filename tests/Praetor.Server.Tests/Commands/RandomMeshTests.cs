@@ -9,6 +9,7 @@ using Praetor.Server.Mesh;
 using Praetor.Server.Subscriptions;
 using Praetor.Server.Tests.Running;
 using Praetor.State;
+using Praetor.TestKit;
 using Xunit;
 
 namespace Praetor.Server.Tests.Commands;
@@ -20,7 +21,7 @@ namespace Praetor.Server.Tests.Commands;
 /// </summary>
 public sealed class RandomMeshTests
 {
-    private static readonly int Seeds = Environment.GetEnvironmentVariable("PRAETOR_TESTS") == "full" ? 300 : 6;
+    private static readonly int Seeds = Effort.IsFull ? 300 : 6;
     private static readonly string[] Names = ["a", "b", "c", "*", "consul", ""];
     private static readonly string[] Kinds =
     [

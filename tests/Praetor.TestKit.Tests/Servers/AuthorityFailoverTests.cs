@@ -17,7 +17,6 @@ public sealed class AuthorityFailoverTests
     private const int EntriesMax = 6;
 
     // All steps take seconds, so the fast run tries only the one before the last.
-    private static readonly bool IsFull = Environment.GetEnvironmentVariable("PRAETOR_TESTS") == "full";
 
     private readonly ServerWorld _world = new(seed: 1, datacenters: 2)
     {
@@ -36,7 +35,7 @@ public sealed class AuthorityFailoverTests
                 await slot.StartAsync();
             }
 
-            foreach (var step in IsFull ? Enumerable.Range(0, steps + 1) : [steps - 1])
+            foreach (var step in Effort.IsFull ? Enumerable.Range(0, steps + 1) : [steps - 1])
             {
                 var before = await AgreedRootAsync();
                 var leader = LeaderOf(datacenter)!; // It has just signed.
@@ -74,7 +73,7 @@ public sealed class AuthorityFailoverTests
             Assert.Null((await SetAsync("dc1", Vault("root", "dc1"))).Error);
             Assert.Null((await SetAsync("dc2", Vault("root", "dc2"))).Error);
             // The last step loses the answer to the request that makes the new intermediate sign.
-            for (var (step, isDone) = (IsFull ? 0 : int.MaxValue, false); !isDone; step++)
+            for (var (step, isDone) = (Effort.IsFull ? 0 : int.MaxValue, false); !isDone; step++)
             {
                 var (before, leader, left) = (await AgreedRootAsync(), LeaderOf("dc1")!, step); // It has just signed.
                 _world.Web.Answer = call =>

@@ -12,8 +12,7 @@ namespace Praetor.TestKit.Tests.Servers;
 /// </summary>
 public sealed class GatewayFailoverTests
 {
-    private static readonly int[] Steps =
-        Environment.GetEnvironmentVariable("PRAETOR_TESTS") == "full" ? [0, 1, 2] : [1];
+    private static readonly int[] Steps = Effort.IsFull ? [0, 1, 2] : [1];
 
     private readonly ServerWorld _world = new(seed: 1, datacenters: 2)
     {
