@@ -16,8 +16,6 @@ public sealed class AuthorityFailoverTests
     // The longest change, a rotation in the primary datacenter, has so many entries.
     private const int EntriesMax = 6;
 
-    // All steps take seconds, so the fast run tries only the one before the last.
-
     private readonly ServerWorld _world = new(seed: 1, datacenters: 2)
     {
         Measurements = new(),
@@ -35,6 +33,7 @@ public sealed class AuthorityFailoverTests
                 await slot.StartAsync();
             }
 
+            // All steps take seconds, so the fast run tries only the one before the last.
             foreach (var step in Effort.IsFull ? Enumerable.Range(0, steps + 1) : [steps - 1])
             {
                 var before = await AgreedRootAsync();
