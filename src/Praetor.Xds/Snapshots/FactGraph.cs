@@ -69,13 +69,13 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         return new FactLease(this, top);
     }
 
-    /// <summary>The secret with which a query is asked. A common query takes that of another token with each attempt.</summary>
-    public string? TokenOf(FactNode query, int attempt)
+    /// <summary>Whose token a query is asked with. A common query takes one that was not refused; if there is none, another with each attempt.</summary>
+    public Scope? AskerOf(FactNode query, int attempt)
     {
         lock (_gate)
         {
-            return query.Scope != _common ? query.Scope.Token
-                : _readers.Count > 0 ? _readers[attempt % _readers.Count].Token
+            return query.Scope != _common ? query.Scope
+                : _readers.Count > 0 ? _readers.Find(static it => !it.IsRefused) ?? _readers[attempt % _readers.Count]
                 : null;
         }
     }

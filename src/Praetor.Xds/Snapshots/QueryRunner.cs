@@ -22,8 +22,8 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
     private const double AnswersPerSecondMax = 50;
     private const int BurstMax = 4;
 
-    // When a token that asks for others has lost its rights, so many of the others are tried at once.
-    private const int TokensTriedMax = 3;
+    // When all tokens that may ask for others were refused, so many of them are tried again before a pause.
+    private const int TokensRetriedMax = 3;
 
     private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(15));
 
@@ -72,13 +72,11 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
 
         async ValueTask<RpcResult<Answer>> AskWithAnyTokenAsync(ulong index, CancellationToken ended)
         {
-            for (var tried = 0; tried < TokensTriedMax && graph.TokenOf(node, attempt) is { } token; tried++, attempt++)
+            for (var retried = 0; retried < TokensRetriedMax && graph.AskerOf(node, attempt) is { } asker; attempt++)
             {
-                var result = await AskOnceAsync(fact, token, index, ended);
-                var lacksRights = result.TryGet(out var answer, out var error)
-                    ? answer.IsFiltered
-                    : error.Kind == RpcErrorKind.PermissionDenied;
-                if (!lacksRights || !graph.IsShared(node))
+                retried += asker.IsRefused ? 1 : 0;
+                var result = await AskOnceAsync(fact, asker.Token, index, ended);
+                if (!graph.IsShared(node) || !(asker.IsRefused = LacksRights(result)))
                 {
                     return result;
                 }
@@ -118,6 +116,9 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
             return RpcError.Invalid("unexpected exception; see the agent's log");
         }
     }
+
+    private static bool LacksRights(RpcResult<Answer> result) =>
+        result.TryGet(out var answer, out var error) ? answer.IsFiltered : error.Kind == RpcErrorKind.PermissionDenied;
 
     private static FactState StateOf(Answer answer, Fact fact) =>
         new()

@@ -25,6 +25,12 @@ internal sealed class Scope(string token, Authorizer rights)
             && rights.AllowsAny(AclResource.Service, AclAccess.Write)
         );
 
+    /// <summary>
+    /// Whether the last common query with its token was refused. A scope outlives a deleted token while its proxy is kept. Set without the lock:
+    /// a late reader only tries the token once more.
+    /// </summary>
+    public bool IsRefused { get; set; }
+
     public Dictionary<Fact, FactNode> Nodes { get; } = [];
 
     /// <summary>How many <see cref="FactLease"/> objects use it.</summary>

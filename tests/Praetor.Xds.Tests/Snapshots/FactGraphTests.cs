@@ -47,7 +47,7 @@ public sealed class FactGraphTests : IAsyncDisposable
         using var few = Follow("few", Authorizer.DenyAll);
 
         Assert.Null(few.Read().Value);
-        Assert.Equal("few", _graph.TokenOf((await AskedAsync()).Node, attempt: 0));
+        Assert.Equal("few", _graph.AskerOf((await AskedAsync()).Node, attempt: 0)?.Token);
     }
 
     [Fact]
@@ -57,7 +57,7 @@ public sealed class FactGraphTests : IAsyncDisposable
         var (node, ended) = await AskedAsync();
 
         one.Dispose();
-        Assert.Equal("two", _graph.TokenOf(node, attempt: 0));
+        Assert.Equal("two", _graph.AskerOf(node, attempt: 0)?.Token);
         Assert.False(ended.IsCancellationRequested);
 
         two.Dispose();

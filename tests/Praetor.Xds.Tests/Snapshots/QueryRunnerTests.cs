@@ -1,0 +1,100 @@
+using System.Collections.Concurrent;
+using System.Threading.Channels;
+using Microsoft.Extensions.Logging.Abstractions;
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Loops;
+using Praetor.Model.Rpc;
+using Praetor.TestKit.Clocks;
+using Praetor.Xds.Snapshots;
+using Xunit;
+
+namespace Praetor.Xds.Tests.Snapshots;
+
+/// <summary>With which token a common query is asked. The clock stands still, so nothing that follows a pause happens.</summary>
+public sealed class QueryRunnerTests : IAsyncDisposable
+{
+    private const string Valid = "valid";
+
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly Channel<bool> _wakes = Channel.CreateUnbounded<bool>();
+    private readonly ConcurrentQueue<string> _refused = [];
+    private readonly FactGraph _graph;
+    private readonly Task _running;
+
+    public QueryRunnerTests()
+    {
+        var runner = new QueryRunner(AskAsync, new TimerClock(), new Jitter(new Random(1)), NullLogger.Instance);
+        var site = new Site("dc1", AllowsByDefault: false, []);
+        _graph = new FactGraph(site, runner.FollowAsync, 1 << 30, NullLogger.Instance);
+        _running = _graph.RunAsync(_stopping.Token);
+    }
+
+    /// <summary>Bug: each query began with the oldest tokens, those of proxies that had stopped, and paused after every three.</summary>
+    [Fact]
+    public async Task Deleted_tokens_delay_no_query_and_are_tried_once()
+    {
+        Hold(deletedTokens: 10);
+        _graph.Follow(new Nothing(), Valid, Authorizer.ManageAll, static () => { });
+
+        Assert.Equal("answer", (await FirstStateAsync(new RootsQuery(), Valid)).Value);
+        Assert.Equal("answer", (await FirstStateAsync(new ServiceNamesQuery(), Valid)).Value);
+        Assert.Equal(10, _refused.Count);
+    }
+
+    [Fact]
+    public async Task Query_pauses_and_names_the_cause_when_all_tokens_are_refused()
+    {
+        Hold(deletedTokens: 10);
+
+        var state = await FirstStateAsync(new RootsQuery(), "deleted-0");
+
+        Assert.EndsWith("no proxy's token may read it", Assert.Single(state.Notes), StringComparison.Ordinal);
+        Assert.InRange(_refused.Count, 1, 13);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _stopping.CancelAsync();
+        await _running.WaitAsync(CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _stopping.Dispose();
+    }
+
+    private void Hold(int deletedTokens)
+    {
+        for (var at = 0; at < deletedTokens; at++)
+        {
+            _graph.Follow(new Nothing(), $"deleted-{at}", Authorizer.ManageAll, static () => { });
+        }
+    }
+
+    private async Task<FactState> FirstStateAsync(Fact query, string token)
+    {
+        using var lease = _graph.Follow(query, token, Authorizer.ManageAll, () => _wakes.Writer.TryWrite(true));
+        await _wakes.Reader.ReadAsync(TestContext.Current.CancellationToken);
+        return lease.Read();
+    }
+
+    private async ValueTask<RpcResult<Answer>> AskAsync(
+        IQuery query,
+        string token,
+        ulong index,
+        CancellationToken cancellationToken
+    )
+    {
+        if (token != Valid)
+        {
+            _refused.Enqueue(token);
+            return RpcError.PermissionDenied;
+        }
+
+        await (index == 0 ? Task.CompletedTask : new TaskCompletionSource().Task).WaitAsync(cancellationToken);
+        return new Answer(1, "answer");
+    }
+
+    private sealed record Nothing : Part<string>
+    {
+        public override string Subject => "nothing";
+
+        protected override string? Render(Snapshot snapshot) => null;
+    }
+}
