@@ -28,12 +28,15 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
     /// <param name="areDestinations">Whether the destinations outside the catalog are meant.</param>
     public Indexed<IReadOnlyList<string>> AllowedUpstreams(bool areDestinations)
     {
-        var candidates = Read(areDestinations ? view.DestinationNames(watch) : view.ReachableNames(watch));
         var intentions = areDestinations ? view.AllIntentionsFrom(watch, service) : view.IntentionsFrom(watch, service);
-        return new(
-            _index,
-            [.. Allowed(candidates, IntentionSet.DecidingAmong(intentions, static it => it.DestinationName))]
-        );
+        var decidingOf = IntentionSet.DecidingAmong(intentions, static it => it.DestinationName);
+
+        // Unless the wildcard or the default allows, only a service that an intention names can be called.
+        var named = IntentionSet.AllowsAnyRequest(decidingOf(ServiceIntentions.Wildcard), allowsByDefault)
+            ? null
+            : intentions.Select(static it => it.DestinationName);
+        var candidates = Read(areDestinations ? view.DestinationNames(watch) : view.ReachableNames(watch, named));
+        return new(_index, [.. Allowed(candidates, decidingOf)]);
     }
 
     /// <summary>The neighbours of the service that the caller may read.</summary>

@@ -6,6 +6,11 @@ namespace Praetor.State;
 
 public sealed partial class StateView
 {
+    private static readonly BranchValues<CheckServiceNode, InstanceList> InstanceLists = new(
+        Schema.Instances,
+        static instances => new([.. instances])
+    );
+
     /// <summary>The checks of a node and of its services, by ID.</summary>
     public Indexed<IReadOnlyList<HealthCheck>> NodeChecks(WatchSet? watch, string node, string peer = "")
     {

@@ -12,6 +12,21 @@ namespace Praetor.State;
 /// <summary>Reads intentions from the configuration entries, or from the old table while that is in use. Lists are in the order in which they decide.</summary>
 public sealed partial class StateView
 {
+    // A change of any intention wakes the queries of all transparent proxies, so only the first of them reads all entries.
+    private static readonly BranchValues<
+        ConfigEntry,
+        ILookup<string, (ServiceIntentions Entry, IntentionSource Source)>
+    > LocalSources = new(
+        Schema.ConfigEntries,
+        static entries =>
+            (
+                from entry in entries.Select(static it => it.As<ServiceIntentions>())
+                from source in entry.Sources ?? []
+                where source.Peer.Length == 0
+                select (entry, source)
+            ).ToLookup(static it => it.source.Name, StringComparer.Ordinal)
+    );
+
     /// <summary>Whether a leader has noted that intentions are configuration entries.</summary>
     public bool IntentionsAreEntries => SystemMetadata(null, ServerFacts.IntentionFormat).Value is not null;
 
@@ -56,8 +71,27 @@ public sealed partial class StateView
         [.. AllIntentionsFrom(watch, source).Where(it => !IsOutsideCatalog(watch, it.DestinationName))];
 
     /// <summary>The same with the destinations outside the catalog.</summary>
-    public IReadOnlyList<Intention> AllIntentionsFrom(WatchSet? watch, string source) =>
-        FindIntentions(watch, destinations: null, it => it.Peer.Length == 0 && IntentionSet.Covers(it.Name, source));
+    public IReadOnlyList<Intention> AllIntentionsFrom(WatchSet? watch, string source)
+    {
+        if (HasLegacyIntentions)
+        {
+            return FindIntentions(
+                watch,
+                destinations: null,
+                it => it.Peer.Length == 0 && IntentionSet.Covers(it.Name, source)
+            );
+        }
+
+        var prefix = Keys.Of(ConfigEntryKinds.ServiceIntentions);
+        watch?.AddPrefix(this, Schema.ConfigEntries.Tree, prefix);
+        WatchIndex(watch, IndexTable.Intentions);
+        var sources = LocalSources.Of(_view, prefix);
+        return IntentionSet.Ordered(
+            sources[ServiceIntentions.Wildcard]
+                .Concat(source == ServiceIntentions.Wildcard ? [] : sources[source])
+                .Select(static it => IntentionSet.Of(it.Entry, it.Source))
+        );
+    }
 
     private bool IsOutsideCatalog(WatchSet? watch, string service) =>
         ConfigEntry(watch, ConfigEntryKinds.ServiceDefaults, service).Value?.As<ServiceDefaults>().Destination

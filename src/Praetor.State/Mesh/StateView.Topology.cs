@@ -9,6 +9,17 @@ namespace Praetor.State;
 
 public sealed partial class StateView
 {
+    private static readonly BranchValues<ConfigEntry, IReadOnlyList<string>> Destinations = new(
+        Schema.ConfigEntries,
+        static entries =>
+            [
+                .. entries
+                    .Select(static it => it.As<ServiceDefaults>())
+                    .Where(static it => it.Destination is not null)
+                    .Select(static it => it.Name),
+            ]
+    );
+
     /// <summary>The names of our own services of a kind, in the order of their lower case.</summary>
     public Indexed<IReadOnlyList<string>> NamesOfKind(WatchSet? watch, string kind)
     {
@@ -36,23 +47,29 @@ public sealed partial class StateView
     {
         var changes = IndexTable.OfKindNames(IndexTable.KindDestination);
         WatchIndex(watch, changes);
-        var defaults = ConfigEntries(null, ConfigEntryKinds.ServiceDefaults)
-            .Value.Select(static it => it.As<ServiceDefaults>());
-        return new(
-            IndexTable.Max(_view, changes),
-            [.. defaults.Where(static it => it.Destination is not null).Select(static it => it.Name)]
-        );
+        return new(IndexTable.Max(_view, changes), Destinations.Of(_view, Keys.Of(ConfigEntryKinds.ServiceDefaults)));
     }
 
-    /// <summary>The names that a transparent proxy can reach: those of ordinary services, and all that have a virtual address.</summary>
-    public Indexed<IReadOnlyList<string>> ReachableNames(WatchSet? watch)
+    /// <summary>The names that a transparent proxy can reach: those of ordinary services, and then all others that have a virtual address.</summary>
+    /// <param name="watch">Is woken for all names.</param>
+    /// <param name="among">The only names to look for, without regard to case; null for all.</param>
+    public Indexed<IReadOnlyList<string>> ReachableNames(WatchSet? watch, IEnumerable<string>? among = null)
     {
+        var changes = IndexTable.OfKindNames(ServiceKinds.Typical);
+        WatchIndex(watch, changes);
         WatchIndex(watch, IndexTable.VirtualIPs);
-        var (index, typical) = NamesOfKind(watch, ServiceKinds.Typical);
-        var addressed = ListOf(Schema.VirtualIPs.Prefix(_view, Keys.Of("")))
+        var prefixes =
+            among?.OrderBy(NameCase.Lower, StringComparer.Ordinal).Select(static it => Keys.Of("", it)).ToList()
+            ?? [Keys.Of("")];
+        var typical = prefixes
+            .SelectMany(prefix => ListOf(Schema.KindNames.Prefix(_view, prefix)))
+            .Where(static it => it.Kind == ServiceKinds.Typical)
+            .Select(static it => it.Name);
+        var addressed = prefixes
+            .SelectMany(prefix => ListOf(Schema.VirtualIPs.Prefix(_view, prefix)))
             .Select(static it => it.Service.ServiceName.Name);
         return new(
-            Math.Max(index, IndexTable.Max(_view, IndexTable.VirtualIPs)),
+            IndexTable.Max(_view, changes, IndexTable.VirtualIPs),
             [.. typical.Union(addressed, NameCase.Comparer)]
         );
     }
