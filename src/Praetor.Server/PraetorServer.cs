@@ -1,7 +1,6 @@
 using System.Diagnostics.Metrics;
 using Microsoft.Extensions.Logging;
 using Praetor.Acl.Tokens;
-using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Consensus.Transport;
 using Praetor.Foundation.Aws;
@@ -31,7 +30,6 @@ namespace Praetor.Server;
 public sealed partial class PraetorServer : IAsyncDisposable
 {
     private readonly ServerParts _parts;
-    private volatile Tuple<LogIndex, int>? _proxies;
     private readonly RaftNode _raft;
     private readonly RequestLimiter _limits;
     private readonly LeaderLoop _leaderLoop;
@@ -112,21 +110,8 @@ public sealed partial class PraetorServer : IAsyncDisposable
     /// <summary>The secret of the token that servers use themselves; empty without access control.</summary>
     public string ManagementSecret => _parts.State.ServerSecret;
 
-    /// <summary>How many proxies and gateways the catalog has. It reads all instances, unless no entry was applied since the last call.</summary>
-    public int CountProxies()
-    {
-        var (applied, counted) = (Raft.Applied, _proxies);
-        if (counted?.Item1 != applied)
-        {
-            var kinds = _parts.State.Usage(watch: null).Value.ConnectServiceInstances;
-            _proxies = counted = Tuple.Create(
-                applied,
-                kinds?.Where(static it => it.Key != "connect-native").Sum(static it => it.Value) ?? 0
-            );
-        }
-
-        return counted.Item2;
-    }
+    /// <inheritdoc cref="State.StateView.CountProxies"/>
+    public int CountProxies() => _parts.State.CountProxies();
 
     /// <summary>Saves this server's state, and restores one into the whole group.</summary>
     public ISnapshotLink Snapshots { get; }

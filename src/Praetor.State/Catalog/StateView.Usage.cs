@@ -20,6 +20,12 @@ public sealed partial class StateView
     public ulong UsageIndex =>
         IndexTable.Max(_view, IndexTable.Scoped("", IndexTable.Nodes), IndexTable.Scoped("", IndexTable.Services));
 
+    /// <summary>How many instances of proxies and gateways there are. It reads one record for each name.</summary>
+    public int CountProxies() =>
+        ListOf(Schema.KindNames.Prefix(_view, Keys.Of("")))
+            .Where(static it => it.Kind != ServiceKinds.Typical)
+            .Sum(static it => it.Count);
+
     /// <summary>How many configuration entries there are, by kind; kinds without any are missing.</summary>
     public IReadOnlyDictionary<string, int> ConfigEntryCounts()
     {

@@ -7,7 +7,7 @@ namespace Praetor.Xds.Delta;
 /// Spreads the proxies of the catalog over the servers: each takes its share and a tenth more, and slowly ends the streams beyond that, whose
 /// proxies then connect to another server. From any thread.
 /// </summary>
-/// <param name="count">How many proxies and gateways the catalog has, and how many servers are alive. It reads the whole catalog.</param>
+/// <param name="count">How many proxies and gateways the catalog has, and how many servers are alive. It reads all names of services.</param>
 /// <param name="metrics">Counts the streams that are ended.</param>
 /// <param name="time">The clock.</param>
 internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMetrics metrics, TimeProvider time)

@@ -27,6 +27,26 @@ public sealed class CatalogTests
     }
 
     [Fact]
+    public void Proxies_are_counted_by_instance_as_they_come_and_go()
+    {
+        _state.Register("n", "web");
+        foreach (var id in (string[])["a", "b", "c"])
+        {
+            var gateway = new NodeService
+            {
+                ID = id,
+                Service = "web",
+                Kind = ServiceKinds.MeshGateway,
+            };
+            _state.Apply(it => it.EnsureService("n", gateway));
+        }
+
+        _state.Register("n", "web", id: "c");
+
+        Assert.Equal(2, _state.Now.CountProxies());
+    }
+
+    [Fact]
     public void A_health_query_wakes_for_its_service_only()
     {
         _state.Register("n", "web", check: "web-check");
