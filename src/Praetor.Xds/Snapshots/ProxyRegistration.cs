@@ -73,7 +73,7 @@ internal sealed record RegisteredProxy(string Id, string Node) : Part<ProxyRegis
     private ProxyRegistration? OfCatalog(Snapshot snapshot)
     {
         var services = snapshot.Read(new NodeServicesQuery(Node));
-        var service = services?.FirstOrDefault(it => NameCase.Same(it.ID, Id));
+        var service = services?.GetValueOrDefault(Id);
         if (services is not null && service is null)
         {
             snapshot.Note($"{Subject}: not in the catalog on the node {GoQuote.Quote(Node)}");
@@ -116,8 +116,8 @@ internal sealed record LocalServicesQuery : Query<LocalServices>
         && before.View.ProxyVersion == after.View.ProxyVersion;
 }
 
-/// <summary>The services of a node in the catalog, with config entries merged in. All proxies of the node share the query.</summary>
-internal sealed record NodeServicesQuery(string Node) : Query<IReadOnlyList<NodeService>>
+/// <summary>The services of a node in the catalog by ID, with config entries merged in. All proxies of the node share the query.</summary>
+internal sealed record NodeServicesQuery(string Node) : Query<IReadOnlyDictionary<string, NodeService>>
 {
     public override string Subject => $"the services of the node {GoQuote.Quote(Node)}";
 
@@ -136,7 +136,7 @@ internal sealed record NodeServicesQuery(string Node) : Query<IReadOnlyList<Node
             static reply =>
                 (reply.NodeServices.Services ?? [])
                     .Select(it => ProxyRegistration.Located(it, reply.NodeServices.Node?.Locality))
-                    .ToArray(),
+                    .ToDictionary(static it => it.ID, NameCase.Comparer),
             cancellationToken
         );
 }
