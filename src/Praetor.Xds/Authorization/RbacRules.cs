@@ -144,7 +144,7 @@ internal sealed class RbacRules(
         var (exceptions, earlier, earlierBytes) = (new List<Permission>(), new List<Permission>(), 0L);
         foreach (var rule in rules)
         {
-            _budget.Charge(0);
+            _budget.ThrowIfUsedUp();
             var match = EnvoyRules.Checked(MatchOf(rule.Http ?? HttpPermissionMatch.Empty));
             var token = rule.Action == Allow ? RequirementOf<Permission>(rule.Jwt, PermissionOf, Some) : null;
             earlierBytes += match.CalculateSize() + 4;

@@ -51,9 +51,7 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : R
             }
             catch (RenderException fault)
             {
-                // If the budget is used up, this ends the rendering.
-                snapshot.Budget.Charge(0);
-                snapshot.Note($"the exposed path {GoQuote.Quote(path.Path)} is left out: {fault.Message}");
+                snapshot.LeaveOut($"the exposed path {GoQuote.Quote(path.Path)} is left out", fault);
             }
         }
 

@@ -51,9 +51,7 @@ internal sealed record RequestLimits(string Service) : Part<Buckets>
             }
             catch (RenderException fault)
             {
-                // If the budget is used up, this ends the rendering.
-                snapshot.Budget.Charge(0);
-                snapshot.Note($"{Subject}: a route is left out: {fault.Message}");
+                snapshot.LeaveOut($"{Subject}: a route is left out", fault);
             }
         }
 

@@ -100,10 +100,16 @@ internal sealed class Snapshot
         }
         catch (RenderException fault)
         {
-            Budget.Charge(0);
-            Note($"{consequence}: {fault.Message}");
+            LeaveOut(consequence, fault);
             return null;
         }
+    }
+
+    /// <summary>The same for a piece whose fault the caller has caught.</summary>
+    public void LeaveOut(string consequence, RenderException fault)
+    {
+        Budget.ThrowIfUsedUp();
+        Note($"{consequence}: {fault.Message}");
     }
 
     /// <summary>Tells the operator why the proxy does not get what it might expect. No secret may be in the text.</summary>
@@ -146,7 +152,13 @@ internal sealed class RenderBudget(long bytesMax)
     /// <exception cref="RenderException">The budget is used up.</exception>
     public void Charge(long bytes)
     {
-        if ((Spent += bytes) > bytesMax)
+        Spend(bytes);
+        ThrowIfUsedUp();
+    }
+
+    public void ThrowIfUsedUp()
+    {
+        if (Spent > bytesMax)
         {
             throw new RenderException(string.Create(CultureInfo.InvariantCulture, $"larger than {bytesMax >> 20} MiB"));
         }
