@@ -115,6 +115,9 @@ internal sealed record AllowedUpstreamsQuery(string Service, bool AreDestination
 {
     public override string Subject => $"the upstreams that intentions allow {GoQuote.Quote(Service)}";
 
+    /// <summary>Servers ask only for the right to read each name, not for one on the caller or on intentions.</summary>
+    public override bool IsCommon => true;
+
     public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
         asking.CallAsync(
             AreDestinations ? TopologyMethods.IntentionDestinations : TopologyMethods.IntentionUpstreams,

@@ -37,6 +37,19 @@ public sealed class FactGraphTests : IAsyncDisposable
         Assert.Equal(2, _wakes);
     }
 
+    /// <summary>Bug: each token asked for itself, and a change of any intention wakes all these queries.</summary>
+    [Fact]
+    public async Task Transparent_proxies_of_a_service_share_its_upstreams()
+    {
+        var upstreams = new AllowedUpstreamsQuery("web", AreDestinations: false);
+        using var one = _graph.Follow(upstreams, "one", Authorizer.ManageAll, static () => { });
+        using var two = _graph.Follow(upstreams, "two", Authorizer.ManageAll, static () => { });
+
+        Answer((await AskedAsync()).Node, "db");
+
+        Assert.Equal(("db", "db"), (one.Read().Value, two.Read().Value));
+    }
+
     [Fact]
     public async Task A_token_with_fewer_rights_never_sees_the_shared_answer()
     {
