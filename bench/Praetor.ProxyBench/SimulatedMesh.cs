@@ -8,7 +8,8 @@ using Praetor.XdsReplay;
 namespace Praetor.ProxyBench;
 
 /// <summary>One server, and proxies of its catalog with a connection each: five of a service, which calls five others and one that all call.</summary>
-internal sealed class SimulatedMesh(string binary, int count) : IAsyncDisposable
+/// <remarks>Transparent proxies are set up as on Kubernetes: access control denies by default, each has its own token, and intentions give the upstreams.</remarks>
+internal sealed class SimulatedMesh(string binary, int count, bool isTransparent) : IAsyncDisposable
 {
     private const int Instances = 5;
     private const int Upstreams = 5;
@@ -16,11 +17,18 @@ internal sealed class SimulatedMesh(string binary, int count) : IAsyncDisposable
     private const string Common = "common";
 
     private const string Config = """
-        {"server": true, "bootstrap": true, "node_name": "server", "bind_addr": "127.0.0.1", "log_level": "error",
-         "limits": {"grpc_max_conns_per_client": 0}, "connect": {"enabled": true, "ca_config": {"csr_max_per_second": 0}}}
+        "server": true, "bootstrap": true, "node_name": "server", "bind_addr": "127.0.0.1", "log_level": "error",
+         "limits": {"grpc_max_conns_per_client": 0}, "connect": {"enabled": true, "ca_config": {"csr_max_per_second": 0}}
         """;
 
-    private readonly RunningAgent _agent = new(binary, JsonNode.Parse(Config)!.AsObject());
+    private const string Acl = """
+        , "acl": {"enabled": true, "default_policy": "deny", "tokens": {"initial_management": "root-token", "agent": "root-token"}}
+        """;
+
+    private readonly RunningAgent _agent = new(
+        binary,
+        JsonNode.Parse($"{{{Config}{(isTransparent ? Acl : "")}}}")!.AsObject()
+    );
     private readonly List<(GrpcChannel Channel, XdsCall Call, Task Reading)> _streams = [];
     private readonly int _services = Math.Max(count / Instances, Upstreams + 1);
     private Arrivals _arrivals = new(".Listener", 0);
@@ -37,8 +45,13 @@ internal sealed class SimulatedMesh(string binary, int count) : IAsyncDisposable
             0,
             Proxies,
             new ParallelOptions { MaxDegreeOfParallelism = 16 },
-            async (at, _) => await RegisterAsync(at, 20_000)
+            async (at, _) =>
+            {
+                await RegisterAsync(at, 20_000);
+                await (isTransparent ? AddTokenAsync(at) : Task.CompletedTask);
+            }
         );
+        await (isTransparent ? AddIntentionsAsync() : Task.CompletedTask);
         var before = MemoryOfAgent();
         await TimeAsync("first configuration", ".Listener", Proxies, ConnectAsync);
 
@@ -56,6 +69,12 @@ internal sealed class SimulatedMesh(string binary, int count) : IAsyncDisposable
                 ".ClusterLoadAssignment",
                 Instances * Upstreams,
                 () => RegisterAsync(0, port)
+            );
+            await TimeAsync(
+                "change of one intention",
+                ".Listener",
+                Instances,
+                () => SetIntentionsAsync("s0", [.. CallersOf(0), $"caller-{port}"])
             );
             times = await TimeAsync(
                 "change of the common service",
@@ -100,7 +119,7 @@ internal sealed class SimulatedMesh(string binary, int count) : IAsyncDisposable
         for (var at = 0; at < Proxies; at++)
         {
             var channel = XdsCall.ChannelTo(_agent);
-            var call = new XdsCall(channel, token: null);
+            var call = new XdsCall(channel, isTransparent ? TokenOf(at) : null);
             var node = new Node
             {
                 Id = $"s{at % _services}-proxy",
@@ -121,12 +140,45 @@ internal sealed class SimulatedMesh(string binary, int count) : IAsyncDisposable
         }
     }
 
+    private static string TokenOf(int proxy) => $"00000000-0000-0000-0001-{proxy:d12}";
+
+    private Task AddTokenAsync(int proxy) =>
+        _agent.PutAsync(
+            "/v1/acl/token",
+            $$"""{"SecretID": "{{TokenOf(proxy)}}", "ServiceIdentities": [{"ServiceName": "s{{proxy % _services}}"}]}"""
+        );
+
+    private async Task AddIntentionsAsync()
+    {
+        await SetIntentionsAsync(Common, ["*"]);
+        for (var service = 0; service < _services; service++)
+        {
+            await SetIntentionsAsync($"s{service}", CallersOf(service));
+        }
+    }
+
+    private IEnumerable<string> CallersOf(int service) =>
+        isTransparent ? Enumerable.Range(1, Upstreams).Select(it => $"s{(service + _services - it) % _services}") : [];
+
+    private Task SetIntentionsAsync(string destination, IEnumerable<string> sources)
+    {
+        // The opposite of the default, so that each source changes the listener.
+        var action = isTransparent ? "allow" : "deny";
+        var list = string.Join(',', sources.Select(name => $$"""{"Name": "{{name}}", "Action": "{{action}}"}"""));
+        return _agent.PutAsync(
+            "/v1/config",
+            $$"""{"Kind": "service-intentions", "Name": "{{destination}}", "Sources": [{{list}}]}"""
+        );
+    }
+
     private Task RegisterAsync(int proxy, int port) =>
         RegisterAsync(
             $"s{proxy % _services}",
             $"node-{proxy}",
             port,
-            [Common, .. Enumerable.Range(1, Upstreams).Select(it => $"s{(proxy + it) % _services}")]
+            isTransparent
+                ? []
+                : [Common, .. Enumerable.Range(1, Upstreams).Select(it => $"s{(proxy + it) % _services}")]
         );
 
     private Task RegisterAsync(string service, string node, int port, string[] upstreams)
@@ -141,7 +193,10 @@ internal sealed class SimulatedMesh(string binary, int count) : IAsyncDisposable
             "/v1/catalog/register",
             $$"""
             {"Node": "{{node}}", "Address": "10.0.0.1", "Service": {"Kind": "connect-proxy", "Service": "{{service}}-proxy", "Port": {{port}},
-             "Proxy": {"DestinationServiceName": "{{service}}", "LocalServicePort": 8080, "Upstreams": [{{list}}] } } }
+             "Proxy": {"DestinationServiceName": "{{service}}", "LocalServicePort": 8080, "Mode": "{{(
+                isTransparent ? "transparent" : ""
+            )}}",
+              "Upstreams": [{{list}}] } } }
             """
         );
     }
