@@ -54,11 +54,7 @@ internal sealed class TopologyEndpoints(ApiAgent agent)
                 datacenter => new IntentionQueryRequest
                 {
                     Datacenter = datacenter,
-                    Match = new()
-                    {
-                        Type = IntentionQueryMatch.ByDestination,
-                        Entries = [new() { Name = exchange.PathRestText() }],
-                    },
+                    Match = IntentionQueryMatch.OfDestination(exchange.PathRestText()),
                 },
                 MetaHeaders.Set,
                 static (it, reply) => it.AnswerJsonListAsync(reply.Intentions ?? [])

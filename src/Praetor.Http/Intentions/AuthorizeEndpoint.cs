@@ -80,11 +80,7 @@ internal sealed class AuthorizeEndpoint(ApiSettings settings, ApiAgent agent)
             Datacenter = agent.Datacenter,
             Token = exchange.Token,
             UseCache = config.Http.UseCache,
-            Match = new IntentionQueryMatch
-            {
-                Type = IntentionQueryMatch.ByDestination,
-                Entries = [new() { Name = target }],
-            },
+            Match = IntentionQueryMatch.OfDestination(target),
         };
         if (
             !(await Reads.AskAsync(exchange, agent, IntentionMethods.Match, request)).TryGet(

@@ -92,7 +92,9 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
 
         var check = new IntentionQueryCheck
         {
+            SourceNS = Intention.DefaultNamespace,
             SourceName = ends.SourceName,
+            DestinationNS = Intention.DefaultNamespace,
             DestinationName = ends.DestinationName,
             SourceType = exchange.Query.Has("source-type")
                 ? exchange.Query.Get("source-type")

@@ -33,7 +33,7 @@ internal static class IntentionNames
 
         // The peer stands where the first of the other parts would.
         var peer =
-            !hasPeer ? ""
+            !hasPeer || !text.Contains('/', StringComparison.Ordinal) ? ""
             : source.Partition.Length > 0 ? source.Partition
             : source.Namespace;
         return hasPeer && peer.Length == 0
@@ -68,7 +68,7 @@ internal static class IntentionNames
                 text,
                 "cannot specify a peer here"
             ),
-            [var name] => new IntentionMatchEntry { Name = name },
+            [var name] => new IntentionMatchEntry { Namespace = Intention.DefaultNamespace, Name = name },
             [var space, var name] => new IntentionMatchEntry { Namespace = space, Name = name },
             [var partition, var space, var name] => new IntentionMatchEntry
             {

@@ -77,6 +77,10 @@ public sealed partial record IntentionQueryMatch
 
     /// <summary>Has no effect in the community edition.</summary>
     public bool WithSamenessGroups { get; init; }
+
+    /// <summary>It names the namespace, as Consul's agents do: without one, a server of Consul 1.7 finds no intention, and so no deny.</summary>
+    public static IntentionQueryMatch OfDestination(string service) =>
+        new() { Type = ByDestination, Entries = [new() { Namespace = Intention.DefaultNamespace, Name = service }] };
 }
 
 /// <summary>One service of an <see cref="IntentionQueryMatch"/>.</summary>

@@ -69,11 +69,7 @@ internal sealed record IntentionsQuery(string Service) : Query<IReadOnlyList<Int
             new IntentionQueryRequest
             {
                 Datacenter = asking.Datacenter,
-                Match = new IntentionQueryMatch
-                {
-                    Type = IntentionQueryMatch.ByDestination,
-                    Entries = [new IntentionMatchEntry { Namespace = Intention.DefaultNamespace, Name = Service }],
-                },
+                Match = IntentionQueryMatch.OfDestination(Service),
             },
             static reply => reply.Matches is [{ } intentions, ..] ? intentions : Array.Empty<Intention>(),
             cancellationToken

@@ -42,6 +42,30 @@ public sealed class AuthorizeEndpointTests
         Assert.Equal(HttpStatusCode.InternalServerError, answer.StatusCode);
     }
 
+    /// <summary>Bug: a client agent under servers of Consul 1.7 allowed every connection, because they match only names with a namespace.</summary>
+    [Fact]
+    public async Task Questions_about_intentions_name_the_namespace()
+    {
+        var asked = new List<string?>();
+        await using var agent = await ScriptedAgent.StartAsync(
+            NoCache,
+            request =>
+            {
+                var query = (IntentionQueryRequest)request;
+                asked.AddRange(
+                    query.Check is { } ends ? [ends.SourceNS, ends.DestinationNS] : [query.Match?.Entries?[0].Namespace]
+                );
+                return query.Check is null ? new IndexedIntentionMatches() : new IntentionCheckResponse();
+            }
+        );
+
+        using var authorized = await AuthorizeAsync(agent, "");
+        using var matched = await agent.Client.GetAsync("/v1/connect/intentions/match?by=source&name=web");
+        using var decided = await agent.Client.GetAsync("/v1/connect/intentions/check?source=web&destination=db");
+
+        Assert.Equal(["default", "default", "default", "default"], asked);
+    }
+
     private static async Task<HttpResponseMessage> AuthorizeAsync(ScriptedAgent agent, string partition)
     {
         using var body = new StringContent(
