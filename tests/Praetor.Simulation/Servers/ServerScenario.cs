@@ -1,5 +1,4 @@
 using Praetor.Model.Catalog;
-using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
 using Praetor.Model.Sessions;
 using Praetor.TestKit.Consensus;
@@ -18,15 +17,13 @@ public sealed class ServerScenario
     private const int Holders = 2;
     private const int AnswersAfterFaults = 50;
 
-    // Longer than an election, the life of a holder's session, and the time until gossip takes a server for failed.
-    private const int StallMillisecondsMax = 8000;
-
     private static readonly TimeSpan FaultsLast = TimeSpan.FromSeconds(15);
 
     private readonly ServerWorld _world;
     private readonly Random _random;
     private readonly ClientLoad _load;
     private readonly StateComparer _states;
+    private readonly ServerFaults _faults;
     private ulong _terms;
 
     private ServerScenario(ServerWorld world, int seed)
@@ -34,6 +31,7 @@ public sealed class ServerScenario
         (_world, _random) = (world, new Random(seed));
         _load = new ClientLoad([.. world.Slots.Select(Client)], Clients, seed);
         _states = new StateComparer(world);
+        _faults = new ServerFaults(world, _random, _states);
     }
 
     /// <exception cref="SimulationException">A property is broken.</exception>
@@ -64,7 +62,7 @@ public sealed class ServerScenario
         while (_world.Time.Now < FaultsLast)
         {
             await _world.Pools.PassAsync(TimeSpan.FromMilliseconds(_random.Next(200, 3000)));
-            await FaultAsync();
+            await _faults.NextAsync();
         }
 
         await RecoverAsync();
@@ -89,76 +87,10 @@ public sealed class ServerScenario
         }
     }
 
-    private async Task FaultAsync()
-    {
-        var slot = _world.Slots[_random.Next(ServerWorld.Count)];
-        switch (_random.Next(11))
-        {
-            case 0 or 1 or 2 when slot.Running is null:
-                await slot.StartAsync();
-                break;
-            case 0 or 1:
-                await slot.CrashAsync(losesPower: true);
-                break;
-            case 2:
-                await slot.CrashAsync(losesPower: false);
-                break;
-            case 3 when _world.Leader is { } leader:
-                await leader.CrashAsync(losesPower: true);
-                break;
-            case 4:
-                _world.Pools.Network.SideOf = address => address.Equals(slot.Address.Address) ? 1 : 0;
-                break;
-            case 5:
-                _world.Pools.Network.SideOf = static _ => 0;
-                break;
-            case 6:
-                slot.Disk.SyncTakes = TimeSpan.FromMilliseconds(_random.Next(2) * _random.Next(300));
-                break;
-            case 7:
-                await HangAsync(_world.Leader ?? slot);
-                break;
-            case 8 or 9:
-                var stalled = _random.Next(2) == 0 ? _world.Leader : slot;
-                stalled?.Running?.Process.Stall(TimeSpan.FromMilliseconds(_random.Next(1, StallMillisecondsMax)));
-                break;
-            default:
-                await _states.CompareAsync(slot);
-                break;
-        }
-    }
-
-    /// <summary>A server stops answering without closing its connections. A request at another server ends all the same, with or without an error.</summary>
-    private async Task HangAsync(ServerSlot slot)
-    {
-        if (_world.Running.FirstOrDefault(it => it != slot.Running) is not { } asked)
-        {
-            return;
-        }
-
-        _world.Hanging = slot;
-        _world.Pools.Network.SideOf = address => address.Equals(slot.Address.Address) ? 1 : 0;
-        var read = asked.CallAsync(KvMethods.Get, new() { Key = "any" }, CancellationToken.None);
-        await _world.UntilAsync($"a read ends while {slot.Name} hangs", () => Task.FromResult(read.IsCompleted));
-        await read;
-        _world.Hanging = null;
-        _world.Pools.Network.SideOf = static _ => 0;
-    }
-
     /// <summary>The faults stop, and clients are answered again.</summary>
     private async Task RecoverAsync()
     {
-        _world.Pools.Network.SideOf = static _ => 0;
-        foreach (var slot in _world.Slots)
-        {
-            slot.Disk.SyncTakes = TimeSpan.Zero;
-            slot.Running?.Process.Resume();
-            if (slot.Running is null)
-            {
-                await slot.StartAsync();
-            }
-        }
-
+        await _faults.EndAsync();
         var before = _load.History.Answers;
         await _world.UntilAsync(
             "clients are answered after the faults",

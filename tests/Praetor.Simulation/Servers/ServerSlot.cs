@@ -3,6 +3,7 @@ using System.Net;
 using Praetor.Acl.Tokens;
 using Praetor.Consensus;
 using Praetor.Model;
+using Praetor.Model.Rpc;
 using Praetor.TestKit.Simulation;
 using Praetor.TestKit.Storage;
 
@@ -14,6 +15,8 @@ internal sealed class ServerSlot(ServerWorld world, int number)
     public const int WanPort = 8302;
     private const int ServerPort = 8300;
     private const int GossipPort = 7946;
+
+    private static readonly TimeSpan AnswerWithin = TimeSpan.FromSeconds(3);
 
     public int Number { get; } = number;
 
@@ -63,6 +66,29 @@ internal sealed class ServerSlot(ServerWorld world, int number)
             },
             CancellationToken.None
         );
+    }
+
+    /// <summary>Calls a method; null if the server is down, does not answer in time or crashes meanwhile.</summary>
+    public async Task<RpcResult<TReply>?> TryAsync<TRequest, TReply>(
+        RpcMethod<TRequest, TReply> method,
+        TRequest request
+    )
+    {
+        if (Running is not { } server)
+        {
+            return null;
+        }
+
+        using var timeout = new CancellationTokenSource(AnswerWithin, world.Time);
+        try
+        {
+            var result = await server.CallAsync(method, request, timeout.Token);
+            return server.HasCrashed ? default(RpcResult<TReply>?) : result;
+        }
+        catch (OperationCanceledException) when (timeout.IsCancellationRequested)
+        {
+            return null;
+        }
     }
 
     /// <param name="losesPower">Whether what was not synced may be lost, or only the process ends.</param>

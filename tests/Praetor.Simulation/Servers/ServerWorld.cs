@@ -57,7 +57,11 @@ internal sealed class ServerWorld
     public IEnumerable<SimulatedServer> Running => Slots.Select(static slot => slot.Running).OfType<SimulatedServer>();
 
     /// <summary>The server that leads and has applied all that was committed before.</summary>
-    public ServerSlot? Leader => Slots.FirstOrDefault(static slot => slot.Running?.Server.Raft.IsReadyLeader ?? false);
+    public ServerSlot? Leader => LeaderOf("dc1");
+
+    /// <inheritdoc cref="Leader"/>
+    public ServerSlot? LeaderOf(string datacenter) =>
+        Slots.FirstOrDefault(slot => slot.Datacenter == datacenter && slot.Running?.Server.Raft.IsReadyLeader == true);
 
     public SimulatedServer? Find(string address) => Running.FirstOrDefault(server => $"{server.Address}" == address);
 

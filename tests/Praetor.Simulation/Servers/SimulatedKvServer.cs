@@ -17,7 +17,6 @@ internal sealed class SimulatedKvServer(ServerWorld world, ServerSlot slot, Rand
     public const string ClientsNode = "clients";
 
     private const int PauseMax = 200;
-    private static readonly TimeSpan AnswerWithin = TimeSpan.FromSeconds(3);
 
     public async Task<SeenKey?> ReadAsync(string key)
     {
@@ -98,27 +97,12 @@ internal sealed class SimulatedKvServer(ServerWorld world, ServerSlot slot, Rand
     private async Task<TReply?> CallAsync<TRequest, TReply>(RpcMethod<TRequest, TReply> method, TRequest request)
         where TReply : class => await TryAsync(method, request) is { Error: null } result ? result.Value : null;
 
-    /// <summary>Calls a method; null if the server is down, does not answer in time or crashes meanwhile.</summary>
     private async Task<RpcResult<TReply>?> TryAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request
     )
     {
         await world.Pools.PassAsync(TimeSpan.FromMilliseconds(random.Next(1, PauseMax)));
-        if (slot.Running is not { } server)
-        {
-            return null;
-        }
-
-        using var timeout = new CancellationTokenSource(AnswerWithin, world.Time);
-        try
-        {
-            var result = await server.CallAsync(method, request, timeout.Token);
-            return server.HasCrashed ? default(RpcResult<TReply>?) : result;
-        }
-        catch (OperationCanceledException) when (timeout.IsCancellationRequested)
-        {
-            return null;
-        }
+        return await slot.TryAsync(method, request);
     }
 }

@@ -9,7 +9,7 @@ internal sealed class StateComparer(ServerWorld world)
 {
     private const string SnapshotsFolder = "raft/snapshots";
 
-    private readonly Dictionary<ulong, (string Hash, string Server)> _states = [];
+    private readonly Dictionary<(string Datacenter, ulong Index), (string Hash, string Server)> _states = [];
 
     /// <summary>How many states were compared with that of another server.</summary>
     public int Compared { get; private set; }
@@ -37,9 +37,9 @@ internal sealed class StateComparer(ServerWorld world)
         {
             var index = saved.Reply.Index;
             var hash = HashOf(slot, index);
-            if (!_states.TryAdd(index, (hash, slot.Name)))
+            if (!_states.TryAdd((slot.Datacenter, index), (hash, slot.Name)))
             {
-                var (other, name) = _states[index];
+                var (other, name) = _states[(slot.Datacenter, index)];
                 Compared++;
                 if (other != hash)
                 {
@@ -56,19 +56,20 @@ internal sealed class StateComparer(ServerWorld world)
         }
     }
 
-    /// <summary>Waits until all servers have the same state at the same index.</summary>
+    /// <summary>Waits until all servers of each datacenter have the same state at the same index.</summary>
     public Task ConvergeAsync() =>
         world.UntilAsync(
             "all servers have applied the same index",
             async () =>
             {
-                var indexes = new List<ulong?>();
+                var indexes = new HashSet<(string Datacenter, ulong? Index)>();
                 foreach (var slot in world.Slots)
                 {
-                    indexes.Add(await CompareAsync(slot));
+                    indexes.Add((slot.Datacenter, await CompareAsync(slot)));
                 }
 
-                return indexes[0] is not null && indexes.Distinct().Count() == 1;
+                return indexes.Count == world.Slots.Count / ServerWorld.Count
+                    && indexes.All(static it => it.Index is not null);
             }
         );
 

@@ -1,9 +1,8 @@
-using Praetor.Foundation.Signing;
 using Praetor.Model.Mesh;
-using Praetor.Model.Rpc;
 using Praetor.Simulation.Servers;
 using Praetor.TestKit.Signing;
 using Xunit;
+using static Praetor.Simulation.Servers.MeshClient;
 
 namespace Praetor.TestKit.Tests.Servers;
 
@@ -19,8 +18,10 @@ public sealed class AuthorityFailoverTests
     private readonly ServerWorld _world = new(seed: 1, datacenters: 2)
     {
         Measurements = new(),
-        Configure = static settings => settings with { PrimaryDatacenter = "dc1", Authority = Config(256) },
+        Configure = static settings => settings with { PrimaryDatacenter = "dc1", Authority = BuiltIn(256) },
     };
+
+    private MeshClient Mesh => new(_world);
 
     [Theory]
     [InlineData("dc1", EntriesMax)]
@@ -36,12 +37,14 @@ public sealed class AuthorityFailoverTests
             // All steps take seconds, so the fast run tries only the one before the last.
             foreach (var step in Effort.IsFull ? Enumerable.Range(0, steps + 1) : [steps - 1])
             {
-                var before = await AgreedRootAsync();
-                var leader = LeaderOf(datacenter)!; // It has just signed.
+                var before = await Mesh.AgreedRootAsync();
+                var leader = _world.LeaderOf(datacenter)!; // It has just signed.
                 var server = leader.Running!.Server; // A leader runs.
                 var crashAt = server.Raft.LastLog.Value + (ulong)step;
-                var request = new CARequest { Config = new(Config(before.PrivateKeyBits == 256 ? 384 : 256)) };
-                _ = LeaderOf("dc1")!.Running!.CallAsync(CAMethods.ConfigurationSet, request, CancellationToken.None); // Likewise.
+                var request = new CARequest { Config = new(BuiltIn(before.PrivateKeyBits == 256 ? 384 : 256)) };
+                _ = _world
+                    .LeaderOf("dc1")!
+                    .Running!.CallAsync(CAMethods.ConfigurationSet, request, CancellationToken.None); // Likewise.
                 while (server.Raft.LastLog.Value < crashAt)
                 {
                     await _world.Pools.PassAsync(TimeSpan.FromMilliseconds(1));
@@ -50,7 +53,7 @@ public sealed class AuthorityFailoverTests
                 await leader.CrashAsync(losesPower: true);
                 await leader.StartAsync();
 
-                var after = await AgreedRootAsync();
+                var after = await Mesh.AgreedRootAsync();
                 var trusted = after.ID == before.ID ? after.RootCert : after.IntermediateCerts?[0];
                 Assert.Null(_world.Issuer.FaultOfChain(trusted ?? "", before.RootCert, _world.Time.GetUtcNow()));
             }
@@ -68,13 +71,13 @@ public sealed class AuthorityFailoverTests
                 await slot.StartAsync();
             }
 
-            await AgreedRootAsync();
-            Assert.Null((await SetAsync("dc1", Vault("root", "dc1"))).Error);
-            Assert.Null((await SetAsync("dc2", Vault("root", "dc2"))).Error);
+            await Mesh.AgreedRootAsync();
+            Assert.True(await Mesh.TryConfigureAsync("dc1", Vault("root", "dc1")));
+            Assert.True(await Mesh.TryConfigureAsync("dc2", Vault("root", "dc2")));
             // The last step loses the answer to the request that makes the new intermediate sign.
             for (var (step, isDone) = (Effort.IsFull ? 0 : int.MaxValue, false); !isDone; step++)
             {
-                var (before, leader, left) = (await AgreedRootAsync(), LeaderOf("dc1")!, step); // It has just signed.
+                var (before, leader, left) = (await Mesh.AgreedRootAsync(), _world.LeaderOf("dc1")!, step); // It has just signed.
                 _world.Web.Answer = call =>
                 {
                     var answer = left >= 0 ? vault.Answer(call) : null;
@@ -82,12 +85,12 @@ public sealed class AuthorityFailoverTests
                     left = isDone ? -1 : left - 1;
                     return left >= 0 ? answer! : throw new IOException("Connection reset");
                 };
-                Assert.NotNull((await SetAsync("dc1", Vault($"root-{step}", "dc1"))).Error);
+                Assert.False(await Mesh.TryConfigureAsync("dc1", Vault($"root-{step}", "dc1")));
                 await leader.CrashAsync(losesPower: true);
                 _world.Web.Answer = vault.Answer;
                 await leader.StartAsync();
 
-                Assert.Equal(before.ID, (await AgreedRootAsync()).ID);
+                Assert.Equal(before.ID, (await Mesh.AgreedRootAsync()).ID);
             }
         });
 
@@ -100,7 +103,7 @@ public sealed class AuthorityFailoverTests
                 await slot.StartAsync();
             }
 
-            await AgreedRootAsync();
+            await Mesh.AgreedRootAsync();
             // Its life begins a minute before it is signed.
             var settings = new SortedList<string, object?>
             {
@@ -108,82 +111,17 @@ public sealed class AuthorityFailoverTests
                 ["SkipValidate"] = true,
                 ["PrivateKeyBits"] = 384L,
             };
-            Assert.Null((await SetAsync("dc1", Config(384) with { Config = settings })).Error);
-            await AgreedRootAsync();
-            var first = (await SigningRootAsync("dc2"))?.SigningKeyID;
+            Assert.True(await Mesh.TryConfigureAsync("dc1", BuiltIn(384) with { Config = settings }));
+            await Mesh.AgreedRootAsync();
+            var first = (await Mesh.SigningRootAsync("dc2"))?.SigningKeyID;
 
             await _world.Pools.PassAsync(TimeSpan.FromSeconds(70));
 
-            Assert.NotEqual(first, Assert.IsType<CARoot>(await SigningRootAsync("dc2")).SigningKeyID);
+            Assert.NotEqual(first, Assert.IsType<CARoot>(await Mesh.SigningRootAsync("dc2")).SigningKeyID);
             var (roots, signers) = (Gauges("mesh.active-root-ca.expiry"), Gauges("mesh.active-signing-ca.expiry"));
             Assert.Equal(6, roots.Count(static seconds => seconds > TimeSpan.FromDays(3649).TotalSeconds));
             Assert.Equal(3, signers.Count(static seconds => seconds is > 0 and < 150));
         });
 
     private IReadOnlyList<double> Gauges(string name) => _world.Measurements?.Gauges(name) ?? [];
-
-    private static CAConfiguration Vault(string root, string intermediate) =>
-        new()
-        {
-            Provider = "vault",
-            Config = new SortedList<string, object?>
-            {
-                ["Token"] = SimulatedVault.RootToken,
-                ["RootPKIPath"] = root,
-                ["IntermediatePKIPath"] = intermediate,
-            },
-        };
-
-    private async Task<RpcResult<EmptyReply>> SetAsync(string datacenter, CAConfiguration next) =>
-        await LeaderOf(datacenter)!
-            .Running!.CallAsync(CAMethods.ConfigurationSet, new CARequest { Config = new(next) }, default);
-
-    private static CAConfiguration Config(long bits) =>
-        new()
-        {
-            Provider = "consul",
-            Config = new SortedList<string, object?> { ["PrivateKeyBits"] = bits },
-        };
-
-    private ServerSlot? LeaderOf(string datacenter) =>
-        _world.Slots.FirstOrDefault(slot =>
-            slot.Datacenter == datacenter && slot.Running?.Server.Raft.IsReadyLeader == true
-        );
-
-    /// <summary>Waits until both datacenters sign under the same root, and answers the primary's record of it.</summary>
-    private async Task<CARoot> AgreedRootAsync()
-    {
-        CARoot? root = null;
-        await _world.UntilAsync(
-            "both datacenters sign under one root",
-            async () =>
-                (root = await SigningRootAsync("dc1")) is not null && (await SigningRootAsync("dc2"))?.ID == root.ID
-        );
-        return root!; // The wait has seen it.
-    }
-
-    /// <summary>The active root of a datacenter, if a new leaf is valid under it.</summary>
-    private async Task<CARoot?> SigningRootAsync(string datacenter)
-    {
-        if (
-            LeaderOf(datacenter)?.Running is not { } leader
-            || !(await leader.CallAsync(CAMethods.Roots, new DCSpecificRequest(), default)).TryGet(out var roots, out _)
-        )
-        {
-            return null;
-        }
-
-        var (issuer, now) = (_world.Issuer, _world.Time.GetUtcNow());
-        var root = Assert.Single(roots.Roots ?? [], static it => it.Active);
-        var names = new SubjectNames { Uris = [$"spiffe://{roots.TrustDomain}/ns/default/dc/{datacenter}/svc/web"] };
-        var request = new CASignRequest { CSR = issuer.NewRequest(issuer.NewKey("ec", 256), names) };
-        var signer =
-            issuer.FactsOf(root.RootCert).KeyId == root.SigningKeyID ? root.RootCert : root.IntermediateCerts![^1];
-        return
-            (await leader.CallAsync(CAMethods.Sign, request, default)).TryGet(out var leaf, out _)
-            && (issuer.FaultOfChain(leaf.CertPEM, signer, now) ?? issuer.FaultOfChain(signer, root.RootCert, now))
-                is null
-            ? root
-            : null;
-    }
 }

@@ -1,8 +1,8 @@
 using Praetor.Model.ConfigEntries;
-using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Model.Operations;
 using Praetor.Simulation.Servers;
 using Xunit;
+using static Praetor.Simulation.Servers.MeshClient;
 
 namespace Praetor.TestKit.Tests.Servers;
 
@@ -28,39 +28,23 @@ public sealed class GatewayFailoverTests
                 await slot.StartAsync();
             }
 
-            await WriteAsync(
+            var mesh = new MeshClient(_world);
+            await mesh.WriteAsync(
                 ConfigEntry.Of(ConfigEntryKinds.ExportedServices, new ExportedServices { Name = "default" })
             );
-            await WriteAsync(
-                ConfigEntry.Of(
-                    ConfigEntryKinds.ApiGateway,
-                    new ApiGateway
-                    {
-                        Name = "gw",
-                        Listeners =
-                        [
-                            new()
-                            {
-                                Name = "l",
-                                Port = 1,
-                                Protocol = "tcp",
-                            },
-                        ],
-                    }
-                )
-            );
-            await WriteAsync(RouteTo("first"));
-            await BoundEverywhereAsync("first");
+            await mesh.WriteAsync(Gateway);
+            await mesh.WriteAsync(RouteTo("first"));
+            await mesh.BoundEverywhereAsync();
             foreach (
                 var (datacenter, step) in from name in (string[])["dc1", "dc2"]
                 from step in Steps
                 select (name, step)
             )
             {
-                var (leader, service) = (LeaderOf(datacenter)!, $"{datacenter}-{step}"); // It has just answered.
+                var (leader, service) = (_world.LeaderOf(datacenter)!, $"{datacenter}-{step}"); // It has just answered.
                 var server = leader.Running!.Server; // A leader runs.
                 var crashAt = server.Raft.LastLog.Value + (ulong)step;
-                var write = WriteAsync(RouteTo(service));
+                var write = mesh.WriteAsync(RouteTo(service));
                 while (server.Raft.LastLog.Value < crashAt)
                 {
                     await _world.Pools.PassAsync(TimeSpan.FromMilliseconds(1));
@@ -69,14 +53,14 @@ public sealed class GatewayFailoverTests
                 await leader.CrashAsync(losesPower: true);
                 await leader.StartAsync();
                 await write;
-                await BoundEverywhereAsync(service);
+                await mesh.BoundEverywhereAsync();
             }
 
-            var atRest = await ReadAsync("dc2", ConfigEntryKinds.ExportedServices, "default");
+            var atRest = await mesh.ReadAsync("dc2", ConfigEntryKinds.ExportedServices, "default");
             await _world.Pools.PassAsync(TimeSpan.FromSeconds(10));
             Assert.Equal(
                 (null, atRest?.Index),
-                (atRest?.Entry, (await ReadAsync("dc2", ConfigEntryKinds.TcpRoute, "r"))?.Index)
+                (atRest?.Entry, (await mesh.ReadAsync("dc2", ConfigEntryKinds.TcpRoute, "r"))?.Index)
             );
         });
 
@@ -108,55 +92,5 @@ public sealed class GatewayFailoverTests
                 report.Value.Obstacles
             );
         });
-    }
-
-    private static ConfigEntry RouteTo(string service) =>
-        ConfigEntry.Of(
-            ConfigEntryKinds.TcpRoute,
-            new TcpRoute
-            {
-                Name = "r",
-                Parents = [new() { Name = "gw" }],
-                Services = [new() { Name = service }],
-            }
-        );
-
-    private ServerSlot? LeaderOf(string datacenter) =>
-        _world.Slots.FirstOrDefault(slot =>
-            slot.Datacenter == datacenter && slot.Running?.Server.Raft.IsReadyLeader == true
-        );
-
-    private Task WriteAsync(ConfigEntry entry) =>
-        _world.UntilAsync(
-            $"{entry.Kind} is written",
-            async () =>
-                LeaderOf("dc1")?.Running is { } server
-                && (await server.CallAsync(ConfigEntryMethods.Apply, new(entry), CancellationToken.None)).Error is null
-        );
-
-    private async Task<ConfigEntryResponse?> ReadAsync(string datacenter, string kind, string name) =>
-        LeaderOf(datacenter)?.Running is { } server
-        && (
-            await server.CallAsync(ConfigEntryMethods.Get, new() { Kind = kind, Name = name }, CancellationToken.None)
-        ).TryGet(out var reply, out _)
-            ? reply
-            : null;
-
-    private async Task BoundEverywhereAsync(string service)
-    {
-        foreach (var datacenter in (string[])["dc1", "dc2"])
-        {
-            await _world.UntilAsync(
-                $"{datacenter} has bound the route to {service}",
-                async () =>
-                    (await ReadAsync(datacenter, ConfigEntryKinds.BoundApiGateway, "gw"))
-                        ?.Entry?.As<BoundApiGateway>()
-                        .Services?.Keys.SequenceEqual([service]) == true
-                    && (await ReadAsync(datacenter, ConfigEntryKinds.TcpRoute, "r"))
-                        ?.Entry?.As<TcpRoute>()
-                        .Status.Conditions
-                        is [_, { Reason: "Bound" }]
-            );
-        }
     }
 }

@@ -10,6 +10,10 @@ public sealed class ServerSimulationTests
     public void Servers_break_no_property_in_simulated_runs() =>
         Parallel.For(1, Effort.IsFull ? 101 : 41, static seed => ServerScenario.Run(seed));
 
+    [Fact]
+    public void Mesh_of_two_datacenters_breaks_no_property_in_simulated_runs() =>
+        Parallel.For(1, Effort.IsFull ? 41 : 3, static seed => MeshScenario.Run(seed));
+
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
