@@ -66,7 +66,7 @@ stage_end-to-end() {
   fi
 }
 
-# Without the cases that need the service mesh or peering.
+# Without the cases that need peering.
 stage_templates() {
   eng/setup.sh native
   published

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# docs/howto/run-envoy.md, with its own commands and a stand-in for Envoy.
+# docs/howto/run-envoy.md and route-traffic.md, with their own commands and a stand-in for Envoy.
 source "$(dirname "$0")/guides.bash"
 ln -s "$root/tests/walkthroughs/envoy.py" "$work/bin/envoy"
 machines laptop=10.0.0.11
@@ -18,8 +18,18 @@ follow laptop 'connect expose'
 eventually "the gateway starts" grep -q 'edge reaches its agent' "$work/files/edge.log"
 eventually "it may call the service" at laptop consul intention check edge web
 
+eventually "the agent lists the proxy" output web-sidecar-proxy follow laptop 'praetor/proxies'
 eventually "the upstream is followed" output '✓ Healthy endpoints' follow laptop 'troubleshoot upstreams'
 eventually "the gRPC port is open" output 'Port 8502 on 127.0.0.1 is open' follow laptop 'troubleshoot ports'
 follow laptop 'redirect-traffic'
 eventually "the listener for metrics is excluded" output 'dport 9102 return' at laptop nft list table ip consul_proxy
 followed
+
+guide docs/howto/route-traffic.md
+for file in defaults resolver splitter router limits gateway route; do follow laptop "# $file.hcl"; done
+eventually "the chain has both subsets in both datacenters" output 'v1.db.*dc1.*v1.db.*dc2.*v2.db.*dc1.*v2.db.*dc2' follow laptop 'discovery-chain'
+eventually "the route is bound" output 'successfully bound route' follow laptop 'config write gateway.hcl'
+followed
+guide docs/howto/allow-and-deny-with-intentions.md
+for file in sso requests; do follow laptop "# $file.hcl"; done
+for file in limits sso requests; do at laptop consul config write "$file.hcl"; done
