@@ -10,6 +10,7 @@ namespace Praetor.Tidy;
 /// </summary>
 public sealed partial class SurfaceTable
 {
+    private const string Core = "tests/surface/core.tsv";
     private const string Exception = "compatibility: ";
 
     // It takes the keys from a table. Rows name it for keys that are refused or have no effect in Consul either.
@@ -38,22 +39,25 @@ public sealed partial class SurfaceTable
             .Select(static line => line.Split('\t')[0]),
     ];
 
-    [Fact]
-    public void Every_row_is_driven_or_excused()
+    /// <summary>A requirement of the mesh is a sentence, whose last word need not be in a file that drives it.</summary>
+    [Theory]
+    [InlineData(Core, 700)]
+    [InlineData("tests/surface/mesh-security.tsv", 28)]
+    public void Every_row_is_driven_or_excused(string table, int rowsMin)
     {
         var pages = string.Concat(Repository.Files("docs/compatibility", ".md").Select(static file => file.Text));
-        var rows = Rows();
+        var rows = Rows(table);
 
-        Assert.True(rows.Count > 700, "The table has lost rows.");
+        Assert.True(rows.Count > rowsMin, "The table has lost rows.");
         Assert.Empty(
             from row in rows
             where
                 !(
                     IsExcused(row)
                         ? pages.Contains(row[2][Exception.Length..], StringComparison.Ordinal)
-                        : Drivers(row).All(driver => IsDriven(row[1], driver))
+                        : Drivers(row).All(driver => IsDriven(table == Core ? row[1] : "", driver))
                 )
-            select $"tests/surface/core.tsv: {row[1]}: there is no {row[2]}"
+            select $"{table}: {row[1]}: there is no {row[2]}"
         );
     }
 
@@ -64,7 +68,7 @@ public sealed partial class SurfaceTable
         var flags = KeyWithFlag()
             .Matches(Read("docs/reference/config.md"))
             .ToLookup(static key => key.Groups[1].Value, static key => key.Groups[2].Value);
-        var keys = Rows()
+        var keys = Rows(Core)
             .Where(static row => row[0] == "config" && !row[1].Contains(' ', StringComparison.Ordinal))
             .ToList();
 
@@ -74,13 +78,13 @@ public sealed partial class SurfaceTable
             where !IsExcused(row) && row[2] != TestOfAllKeys
             let names = string.Join('|', flags[row[1]].Append(LastWord(row[1])).Select(Regex.Escape))
             where !Drivers(row).SelectMany(TextsOf).Any(text => Regex.IsMatch(text, $@"(?<![\w-])({names})(?![\w-])"))
-            select $"tests/surface/core.tsv: {row[1]}: {row[2]} does not set the key"
+            select $"{Core}: {row[1]}: {row[2]} does not set the key"
         );
     }
 
-    private static List<string[]> Rows() =>
+    private static List<string[]> Rows(string table) =>
         [
-            .. File.ReadLines(Path.Combine(Repository.Root, "tests/surface/core.tsv"))
+            .. File.ReadLines(Path.Combine(Repository.Root, table))
                 .Where(static line => !line.StartsWith('#'))
                 .Select(static line => line.Split('\t')),
         ];

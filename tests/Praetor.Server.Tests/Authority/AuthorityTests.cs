@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
@@ -37,6 +38,23 @@ public sealed class AuthorityTests
         Assert.Equal(active.SigningKeyID, Issuer.FactsOf(leaf.CertPEM).AuthorityKeyId);
     }
 
+    /// <summary>The old root stays trusted for days, so a later backup must not give away its key.</summary>
+    [Fact]
+    public async Task Key_of_a_replaced_root_leaves_the_state()
+    {
+        var (first, next) = (Issuer.NewKey("ec", 256), Issuer.NewKey("ec", 256));
+        await using var server = await StartAsync(Config(("PrivateKey", first)));
+
+        await server.CallAsync(CAMethods.ConfigurationSet, Set(Config(("PrivateKey", next))));
+
+        using var archive = new StreamReader(
+            new GZipStream(new MemoryStream(await server.SaveAsync()), CompressionMode.Decompress)
+        );
+        var state = await archive.ReadToEndAsync(TestContext.Current.CancellationToken);
+        Assert.Contains(next, state, StringComparison.Ordinal);
+        Assert.DoesNotContain(first, state, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Rotation_without_cross_signing_must_be_forced()
     {
@@ -63,6 +81,20 @@ public sealed class AuthorityTests
 
         Assert.Equal("the root cert is for a different private key", result.Error?.Text);
         Assert.Equal(old.ModifyIndex, (await server.CallAsync(CAMethods.Roots, new DCSpecificRequest())).Index);
+    }
+
+    [Fact]
+    public async Task Error_does_not_quote_a_key_that_cannot_be_parsed()
+    {
+        await using var server = await StartAsync(Config());
+        var lines = Issuer.NewKey("ec", 256).Split('\n');
+
+        var result = await server.TryAsync(
+            CAMethods.ConfigurationSet,
+            Set(Config(("PrivateKey", string.Join('\n', lines[..2]))))
+        );
+
+        Assert.DoesNotContain(lines[1], Assert.IsType<RpcError>(result.Error).Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -11,6 +11,7 @@ using Praetor.Links;
 using Praetor.Links.Snapshots;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
+using Praetor.Model.Snapshots;
 using Praetor.Platform.Ids;
 using Praetor.Platform.Loops;
 using Praetor.Platform.Tls;
@@ -177,6 +178,15 @@ internal sealed class RunningServer : IAsyncDisposable
 
     /// <summary>Saves and restores its state.</summary>
     public ISnapshotLink Snapshots => _server.Snapshots;
+
+    /// <summary>The archive of a snapshot.</summary>
+    public async Task<byte[]> SaveAsync()
+    {
+        await using var saved = (await Snapshots.SaveAsync(new SnapshotRequest(), default)).Value;
+        var archive = new MemoryStream();
+        await saved.WriteArchiveAsync(archive, default);
+        return archive.ToArray();
+    }
 
     /// <summary>Calls a method and gives its result.</summary>
     public ValueTask<RpcResult<TReply>> TryAsync<TRequest, TReply>(

@@ -23,7 +23,7 @@ public sealed class SnapshotHandlersTests
     {
         await using var server = await RunningServer.StartAsync();
         await PutAsync(server, "kept", "1");
-        var archive = await SaveAsync(server);
+        var archive = await server.SaveAsync();
         await PutAsync(server, "kept", "2");
         await PutAsync(server, "lost", "1");
 
@@ -149,15 +149,6 @@ public sealed class SnapshotHandlersTests
     {
         var error = await server.Snapshots.RestoreAsync(Restore, new MemoryStream(archive), default);
         Assert.Contains(text, error?.Text, StringComparison.Ordinal);
-    }
-
-    private static async Task<byte[]> SaveAsync(RunningServer server)
-    {
-        var result = await server.Snapshots.SaveAsync(new SnapshotRequest(), default);
-        await using var saved = result.Value;
-        var archive = new MemoryStream();
-        await saved.WriteArchiveAsync(archive, default);
-        return archive.ToArray();
     }
 
     private static Task PutAsync(RunningServer server, string key, string value) =>

@@ -1,6 +1,8 @@
 using System.Text.RegularExpressions;
 using Envoy.Config.Rbac.V3;
+using Envoy.Config.Route.V3;
 using Envoy.Type.Matcher.V3;
+using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Mesh;
 using Praetor.Xds.Authorization;
@@ -16,6 +18,10 @@ public sealed class RbacRulesTests
     private static readonly string[] Paths = ["/", "/a", "/a/b", "/b"];
     private static readonly string[] Methods = ["GET", "PUT"];
     private static readonly string[] Providers = ["one", "two"];
+    private static readonly string[] Roles = ["admin", "guest"];
+    private static readonly string[] Patterns = ["/a.*", "/[ab]", "a"];
+    private static readonly string[] HeaderNames = ["x-one", "x-two"];
+    private static readonly string[] HeaderValues = ["a", "A", "ab", "b"];
     private static readonly string[] Actions = ["allow", "deny"];
 
     [Theory]
@@ -26,7 +32,7 @@ public sealed class RbacRulesTests
     public void Rules_decide_each_request_as_the_intentions_do(bool allowsByDefault, bool isHttp)
     {
         var issuers = isHttp ? Providers.ToDictionary(it => it, it => $"issuer-{it}") : null;
-        for (var seed = 0; seed < 200; seed++)
+        for (var seed = 0; seed < 300; seed++)
         {
             var random = new Random(seed);
             var intentions = Some(random, 5, () => IntentionOf(random));
@@ -74,13 +80,41 @@ public sealed class RbacRulesTests
             );
 
         bool Meets(JwtRequirement? jwt) =>
-            jwt is null || (isHttp && jwt.Providers!.Any(it => it.Name == request.Provider));
+            jwt is null
+            || (
+                isHttp
+                && jwt.Providers!.Any(it =>
+                    it.Name == request.Provider && it.VerifyClaims!.All(claim => claim.Value == request.Role)
+                )
+            );
 
         bool Fits(HttpPermissionMatch http) =>
             (http.PathExact.Length == 0 || request.Path == http.PathExact)
             && request.Path.StartsWith(http.PathPrefix, StringComparison.Ordinal)
-            && (http.Methods is not { Count: > 0 } || http.Methods.Contains(request.Method));
+            && (http.Methods is not { Count: > 0 } || http.Methods.Contains(request.Method))
+            && IsWhole(http.PathRegex.Length > 0 ? http.PathRegex : ".*", request.Path)
+            && http.Header!.All(it => Holds(it, request.HeaderOf(it.Name)));
     }
+
+    /// <summary>A header that is absent has no value to compare, so only an inverted test for its presence holds.</summary>
+    private static bool Holds(HeaderMatch header, string? value)
+    {
+        if (value is null || header.Present)
+        {
+            return header.Present && value is null == header.Invert;
+        }
+
+        var comparison = header.IgnoreCase ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
+        var fits =
+            (header.Exact.Length == 0 || value.Equals(header.Exact, comparison))
+            && value.StartsWith(header.Prefix, comparison)
+            && value.EndsWith(header.Suffix, comparison)
+            && value.Contains(header.Contains, comparison)
+            && (header.Regex.Length == 0 || IsWhole(header.Regex, value));
+        return fits != header.Invert;
+    }
+
+    private static bool IsWhole(string pattern, string text) => Regex.IsMatch(text, $"^(?:{pattern})$");
 
     private static Intention IntentionOf(Random random)
     {
@@ -96,7 +130,7 @@ public sealed class RbacRulesTests
 
     private static PermissionRule PermissionOf(Random random)
     {
-        var kind = random.Next(3);
+        var kind = random.Next(5);
         return new PermissionRule
         {
             Action = Pick(random, Actions),
@@ -105,8 +139,27 @@ public sealed class RbacRulesTests
             {
                 PathExact = kind == 0 ? Pick(random, Paths) : "",
                 PathPrefix = kind == 1 ? Pick(random, Paths) : "",
+                PathRegex = kind == 2 ? Pick(random, Patterns) : "",
                 Methods = Some(random, 2, () => Pick(random, Methods)),
+                Header = Some(random, random.Next(3), () => HeaderOf(random)),
             },
+        };
+    }
+
+    private static HeaderMatch HeaderOf(Random random)
+    {
+        var (kind, value) = (random.Next(6), Pick(random, HeaderValues));
+        return new HeaderMatch
+        {
+            Name = Pick(random, HeaderNames),
+            Exact = kind == 0 ? value : "",
+            Prefix = kind == 1 ? value : "",
+            Suffix = kind == 2 ? value : "",
+            Contains = kind == 3 ? value : "",
+            Regex = kind == 4 ? $"{value}.?" : "",
+            Present = kind == 5,
+            IgnoreCase = kind < 4 && random.Next(2) == 0,
+            Invert = random.Next(3) == 0,
         };
     }
 
@@ -119,12 +172,24 @@ public sealed class RbacRulesTests
                 [
                     .. random
                         .GetItems(Providers, random.Next(1, 3))
-                        .Select(it => new RequiredJwtProvider { Name = it }),
+                        .Select(it => new RequiredJwtProvider
+                        {
+                            Name = it,
+                            VerifyClaims = Some(
+                                random,
+                                2,
+                                () => new RequiredClaim { Path = ["user", "role"], Value = Pick(random, Roles) }
+                            ),
+                        }),
                 ],
             };
 
     private static Request RequestOf(Random random) =>
-        new(Pick(random, Callers), Pick(random, Paths), Pick(random, Methods), Pick(random, [.. Providers, "none"]));
+        new(Pick(random, Callers), Pick(random, Paths), Pick(random, Methods), Pick(random, [.. Providers, "none"]))
+        {
+            Role = Pick(random, Roles),
+            Headers = Some(random, 4, () => (Pick(random, HeaderNames), Pick(random, HeaderValues))),
+        };
 
     private static string Pick(Random random, string[] all) => all[random.Next(all.Length)];
 
@@ -134,6 +199,17 @@ public sealed class RbacRulesTests
     /// <summary>A request whose token, if any, the provider has verified.</summary>
     private sealed record Request(string Caller, string Path, string Method, string Provider)
     {
+        /// <summary>The token's claim <c>user.role</c>.</summary>
+        public required string Role { get; init; }
+
+        public required List<(string Name, string Value)> Headers { get; init; }
+
+        /// <summary>Envoy joins the values of a repeated header.</summary>
+        public string? HeaderOf(string name) =>
+            name == ":method" ? Method
+            : Headers.FindAll(it => it.Name == name) is [_, ..] all ? string.Join(',', all.Select(it => it.Value))
+            : null;
+
         public bool Fits(Principal principal) =>
             principal switch
             {
@@ -155,20 +231,48 @@ public sealed class RbacRulesTests
                 { NotRule: { } not } => !Fits(not),
                 { Metadata: { } claim } => Has(claim),
                 { UrlPath: { } path } => Matches(path.Path, Path),
-                { Header: { } method } => Matches(new StringMatcher { SafeRegex = method.SafeRegexMatch }, Method),
+                { Header: { } header } => Has(header),
                 _ => permission.Any,
             };
 
+        private bool Has(HeaderMatcher header)
+        {
+            if (HeaderOf(header.Name) is not { } value)
+            {
+                return header.PresentMatch && header.InvertMatch;
+            }
+
+            var matcher = header switch
+            {
+                { HasExactMatch: true } => new() { Exact = header.ExactMatch },
+                { HasPrefixMatch: true } => new() { Prefix = header.PrefixMatch },
+                { HasSuffixMatch: true } => new() { Suffix = header.SuffixMatch },
+                { SafeRegexMatch: { } pattern } => new() { SafeRegex = pattern },
+                _ => header.StringMatch,
+            };
+            return (header.PresentMatch || Matches(matcher, value)) != header.InvertMatch;
+        }
+
         private bool Has(MetadataMatcher claim) =>
             claim.Path[0].Key == JwtProviders.PayloadKeyOf(Provider)
-            && Matches(claim.Value.StringMatch, $"issuer-{Provider}");
-
-        private static bool Matches(StringMatcher matcher, string text) =>
-            matcher switch
+            && claim.Path.Skip(1).Select(it => it.Key).ToList() switch
             {
-                { SafeRegex: { } pattern } => Regex.IsMatch(text, $"^(?:{pattern.Regex})$"),
-                { HasPrefix: true } => text.StartsWith(matcher.Prefix, StringComparison.Ordinal),
-                _ => text == matcher.Exact,
+                ["iss"] => Matches(claim.Value.StringMatch, $"issuer-{Provider}"),
+                ["user", "role"] => Matches(claim.Value.StringMatch, Role),
+                _ => false,
             };
+
+        private static bool Matches(StringMatcher matcher, string text)
+        {
+            var comparison = matcher.IgnoreCase ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
+            return matcher switch
+            {
+                { SafeRegex: { } pattern } => IsWhole(pattern.Regex, text),
+                { HasPrefix: true } => text.StartsWith(matcher.Prefix, comparison),
+                { HasSuffix: true } => text.EndsWith(matcher.Suffix, comparison),
+                { HasContains: true } => text.Contains(matcher.Contains, comparison),
+                _ => text.Equals(matcher.Exact, comparison),
+            };
+        }
     }
 }
