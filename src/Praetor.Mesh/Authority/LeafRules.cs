@@ -69,6 +69,11 @@ public sealed record LeafRules(string TrustDomain, string Datacenter, string Dom
             return RpcError.Invalid($"SPIFFE ID in CSR from a different trust domain: {id.Host}, we are {TrustDomain}");
         }
 
+        if (asked.Dns.FirstOrDefault(static name => !IsHostName(name)) is { } odd)
+        {
+            return RpcError.Invalid($"CSR SAN contains a DNS name that is no host name: {GoQuote.Quote(odd)}");
+        }
+
         var own = id is ServerSpiffeId ? $"server.{Datacenter}.peering.{TrustDomain}" : null;
         if (asked.Dns.FirstOrDefault(name => !NameCase.Same(name, own) && IsReserved(name)) is { } reserved)
         {
@@ -84,6 +89,13 @@ public sealed record LeafRules(string TrustDomain, string Datacenter, string Dom
             Uris = [(id with { Host = TrustDomain }).ToString()],
         };
     }
+
+    /// <summary>
+    /// Envoy compares a SPIFFE ID with the DNS names of a certificate too, in intentions and for upstreams, and writes them unquoted into
+    /// <c>x-forwarded-client-cert</c>. A name with a slash or a separator could therefore be the identity of any service.
+    /// </summary>
+    private static bool IsHostName(string name) =>
+        name.All(static it => char.IsAsciiLetterOrDigit(it) || it is '-' or '_' or '.' or '*');
 
     /// <summary>
     /// Whether a name is, or as a wildcard covers, one by which agents and peers know a server: <c>server.DC.DOMAIN</c>,

@@ -53,6 +53,17 @@ public sealed class LeafRulesTests
     public void Name_of_a_server_is_never_signed(string uri, string name, bool granted) =>
         Assert.Equal(granted, Check(new() { Uris = [uri], Dns = [name] }).Error is null);
 
+    [Theory]
+    [InlineData("spiffe://a.consul/ns/default/dc/dc1/svc/admin", false)]
+    [InlineData("x,URI=spiffe:", false)]
+    [InlineData("x;By=y", false)]
+    [InlineData("*.consul/ns/default/dc/dc1/svc/admin", false)]
+    [InlineData("server\0.dc1.consul", false)]
+    [InlineData("a\r\nb", false)]
+    [InlineData("_Grpc.my-host1.example.com.", true)]
+    public void DNS_name_that_could_pass_for_another_identity_is_never_signed(string name, bool granted) =>
+        Assert.Equal(granted, Check(new() { Uris = [Web], Dns = ["localhost", name] }).Error is null);
+
     [Fact]
     public void Mail_address_and_short_RSA_key_are_refused()
     {
