@@ -34,6 +34,8 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
 
     public bool IsAnonymous => secret.Length == 0;
 
+    private TimeSpan Waited => _waitsSince is { } since ? server.Time.GetElapsedTime(since) : TimeSpan.Zero;
+
     /// <summary>Serves the stream until the proxy closes its side.</summary>
     /// <exception cref="RpcException">The stream ends with this status.</exception>
     public async Task RunAsync(
@@ -129,7 +131,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
             return;
         }
 
-        var offer = await proxy.UpdateAsync(_session.Bytes, aborted);
+        var offer = await proxy.UpdateAsync(_session.Bytes, Waited, aborted);
         if (offer is var (resources, isPartial))
         {
             _session.Offer(resources, isPartial);
@@ -150,7 +152,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
             }
         }
 
-        Report(proxy, isWaiting: offer is null);
+        Report(proxy, proxy.IsWaiting);
     }
 
     private void Report(ServedProxy proxy, bool isWaiting)
@@ -176,7 +178,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
             _timer = isWaiting ? server.Time.CreateTimer(_ => Wake(), null, QuietWaitMax * 1.1, QuietWaitMax) : null;
         }
 
-        if (!(_waitsSince is { } since && server.Time.GetElapsedTime(since) < QuietWaitMax) && notes != _logged)
+        if ((!isWaiting || Waited >= QuietWaitMax) && notes != _logged)
         {
             foreach (var note in notes.Except(_logged, StringComparer.Ordinal))
             {

@@ -23,6 +23,10 @@ internal sealed class ServedProxy : IDisposable
 
     private static readonly (uint, uint) OldestEnvoy = (1, 23);
 
+    // A change usually takes milliseconds. A gateway that reconnects may need thousands of leaves first, and would close the services that are late.
+    private static readonly TimeSpan ChangeWaitMax = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan FirstWaitMax = TimeSpan.FromMinutes(2);
+
     private readonly XdsServer _server;
     private readonly TokenLease _caller;
     private readonly Action _wake;
@@ -33,7 +37,9 @@ internal sealed class ServedProxy : IDisposable
     private ProxyRegistration? _registration;
     private TokenLease? _reader;
     private FactLease? _resources;
+    private FactLease? _overdue;
     private SessionLimit.Session? _session;
+    private bool _wasComplete;
     private bool _isRegistered;
 
     /// <exception cref="RpcException">The node is not served.</exception>
@@ -74,14 +80,19 @@ internal sealed class ServedProxy : IDisposable
     /// <summary>Why it waits, or what is wrong with its resources, as of the last update.</summary>
     public IReadOnlyList<string> Notes { get; private set; } = [];
 
+    /// <summary>Whether an answer that it needs is still to come, as of the last update.</summary>
+    public bool IsWaiting { get; private set; }
+
     public static bool MayServeAny(Authorizer rights) => rights.AllowsAny(AclResource.Service, AclAccess.Write);
 
     /// <summary>What the proxy should have now; null while it waits.</summary>
     /// <param name="streamBytes">What its stream holds.</param>
+    /// <param name="waited">For how long it has been waiting.</param>
     /// <param name="aborted">The call has ended.</param>
     /// <exception cref="RpcException">The stream must end.</exception>
     public async ValueTask<(ResourceSet Resources, bool IsPartial)?> UpdateAsync(
         long streamBytes,
+        TimeSpan waited,
         CancellationToken aborted
     )
     {
@@ -101,6 +112,10 @@ internal sealed class ServedProxy : IDisposable
         _isRegistered =
             registration is not null && (registration == _registration || await TryFollowAsync(registration, aborted));
         var state = _isRegistered ? _resources?.Read() : null;
+        IsWaiting = state is not { IsWaiting: false, Value: not null };
+        _wasComplete |= !IsWaiting;
+        state =
+            ReadOverdue(IsWaiting && _isRegistered && waited >= (_wasComplete ? ChangeWaitMax : FirstWaitMax)) ?? state;
         if (_registrations.IsBeyondShare(streamBytes) || _resources?.IsBeyondShare(0) == true)
         {
             _isRegistered = false;
@@ -150,6 +165,7 @@ internal sealed class ServedProxy : IDisposable
         }
 
         _session?.Dispose();
+        _overdue?.Dispose();
         _resources?.Dispose();
         _reader?.Dispose();
         _registrations.Dispose();
@@ -167,12 +183,42 @@ internal sealed class ServedProxy : IDisposable
 
         using var oldReader = _reader;
         using var old = _resources;
-        (_registration, _reader) = (registration, reader);
+        using var oldOverdue = _overdue;
+        (_registration, _reader, _overdue, _wasComplete) = (registration, reader, null, false);
         _resources = _server.Facts.Follow(ResourcesOf(registration), reader.Secret, reader.Rights, _wake);
 
         // Before the old resources are released, so that the queries which both need go on.
         _resources.Read();
         return true;
+    }
+
+    /// <summary>
+    /// The resources without what is late, for a proxy that enforces intentions: the owner of an upstream or a linked service can keep it waiting
+    /// for ever, by changing subsets faster than they are looked up.
+    /// </summary>
+    private FactState? ReadOverdue(bool isOverdue)
+    {
+        if (
+            isOverdue
+            && _reader is { } reader
+            && _registration is { Service.Kind: ServiceKinds.ConnectProxy or ServiceKinds.TerminatingGateway } proxy
+        )
+        {
+            _overdue ??= _server.Facts.Follow(
+                ResourcesOf(proxy) with
+                {
+                    IsOverdue = true,
+                },
+                reader.Secret,
+                reader.Rights,
+                _wake
+            );
+            return _overdue.Read();
+        }
+
+        _overdue?.Dispose();
+        _overdue = null;
+        return null;
     }
 
     private ProxyResources ResourcesOf(ProxyRegistration registration) =>

@@ -62,7 +62,7 @@ internal sealed class PropertyOverride
     }
 
     /// <summary>A load assignment is rendered later. Its patches are tried now on an empty one, while the extension can still fail.</summary>
-    private Fact<XdsResource> Patched(Fact<XdsResource> assignment)
+    private Assignment Patched(Assignment assignment)
     {
         var earlier = assignment as PatchedAssignment;
         if (
@@ -103,10 +103,11 @@ internal sealed class PropertyOverride
     }
 
     /// <summary>One proxy's copy of a load assignment that all callers of the service share.</summary>
-    private sealed record PatchedAssignment(LoadAssignment Plain, IReadOnlyList<ResourcePatch> Patches)
-        : Part<XdsResource>
+    private sealed record PatchedAssignment(LoadAssignment Plain, IReadOnlyList<ResourcePatch> Patches) : Assignment
     {
         public override string Subject => Plain.Subject;
+
+        public override string Service => Plain.Service;
 
         /// <summary>The shared one, its copy and the patches have the usual bound each.</summary>
         public override long BytesMax => 3 * Plain.BytesMax;

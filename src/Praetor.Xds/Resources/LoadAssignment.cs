@@ -6,12 +6,22 @@ using EnvoyHealth = Envoy.Config.Core.V3.HealthStatus;
 
 namespace Praetor.Xds.Resources;
 
+/// <summary>A part whose value is a load assignment.</summary>
+internal abstract record Assignment : Part<XdsResource>
+{
+    /// <summary>The service whose instances it has; empty for gateways and prepared queries.</summary>
+    public abstract string Service { get; }
+}
+
 /// <summary>The endpoints of a cluster. One is rendered for all proxies that call the service.</summary>
 /// <param name="Cluster">The cluster's name.</param>
 /// <param name="Query">Finds the instances.</param>
-internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : Part<XdsResource>
+internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : Assignment
 {
     private const int WeightMax = 128;
+
+    // About as much as an endpoint. Otherwise the subsets of a service could repeat instances without a bound.
+    private const int BytesPerOmitted = 32;
 
     /// <summary>Whether an instance with a warning is unhealthy.</summary>
     public bool OnlyPassing { get; init; }
@@ -26,6 +36,8 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : Pa
     public Place? Near { get; init; }
 
     public override string Subject => $"the endpoints of {GoQuote.Quote(Cluster)}";
+
+    public override string Service => (Query as MeshInstancesQuery)?.Service ?? "";
 
     public override bool IsCommon => Query.IsCommon && Gateways?.IsCommon != false;
 
@@ -54,6 +66,7 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : Pa
             {
                 // Envoy would reject the endpoints of all clusters in the response.
                 snapshot.Note($"{(Gateways ?? Query).Subject}: one is left out, because it has no IP address and port");
+                snapshot.Budget.Charge(BytesPerOmitted);
                 continue;
             }
 

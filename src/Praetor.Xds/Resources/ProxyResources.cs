@@ -13,20 +13,27 @@ internal sealed record ProxyResources(ProxyRegistration Proxy) : Part<ResourceSe
     /// <summary>The version of Envoy that the proxy has named; null for another program.</summary>
     public Version? EnvoyVersion { get; init; }
 
+    /// <summary>Whether it goes on without the upstreams and linked services that it would wait for.</summary>
+    public bool IsOverdue { get; init; }
+
+    public override string Subject => $"the configuration of {GoQuote.Quote(Proxy.Service.ID)}";
+
+    public override long BytesMax => 4 * ProxyBytesMax;
+
+    public override Omission Omits => IsOverdue ? Omission.ExcessAndLate : Omission.Excess;
+
+    protected override ResourceSet? Render(Snapshot snapshot) =>
+        snapshot.Require(new ProxyPlan(Proxy, EnvoyVersion, Omits))?.WithAssignments(snapshot);
+}
+
+/// <summary>The clusters, listeners and routes of a proxy, by its kind, and which load assignments it needs.</summary>
+internal sealed record ProxyPlan(ProxyRegistration Proxy, Version? EnvoyVersion, Omission Omission) : ResourcePart
+{
     public override string Subject => $"the configuration of {GoQuote.Quote(Proxy.Service.ID)}";
 
     public override long BytesMax => 2 * ProxyBytesMax;
 
-    protected override ResourceSet? Render(Snapshot snapshot) =>
-        snapshot.Require(new ProxyPlan(Proxy, EnvoyVersion))?.WithAssignments(snapshot);
-}
-
-/// <summary>The clusters, listeners and routes of a proxy, by its kind, and which load assignments it needs.</summary>
-internal sealed record ProxyPlan(ProxyRegistration Proxy, Version? EnvoyVersion) : ResourcePart
-{
-    public override string Subject => $"the configuration of {GoQuote.Quote(Proxy.Service.ID)}";
-
-    public override long BytesMax => ProxyBytesMax;
+    public override Omission Omits => Omission;
 
     protected override ResourceSet? Render(Snapshot snapshot)
     {

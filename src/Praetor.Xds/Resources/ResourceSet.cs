@@ -2,6 +2,7 @@ using Envoy.Config.Cluster.V3;
 using Envoy.Config.Listener.V3;
 using Envoy.Config.Route.V3;
 using Envoy.Extensions.TransportSockets.Tls.V3;
+using Praetor.Foundation.Text;
 using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Resources;
@@ -15,6 +16,9 @@ internal sealed class ResourceSet(RenderBudget budget)
     // The query for the instances, so that a chain with thousands of targets is too large before any is asked for.
     private const int BytesPerAssignment = 8 * 1024;
 
+    // Each subset of a service repeats its instances. Half a million endpoints, and an eighth of what a proxy may have.
+    private const int BytesPerServiceMax = 16 * 1024 * 1024;
+
     // A place in a dictionary.
     private const int BytesPerName = 48;
 
@@ -23,7 +27,7 @@ internal sealed class ResourceSet(RenderBudget budget)
     private readonly Dictionary<string, XdsResource>?[] _byType = new Dictionary<string, XdsResource>?[
         ResourceTypes.All.Count
     ];
-    private readonly List<Fact<XdsResource>> _assignments = [];
+    private readonly List<Assignment> _assignments = [];
 
     /// <summary>Why the proxy gets nothing, and its stream ends; null if it is served.</summary>
     public string? Refusal { get; init; }
@@ -38,7 +42,7 @@ internal sealed class ResourceSet(RenderBudget budget)
     public Traffic? Traffic { private get; set; }
 
     /// <summary>The load assignments, which are rendered apart: instances change far more often than anything else.</summary>
-    public IReadOnlyList<Fact<XdsResource>> Assignments => _assignments;
+    public IReadOnlyList<Assignment> Assignments => _assignments;
 
     public IReadOnlyDictionary<string, XdsResource> this[ResourceType type] => _byType[(int)type] ?? None;
 
@@ -69,7 +73,7 @@ internal sealed class ResourceSet(RenderBudget budget)
 
     public void Add(Secret secret) => Add(XdsResource.Of(ResourceType.Secret, secret.Name, secret, budget));
 
-    public void Add(Fact<XdsResource> assignment)
+    public void Add(Assignment assignment)
     {
         budget.Charge(BytesPerAssignment);
         _assignments.Add(assignment);
@@ -91,11 +95,18 @@ internal sealed class ResourceSet(RenderBudget budget)
     {
         var whole = EmptyLike(snapshot.Budget);
         _byType.CopyTo(whole._byType, 0);
+        var bytes = new Dictionary<string, long>(NameCase.Comparer);
         foreach (var assignment in _assignments)
         {
-            if (snapshot.Read(assignment) is { } resource)
+            var (service, spent) = (assignment.Service, snapshot.Budget.Spent);
+            if (bytes.GetValueOrDefault(service) > BytesPerServiceMax)
+            {
+                snapshot.Omit(assignment, "the subsets of its service have too many instances in sum");
+            }
+            else if (snapshot.Read(assignment) is { } resource)
             {
                 whole.Add(resource);
+                bytes[service] = bytes.GetValueOrDefault(service) + snapshot.Budget.Spent - spent;
             }
         }
 
@@ -103,11 +114,7 @@ internal sealed class ResourceSet(RenderBudget budget)
     }
 
     /// <summary>A copy in which resources are replaced or added, and which has other load assignments.</summary>
-    public ResourceSet With(
-        IEnumerable<XdsResource> changed,
-        IEnumerable<Fact<XdsResource>> assignments,
-        RenderBudget copying
-    )
+    public ResourceSet With(IEnumerable<XdsResource> changed, IEnumerable<Assignment> assignments, RenderBudget copying)
     {
         var copy = EmptyLike(copying);
         foreach (var resource in ResourceTypes.All.SelectMany(type => this[type].Values).Concat(changed))

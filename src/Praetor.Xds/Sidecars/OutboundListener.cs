@@ -93,7 +93,10 @@ internal sealed class OutboundListener(
             var clusters = snapshot.Read(
                 new UpstreamClusters(target, proxy.Identity, style.FetchTimeout) { Place = proxy.Place }
             );
-            var (filter, chain) = (snapshot.Read(new UpstreamFilter(target, style)), snapshot.Read(target.Chain!)); // It is a service.
+            var filter = snapshot.Read(new UpstreamFilter(target, style));
+
+            // Only once the filter has it: a proxy can go on without a late part, and not without a late query.
+            var chain = filter is null ? null : snapshot.Read(target.Chain!); // It is a service.
             if (clusters is not null && filter is not null && chain is not null)
             {
                 resources.Add(clusters);

@@ -28,11 +28,29 @@ internal abstract record Fact<T> : Fact
     protected virtual bool IsSameValue(T before, T after) => before.Equals(after);
 }
 
+/// <summary>
+/// What a whole proxy leaves out, with a note. It reads what the owners of other services write, and must not fail or wait because of them: it
+/// would keep its old intentions and its old leaf.
+/// </summary>
+internal enum Omission
+{
+    None,
+
+    /// <summary>The parts that come after half of its budget is spent. The other half is for what it makes of the earlier ones.</summary>
+    Excess,
+
+    /// <summary>Those, and the parts that wait. It still waits for its own queries, and so while the servers are away.</summary>
+    ExcessAndLate,
+}
+
 /// <summary>A part, whatever the type of its value.</summary>
 internal interface IPart
 {
     /// <summary>How large it may be with all that it reads; beyond that, rendering fails.</summary>
     long BytesMax { get; }
+
+    /// <summary>When it goes on without a fact that it reads and does not require.</summary>
+    Omission Omits { get; }
 
     object? RenderValue(Snapshot snapshot);
 }
@@ -46,6 +64,8 @@ internal abstract record Part<T> : Fact<T>, IPart
 
     /// <summary>Some four hundred clusters or ten thousand routes. So one upstream cannot use up what a whole proxy may have.</summary>
     public virtual long BytesMax => 4 * 1024 * 1024;
+
+    public virtual Omission Omits => Omission.None;
 
     public object? RenderValue(Snapshot snapshot) => Render(snapshot);
 

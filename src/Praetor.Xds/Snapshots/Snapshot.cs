@@ -13,13 +13,14 @@ internal sealed class Snapshot
     private const int BytesPerRead = 256;
 
     private readonly Func<Fact, FactState> _find;
+    private readonly IPart _part;
     private List<string>? _notes;
     private long _bytesRead;
     private bool _isWaiting;
     private bool _isPartial;
 
-    private Snapshot(Site site, Func<Fact, FactState> find, long bytesMax) =>
-        (Site, _find, Budget) = (site, find, new RenderBudget(bytesMax));
+    private Snapshot(Site site, Func<Fact, FactState> find, IPart part) =>
+        (Site, _find, _part, Budget) = (site, find, part, new RenderBudget(part.BytesMax));
 
     public Site Site { get; }
 
@@ -33,7 +34,7 @@ internal sealed class Snapshot
     public static FactState Render(Fact fact, Site site, Func<Fact, FactState> find, FactState before)
     {
         var part = (IPart)fact;
-        var snapshot = new Snapshot(site, find, part.BytesMax);
+        var snapshot = new Snapshot(site, find, part);
         try
         {
             var value = part.RenderValue(snapshot);
@@ -66,26 +67,29 @@ internal sealed class Snapshot
     public T? Read<T>(Fact<T> fact)
         where T : class
     {
-        var state = _find(fact);
-        _isWaiting |= state.IsWaiting;
-        _isPartial |= state.IsPartial;
-        for (var at = 0; at < state.Notes.Count; at++)
+        if (_part.Omits != Omission.None && fact is IPart && Budget.Spent > _part.BytesMax / 2)
         {
-            Add(state.Notes[at], isFirst: state.IsWaiting);
+            Omit(fact, "the proxy is too large");
+            return null;
         }
 
-        _bytesRead += state.Bytes;
-        Budget.Charge(state.Bytes + BytesPerRead);
-        return state.IsWaiting ? null : (T?)state.Value;
+        return Take(fact, waits: _part.Omits != Omission.ExcessAndLate || fact is not IPart);
     }
 
     /// <summary>The value of a fact without which the proxy gets nothing new.</summary>
     public T? Require<T>(Fact<T> fact)
         where T : class
     {
-        var value = Read(fact);
+        var value = Take(fact, waits: true);
         _isWaiting |= value is null;
         return value;
+    }
+
+    /// <summary>Goes on without reading a fact. The proxy keeps the resources that it has.</summary>
+    public void Omit(Fact fact, string cause)
+    {
+        _isPartial = true;
+        Note($"{fact.Subject}: left out, because {cause}");
     }
 
     /// <summary>Renders a piece that the part can do without. Null, with a note, if the piece fails; a budget that is used up still fails the part.</summary>
@@ -114,6 +118,22 @@ internal sealed class Snapshot
 
     /// <summary>Tells the operator why the proxy does not get what it might expect. No secret may be in the text.</summary>
     public void Note(string note) => Add(FactState.Shorten(note), isFirst: false);
+
+    private T? Take<T>(Fact<T> fact, bool waits)
+        where T : class
+    {
+        var state = _find(fact);
+        _isWaiting |= state.IsWaiting && waits;
+        _isPartial |= state.IsPartial || state.IsWaiting;
+        for (var at = 0; at < state.Notes.Count; at++)
+        {
+            Add(state.Notes[at], isFirst: state.IsWaiting);
+        }
+
+        _bytesRead += state.Bytes;
+        Budget.Charge(state.Bytes + BytesPerRead);
+        return state.IsWaiting ? null : (T?)state.Value;
+    }
 
     /// <summary>The cause of a wait is never among the notes that are dropped.</summary>
     private void Add(string note, bool isFirst)

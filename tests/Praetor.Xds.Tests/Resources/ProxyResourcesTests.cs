@@ -1,0 +1,117 @@
+using Praetor.Model.Catalog;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+using Xunit;
+
+namespace Praetor.Xds.Tests.Resources;
+
+/// <summary>The owner of another service must not keep new intentions from a proxy, by making its own part large or late.</summary>
+public sealed class ProxyResourcesTests
+{
+    private const int PartBytes = 4 * 1024 * 1024;
+
+    private readonly GivenFacts _facts = new([]) { Hosts = ["10.0.0.1"], Links = [LinkOf("evil"), LinkOf("good")] };
+
+    [Theory]
+    [InlineData(typeof(UpstreamClusters))]
+    [InlineData(typeof(LoadAssignment))]
+    public void Sidecar_gets_its_public_listener_however_large_its_upstreams_are(Type large)
+    {
+        var proxy = SidecarOf(Enumerable.Range(0, 80).Select(it => $"'DestinationName':'evil{it}'"));
+
+        var state = StateOf(proxy, (fact, made) => fact.GetType() == large ? made with { Bytes = PartBytes } : made);
+
+        Assert.Contains("public_listener:0.0.0.0:21000", NamesOf(state, ResourceType.Listener));
+        Assert.True(state.IsPartial);
+        Assert.Contains(state.Notes, it => it.EndsWith("the proxy is too large", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Instances_of_one_service_leave_room_for_those_of_others()
+    {
+        var proxy = SidecarOf(
+            Enumerable
+                .Range(0, 40)
+                .Select(it => $"'DestinationName':'evil','Datacenter':'d{it}'")
+                .Append("'DestinationName':'good'")
+        );
+
+        var state = StateOf(proxy, (fact, made) => fact is LoadAssignment ? made with { Bytes = PartBytes } : made);
+
+        Assert.Contains("good.default.dc1.internal.td.consul", NamesOf(state, ResourceType.Assignment));
+    }
+
+    [Fact]
+    public void Overdue_sidecar_goes_on_without_late_instances_and_never_without_its_intentions()
+    {
+        var proxy = SidecarOf(["'DestinationName':'evil'"]);
+        var overdue = proxy with { IsOverdue = true };
+
+        var state = StateOf(overdue, Late(it => it is InstancesQuery));
+
+        Assert.Contains("public_listener:0.0.0.0:21000", NamesOf(state, ResourceType.Listener));
+        Assert.True(state.IsPartial);
+        Assert.True(StateOf(proxy, Late(it => it is InstancesQuery)).IsWaiting);
+        Assert.True(StateOf(overdue, Late(it => it is IntentionsQuery)).IsWaiting);
+    }
+
+    [Fact]
+    public void Overdue_terminating_gateway_closes_the_late_service_and_serves_the_others()
+    {
+        var gateway = new NodeService
+        {
+            Kind = ServiceKinds.TerminatingGateway,
+            ID = "gw",
+            Service = "gw",
+            Port = 8443,
+        };
+
+        var state = StateOf(
+            new ProxyResources(new ProxyRegistration(gateway)) { IsOverdue = true },
+            Late(it => it is MeshInstancesQuery { Service: "evil" })
+        );
+
+        Assert.Equal(
+            ["good.default.dc1.internal.td.consul"],
+            new Gateways.RenderedGateway(state)
+                .Listeners[0]
+                .FilterChains.SelectMany(it => it.FilterChainMatch.ServerNames)
+        );
+    }
+
+    private static GatewayService LinkOf(string service) =>
+        new()
+        {
+            Service = new() { Name = service },
+            GatewayKind = ServiceKinds.TerminatingGateway,
+        };
+
+    private static ProxyResources SidecarOf(IEnumerable<string> upstreams)
+    {
+        var listed = string.Join(',', upstreams.Select((it, at) => $"{{{it},'LocalBindPort':{at + 1}}}"));
+        return new(
+            new ProxyRegistration(
+                RenderedSidecar.Json<NodeService>(
+                    $$"""
+                    {'Kind':'connect-proxy','ID':'p','Service':'p','Port':21000,
+                     'Proxy':{'DestinationServiceName':'web','LocalServicePort':80,'Upstreams':[{{listed}}]} }
+                    """
+                )
+            )
+        );
+    }
+
+    private static Func<Fact, FactState, FactState> Late(Func<Fact, bool> isLate) =>
+        (fact, made) => isLate(fact) ? new FactState { IsWaiting = true } : made;
+
+    private static IEnumerable<string> NamesOf(FactState state, ResourceType type) =>
+        Assert.IsType<ResourceSet>(state.Value)[type].Keys;
+
+    private FactState StateOf(Fact fact, Func<Fact, FactState, FactState> change) =>
+        change(
+            fact,
+            fact is IPart
+                ? Snapshot.Render(fact, new Site("dc1", AllowsByDefault: false, []), it => StateOf(it, change), new())
+                : _facts.StateOf(fact)
+        );
+}
