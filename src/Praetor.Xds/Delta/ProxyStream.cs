@@ -141,7 +141,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
                 for (var response = first; response is not null; response = _session.Next())
                 {
                     await proxy.CheckRightsAsync(aborted);
-                    await responses.WriteAsync(response, CancellationToken.None);
+                    await responses.WriteAsync(response, proxy.Overrun);
                 }
 
                 if (!_hasSent)

@@ -83,6 +83,9 @@ internal sealed class ServedProxy : IDisposable
     /// <summary>Whether an answer that it needs is still to come, as of the last update.</summary>
     public bool IsWaiting { get; private set; }
 
+    /// <inheritdoc cref="FactLease.Overrun"/>
+    public CancellationToken Overrun => _resources?.Overrun ?? CancellationToken.None;
+
     public static bool MayServeAny(Authorizer rights) => rights.AllowsAny(AclResource.Service, AclAccess.Write);
 
     /// <summary>What the proxy should have now; null while it waits.</summary>

@@ -93,13 +93,23 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         }
 
         var woken = new List<Action>();
+        var isOverrun = false;
         lock (_gate)
         {
             if (ReferenceEquals(query.State, before))
             {
                 query.State = after;
                 MarkReadersLocked(query, woken);
+
+                // An answer may arrive after the last reader has gone.
+                CountLocked(query, query.Readers.Count > 0 ? QueryBytes + after.OwnBytes : 0);
+                isOverrun = query.Payer.Bytes / 3 * 2 > ShareLocked(query.Payer) && ForgetLocked(query.Payer);
             }
+        }
+
+        if (isOverrun)
+        {
+            query.Payer.Overrun.Cancel();
         }
 
         woken.ForEach(static wake => wake());
@@ -122,7 +132,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         lock (_gate)
         {
             CountLocked(top, ownBytes);
-            return !top.Scope.Rights.AllowsEverything && top.Scope.Bytes > (bytesMax - (_bytes - top.Scope.Bytes)) / 2;
+            return top.Scope.Overrun.IsCancellationRequested || top.Scope.Bytes > ShareLocked(top.Scope);
         }
     }
 
@@ -135,10 +145,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
             if (--top.Scope.Leases == 0)
             {
                 _readers.Remove(top.Scope);
-                if (_scopes.GetValueOrDefault(top.Scope.Token) == top.Scope)
-                {
-                    _scopes.Remove(top.Scope.Token);
-                }
+                ForgetLocked(top.Scope);
             }
         }
     }
@@ -315,6 +322,13 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         }
     }
 
+    private long ShareLocked(Scope scope) =>
+        scope.Rights.AllowsEverything ? long.MaxValue : (bytesMax - (_bytes - scope.Bytes)) / 2;
+
+    /// <summary>Lets later leases of the token begin with a new scope. False if they do already.</summary>
+    private bool ForgetLocked(Scope scope) =>
+        _scopes.GetValueOrDefault(scope.Token) == scope && _scopes.Remove(scope.Token);
+
     private void CountLocked(FactNode node, long bytes)
     {
         node.Payer.Bytes += bytes - node.Bytes;
@@ -333,6 +347,9 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
 /// <summary>Keeps a fact, and all that it reads, up to date for one caller at a time. Disposed once.</summary>
 internal sealed class FactLease(FactGraph graph, FactNode top) : IDisposable
 {
+    /// <summary>Cancelled when answers have taken the token half again beyond its share. A holder that does not read must then dispose it.</summary>
+    public CancellationToken Overrun => top.Scope.Overrun.Token;
+
     /// <summary>The present state; parts are rendered now if something has changed.</summary>
     public FactState Read() => graph.Read(top);
 

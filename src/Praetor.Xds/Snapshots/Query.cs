@@ -32,7 +32,11 @@ internal abstract record Query<T> : Fact<T>, IQuery
 /// <param name="Index">What the next query waits beyond.</param>
 /// <param name="Value">Of the query's type.</param>
 /// <param name="IsFiltered">Whether something is left out that the token may not read.</param>
-internal readonly record struct Answer(ulong Index, object Value, bool IsFiltered = false);
+internal readonly record struct Answer(ulong Index, object Value, bool IsFiltered = false)
+{
+    /// <summary>The memory of the value, roughly; 0 for a small one.</summary>
+    public long Bytes { get; init; }
+}
 
 /// <summary>What a query is asked with.</summary>
 /// <param name="Agent">The way to servers, leaves and local services.</param>
@@ -43,6 +47,10 @@ internal sealed record Asking(LocalAgent Agent, TimeProvider Time, string Token,
 {
     /// <summary>As Consul's agents; the servers end the wait earlier if they are configured so.</summary>
     public static readonly GoDuration WaitMax = GoDuration.FromSeconds(600);
+
+    // Of instances only a few fields are kept. Other replies are kept whole, with texts in UTF-16.
+    private const long BytesPerInstance = 128;
+    private const long BytesPerEncodedByte = 2;
 
     public string Datacenter => Agent.Config.Node.Datacenter;
 
@@ -57,9 +65,18 @@ internal sealed record Asking(LocalAgent Agent, TimeProvider Time, string Token,
         where TReply : QueryMeta
     {
         var waiting = request with { Token = Token, MinQueryIndex = Index, MaxQueryTime = WaitMax };
-        return (await Agent.Server.CallAsync(method, waiting, cancellationToken)).TryGet(out var reply, out var error)
-            ? new Answer(Math.Max(reply.Index, 1), valueOf(reply), reply.ResultsFilteredByAcls)
-            : error;
+        if (!(await Agent.Server.CallAsync(method, waiting, cancellationToken)).TryGet(out var reply, out var error))
+        {
+            return error;
+        }
+
+        var value = valueOf(reply);
+        return new Answer(Math.Max(reply.Index, 1), value, reply.ResultsFilteredByAcls)
+        {
+            Bytes = value is Instances found
+                ? found.All.Count * BytesPerInstance
+                : method.ReplyCodec.LengthOf(reply) * BytesPerEncodedByte,
+        };
     }
 
     /// <summary>The token is a secret.</summary>

@@ -124,6 +124,7 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
         new()
         {
             Value = answer.Value,
+            OwnBytes = answer.Bytes,
             Notes = answer.IsFiltered
                 ? [FactState.Shorten($"{fact.Subject}: some are left out, because the token may not read them")]
                 : [],

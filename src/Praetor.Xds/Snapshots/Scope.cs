@@ -38,6 +38,9 @@ internal sealed class Scope(string token, Authorizer rights)
 
     /// <summary>The memory of the facts that were first needed with its token, and of its streams.</summary>
     public long Bytes { get; set; }
+
+    /// <summary>See <see cref="FactLease.Overrun"/>. Not disposed: it has no timer.</summary>
+    public CancellationTokenSource Overrun { get; } = new();
 }
 
 /// <summary>A fact that is in use, in the graph of who reads what; or the reader at the top, which stands for a stream.</summary>

@@ -2,6 +2,7 @@ using System.Threading.Channels;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Acl.Authorizer;
 using Praetor.Model.Rpc;
+using Praetor.Xds.Delta;
 using Praetor.Xds.Snapshots;
 using Xunit;
 
@@ -93,6 +94,33 @@ public sealed class FactGraphTests : IAsyncDisposable
         Assert.StartsWith("the capitals", Assert.Single(lease.Read().Notes), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task An_answer_counts_for_the_share_of_its_token()
+    {
+        using var lease = Follow("few", Authorizer.DenyAll);
+        var (node, _) = await AskedAsync();
+        Assert.False(lease.IsBeyondShare(0));
+
+        Answer(node, "a", bytes: 600 << 20);
+
+        Assert.True(lease.IsBeyondShare(0));
+        Assert.False(lease.Overrun.IsCancellationRequested);
+    }
+
+    [Fact]
+    public async Task A_kept_proxy_is_dropped_when_its_answers_outgrow_the_share()
+    {
+        new KeptProxies(TimeProvider.System).Keep("p", Follow("few", Authorizer.DenyAll));
+        var (node, ended) = await AskedAsync();
+
+        Answer(node, "a", bytes: 900 << 20);
+        Answer(node, "late", bytes: 900 << 20);
+
+        Assert.True(ended.IsCancellationRequested);
+        using var next = Follow("few", Authorizer.DenyAll);
+        Assert.False(next.IsBeyondShare(400 << 20));
+    }
+
     public async ValueTask DisposeAsync()
     {
         await _stopping.CancelAsync();
@@ -107,8 +135,8 @@ public sealed class FactGraphTests : IAsyncDisposable
         return lease;
     }
 
-    private void Answer(FactNode query, string value) =>
-        _graph.Publish(query, query.State!, new FactState { Value = value });
+    private void Answer(FactNode query, string value, long bytes = 0) =>
+        _graph.Publish(query, query.State!, new FactState { Value = value, OwnBytes = bytes });
 
     private ValueTask<(FactNode Node, CancellationToken Ended)> AskedAsync() =>
         _asked.Reader.ReadAsync(TestContext.Current.CancellationToken);
