@@ -1,3 +1,4 @@
+using System.Buffers;
 using Google.Protobuf;
 using Grpc.AspNetCore.Server.Model;
 using Grpc.Core;
@@ -21,14 +22,19 @@ public sealed class GrpcMethods : ServiceBinderBase, IServiceMethodProvider<Grpc
     /// <summary>Enough for a request that names a subject and a token. A request up to this length is outside of the budget.</summary>
     public const int SmallLengthMax = 8 * 1024;
 
-    private readonly Dictionary<Type, (MessageParser Parser, int LengthMax)> _requests = [];
+    private readonly Dictionary<Type, Accepted> _requests = [];
     private readonly List<Action<ServiceMethodProviderContext<GrpcMethods>>> _methods = [];
 
     /// <summary>Declares a type of request, before the methods that take it are bound.</summary>
     /// <param name="parser">The generated parser of the type.</param>
     /// <param name="lengthMax">The limit for each message, in bytes. It is read and decoded before any rights are known.</param>
-    public void Accept<T>(MessageParser<T> parser, int lengthMax = SmallLengthMax)
-        where T : IMessage<T> => _requests[typeof(T)] = (parser.WithDiscardUnknownFields(true), lengthMax);
+    /// <param name="isCheap">Whether a message of that length may be decoded; null if all may.</param>
+    public void Accept<T>(
+        MessageParser<T> parser,
+        int lengthMax = SmallLengthMax,
+        Func<ReadOnlySequence<byte>, bool>? isCheap = null
+    )
+        where T : IMessage<T> => _requests[typeof(T)] = new(parser.WithDiscardUnknownFields(true), lengthMax, isCheap);
 
     // A handler is null only if BindService is given no service.
     public override void AddMethod<TRequest, TResponse>(
@@ -115,15 +121,18 @@ public sealed class GrpcMethods : ServiceBinderBase, IServiceMethodProvider<Grpc
 
     private Method<TRequest, TResponse> WithParser<TRequest, TResponse>(Method<TRequest, TResponse> method)
     {
-        var parser = RequestOf<TRequest>().Parser;
+        var (parser, _, isCheap) = RequestOf<TRequest>();
         var requests = Marshallers.Create(
             method.RequestMarshaller.ContextualSerializer,
-            payload => (TRequest)parser.ParseFrom(payload.PayloadAsReadOnlySequence())
+            payload =>
+                payload.PayloadAsReadOnlySequence() is var bytes && isCheap?.Invoke(bytes) != false
+                    ? (TRequest)parser.ParseFrom(bytes)
+                    : throw new RpcException(CallStatuses.Malformed)
         );
         return new(method.Type, method.ServiceName, method.Name, requests, method.ResponseMarshaller);
     }
 
-    private (MessageParser Parser, int LengthMax) RequestOf<TRequest>()
+    private Accepted RequestOf<TRequest>()
     {
         Invariant.Check(
             _requests.TryGetValue(typeof(TRequest), out var request),
@@ -131,6 +140,12 @@ public sealed class GrpcMethods : ServiceBinderBase, IServiceMethodProvider<Grpc
         );
         return request;
     }
+
+    private readonly record struct Accepted(
+        MessageParser Parser,
+        int LengthMax,
+        Func<ReadOnlySequence<byte>, bool>? IsCheap
+    );
 
     private sealed class Routes(IServiceProvider library) : IEndpointRouteBuilder
     {

@@ -15,7 +15,7 @@ internal sealed class DiscoveryService(XdsServer server)
     public void AddTo(GrpcMethods methods)
     {
         methods.Accept(DiscoveryRequest.Parser);
-        methods.Accept(DeltaRequest.Parser, RequestLengthMax);
+        methods.Accept(DeltaRequest.Parser, RequestLengthMax, RequestFields.AreFew);
         AggregatedDiscoveryService.BindService(methods, this);
     }
 

@@ -1,0 +1,44 @@
+using System.Buffers;
+using Google.Protobuf;
+
+namespace Praetor.Xds.Delta;
+
+/// <summary>
+/// Counts the fields of a <see cref="DeltaRequest"/> before it is decoded. Anyone may send one, and 4 MiB of the shortest names would take half a
+/// second of a thread and many times that memory.
+/// </summary>
+internal static class RequestFields
+{
+    // A resource that a proxy has takes four, so this is enough for twenty thousand of a type beside a node of 160 KiB.
+    private const int CountMax = 160 * 1024;
+    private const int FieldLengthMin = 2;
+
+    /// <exception cref="InvalidProtocolBufferException">It is malformed.</exception>
+    public static bool AreFew(ReadOnlySequence<byte> request) =>
+        request.Length <= CountMax * FieldLengthMin || CountIn(request.ToArray(), isInner: false) <= CountMax;
+
+    /// <summary>It stops beyond the limit. The node has several levels, and counts as if it had only the shortest fields.</summary>
+    private static long CountIn(byte[] message, bool isInner)
+    {
+        using var input = new CodedInputStream(message);
+        var count = 0L;
+        for (; count <= CountMax && input.ReadTag() is not 0 and var tag; count++)
+        {
+            var isMessage = !isInner && WireFormat.GetTagWireType(tag) == WireFormat.WireType.LengthDelimited;
+            switch (WireFormat.GetTagFieldNumber(tag))
+            {
+                case DeltaRequest.NodeFieldNumber when isMessage:
+                    count += input.ReadBytes().Length / FieldLengthMin;
+                    break;
+                case DeltaRequest.InitialVersionsFieldNumber or DeltaRequest.RejectionFieldNumber when isMessage:
+                    count += CountIn(input.ReadBytes().ToByteArray(), isInner: true);
+                    break;
+                default:
+                    input.SkipLastField();
+                    break;
+            }
+        }
+
+        return count;
+    }
+}
