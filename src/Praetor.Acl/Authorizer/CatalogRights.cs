@@ -58,11 +58,16 @@ public static class CatalogRights
         /// <summary>Whether the secrets of tokens are shown.</summary>
         public bool CanSeeTokens() => rights.Allows(AclResource.Acl, AclAccess.Write, ""u8);
 
-        /// <summary>A proxy receives the traffic of its destination, so registering one writes both services.</summary>
+        /// <summary>
+        /// A proxy receives the traffic of its destination, so registering one writes both services. The catalog takes a destination for gateways
+        /// too, and merges the defaults of that service into them.
+        /// </summary>
         public RpcError? RequireWrite(NodeService service) =>
             rights.RequireServiceWrite(service.Service)
             ?? (
-                service.Kind == ServiceKinds.ConnectProxy
+                service
+                    is { Kind: ServiceKinds.ConnectProxy }
+                        or { Kind: not ServiceKinds.Typical, Proxy.DestinationServiceName: not "" }
                     ? rights.RequireServiceWrite(service.Proxy.DestinationServiceName)
                     : null
             );

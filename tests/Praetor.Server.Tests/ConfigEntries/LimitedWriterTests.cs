@@ -179,6 +179,20 @@ public sealed class LimitedWriterTests : IAsyncLifetime
         );
     }
 
+    /// <summary>Bug: a gateway named any destination, and a read with merge-central-config showed the defaults of that service.</summary>
+    [Theory]
+    [InlineData("mesh-gateway")]
+    [InlineData("Connect-Proxy")]
+    public async Task Destination_needs_its_right_for_every_kind_that_gets_its_defaults(string kind)
+    {
+        Assert.Null(await RegisterAsync(ProxyOf("web") with { Kind = kind }));
+        Assert.Contains(
+            "\"db\"",
+            (await RegisterAsync(ProxyOf("db") with { Kind = kind, Service = "web" }))?.Text,
+            StringComparison.Ordinal
+        );
+    }
+
     [Theory]
     [InlineData(Lua)]
     [InlineData("'upstream_config':{'defaults':{'ENVOY_CLUSTER_JSON':'{}'}}")]
