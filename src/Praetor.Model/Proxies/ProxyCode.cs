@@ -7,20 +7,22 @@ using Praetor.Model.Extensions;
 namespace Praetor.Model.Proxies;
 
 /// <summary>
-/// Finds the settings that run code in a proxy or replace a part of its configuration: Lua, Wasm, and the keys <c>envoy_…_json</c>. With them a
-/// caller could read the proxy's files and switch intentions off, so they need <c>mesh:write</c>. Each setting is one text with its key and its
-/// value, and equal settings give equal texts.
+/// Finds the settings that run code in a proxy or replace a part of its configuration: Lua, Wasm, the keys <c>envoy_…_json</c>, and the file
+/// of the access log. With them a caller could read or write the proxy's files and switch intentions off, so they need <c>mesh:write</c>. Each
+/// setting is one text with its key and its value, and equal settings give equal texts.
 /// </summary>
 public static class ProxyCode
 {
     public static IEnumerable<string> In(ConnectProxyConfig proxy) =>
-        In(proxy.EnvoyExtensions, [proxy.Config, .. (proxy.Upstreams ?? []).Select(static it => it.Config)]);
+        In(proxy.EnvoyExtensions, [proxy.Config, .. (proxy.Upstreams ?? []).Select(static it => it.Config)])
+            .Concat(In(proxy.AccessLogs));
 
     public static IEnumerable<string> In(ServiceConfigResponse central) =>
         In(
-            central.EnvoyExtensions,
-            [central.ProxyConfig, .. (central.UpstreamConfigs ?? []).Select(static it => it.Config)]
-        );
+                central.EnvoyExtensions,
+                [central.ProxyConfig, .. (central.UpstreamConfigs ?? []).Select(static it => it.Config)]
+            )
+            .Concat(In(central.AccessLogs));
 
     public static IEnumerable<string> In(ServiceDefaults defaults) =>
         In(
@@ -34,6 +36,10 @@ public static class ProxyCode
                     return config;
                 })
         );
+
+    /// <summary>The format of a log is any text, so its path could name a script or a crontab.</summary>
+    private static IEnumerable<string> In(AccessLogsConfig logs) =>
+        logs.Path.Length > 0 ? [TextOf("AccessLogs.Path", logs.Path)] : [];
 
     private static IEnumerable<string> In(
         IReadOnlyList<EnvoyExtension>? extensions,

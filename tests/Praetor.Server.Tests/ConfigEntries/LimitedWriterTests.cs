@@ -193,6 +193,33 @@ public sealed class LimitedWriterTests : IAsyncLifetime
         );
     }
 
+    /// <summary>Bug: a service's token had Envoy append a text of its choice to any file.</summary>
+    [Fact]
+    public async Task File_of_an_access_log_needs_mesh_write_unless_the_defaults_name_it()
+    {
+        var proxy = ProxyOf("web");
+        await _server.WriteAsync(
+            "proxy-defaults",
+            "global",
+            "'AccessLogs':{'Type':'file','Path':'/var/log/envoy'}",
+            Root
+        );
+
+        Assert.Null(await LoggingToAsync("/var/log/envoy"));
+        Assert.Contains("'mesh:write'", (await LoggingToAsync("/etc/crontab"))?.Text, StringComparison.Ordinal);
+
+        async Task<RpcError?> LoggingToAsync(string path) =>
+            await RegisterAsync(
+                proxy with
+                {
+                    Proxy = proxy.Proxy with
+                    {
+                        AccessLogs = new() { Type = "file", Path = path },
+                    },
+                }
+            );
+    }
+
     [Theory]
     [InlineData(Lua)]
     [InlineData("'upstream_config':{'defaults':{'ENVOY_CLUSTER_JSON':'{}'}}")]
