@@ -1,3 +1,4 @@
+using Praetor.Acl.Jwt;
 using Praetor.Foundation.Interpolation;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;

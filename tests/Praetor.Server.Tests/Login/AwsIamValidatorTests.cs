@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using Praetor.Acl.Jwt;
 using Praetor.Foundation.Network;
 using Praetor.Server.Acl.Login;
 using Xunit;

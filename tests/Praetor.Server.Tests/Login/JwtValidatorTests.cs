@@ -1,6 +1,7 @@
 using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Text;
+using Praetor.Acl.Jwt;
 using Praetor.Foundation.Network;
 using Praetor.Server.Acl.Login;
 using Praetor.Server.Acl.Login.Jwt;

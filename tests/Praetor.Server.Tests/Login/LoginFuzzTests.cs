@@ -1,7 +1,7 @@
 using System.Text;
+using Praetor.Acl.Jwt;
 using Praetor.Foundation.Aws;
 using Praetor.Model.Acl.AuthMethodConfigs;
-using Praetor.Server.Acl.Login;
 using Praetor.Server.Acl.Login.Aws;
 using Praetor.Server.Acl.Login.Jwt;
 using Praetor.TestKit.Fuzzing;

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Praetor.Acl.Jwt;
 using Praetor.Foundation.Network;
 using Praetor.Model.Acl;
 using Praetor.Model.Json;

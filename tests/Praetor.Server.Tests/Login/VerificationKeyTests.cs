@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
-using Praetor.Server.Acl.Login;
+using Praetor.Acl.Jwt;
 using Praetor.Server.Acl.Login.Jwt;
 using Praetor.TestKit.Login;
 using Xunit;

@@ -1,4 +1,5 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Acl.Jwt;
 using Praetor.Acl.Rules;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;

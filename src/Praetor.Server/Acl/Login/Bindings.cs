@@ -1,3 +1,4 @@
+using Praetor.Acl.Jwt;
 using Praetor.Acl.Rules;
 using Praetor.Foundation.Interpolation;
 using Praetor.Foundation.Text;

@@ -1,3 +1,5 @@
+using Praetor.Acl.Jwt;
+
 namespace Praetor.Server.Acl.Login;
 
 /// <summary>Checks the credentials for one auth method. Creating one checks the configuration and uses no network. Calls may overlap.</summary>

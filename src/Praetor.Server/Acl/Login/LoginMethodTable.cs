@@ -1,3 +1,4 @@
+using Praetor.Acl.Jwt;
 using Praetor.Model.Rpc;
 using Praetor.Server.Requests;
 

@@ -1,3 +1,4 @@
+using Praetor.Acl.Jwt;
 using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Acl;

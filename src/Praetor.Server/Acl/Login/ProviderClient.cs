@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Praetor.Acl.Jwt;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 

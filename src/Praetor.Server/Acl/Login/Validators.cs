@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Praetor.Acl.Jwt;
 using Praetor.Model.Acl;
 using Praetor.Model.Acl.AuthMethodConfigs;
 using Praetor.Server.Acl.Login.Aws;

@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Text;
+using Praetor.Acl.Jwt;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Mesh;
-using Praetor.Server.Acl.Login;
 
 namespace Praetor.Server.Authority.Vault;
 

@@ -1,10 +1,10 @@
 using System.Text;
+using Praetor.Acl.Jwt;
 using Praetor.Foundation.Aws;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Wire;
 using Praetor.Mesh.Authority;
 using Praetor.Model.Mesh;
-using Praetor.Server.Acl.Login;
 
 namespace Praetor.Server.Authority.Vault;
 

@@ -1,6 +1,6 @@
 using System.Text;
+using Praetor.Acl.Jwt;
 using Praetor.Foundation.Text;
-using Praetor.Server.Acl.Login;
 
 namespace Praetor.Server.Authority.Vault;
 

@@ -1,9 +1,9 @@
+using Praetor.Acl.Jwt;
 using Praetor.Foundation.Signing;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Mesh.Authority;
 using Praetor.Model.Mesh;
-using Praetor.Server.Acl.Login;
 
 namespace Praetor.Server.Authority.Vault;
 

@@ -1,7 +1,7 @@
+using Praetor.Acl.Jwt;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Model.Mesh;
-using Praetor.Server.Acl.Login;
 
 namespace Praetor.Server.Authority.Vault;
 

@@ -1,3 +1,4 @@
+using Praetor.Acl.Jwt;
 using Praetor.Foundation.Aws;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;

@@ -1,4 +1,5 @@
 using System.Text;
+using Praetor.Acl.Jwt;
 using Praetor.Foundation.Aws;
 
 namespace Praetor.Server.Acl.Login.Aws;

@@ -1,3 +1,4 @@
+using Praetor.Acl.Jwt;
 using Praetor.Foundation.Text;
 using Praetor.Model.Acl.AuthMethodConfigs;
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Praetor.Acl.Jwt;
 using Praetor.Foundation.Filters;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Acl.AuthMethodConfigs;

@@ -1,3 +1,4 @@
+using Praetor.Acl.Jwt;
 using Praetor.Model.Acl.AuthMethodConfigs;
 
 namespace Praetor.Server.Acl.Login.Jwt;

@@ -1,3 +1,4 @@
+using Praetor.Acl.Jwt;
 using Praetor.Foundation.Network;
 
 namespace Praetor.Server.Acl.Login.Jwt;
@@ -5,15 +6,13 @@ namespace Praetor.Server.Acl.Login.Jwt;
 /// <summary>The key set of a provider, which may replace its keys at any time.</summary>
 internal sealed class PublishedKeys
 {
-    // A token without a key ID is tried with each key. Providers publish fewer than ten; a larger set than this is refused.
-    private const int KeysMax = 256;
-
     private readonly Published<List<VerificationKey>> _keys;
 
     /// <param name="findUrl">Gives the URL of the set.</param>
     public PublishedKeys(ProviderClient provider, Func<Task<Uri>> findUrl, LoginSeams seams) =>
         _keys = new(
-            async () => KeysOf(await provider.JsonAsync(new WebCall(await findUrl()), CancellationToken.None)),
+            async () =>
+                VerificationKey.SetOf(await provider.JsonAsync(new WebCall(await findUrl()), CancellationToken.None)),
             seams.Time,
             seams.Logger
         );
@@ -33,20 +32,6 @@ internal sealed class PublishedKeys
     }
 
     /// <exception cref="AuthMethodException">The keys cannot be fetched.</exception>
-    public async Task<bool> HaveSignedAsync(SignedToken token, CancellationToken cancellationToken)
-    {
-        var known = await _keys.GetAsync(cancellationToken);
-        if (known.Exists(key => key.HasSigned(token)))
-        {
-            return true;
-        }
-
-        var newest = await _keys.RefreshAsync(cancellationToken);
-        return newest != known && newest.Exists(key => key.HasSigned(token));
-    }
-
-    private static List<VerificationKey> KeysOf(ForeignJson set) =>
-        set["keys"].Value is IReadOnlyList<object?> { Count: <= KeysMax }
-            ? [.. set["keys"].Items.Select(VerificationKey.OfJwk).OfType<VerificationKey>()]
-            : throw new AuthMethodException($"the answer is not a set of at most {KeysMax} keys");
+    public Task<bool> HaveSignedAsync(SignedToken token, CancellationToken cancellationToken) =>
+        _keys.SatisfiesAsync(keys => keys.Exists(key => key.HasSigned(token)), cancellationToken);
 }

@@ -1,7 +1,7 @@
 using System.Text.Json;
+using Praetor.Acl.Jwt;
 using Praetor.Foundation.Network;
 using Praetor.Model.Acl.AuthMethodConfigs;
-using Praetor.Server.Acl.Login.Jwt;
 
 namespace Praetor.Server.Acl.Login.Kubernetes;
 

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Praetor.Acl.Jwt;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Acl;
 using Praetor.Model.Acl.AuthMethodConfigs;

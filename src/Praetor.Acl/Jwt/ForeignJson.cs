@@ -5,11 +5,11 @@ using System.Text.Json;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Json;
 
-namespace Praetor.Server.Acl.Login;
+namespace Praetor.Acl.Jwt;
 
 /// <summary>A JSON value from a caller or an identity provider, of which any member may be missing or have another type.</summary>
 /// <param name="Value">An untyped value, as <see cref="GoJson.DecodeDynamic"/> gives it; null if it is missing.</param>
-internal readonly record struct ForeignJson(object? Value)
+public readonly record struct ForeignJson(object? Value)
 {
     /// <summary>Empty unless this is a text.</summary>
     public string Text => Value as string ?? "";
@@ -55,8 +55,8 @@ internal readonly record struct ForeignJson(object? Value)
     }
 
     /// <summary>The value at a JSON pointer (RFC 6901).</summary>
-    public ForeignJson At(string pointer) =>
-        pointer.Split('/').Skip(1).Aggregate(this, static (value, step) => value.Step(step));
+    public ForeignJson At(string path) =>
+        path.Split('/').Skip(1).Aggregate(this, static (value, step) => value.Step(step));
 
     private ForeignJson Step(string step) =>
         Value is IReadOnlyList<object?> list

@@ -1,10 +1,10 @@
-namespace Praetor.Server.Acl.Login;
+namespace Praetor.Acl.Jwt;
 
 /// <summary>
-/// A configuration or a credential is refused, or the identity provider cannot be asked. The RPC methods of this folder send the message to
+/// A configuration or a credential is refused, or the identity provider cannot be asked. The RPC methods of logins send the message to
 /// callers who have no token, so it never holds a secret or the body of a provider's answer.
 /// </summary>
-internal sealed class AuthMethodException(string message) : Exception(message)
+public sealed class AuthMethodException(string message) : Exception(message)
 {
     public static void ThrowIf(bool condition, string message)
     {

@@ -1,13 +1,13 @@
 using System.Buffers;
 using System.Text;
 
-namespace Praetor.Server.Acl.Login.Jwt;
+namespace Praetor.Acl.Jwt;
 
 /// <summary>
 /// A JWT in the compact form of RFC 7515, not yet verified. The header only chooses among trusted keys: <c>jwk</c>, <c>jku</c>, <c>x5c</c> and
 /// <c>x5u</c> are never read.
 /// </summary>
-internal sealed class SignedToken
+public sealed class SignedToken
 {
     private static readonly SearchValues<char> Alphabet = SearchValues.Create(
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"

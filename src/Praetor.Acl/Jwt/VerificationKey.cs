@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Microsoft.IdentityModel.Tokens;
 
-namespace Praetor.Server.Acl.Login.Jwt;
+namespace Praetor.Acl.Jwt;
 
 /// <summary>
 /// A public RSA or ECDSA key that verifies tokens (RFC 7518, section 3) with Microsoft.IdentityModel. The library gets the key, the signed
@@ -11,8 +11,18 @@ namespace Praetor.Server.Acl.Login.Jwt;
 /// <param name="key">Logins in progress share it, so the finalizer releases its native handle.</param>
 /// <param name="id">Empty if the key has no name.</param>
 /// <param name="algorithm">The only algorithm that the key is for; empty if its source does not say.</param>
-internal sealed class VerificationKey(AsymmetricSecurityKey key, string id = "", string algorithm = "")
+public sealed class VerificationKey(AsymmetricSecurityKey key, string id = "", string algorithm = "")
 {
+    // A token without a key ID is tried with each key. Providers publish fewer than ten; a larger set than this is refused.
+    private const int KeysMax = 256;
+
+    /// <summary>The usable keys of a key set (RFC 7517, section 5).</summary>
+    /// <exception cref="AuthMethodException">It is no set, or too large.</exception>
+    public static List<VerificationKey> SetOf(ForeignJson set) =>
+        set["keys"].Value is IReadOnlyList<object?> { Count: <= KeysMax }
+            ? [.. set["keys"].Items.Select(OfJwk).OfType<VerificationKey>()]
+            : throw new AuthMethodException($"the answer is not a set of at most {KeysMax} keys");
+
     /// <summary>The key in the PEM text of a public key or a certificate; null if there is none.</summary>
     public static VerificationKey? OfPem(string pem)
     {

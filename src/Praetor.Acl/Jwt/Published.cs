@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Loops;
 
-namespace Praetor.Server.Acl.Login.Jwt;
+namespace Praetor.Acl.Jwt;
 
 /// <summary>
 /// A document that a provider publishes. It is fetched when first needed, when it is old, and when a caller finds it outdated. Callers share one
@@ -10,15 +10,12 @@ namespace Praetor.Server.Acl.Login.Jwt;
 /// <param name="fetch">Takes no token: a caller who disconnects must not end the fetch that others wait for.</param>
 /// <param name="time">Measures the age.</param>
 /// <param name="logger">Gets a warning while an old document stays in use.</param>
-internal sealed partial class Published<T>(Func<Task<T>> fetch, TimeProvider time, ILogger logger)
+public sealed partial class Published<T>(Func<Task<T>> fetch, TimeProvider time, ILogger logger)
     where T : class
 {
     // Anyone can send a token with an unknown key. That costs the provider three requests in ten seconds at most, and delays a new key by as long.
     private const int FetchesPerWindowMax = 3;
     private static readonly TimeSpan Window = TimeSpan.FromSeconds(10);
-
-    // How long a key that the provider has withdrawn is still trusted.
-    private static readonly TimeSpan AgeMax = TimeSpan.FromMinutes(5);
 
     // While the provider fails, one login in this time waits for a retry, and the others use the old document. With a retry in the background, the
     // first login after a quiet day would be checked with old keys although the provider has long recovered.
@@ -31,6 +28,18 @@ internal sealed partial class Published<T>(Func<Task<T>> fetch, TimeProvider tim
     private int _fetchesInWindow;
     private long _triedAt;
     private long? _warnedAt;
+
+    /// <summary>How long a key that the provider has withdrawn is still trusted.</summary>
+    public TimeSpan AgeMax { get; init; } = TimeSpan.FromMinutes(5);
+
+    /// <summary>Whether the document meets a condition, or else a newer one does.</summary>
+    /// <exception cref="AuthMethodException">No fetch has succeeded yet.</exception>
+    public async Task<bool> SatisfiesAsync(Func<T, bool> condition, CancellationToken cancellationToken)
+    {
+        var known = await GetAsync(cancellationToken);
+        return condition(known)
+            || (await RefreshAsync(cancellationToken) is var newest && newest != known && condition(newest));
+    }
 
     /// <exception cref="AuthMethodException">No fetch has succeeded yet.</exception>
     public async Task<T> GetAsync(CancellationToken cancellationToken) =>
@@ -91,9 +100,9 @@ internal sealed partial class Published<T>(Func<Task<T>> fetch, TimeProvider tim
     }
 
     [LoggerMessage(
-        EventId = 5955,
+        EventId = 4002,
         Level = LogLevel.Warning,
-        Message = "An identity provider fails; logins still trust what it last published: age={Minutes}m error={Error}"
+        Message = "An identity provider fails; what it last published is still trusted: age={Minutes}m error={Error}"
     )]
     private static partial void LogProviderFailed(ILogger logger, long minutes, string error);
 
