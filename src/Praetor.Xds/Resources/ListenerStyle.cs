@@ -54,14 +54,13 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
         };
 
     /// <summary>The filter that sends connections to a cluster.</summary>
-    public Filter Tcp(Snapshot snapshot, string statPrefix, string cluster, GoDuration? idleTimeout = null) =>
+    public Filter Tcp(Snapshot snapshot, string statPrefix, string cluster) =>
         FilterOf(
             "envoy.filters.network.tcp_proxy",
             new TcpProxy
             {
                 StatPrefix = StatPrefixOf(statPrefix),
                 Cluster = cluster,
-                IdleTimeout = idleTimeout?.ToDuration(),
                 AccessLog = { AccessLogSink.OfFilter(snapshot, Logs) },
             }
         );

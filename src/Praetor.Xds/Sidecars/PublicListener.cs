@@ -77,7 +77,6 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
             chain.Filters.Add(ListenerStyle.FilterOf("envoy.filters.network.connection_limit", limit));
         }
 
-        var idleTimeout = _settings.Milliseconds("local_idle_timeout_ms");
         if (Protocols.IsHttp(protocol))
         {
             var limits = snapshot.Read(new RequestLimits(proxy.Identity)) ?? Buckets.None;
@@ -88,7 +87,7 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
 
             var route = ChainRoutes.ToCluster(Inbound.LocalCluster);
             route.Route_.Timeout = _settings.Milliseconds("local_request_timeout_ms")?.ToDuration();
-            route.Route_.IdleTimeout = idleTimeout?.ToDuration();
+            route.Route_.IdleTimeout = _settings.Milliseconds("local_idle_timeout_ms")?.ToDuration();
 
             // After the intentions, so that a caller whom they deny takes no tokens from the others.
             var manager = ManagerOf([.. intentions, .. limits.Filters], mesh);
@@ -104,7 +103,7 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
             }
 
             chain.Filters.Insert(0, intentions);
-            chain.Filters.Add(style.Tcp(snapshot, Name, Inbound.LocalCluster, idleTimeout));
+            chain.Filters.Add(style.Tcp(snapshot, Name, Inbound.LocalCluster));
         }
 
         var port = _settings.Number("bind_port") is > 0 and var bound ? bound : proxy.Service.Port;
