@@ -40,7 +40,9 @@ internal sealed class IntentionMatchCommand : AgentAskingCommand
             async client =>
             {
                 var by = _source.Value ? IntentionQueryMatch.BySource : IntentionQueryMatch.ByDestination;
-                foreach (var intention in await client.Intentions.MatchAsync(by, name, Reading, cancellationToken))
+                foreach (
+                    var intention in (await client.Intentions.MatchAsync(by, name, Reading, cancellationToken)).Value
+                )
                 {
                     context.Output.WriteLine(IntentionText.Of(intention));
                 }

@@ -27,16 +27,13 @@ public sealed class CertificateAuthorityApi
     }
 
     /// <summary>The roots, from the agent's cache.</summary>
-    internal async Task<ReadAnswer<WatchedRoots>> RootsAsync(
-        ReadOptions options,
-        CancellationToken cancellationToken
-    ) =>
+    public async Task<ReadAnswer<WatchedRoots>> RootsAsync(ReadOptions options, CancellationToken cancellationToken) =>
         (
             await _transport.SendAsync(ApiRequest.Get("/v1/agent/connect/ca/roots", options), cancellationToken)
         ).Record<WatchedRoots>();
 
     /// <summary>The leaf of a service, with its key.</summary>
-    internal async Task<ReadAnswer<IssuedCert>> LeafAsync(
+    public async Task<ReadAnswer<IssuedCert>> LeafAsync(
         string service,
         ReadOptions options,
         CancellationToken cancellationToken

@@ -3,8 +3,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Client.Connect;
 
 /// <summary>The roots of the mesh, with the members that Consul's Go client has. Handlers of watches get them so.</summary>
-[JsonRecord]
-internal sealed partial record WatchedRoots
+[JsonRecord(IgnoresUnknown = true)]
+public sealed partial record WatchedRoots
 {
     public string ActiveRootID { get; init; } = "";
 
@@ -14,8 +14,8 @@ internal sealed partial record WatchedRoots
 }
 
 /// <summary>One of <see cref="WatchedRoots"/>.</summary>
-[JsonRecord]
-internal sealed partial record WatchedRoot
+[JsonRecord(IgnoresUnknown = true)]
+public sealed partial record WatchedRoot
 {
     public string ID { get; init; } = "";
 

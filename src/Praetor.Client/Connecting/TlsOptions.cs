@@ -6,7 +6,7 @@ using Praetor.Certificates.Trust;
 namespace Praetor.Client.Connecting;
 
 /// <summary>Reads the files that the settings of TLS name.</summary>
-internal static class TlsOptions
+public static class TlsOptions
 {
     /// <summary>The rules for connections to the agent.</summary>
     /// <exception cref="ApiException">A file is missing or holds no certificate.</exception>

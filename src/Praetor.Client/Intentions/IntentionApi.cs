@@ -36,7 +36,7 @@ public sealed class IntentionApi
     /// <param name="name">The service.</param>
     /// <param name="options">How fresh the answer must be.</param>
     /// <param name="cancellationToken">Ends the wait for the answer.</param>
-    public async Task<IReadOnlyList<Intention>> MatchAsync(
+    public async Task<ReadAnswer<IReadOnlyList<Intention>>> MatchAsync(
         string by,
         string name,
         ReadOptions options,
@@ -45,7 +45,7 @@ public sealed class IntentionApi
     {
         var request = ApiRequest.Get($"{Root}/match", options).With("by", by).With("name", name);
         var answer = await _transport.SendAsync(request, cancellationToken);
-        return answer.Read(static body => GoJson.DecodeWith(body, ReadMatches)).Value?.GetValueOrDefault(name) ?? [];
+        return answer.Read(body => GoJson.DecodeWith(body, ReadMatches)?.GetValueOrDefault(name) ?? []);
     }
 
     /// <summary>Whether the source may connect to the destination.</summary>
