@@ -16,6 +16,9 @@ public sealed record TlsServer
     /// <summary>Gives further authorities, or null. It is called only for a client that <see cref="ClientTrust"/> does not vouch for.</summary>
     public Func<CertificateTrust?>? FurtherTrust { get; init; }
 
+    /// <summary>Chooses a client's authorities by its certificate, in place of <see cref="ClientTrust"/>, or gives null to refuse it.</summary>
+    public Func<X509Certificate2, CertificateTrust?>? TrustFor { get; init; }
+
     /// <summary>The options of a handshake. The caller may add versions, suites and protocols.</summary>
     /// <param name="refused">Called with the reason before the handshake with a client that is not trusted fails.</param>
     public SslServerAuthenticationOptions Options(Action<UntrustedPeerException> refused) =>
@@ -41,7 +44,9 @@ public sealed record TlsServer
     private UntrustedPeerException? FaultOf(X509Certificate2? certificate, X509Chain? chain) =>
         ClientTrust is null ? null
         : certificate is null || chain is null ? new("tls: client didn't provide a certificate")
-        : ClientTrust.FaultOf(certificate, chain, CertificatePurpose.Client, host: null) is { } fault
+        : (TrustFor is null ? ClientTrust : TrustFor(certificate)) is not { } trust
+            ? new("x509: certificate is of an unknown trust domain", certificate)
+        : trust.FaultOf(certificate, chain, CertificatePurpose.Client, host: null) is { } fault
         && (
             FurtherTrust?.Invoke() is not { } further
             || further.FaultOf(certificate, chain, CertificatePurpose.Client, host: null) is not null

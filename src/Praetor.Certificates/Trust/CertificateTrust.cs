@@ -64,6 +64,23 @@ public sealed class CertificateTrust
         connection.RemoteCertificate is X509Certificate2 certificate
         && HostNames.FaultOf(new ChainCertificate(certificate), host) is null;
 
+    /// <summary>The URIs among a certificate's alternative names, as they are written. It says nothing about who has signed it.</summary>
+    /// <returns>None if the certificate is malformed.</returns>
+    public static IReadOnlyList<string> UrisOf(X509Certificate2 certificate)
+    {
+        try
+        {
+            var names = certificate
+                .Extensions.OfType<X509SubjectAlternativeNameExtension>()
+                .SelectMany(static it => GeneralName.Decode(it.RawData));
+            return [.. names.Where(static it => it.Kind == NameKind.Uri).Select(static it => it.Text)];
+        }
+        catch (CryptographicException)
+        {
+            return [];
+        }
+    }
+
     /// <summary>Why a peer is not trusted, as Go's error text that begins with <c>x509:</c>; null if it is trusted.</summary>
     /// <param name="own">The certificate whose key the peer has.</param>
     /// <param name="sent">The further certificates that it has sent.</param>

@@ -4,7 +4,7 @@ using Praetor.Foundation.Flags;
 namespace Praetor.Cli.Running;
 
 /// <summary>A command that sends requests to an agent's HTTP API.</summary>
-internal abstract class AgentAskingCommand : Command
+public abstract class AgentAskingCommand : Command
 {
     private readonly HttpFlags _http;
 
@@ -42,6 +42,10 @@ internal abstract class AgentAskingCommand : Command
             }
         }
     }
+
+    /// <summary>A further client of the same agent, with the token in a file. The caller disposes it.</summary>
+    /// <exception cref="ApiException">The file cannot be read.</exception>
+    protected ApiClient ConnectWith(CommandContext context, string tokenFile) => _http.Connect(context, tokenFile);
 
     private protected override IEnumerable<(string Title, IEnumerable<GoFlag> Flags)> Sections() =>
         [("HTTP API Options", Flags.Flags.Where(flag => _http.Has(flag.Name))), ("Command Options", OwnFlags)];

@@ -3,10 +3,10 @@ using Praetor.Client;
 namespace Praetor.Cli.Running;
 
 /// <summary>Ends a <see cref="Command"/> with a failure. The message is the whole error output.</summary>
-internal sealed class CommandException(string message) : Exception(message);
+public sealed class CommandException(string message) : Exception(message);
 
 /// <summary>Puts what the command was doing before the error of a request.</summary>
-internal static class FailedRequests
+public static class FailedRequests
 {
     public static async Task OrFailAsync(this Task request, string failure)
     {

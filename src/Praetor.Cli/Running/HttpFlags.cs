@@ -7,7 +7,7 @@ namespace Praetor.Cli.Running;
 
 /// <summary>Which of the shared flags a command has.</summary>
 [Flags]
-internal enum HttpFlagKinds
+public enum HttpFlagKinds
 {
     /// <summary>The address, token and TLS of the agent: every command has these flags.</summary>
     Client = 0,
@@ -97,7 +97,7 @@ internal sealed class HttpFlags
 
     /// <summary>A client of the agent that environment and flags name.</summary>
     /// <exception cref="ApiException">They name a scheme or a file that is not there.</exception>
-    public ApiClient Connect(CommandContext context)
+    public ApiClient Connect(CommandContext context, string? tokenFile = null)
     {
         void Warn(string variable, string error)
         {
@@ -114,7 +114,7 @@ internal sealed class HttpFlags
             {
                 Address = _address.Value.Length > 0 ? _address.Value : settings.Address,
                 Token = Over(settings.Token, _token),
-                TokenFile = Over(settings.TokenFile, _tokenFile),
+                TokenFile = tokenFile ?? Over(settings.TokenFile, _tokenFile),
                 Datacenter = Over(settings.Datacenter, _datacenter),
                 Namespace = _namespace ?? settings.Namespace,
                 Partition = Over(settings.Partition, _partition),

@@ -3,7 +3,7 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Praetor.Platform.Files;
 
-/// <summary>Reads a path at which another user may put a named pipe or a device. .NET would wait in open(2) or read(2), where nothing cancels it.</summary>
+/// <summary>Opens a path at which another user may put a named pipe or a device. .NET would wait in open(2) or read(2), where nothing cancels it.</summary>
 public static partial class NonBlockingFile
 {
     private const int NoEntry = 2;
@@ -13,13 +13,44 @@ public static partial class NonBlockingFile
     // O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC.
     private static readonly int Flags = OperatingSystem.IsMacOS() ? 0x4 | 0x20000 | 0x1000000 : 0x800 | 0x100 | 0x80000;
 
+    // O_WRONLY | O_APPEND.
+    private static readonly int Appending = 0x1 | (OperatingSystem.IsMacOS() ? 0x8 : 0x400);
+
+    /// <summary>
+    /// Opens a file to which other processes may append too; .NET's <see cref="FileMode.Append"/> would overwrite their bytes. A missing file is
+    /// created, for its owner and its group to read.
+    /// </summary>
+    /// <inheritdoc cref="OpenRead"/>
+    public static FileStream OpenAppend(string path)
+    {
+        var options = new FileStreamOptions
+        {
+            Mode = FileMode.Append,
+            Access = FileAccess.Write,
+            Share = FileShare.ReadWrite | FileShare.Delete,
+            BufferSize = 0,
+        };
+        if (OperatingSystem.IsWindows())
+        {
+            return new FileStream(path, options);
+        }
+
+        if (!File.Exists(path))
+        {
+            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead;
+            new FileStream(path, options).Dispose();
+        }
+
+        return new FileStream(HandleOf(Path.GetFullPath(path), Flags | Appending), FileAccess.Write, bufferSize: 0);
+    }
+
     /// <summary>Opens a file without a buffer. A device that has positions, such as /dev/null, is opened too; a read that would wait fails.</summary>
     /// <exception cref="IOException">It is a pipe or a terminal, or is missing (<see cref="FileNotFoundException"/>).</exception>
     /// <exception cref="UnauthorizedAccessException">It may not be read, or is a folder.</exception>
     /// <exception cref="ArgumentException">The path is empty or has a NUL.</exception>
     public static FileStream OpenRead(string path)
     {
-        var file = new FileStream(HandleOf(Path.GetFullPath(path)), FileAccess.Read, bufferSize: 0);
+        var file = new FileStream(HandleOf(Path.GetFullPath(path), Flags), FileAccess.Read, bufferSize: 0);
         if (file.CanSeek && !File.GetAttributes(file.SafeFileHandle).HasFlag(FileAttributes.Directory))
         {
             return file;
@@ -43,14 +74,14 @@ public static partial class NonBlockingFile
         return count == bytes.Length ? bytes : bytes[..count];
     }
 
-    private static SafeFileHandle HandleOf(string path)
+    private static SafeFileHandle HandleOf(string path, int flags)
     {
         if (OperatingSystem.IsWindows())
         {
             return File.OpenHandle(path, share: FileShare.ReadWrite | FileShare.Delete);
         }
 
-        var descriptor = Open(path, Flags);
+        var descriptor = Open(path, flags);
         return descriptor != -1
             ? new SafeFileHandle(descriptor, ownsHandle: true)
             : throw FailureOf(Marshal.GetLastPInvokeError());

@@ -245,7 +245,8 @@ public sealed class TlsProfile
     }
 
     // OpenSSL takes one list for all versions, and a list without suites of TLS 1.3 would turn that version off.
-    private static CipherSuitesPolicy PolicyOf(IReadOnlyList<TlsCipherSuite> suites)
+    /// <summary>These suites for TLS 1.2, and all of TLS 1.3. Not for Windows.</summary>
+    public static CipherSuitesPolicy PolicyOf(IReadOnlyList<TlsCipherSuite> suites)
     {
         if (OperatingSystem.IsWindows())
         {

@@ -18,6 +18,11 @@ internal static class CommandLine
     {
         var table = Cli.Commands.With([
             new CommandEntry("agent", "Runs an agent", () => new AgentCommand()),
+            new CommandEntry(
+                "connect proxy",
+                "Runs the built-in proxy as a sidecar or gateway",
+                () => new ProxyCommand()
+            ),
             new CommandEntry("registrator", "Registers the services of containers", () => new RegistratorCommand()),
             new CommandEntry("template", "Keeps files up to date from templates", () => new TemplateCommand()),
             new CommandEntry("validate", "Checks configuration files and folders", () => new ValidateCommand()),

@@ -37,7 +37,7 @@ public sealed class TestAuthority : IDisposable
         return new TestAuthority(signed.CopyWithPrivateKey(key));
     }
 
-    /// <summary>A certificate for a DNS name with an ECDSA key, and the key, both in PEM form.</summary>
+    /// <summary>A certificate for a DNS name or a SPIFFE ID with an ECDSA key, and the key, both in PEM form.</summary>
     public (string Certificate, string Key) Issue(string name, params X509Extension[] extensions)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
@@ -70,7 +70,15 @@ public sealed class TestAuthority : IDisposable
     private string Sign(CertificateRequest request, string name, byte[]? serial = null)
     {
         var names = new SubjectAlternativeNameBuilder();
-        names.AddDnsName(name);
+        if (name.StartsWith("spiffe://", StringComparison.Ordinal))
+        {
+            names.AddUri(new Uri(name));
+        }
+        else
+        {
+            names.AddDnsName(name);
+        }
+
         request.CertificateExtensions.Add(names.Build());
         using var issuer = _certificate.GetECDsaPrivateKey()!; // All authorities here have one.
         using var signed = request.Create(

@@ -11,7 +11,7 @@ using Praetor.Model.Catalog;
 namespace Praetor.Cli.Connect.Proxies;
 
 /// <summary>The flags with which a gateway registers itself with the agent before it starts. They do not depend on the kind of proxy.</summary>
-internal sealed class GatewayFlags(GoFlagSet flags)
+public sealed class GatewayFlags(GoFlagSet flags)
 {
     private const int DefaultPort = 8443;
 
@@ -44,6 +44,9 @@ internal sealed class GatewayFlags(GoFlagSet flags)
         "6h",
         "The agent removes the gateway when its check has failed for this long."
     );
+
+    /// <summary>The value of <c>-register</c>, which <c>connect proxy</c> also takes with <c>-service</c> alone.</summary>
+    public bool Registers => _registers.Value;
 
     /// <summary>Where the gateway listens; the host is empty for the agent's address.</summary>
     /// <exception cref="CommandException">The flag is no address.</exception>

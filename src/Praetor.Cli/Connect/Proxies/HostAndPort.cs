@@ -8,7 +8,7 @@ namespace Praetor.Cli.Connect.Proxies;
 
 /// <summary>An address in a flag or in a proxy's configuration.</summary>
 /// <param name="Host">A name, or an IP address without brackets; may be empty.</param>
-internal sealed record HostAndPort(string Host, int Port)
+public sealed record HostAndPort(string Host, int Port)
 {
     public const string Loopback = "127.0.0.1";
 

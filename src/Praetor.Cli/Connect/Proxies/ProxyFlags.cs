@@ -8,17 +8,16 @@ using Praetor.Model.Services;
 namespace Praetor.Cli.Connect.Proxies;
 
 /// <summary>The flags and variables that say which registered sidecar or gateway a proxy's process is. They do not depend on the kind of proxy.</summary>
-internal sealed class ProxyFlags(GoFlagSet flags)
+public sealed class ProxyFlags(GoFlagSet flags)
 {
     private readonly GoFlag<string> _id = flags.AddString(
         "proxy-id",
         "",
         "The ID of the proxy's registration. CONNECT_PROXY_ID sets it too."
     );
-    private readonly GoFlag<string> _sidecarFor = flags.AddString(
+    private readonly GoFlag<IReadOnlyList<string>> _sidecarFor = flags.AddList(
         "sidecar-for",
-        "",
-        "The ID of a service of the agent, whose only sidecar this is. CONNECT_SIDECAR_FOR sets it too."
+        "The `ID` of a service of the agent, whose only sidecar this is. CONNECT_SIDECAR_FOR sets it too."
     );
     private readonly GoFlag<string> _node = flags.AddString(
         "node-name",
@@ -38,20 +37,36 @@ internal sealed class ProxyFlags(GoFlagSet flags)
     private readonly GoFlag<string> _service = flags.AddString(
         "service",
         "",
-        "The name of the gateway's service. With -register the default is its kind, such as mesh-gateway."
+        "The name of the gateway's service. With -register the default is its kind, such as mesh-gateway. Without -gateway, connect proxy stands for this service, and needs no registration."
     );
 
-    /// <summary>What the flags and variables choose.</summary>
+    /// <summary>The value of <c>-service</c> if no other flag names a proxy; else empty.</summary>
+    public string ServiceAlone =>
+        _id.Value.Length + _sidecarFor.Value.Count + GatewayKind().Length == 0 ? _service.Value : "";
+
+    /// <summary>One choice for each <c>-sidecar-for</c>, for a process that can be several proxies.</summary>
+    /// <inheritdoc cref="ChoiceOf"/>
+    public IReadOnlyList<ProxyChoice> ChoicesOf(CommandContext context) =>
+        (ChoiceOf(context), _sidecarFor.Value.Count) switch
+        {
+            (var only, <= 1) => [only],
+            ({ Id: "", GatewayKind: "" } first, _) =>
+            [
+                .. _sidecarFor.Value.Distinct().Select(it => first with { SidecarFor = it }),
+            ],
+            _ => throw new CommandException("Several -sidecar-for cannot be used with -proxy-id or -gateway"),
+        };
+
+    /// <summary>What the flags and variables choose. Of several <c>-sidecar-for</c> the last counts.</summary>
     /// <exception cref="CommandException">They name no proxy, or contradict each other.</exception>
     public ProxyChoice ChoiceOf(CommandContext context)
     {
-        string Text(GoFlag<string> flag, string variable) =>
-            flag.Value.Length > 0 ? flag.Value : context.Environment(variable) ?? "";
+        string Text(string flag, string variable) => flag.Length > 0 ? flag : context.Environment(variable) ?? "";
 
         var choice = new ProxyChoice
         {
-            Id = Text(_id, "CONNECT_PROXY_ID"),
-            SidecarFor = Text(_sidecarFor, "CONNECT_SIDECAR_FOR"),
+            Id = Text(_id.Value, "CONNECT_PROXY_ID"),
+            SidecarFor = Text(_sidecarFor.Value is [.., var last] ? last : "", "CONNECT_SIDECAR_FOR"),
             Node = _node.Value,
             GatewayKind = GatewayKind(),
             GatewayName = _service.Value,
@@ -80,7 +95,7 @@ internal sealed class ProxyFlags(GoFlagSet flags)
 }
 
 /// <summary>Names a proxy: by its ID, else by the service beside it, else as the agent's only gateway of a kind. Empty texts were not given.</summary>
-internal sealed record ProxyChoice
+public sealed record ProxyChoice
 {
     public string Id { get; init; } = "";
 

@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using Praetor.Certificates.Pem;
 using Praetor.Cli.Running;
 using Praetor.Client;
@@ -6,9 +7,10 @@ using Praetor.Foundation.Flags;
 namespace Praetor.Cli.Connect.Proxies;
 
 /// <summary>The flags and variables that say where a proxy finds the agent's gRPC port. They do not depend on the kind of proxy.</summary>
-internal sealed class XdsFlags(GoFlagSet flags)
+public sealed class XdsFlags(GoFlagSet flags)
 {
-    private const string DefaultAddress = "localhost:8502";
+    private const int DefaultPort = 8502;
+    private static readonly string DefaultAddress = $"localhost:{DefaultPort}";
 
     private readonly GoFlag<string> _address = flags.AddString(
         "grpc-addr",
@@ -26,6 +28,38 @@ internal sealed class XdsFlags(GoFlagSet flags)
         "",
         "A folder of such files. CONSUL_GRPC_CAPATH sets it too. The default is that of -ca-path."
     );
+
+    /// <summary>Whether there is a gRPC port: one that is given, one that the agent reports, or else the default if that takes a connection.</summary>
+    public async Task<bool> HasPortAsync(CommandContext context, ApiClient client, CancellationToken cancellationToken)
+    {
+        if (_address.Value.Length > 0 || context.Environment("CONSUL_GRPC_ADDR") is { Length: > 0 })
+        {
+            return true;
+        }
+
+        try
+        {
+            if ((await client.Agent.SelfAsync(cancellationToken)).Xds?.Ports is { } ports)
+            {
+                return ports.Tls > 0 || ports.Plaintext > 0;
+            }
+        }
+        catch (ApiException)
+        {
+            // The token of a service usually lacks agent:read.
+        }
+
+        try
+        {
+            using var probe = new TcpClient(AddressFamily.InterNetwork);
+            await probe.ConnectAsync(HostAndPort.Loopback, DefaultPort, cancellationToken);
+            return true;
+        }
+        catch (SocketException)
+        {
+            return false;
+        }
+    }
 
     /// <exception cref="CommandException">The address or a file cannot be read.</exception>
     public async Task<XdsAddress> FindAsync(
@@ -125,4 +159,4 @@ internal sealed class XdsFlags(GoFlagSet flags)
 /// <param name="Port">An IP address and a port; null for a socket.</param>
 /// <param name="SocketPath">The Unix socket; empty for a port.</param>
 /// <param name="Authorities">What to trust, in PEM. Null without TLS; empty for TLS without a check of the agent.</param>
-internal sealed record XdsAddress(HostAndPort? Port, string SocketPath, string? Authorities);
+public sealed record XdsAddress(HostAndPort? Port, string SocketPath, string? Authorities);

@@ -1,0 +1,99 @@
+using Praetor.Cli.Running;
+using Praetor.Foundation.Flags;
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+using Praetor.Model.Services;
+
+namespace Praetor.Cli.Connect.Proxies;
+
+/// <summary>The flags of <c>connect proxy -service NAME</c>, which describe a sidecar in place of a registration.</summary>
+public sealed class UnregisteredProxy(GoFlagSet flags)
+{
+    private readonly GoFlag<IReadOnlyList<string>> _upstreams = flags.AddList(
+        "upstream",
+        "With -service: `name:port` or name:address:port at which a service is reached; name.query for a prepared query. May be repeated."
+    );
+    private readonly GoFlag<string> _listen = flags.AddString(
+        "listen",
+        "",
+        "With -service: the `address` and port at which the mesh reaches it. Needs -service-addr."
+    );
+    private readonly GoFlag<string> _application = flags.AddString(
+        "service-addr",
+        "",
+        "With -listen: the `address` and port of the application."
+    );
+    private readonly GoFlag<string> _suffix = flags.AddString(
+        "register-id",
+        "",
+        "With -service and -register: added to the ID of the registration, to tell several apart."
+    );
+
+    /// <summary>The sidecar of a service; null if none is named.</summary>
+    /// <param name="service">Empty if the command line names a registered proxy.</param>
+    /// <param name="registers">The value of <c>-register</c>.</param>
+    /// <exception cref="CommandException">A flag is malformed, or does not fit the others.</exception>
+    public AgentService? Of(string service, bool registers)
+    {
+        if (FaultOf(service, registers) is { } fault)
+        {
+            throw new CommandException(fault);
+        }
+
+        var listen = _listen.Value.Length > 0 ? HostAndPort.Require(_listen.Value, "-listen") : null;
+        var application = listen is null ? null : HostAndPort.Require(_application.Value, "-service-addr");
+        return service.Length == 0
+            ? null
+            : new AgentService
+            {
+                Kind = ServiceKinds.ConnectProxy,
+                ID = _suffix.Value.Length > 0 ? $"{service}-proxy-{_suffix.Value}" : $"{service}-proxy",
+                Service = $"{service}-proxy",
+                Address = listen?.Host ?? "",
+                Port = listen?.Port ?? 0,
+                Proxy = new AgentServiceProxy
+                {
+                    DestinationServiceName = service,
+                    LocalServiceAddress = application?.Host ?? "",
+                    LocalServicePort = application?.Port ?? 0,
+                    Upstreams = [.. _upstreams.Value.Select(UpstreamOf)],
+                },
+            };
+    }
+
+    private string? FaultOf(string service, bool registers) =>
+        service.Length == 0
+            ? _upstreams.Value.Count + _listen.Value.Length + _application.Value.Length + _suffix.Value.Length > 0
+                ? "-upstream, -listen, -service-addr and -register-id need -service, and cannot be used with -sidecar-for, -proxy-id or -gateway"
+                : null
+            : _listen.Value.Length > 0 != _application.Value.Length > 0
+                ? "-listen and -service-addr must be given together"
+                : registers && _listen.Value.Length == 0
+                    ? "-register needs -listen and -service-addr"
+                    : _listen.Value.Length + _upstreams.Value.Count == 0
+                        ? "-service needs -upstream or -listen"
+                        : null;
+
+    private static AgentUpstream UpstreamOf(string text)
+    {
+        if (
+            text.Split(':', 2) is not [{ Length: > 0 } name, var place]
+            || (HostAndPort.Of(place) ?? HostAndPort.Of($":{place}")) is not { Port: > 0 } address
+        )
+        {
+            throw new CommandException(
+                $"Invalid -upstream {GoQuote.Quote(text)}: expected name:port or name:address:port"
+            );
+        }
+
+        var isQuery = name.EndsWith(".query", StringComparison.Ordinal);
+        return new AgentUpstream
+        {
+            DestinationType = isQuery ? "prepared_query" : "service",
+            DestinationName =
+                isQuery || name.EndsWith(".service", StringComparison.Ordinal) ? name[..name.LastIndexOf('.')] : name,
+            LocalBindAddress = address.Host is "localhost" ? HostAndPort.Loopback : address.Host,
+            LocalBindPort = address.Port,
+        };
+    }
+}

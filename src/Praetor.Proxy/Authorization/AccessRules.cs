@@ -1,0 +1,147 @@
+using System.Runtime.CompilerServices;
+using Envoy.Config.Rbac.V3;
+using Envoy.Type.Matcher.V3;
+using Praetor.Proxy.Matching;
+using Praetor.Proxy.Resources;
+using Praetor.Proxy.Tls;
+using Condition = System.Func<Praetor.Proxy.Matching.RequestFacts, bool>;
+
+namespace Praetor.Proxy.Authorization;
+
+/// <summary>Envoy's RBAC rules, the form in which intentions arrive. From any thread.</summary>
+/// <remarks>
+/// The rules are evaluated in two stages. All that depends on the caller is decided once for a connection, and leaves a condition on requests, which for
+/// most callers is a constant. So the number of intentions does not add to the cost of a request.
+/// </remarks>
+internal sealed class AccessRules
+{
+    private const string JwtFilter = "envoy.filters.http.jwt_authn";
+
+    private static readonly Condition Always = static _ => true;
+    private static readonly Condition Never = static _ => false;
+
+    private readonly bool _allowsMatches;
+    private readonly Rule _policies;
+    private readonly ConditionalWeakTable<Caller, Condition> _byCaller = [];
+
+    /// <exception cref="RefusedResourceException">A rule is invalid.</exception>
+    public AccessRules(RBAC rules)
+    {
+        _allowsMatches = rules.Action switch
+        {
+            RBAC.Types.Action.Allow => true,
+            RBAC.Types.Action.Deny => false,
+            var other => throw RefusedResourceException.Unsupported($"the RBAC action {other}"),
+        };
+        _policies = Any(
+            rules.Policies.Values.Select(static it =>
+                All([Any(it.Principals.Select(Of)), Any(it.Permissions.Select(Of))])
+            )
+        );
+    }
+
+    /// <summary>What is left of a rule when the caller is known.</summary>
+    private delegate Condition Rule(Caller caller);
+
+    /// <summary>Why the traffic is denied, for the log; null if it is allowed.</summary>
+    /// <param name="destination">The service that is called.</param>
+    /// <param name="request"><see cref="RequestFacts.None"/> for a connection.</param>
+    public string? DenialOf(Caller caller, string destination, RequestFacts request)
+    {
+        var matches = _byCaller.GetOrAdd(caller, static (it, policies) => policies(it), _policies);
+        return matches(request) == _allowsMatches ? null
+            : caller == Caller.Anonymous ? "denied: the request lacks a valid JWT with the required claims"
+            : _allowsMatches ? $"denied: no intention allows {caller.Service} => {destination}"
+            : $"denied by intention {caller.Service} => {destination}";
+    }
+
+    private static Rule Of(Principal principal) =>
+        principal switch
+        {
+            { Any: true } => Fixed(Always),
+            { AndIds: { } all } => All(all.Ids.Select(Of)),
+            { OrIds: { } any } => Any(any.Ids.Select(Of)),
+            { NotId: { } other } => Not(Of(other)),
+            { Authenticated: { } identity } => Identified(
+                identity.PrincipalName is { } name ? Matchers.Of(name) : static _ => true
+            ),
+            { Header: { } header } => Fixed(Matchers.Of(header)),
+            { Metadata: { } claim } => Fixed(ClaimOf(claim)),
+            _ => throw new RefusedResourceException("a principal is empty"),
+        };
+
+    private static Rule Of(Permission permission) =>
+        permission switch
+        {
+            { Any: true } => Fixed(Always),
+            { AndRules: { } all } => All(all.Rules.Select(Of)),
+            { OrRules: { } any } => Any(any.Rules.Select(Of)),
+            { NotRule: { } other } => Not(Of(other)),
+            { UrlPath: { } path } => AtPath(Matchers.Of(path.Path)),
+            { Header: { } header } => Fixed(Matchers.Of(header)),
+            { Metadata: { } claim } => Fixed(ClaimOf(claim)),
+            _ => throw new RefusedResourceException("a permission is empty"),
+        };
+
+    private static Condition ClaimOf(MetadataMatcher matcher)
+    {
+        if (matcher is not { Filter: JwtFilter, Path: [var provider, ..] })
+        {
+            throw RefusedResourceException.Unsupported($"a rule on the metadata of {matcher.Filter}");
+        }
+
+        var matches = Matchers.Of(matcher.Value?.StringMatch);
+        string[] path = [.. matcher.Path.Skip(1).Select(static it => it.Key)];
+        return request =>
+            matcher.Invert
+            != (
+                request.Claims is { } verified
+                && path.Aggregate(verified.GetValueOrDefault(provider.Key), static (claims, key) => claims[key]).Value
+                    is string value
+                && matches(value)
+            );
+    }
+
+    private static Rule Fixed(Condition condition) => _ => condition;
+
+    private static Rule AtPath(Func<string, bool> matches) => Fixed(request => matches(request.Path));
+
+    private static Rule Identified(Func<string, bool> matches) =>
+        caller => caller != Caller.Anonymous && matches(caller.Uri) ? Always : Never;
+
+    private static Rule Not(Rule rule) =>
+        caller =>
+            rule(caller) switch
+            {
+                var constant when constant == Always => Never,
+                var constant when constant == Never => Always,
+                var holds => request => !holds(request),
+            };
+
+    private static Rule All(IEnumerable<Rule> rules) =>
+        Joined([.. rules], (Neutral: Always, Decisive: Never), Matchers.All);
+
+    private static Rule Any(IEnumerable<Rule> rules) =>
+        Joined([.. rules], (Neutral: Never, Decisive: Always), Matchers.Any);
+
+    private static Rule Joined(
+        Rule[] rules,
+        (Condition Neutral, Condition Decisive) constants,
+        Func<Condition[], Condition> join
+    ) =>
+        caller =>
+        {
+            List<Condition> open = [];
+            foreach (var condition in rules.Select(rule => rule(caller)).Where(it => it != constants.Neutral))
+            {
+                if (condition == constants.Decisive)
+                {
+                    return condition;
+                }
+
+                open.Add(condition);
+            }
+
+            return open.Count == 0 ? constants.Neutral : join([.. open]);
+        };
+}

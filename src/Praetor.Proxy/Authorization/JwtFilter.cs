@@ -1,0 +1,74 @@
+using Envoy.Extensions.Filters.Http.JwtAuthn.V3;
+using Praetor.Proxy.Http;
+using Praetor.Proxy.Matching;
+using Praetor.Proxy.Resources;
+
+namespace Praetor.Proxy.Authorization;
+
+/// <summary>Envoy's filter <c>jwt_authn</c>. As Consul configures it, it refuses nothing and only finds the claims that the intentions then ask for.</summary>
+internal sealed class JwtFilter : IRequestFilter
+{
+    private readonly Dictionary<string, JwtVerifier> _verifiers;
+    private readonly List<(Func<RequestFacts, bool> Applies, Requirement IsMet)> _rules;
+
+    /// <exception cref="RefusedResourceException">A provider or a rule is invalid.</exception>
+    public JwtFilter(JwtAuthentication settings, TableContext context)
+    {
+        _verifiers = settings.Providers.ToDictionary(static it => it.Key, it => new JwtVerifier(it.Value, context));
+        _rules = [.. settings.Rules.Select(rule => (Matchers.Of(rule.Match), Of(rule.Requires)))];
+    }
+
+    private delegate Task<bool> Requirement(HttpCall call, List<string> verified);
+
+    public async ValueTask<LocalReply?> ApplyAsync(HttpCall call)
+    {
+        foreach (var verifier in _verifiers.Values)
+        {
+            call.Request.Headers.Remove(verifier.PayloadHeader);
+        }
+
+        // Removed only at the end, since several providers may read one field.
+        List<string> verified = [];
+        if (_rules.Find(rule => rule.Applies(call.Request)) is { IsMet: { } isMet } && !await isMet(call, verified))
+        {
+            return LocalReply.Unauthorized.Because(call.JwtFault ?? "the request has no JWT");
+        }
+
+        verified.ForEach(header => call.Request.Headers.Remove(header));
+        return null;
+    }
+
+    private Requirement Of(JwtRequirement? requirement) =>
+        requirement switch
+        {
+            { HasProviderName: true } => Verified(
+                _verifiers.GetValueOrDefault(requirement.ProviderName)
+                    ?? throw new RefusedResourceException($"there is no JWT provider {requirement.ProviderName}")
+            ),
+            { RequiresAny: { } any } => Until([.. any.Requirements.Select(Of)], decisive: true),
+            { RequiresAll: { } all } => Until([.. all.Requirements.Select(Of)], decisive: false),
+            _ => static (_, _) => Task.FromResult(true),
+        };
+
+    private static Requirement Verified(JwtVerifier verifier) =>
+        async (call, verified) =>
+        {
+            var fault = await verifier.FaultOfAsync(call.Request, verified, call.Aborted);
+            call.JwtFault ??= fault;
+            return fault is null;
+        };
+
+    private static Requirement Until(Requirement[] requirements, bool decisive) =>
+        async (call, verified) =>
+        {
+            foreach (var isMet in requirements)
+            {
+                if (await isMet(call, verified) == decisive)
+                {
+                    return decisive;
+                }
+            }
+
+            return !decisive;
+        };
+}

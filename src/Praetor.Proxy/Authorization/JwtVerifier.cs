@@ -1,0 +1,178 @@
+using System.Text;
+using Envoy.Extensions.Filters.Http.JwtAuthn.V3;
+using Praetor.Acl.Jwt;
+using Praetor.Foundation.Network;
+using Praetor.Proxy.Matching;
+using Praetor.Proxy.Resources;
+
+namespace Praetor.Proxy.Authorization;
+
+/// <summary>Verifies the JWT of one provider in requests, and gives its claims to the intentions. From any thread.</summary>
+internal sealed class JwtVerifier
+{
+    private readonly JwtProvider _provider;
+    private readonly TableContext _context;
+    private readonly List<VerificationKey>? _localKeys;
+    private readonly Published<List<VerificationKey>>? _remoteKeys;
+    private readonly IReadOnlyList<JwtHeader> _headers;
+    private readonly IReadOnlyList<string> _parameters;
+
+    /// <exception cref="RefusedResourceException">The provider has no usable source of keys.</exception>
+    public JwtVerifier(JwtProvider provider, TableContext context)
+    {
+        (_provider, _context) = (provider, context);
+        var hasPlaces = provider.FromHeaders.Count + provider.FromParams.Count + provider.FromCookies.Count > 0;
+        _headers = hasPlaces
+            ? provider.FromHeaders
+            : [new JwtHeader { Name = "authorization", ValuePrefix = "Bearer " }];
+        _parameters = hasPlaces ? provider.FromParams : ["access_token"];
+        if (provider.RemoteJwks is { HttpUri: { } source } remote)
+        {
+            var url =
+                Uri.TryCreate(source.Uri, UriKind.Absolute, out var given) && given.Scheme is "http" or "https"
+                    ? given
+                    : throw new RefusedResourceException("the URI of a JWT provider's keys is neither http nor https");
+            _remoteKeys = new(() => FetchAsync(url, source.Cluster), context.Services.Time, context.Services.Logger)
+            {
+                AgeMax = remote.CacheDuration.Or(TimeSpan.FromMinutes(10)),
+            };
+            return;
+        }
+
+        try
+        {
+            _localKeys = VerificationKey.SetOf(
+                ForeignJson.Read(Encoding.UTF8.GetBytes(EnvoyValues.TextOf(provider.LocalJwks)))
+            );
+        }
+        catch (AuthMethodException malformed)
+        {
+            throw new RefusedResourceException($"the keys of a JWT provider cannot be used: {malformed.Message}");
+        }
+    }
+
+    /// <summary>The field in which the application gets the claims; empty for none. A client's own is always removed.</summary>
+    public string PayloadHeader => _provider.ForwardPayloadHeader;
+
+    /// <summary>Null if the request has a valid token, whose claims it then has; otherwise why not.</summary>
+    /// <param name="verified">Gets the name of a field with a valid token that the application must not see.</param>
+    public async Task<string?> FaultOfAsync(
+        RequestFacts request,
+        List<string> verified,
+        CancellationToken cancellationToken
+    )
+    {
+        if (Find(request) is not var (text, header))
+        {
+            return "the request has no JWT";
+        }
+
+        try
+        {
+            var token = SignedToken.Parse(text);
+            var claims = ForeignJson.Read(token.Payload);
+            if (
+                (
+                    FaultOf(claims)
+                    ?? (
+                        await IsSignedAsync(token, cancellationToken)
+                            ? null
+                            : "no key of the provider has signed the JWT"
+                    )
+                ) is
+                { } fault
+            )
+            {
+                return fault;
+            }
+
+            (request.Claims ??= [])[_provider.PayloadInMetadata] = claims;
+            if (PayloadHeader.Length > 0)
+            {
+                var payload = System.Buffers.Text.Base64Url.EncodeToString(token.Payload);
+                request.Headers[PayloadHeader] = _provider.PadForwardPayloadHeader
+                    ? payload.PadRight((payload.Length + 3) / 4 * 4, '=')
+                    : payload;
+            }
+
+            if (header is not null && !_provider.Forward)
+            {
+                verified.Add(header);
+            }
+
+            return null;
+        }
+        catch (AuthMethodException failure)
+        {
+            return failure.Message;
+        }
+    }
+
+    /// <summary>The first token in the provider's places, and the field that has it.</summary>
+    private (string Text, string? Header)? Find(RequestFacts request)
+    {
+        foreach (var place in _headers)
+        {
+            if (
+                request.Header(place.Name) is { } value
+                && value.StartsWith(place.ValuePrefix, StringComparison.Ordinal)
+            )
+            {
+                return (value[place.ValuePrefix.Length..], place.Name);
+            }
+        }
+
+        return
+            _parameters
+                .Select(request.Parameter)
+                .Concat(_provider.FromCookies.Select(request.Cookie))
+                .OfType<string>()
+                .FirstOrDefault()
+                is { } text
+            ? (text, null)
+            : null;
+    }
+
+    private string? FaultOf(ForeignJson claims)
+    {
+        var now = (_context.Services.Time.GetUtcNow() - DateTimeOffset.UnixEpoch).TotalSeconds;
+        var skew = _provider.ClockSkewSeconds > 0 ? _provider.ClockSkewSeconds : 60;
+        return (claims["nbf"].Value, claims["exp"].Value) switch
+        {
+            _ when _provider.Issuer.Length > 0 && claims["iss"].Text != _provider.Issuer =>
+                "the JWT has another issuer",
+            _ when _provider.Audiences.Count > 0
+                    && !claims["aud"].Items.Any(it => _provider.Audiences.Contains(it.Text)) =>
+                "the JWT is for another audience",
+            (not (null or double), _) or (_, not (null or double)) => "the times of the JWT are no numbers",
+            (double start, _) when now + skew < start => "the JWT is not valid yet",
+            (_, double end) when now - skew > end => "the JWT has expired",
+            _ => null,
+        };
+    }
+
+    private async Task<bool> IsSignedAsync(SignedToken token, CancellationToken cancellationToken) =>
+        _remoteKeys is null
+            ? _localKeys?.Exists(key => key.HasSigned(token)) == true
+            : await _remoteKeys.SatisfiesAsync(keys => keys.Exists(key => key.HasSigned(token)), cancellationToken);
+
+    /// <summary>The cluster says only whom to trust. Without roots of its own, those of the machine count.</summary>
+    private async Task<List<VerificationKey>> FetchAsync(Uri url, string cluster)
+    {
+        try
+        {
+            var source = _context.ClusterOf(cluster) ?? throw new IOException($"there is no cluster {cluster}");
+            var answer = await _context.Services.Web.SendAsync(
+                new WebCall(url) { Authorities = source.Dialer.Tls?.Authorities ?? "" },
+                CancellationToken.None
+            );
+            return answer.IsSuccess
+                ? VerificationKey.SetOf(ForeignJson.Read(answer.Body))
+                : throw new IOException($"the status is {answer.Status}");
+        }
+        catch (IOException failure)
+        {
+            throw new AuthMethodException($"cannot fetch the keys from {url.Authority}: {failure.Message}");
+        }
+    }
+}

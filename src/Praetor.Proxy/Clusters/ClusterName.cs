@@ -1,0 +1,28 @@
+namespace Praetor.Proxy.Clusters;
+
+/// <summary>The name of a cluster, and what people call it. Consul's are <c>[hash~][subset.]service.namespace.datacenter.internal.trust-domain</c>.</summary>
+internal sealed class ClusterName
+{
+    public ClusterName(string name)
+    {
+        var labels = name.Split('~')[^1].Split('.');
+        (Text, (Service, Description)) = (
+            name,
+            labels switch
+            {
+                [var service, _, _, "internal" or "query", _, _] => (service, $"service {service}"),
+                [var subset, var service, _, _, "internal", _, _] => (service, $"subset {subset} of service {service}"),
+                ["local_app"] => (name, "the application"),
+                _ => (name, name),
+            }
+        );
+    }
+
+    public string Text { get; }
+
+    /// <summary>The label of its metrics.</summary>
+    public string Service { get; }
+
+    /// <summary>For the log, such as <c>subset v2 of service api</c>.</summary>
+    public string Description { get; }
+}

@@ -1,0 +1,96 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Security.Authentication;
+using Envoy.Config.Cluster.V3;
+using Praetor.Certificates.Connections;
+using Praetor.Proxy.Resources;
+using Praetor.Proxy.Streams;
+using Praetor.Proxy.Tls;
+
+namespace Praetor.Proxy.Clusters;
+
+/// <summary>No connection to a host came about. The message says why, for the log.</summary>
+internal sealed class DialException(string message, bool hasTimedOut) : IOException(message)
+{
+    public bool HasTimedOut => hasTimedOut;
+}
+
+/// <summary>Opens the connections of one cluster. From any thread.</summary>
+/// <param name="tls">Null for plain connections.</param>
+internal sealed class HostDialer(Cluster settings, UpstreamTls? tls, TimeProvider time)
+{
+    // Linux takes no larger values.
+    private const uint KeepAliveSecondsMax = 32767;
+    private const uint KeepAliveProbesMax = 127;
+
+    private readonly TimeSpan _timeout = settings.ConnectTimeout.TimeoutOr(TimeSpan.FromSeconds(5));
+
+    public UpstreamTls? Tls => tls;
+
+    /// <summary>Connects and does the handshake, both within the cluster's connect timeout. A host name is resolved each time.</summary>
+    /// <exception cref="DialException">One of them failed.</exception>
+    public async Task<Connection> DialAsync(EndPoint address, CancellationToken cancellationToken)
+    {
+        using var timeout = new Foundation.Loops.ResettableTimeout(_timeout, time, cancellationToken);
+        IDisposable? owned = null;
+        try
+        {
+            var socket =
+                address is DnsEndPoint
+                    ? new Socket(SocketType.Stream, ProtocolType.Tcp)
+                    : new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Unspecified);
+            owned = socket;
+            if (address is not UnixDomainSocketEndPoint)
+            {
+                socket.NoDelay = true;
+                KeepAlive(socket);
+            }
+
+            await socket.ConnectAsync(address, timeout.Token);
+            var connection = new Connection(socket);
+            owned = connection;
+            if (tls is not null)
+            {
+                await tls.ConnectAsync(connection.StartTls(), timeout.Token);
+            }
+
+            owned = null;
+            return connection;
+        }
+        catch (OperationCanceledException) when (timeout.IsOver)
+        {
+            throw new DialException($"no connection within {_timeout.TotalSeconds} s", hasTimedOut: true);
+        }
+        catch (Exception failure) when (failure is SocketException or IOException or AuthenticationException)
+        {
+            var reason =
+                failure is WrongUpstreamException ? failure.Message : TlsFailure.ReasonOf(failure) ?? failure.Message;
+            throw new DialException(reason, hasTimedOut: false);
+        }
+        finally
+        {
+            owned?.Dispose();
+        }
+    }
+
+    private void KeepAlive(Socket socket)
+    {
+        if (settings.UpstreamConnectionOptions?.TcpKeepalive is not { } keepAlive)
+        {
+            return;
+        }
+
+        socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
+        Set(SocketOptionName.TcpKeepAliveTime, keepAlive.KeepaliveTime, KeepAliveSecondsMax);
+        Set(SocketOptionName.TcpKeepAliveInterval, keepAlive.KeepaliveInterval, KeepAliveSecondsMax);
+        Set(SocketOptionName.TcpKeepAliveRetryCount, keepAlive.KeepaliveProbes, KeepAliveProbesMax);
+
+        void Set(SocketOptionName option, uint? value, uint valueMax)
+        {
+            if (value is > 0 and var given)
+            {
+                socket.SetSocketOption(SocketOptionLevel.Tcp, option, (int)Math.Min(given, valueMax));
+            }
+        }
+    }
+}

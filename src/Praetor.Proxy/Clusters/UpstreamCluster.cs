@@ -1,0 +1,178 @@
+using System.Net;
+using Envoy.Config.Cluster.V3;
+using Envoy.Config.Core.V3;
+using Envoy.Config.Endpoint.V3;
+using Envoy.Extensions.Clusters.Aggregate.V3;
+using Praetor.Proxy.Resources;
+using Praetor.Proxy.Tls;
+using DiscoveryType = Envoy.Config.Cluster.V3.Cluster.Types.DiscoveryType;
+using HttpProtocolOptions = Envoy.Extensions.Upstreams.Http.V3.HttpProtocolOptions;
+
+namespace Praetor.Proxy.Clusters;
+
+/// <summary>A set of hosts that traffic is sent to: it chooses one, and keeps what has failed. From any thread.</summary>
+internal sealed class UpstreamCluster
+{
+    private const int FactorPercentDefault = 140;
+
+    private readonly Cluster _settings;
+    private readonly TableContext _context;
+    private readonly Outliers? _outliers;
+    private readonly HttpProtocolOptions? _http;
+    private readonly long _began;
+
+    // The clusters of an aggregate, in the order of failover; null for any other.
+    private readonly string[]? _targets;
+    private uint _turns;
+
+    // Guards the fields below, and the records of the hosts. _levels is read without it.
+    private readonly Lock _gate = new();
+    private List<Member> _members = [];
+    private int _factorPercent = FactorPercentDefault;
+    private volatile HostLevels? _levels;
+
+    /// <exception cref="RefusedResourceException">The configuration cannot be used.</exception>
+    public UpstreamCluster(Cluster settings, TableContext context)
+    {
+        (_settings, _context, _began) = (settings, context, context.Services.Time.GetTimestamp());
+        Destination = new ClusterName(settings.Name);
+        Dialer = new HostDialer(
+            settings,
+            settings.TransportSocket is { } tls ? new UpstreamTls(tls, context.Tls) : null,
+            context.Services.Time
+        );
+        Breaker = new CircuitBreaker(settings.CircuitBreakers);
+        _outliers = settings.OutlierDetection is { } detection ? new Outliers(detection) : null;
+        _http = settings
+            .TypedExtensionProtocolOptions.Values.Select(ResourceReader.Unpack)
+            .OfType<HttpProtocolOptions>()
+            .FirstOrDefault();
+        if (settings.ClusterType is { } custom)
+        {
+            _targets = ResourceReader.Unpack(custom.TypedConfig) is ClusterConfig aggregate
+                ? [.. aggregate.Clusters]
+                : throw RefusedResourceException.Unsupported(custom.Name);
+        }
+        else if (settings.Type == DiscoveryType.Eds)
+        {
+            EndpointsName = settings.EdsClusterConfig is { ServiceName: { Length: > 0 } name } ? name : settings.Name;
+        }
+        else
+        {
+            Assign(settings.LoadAssignment);
+        }
+    }
+
+    public ClusterName Destination { get; }
+
+    /// <summary>The name of its load assignment; null if it gets none.</summary>
+    public string? EndpointsName { get; }
+
+    public HostDialer Dialer { get; }
+
+    public CircuitBreaker Breaker { get; }
+
+    /// <summary>Whether its hosts are known. An aggregate needs those of its first target.</summary>
+    public bool IsWarm =>
+        _targets is [var first, ..]
+            ? _context.ClusterOf(first) is not { _targets: null, _levels: null }
+            : _targets is not null || _levels is not null;
+
+    private TimeSpan Now => _context.Services.Time.GetElapsedTime(_began);
+
+    public bool SpeaksHttp2(bool clientDoes) =>
+        _http is { UseDownstreamProtocolConfig: not null }
+            ? clientDoes
+            : (_http?.ExplicitHttpConfig?.Http2ProtocolOptions ?? _settings.Http2ProtocolOptions) is not null;
+
+    /// <summary>Replaces the hosts; null leaves none.</summary>
+    /// <exception cref="RefusedResourceException">An address is invalid.</exception>
+    public void Assign(ClusterLoadAssignment? assignment)
+    {
+        var listed = (
+            from locality in assignment?.Endpoints ?? []
+            from endpoint in locality.LbEndpoints
+            select (Address: EnvoyValues.EndPointOf(endpoint.Endpoint?.Address), Endpoint: endpoint, locality.Priority)
+        )
+            .DistinctBy(static it => it.Address)
+            .ToList();
+        lock (_gate)
+        {
+            var known = _members.ToDictionary(static it => it.Host.Address, static it => it.Host);
+            _members = listed.ConvertAll(it => new Member(
+                known.GetValueOrDefault(it.Address) ?? new Host(this, it.Address),
+                Math.Max(it.Endpoint.LoadBalancingWeight.Or(1), 1),
+                it.Endpoint.HealthStatus is HealthStatus.Unknown or HealthStatus.Healthy or HealthStatus.Degraded,
+                it.Priority
+            ));
+            _factorPercent = (assignment?.Policy?.OverprovisioningFactor).Or(FactorPercentDefault);
+            RankLocked();
+        }
+    }
+
+    /// <summary>The host for a connection or an attempt; null if there is none. That of an aggregate belongs to one of its targets.</summary>
+    /// <param name="hash">That of the request; null if it has none.</param>
+    /// <param name="redirectedFrom">The address that the client has dialled, if its connection was redirected.</param>
+    public Host? Choose(ulong? hash, IPEndPoint? redirectedFrom)
+    {
+        if (_targets is not null)
+        {
+            UpstreamCluster[] targets =
+            [
+                .. _targets
+                    .Select(_context.ClusterOf)
+                    .OfType<UpstreamCluster>()
+                    .Where(static it => it._targets is null),
+            ];
+            return HostLevels
+                .Spill(targets, static it => it.Levels()?.Health ?? 0, hash, Random.Shared)
+                ?.Choose(hash, redirectedFrom);
+        }
+
+        if (_settings.Type == DiscoveryType.OriginalDst)
+        {
+            // A connection that was not redirected has dialled the proxy, which would then call itself without end.
+            return redirectedFrom is null ? null : new Host(this, redirectedFrom);
+        }
+
+        return Levels()?.Choose(Interlocked.Increment(ref _turns), hash, Random.Shared);
+    }
+
+    /// <summary>Counts a connection or an answer of one of its hosts for the passive health checks.</summary>
+    public void Report(Host host, bool hasFailed)
+    {
+        if (!hasFailed || _outliers is null)
+        {
+            host.Record.Failures = 0;
+            return;
+        }
+
+        var now = Now;
+        lock (_gate)
+        {
+            if (!_outliers.CountFailure(host.Record, _members, now, Random.Shared))
+            {
+                return;
+            }
+
+            RankLocked();
+        }
+
+        _context.Log.Ejected(host.Name, Destination.Description, host.Record.ReturnsAt - now);
+    }
+
+    private HostLevels? Levels()
+    {
+        if (_levels is { ValidUntil: var until } && until != TimeSpan.MaxValue && until <= Now)
+        {
+            lock (_gate)
+            {
+                RankLocked();
+            }
+        }
+
+        return _levels;
+    }
+
+    private void RankLocked() => _levels = new HostLevels(_settings, _members, _factorPercent, Now);
+}

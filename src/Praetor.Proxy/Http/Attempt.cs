@@ -1,0 +1,249 @@
+using System.Globalization;
+using System.Net;
+using System.Net.Http.Headers;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Primitives;
+using Praetor.Proxy.Clusters;
+using Praetor.Proxy.Routes;
+using Yarp.ReverseProxy.Forwarder;
+
+namespace Praetor.Proxy.Http;
+
+/// <summary>Sends a request once to one host. YARP copies the messages and their bodies, and calls this class for the heads.</summary>
+internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider time) : HttpTransformer
+{
+    // A unary answer of gRPC for a client of HTTP/1.1, which must be held until its status has come.
+    private const int BridgedLengthMax = 4 << 20;
+
+    // YARP takes these for fields of one hop, and applications need them.
+    private static readonly string[] KeptOfRequests = ["Proxy-Authorization", "Upgrade-Insecure-Requests"];
+    private static readonly string[] KeptOfAnswers = ["Alt-Svc", "Proxy-Authenticate", "Strict-Transport-Security"];
+
+    // The application gets the path that the intentions have seen, byte for byte.
+    private static readonly UriCreationOptions Unchanged = new()
+    {
+        DangerousDisablePathAndQueryCanonicalization = true,
+    };
+
+    private readonly HttpCall _call = forwarding.Call;
+    private readonly long _began = time.GetTimestamp();
+    private bool _isAnswered;
+
+    /// <summary>Null if the upstream has answered, or the client has left. <see cref="Forwarding.TryRetry"/> has then been asked.</summary>
+    public async Task<LocalReply?> RunAsync(UpstreamClient client, bool speaksHttp2)
+    {
+        var settings = new ForwarderRequestConfig
+        {
+            ActivityTimeout = forwarding.Route.IdleTimeout ?? _call.Table.IdleTimeout,
+            Version = speaksHttp2 ? HttpVersion.Version20 : HttpVersion.Version11,
+            VersionPolicy = HttpVersionPolicy.RequestVersionExact,
+        };
+        var error = await client.SendAsync(_call, host, settings, this);
+        if (error == ForwarderError.None)
+        {
+            return null;
+        }
+
+        var failure = _call.Context.GetForwarderErrorFeature()?.Exception;
+        var (reply, retriable) = ReplyOf(error, failure);
+        if (!_isAnswered && reply is { Status: >= 500 })
+        {
+            host.Cluster.Report(host, hasFailed: true);
+            forwarding.TryRetry(retriable is { } kind && forwarding.Route.Retries?.Covers(kind) == true);
+        }
+
+        return reply;
+    }
+
+    public override async ValueTask TransformRequestAsync(
+        HttpContext httpContext,
+        HttpRequestMessage proxyRequest,
+        string destinationPrefix,
+        CancellationToken cancellationToken
+    )
+    {
+        await base.TransformRequestAsync(httpContext, proxyRequest, destinationPrefix, cancellationToken);
+        var (from, to) = (httpContext.Request.Headers, proxyRequest.Headers);
+        foreach (var (name, values) in from)
+        {
+            // As the intentions have read them; .NET would put a blank after each comma.
+            var isRepeated =
+                values.Count > 1
+                && !name.Equals("Cookie", StringComparison.OrdinalIgnoreCase)
+                && to.NonValidated.Contains(name)
+                && to.Remove(name);
+            if (isRepeated || KeptOfRequests.Contains(name, StringComparer.OrdinalIgnoreCase))
+            {
+                to.TryAddWithoutValidation(name, string.Join<string?>(',', values));
+            }
+        }
+
+        // Kestrel has answered it.
+        to.Remove("Expect");
+        if (_call.IsBridged)
+        {
+            to.TryAddWithoutValidation("TE", "trailers");
+        }
+
+        if (forwarding.Route.Rewrite.HostOf(host.Address) is { } authority)
+        {
+            to.Remove("Host");
+            to.TryAddWithoutValidation("Host", authority);
+        }
+
+        proxyRequest.RequestUri = new Uri(destinationPrefix + forwarding.Target, Unchanged);
+        proxyRequest.Options.Set(UpstreamClient.HostOption, host);
+    }
+
+    /// <returns>False if the answer is dropped for a retry.</returns>
+    public override async ValueTask<bool> TransformResponseAsync(
+        HttpContext httpContext,
+        HttpResponseMessage? proxyResponse,
+        CancellationToken cancellationToken
+    )
+    {
+        if (proxyResponse is null)
+        {
+            return false;
+        }
+
+        _isAnswered = true;
+        var (status, grpcStatus) = ((int)proxyResponse.StatusCode, ValueOf(proxyResponse.Headers, "grpc-status"));
+
+        // The statuses of gRPC that stand for a 5xx: unknown, deadline exceeded, unimplemented, internal, unavailable, data loss.
+        host.Cluster.Report(host, hasFailed: status >= 500 || grpcStatus is "2" or "4" or "12" or "13" or "14" or "15");
+        if (
+            forwarding.TryRetry(
+                forwarding.Route.Retries?.Covers(
+                    status,
+                    grpcStatus,
+                    ValueOf(proxyResponse.Headers, "x-envoy-ratelimited") is not null
+                ) == true
+            )
+        )
+        {
+            return false;
+        }
+
+        await base.TransformResponseAsync(httpContext, proxyResponse, cancellationToken);
+        EditFields(proxyResponse, httpContext.Response.Headers);
+        if (_call.IsBridged)
+        {
+            await BridgeAsync(proxyResponse, httpContext.Response, cancellationToken);
+        }
+        else if (httpContext.Response.ContentLength is null && grpcStatus is null && !_call.IsWebSocket)
+        {
+            // The client of a stream may wait for the head before it sends what the body waits for.
+            await httpContext.Response.Body.FlushAsync(cancellationToken);
+        }
+
+        return true;
+    }
+
+    private static string? ValueOf(HttpHeaders headers, string name) =>
+        headers.NonValidated.TryGetValues(name, out var values) ? values.ToString() : null;
+
+    private static async Task BridgeAsync(
+        HttpResponseMessage answer,
+        HttpResponse response,
+        CancellationToken cancellationToken
+    )
+    {
+        await answer.Content.LoadIntoBufferAsync(BridgedLengthMax, cancellationToken);
+        if (ValueOf(answer.TrailingHeaders, "grpc-status") is { } status)
+        {
+            (response.Headers.GrpcStatus, response.Headers.GrpcMessage) = (
+                status,
+                ValueOf(answer.TrailingHeaders, "grpc-message")
+            );
+        }
+
+        response.ContentLength = answer.Content.Headers.ContentLength;
+        response.StatusCode = response.Headers.GrpcStatus is [] or ["0"]
+            ? response.StatusCode
+            : StatusCodes.Status503ServiceUnavailable;
+    }
+
+    private void EditFields(HttpResponseMessage answer, IHeaderDictionary headers)
+    {
+        foreach (var name in KeptOfAnswers)
+        {
+            if (ValueOf(answer.Headers, name) is { } value)
+            {
+                headers[name] = value;
+            }
+        }
+
+        foreach (var name in HopFields.NamedBy(ValueOf(answer.Headers, "Connection")))
+        {
+            headers.Remove(name);
+        }
+
+        headers["x-envoy-upstream-service-time"] = ((long)time.GetElapsedTime(_began).TotalMilliseconds).ToString(
+            CultureInfo.InvariantCulture
+        );
+        foreach (var changes in forwarding.Split.Response)
+        {
+            changes.Apply(headers, _call);
+        }
+
+        if (_call.NewCookies is { } cookies)
+        {
+            headers.SetCookie = StringValues.Concat(headers.SetCookie, new StringValues([.. cookies]));
+        }
+
+        if (forwarding.ClosesConnection && !_call.IsWebSocket && HttpProtocol.IsHttp11(_call.Context.Request.Protocol))
+        {
+            headers.Connection = "close";
+        }
+    }
+
+    private (LocalReply? Reply, AttemptFailure? Retriable) ReplyOf(ForwarderError error, Exception? failure)
+    {
+        var upstream = $"{host.Cluster.Destination.Description} at {host.Name}";
+        return (error, failure) switch
+        {
+            _ when _call.Aborted.IsCancellationRequested => (Forwarding.ReasonOfAbort(_call), null),
+            (
+                ForwarderError.ResponseBodyClient
+                    or ForwarderError.UpgradeRequestClient
+                    or ForwarderError.UpgradeResponseClient,
+                _
+            ) => (null, null),
+            (ForwarderError.RequestBodyClient or ForwarderError.RequestCreation, _) => (
+                LocalReply.Malformed.Because("a request's body or one of its fields is malformed"),
+                null
+            ),
+            (_, { InnerException: DialException unreachable }) => (
+                LocalReply.Unreachable(host, unreachable),
+                AttemptFailure.Connect
+            ),
+            (
+                ForwarderError.RequestTimedOut
+                    or ForwarderError.UpgradeActivityTimeout
+                    or ForwarderError.RequestBodyCanceled
+                    or ForwarderError.ResponseBodyCanceled,
+                _
+            ) => (LocalReply.Idle.Because($"a request to {upstream} was idle for too long"), null),
+            (ForwarderError.ResponseHeaders, _)
+            or (
+                _,
+                HttpRequestException
+                {
+                    HttpRequestError: HttpRequestError.InvalidResponse or HttpRequestError.ConfigurationLimitExceeded
+                }
+            ) => (
+                LocalReply.NoHttp.Because(
+                    $"the answer of {upstream} is no valid HTTP, or too large; check the protocol of the service"
+                ),
+                AttemptFailure.Reset
+            ),
+            _ => (
+                LocalReply.Terminated.Because(
+                    $"{upstream} has ended the connection before its answer was complete: {failure?.GetBaseException().Message}"
+                ),
+                AttemptFailure.Reset
+            ),
+        };
+    }
+}

@@ -1,0 +1,73 @@
+using Praetor.Proxy.Tls;
+using CertificateMode = Envoy.Extensions.Filters.Network.HttpConnectionManager.V3.HttpConnectionManager.Types.ForwardClientCertDetails;
+using Details = Envoy.Extensions.Filters.Network.HttpConnectionManager.V3.HttpConnectionManager.Types.SetCurrentClientCertDetails;
+
+namespace Praetor.Proxy.Http;
+
+/// <summary>Tells the application who has called, in Envoy's <c>x-forwarded-client-cert</c>. Only the last element is this proxy's word.</summary>
+internal static class CallerHeader
+{
+    private const string Name = "x-forwarded-client-cert";
+
+    public static void Apply(HttpCall call)
+    {
+        var headers = call.Request.Headers;
+        switch (call.Table.Settings.ForwardClientCertDetails, call.Downstream.Caller != Caller.Anonymous)
+        {
+            case (CertificateMode.AlwaysForwardOnly, _) or (CertificateMode.ForwardOnly, true):
+                break;
+            // An open quote in the caller's text would take this proxy's element into itself.
+            case (CertificateMode.AppendForward, true)
+                when call.Request.Header(Name) is { } earlier && HasClosedQuotes(earlier):
+                headers[Name] = $"{headers[Name]},{ElementOf(call)}";
+                break;
+            case (CertificateMode.AppendForward or CertificateMode.SanitizeSet, true):
+                headers[Name] = ElementOf(call);
+                break;
+            default:
+                headers.Remove(Name);
+                break;
+        }
+    }
+
+    private static bool HasClosedQuotes(string text) =>
+        text.AsSpan().Count('"') % 2 == 0 && !text.Contains('\\', StringComparison.Ordinal);
+
+    private static string ElementOf(HttpCall call)
+    {
+        if (call.Downstream.CallerHeader is not { } known || known.Item1 != call.Chain)
+        {
+            var details = call.Table.Settings.SetCurrentClientCertDetails ?? new Details();
+            call.Downstream.CallerHeader = known = new(
+                call.Chain,
+                string.Join(';', PartsOf(call.Downstream.Caller, details).Prepend($"By={call.Chain.Tls?.OwnUri}"))
+            );
+        }
+
+        return known.Item2;
+    }
+
+    private static IEnumerable<string> PartsOf(Caller caller, Details details) =>
+        new[]
+        {
+            $"Hash={caller.Hash}",
+            details.Cert ? $"Cert=\"{caller.EscapedPem}\"" : null,
+            details.Chain ? $"Chain=\"{caller.EscapedPem}\"" : null,
+            details.Subject == true ? $"Subject=\"{(IsPlain(caller.Subject) ? caller.Subject : "")}\"" : null,
+            details.Uri
+                ? $"URI={caller.Uri.Replace(",", "%2C", StringComparison.Ordinal).Replace(";", "%3B", StringComparison.Ordinal)}"
+                : null,
+        }
+            .OfType<string>()
+            .Concat(
+                details.Dns
+                    ? caller
+                        .DnsNames.Where(static it => IsPlain(it) && !it.AsSpan().ContainsAny(",;="))
+                        .Select(static it => $"DNS={it}")
+                    : []
+            );
+
+    /// <summary>A service chooses its DNS names, and could write another identity into one.</summary>
+    private static bool IsPlain(string text) =>
+        !text.AsSpan().ContainsAnyExceptInRange(' ', '~') && !text.AsSpan().ContainsAny('"', '\\');
+}

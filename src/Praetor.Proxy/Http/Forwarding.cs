@@ -1,0 +1,149 @@
+using System.Threading.RateLimiting;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+using Praetor.Proxy.Clusters;
+using Praetor.Proxy.Resources;
+using Praetor.Proxy.Routes;
+
+namespace Praetor.Proxy.Http;
+
+/// <summary>Sends one request along its route, in as many attempts as the route allows.</summary>
+internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient client, TimeProvider time)
+{
+    private int _retries;
+
+    // Held from the decision to retry until that retry has its answer.
+    private RateLimitLease? _retry;
+
+    /// <summary>Whether an answer of HTTP/1.1 is the last of its connection.</summary>
+    public bool ClosesConnection { get; init; }
+
+    public HttpCall Call => call;
+
+    public RouteEntry Route => route;
+
+    public Split Split { get; } = route.ChooseSplit(Random.Shared);
+
+    /// <summary>The path with the query that is sent.</summary>
+    public string Target { get; } =
+        route.Rewrite.TargetOf(call.Request) is var target && target.StartsWith('/') ? target : "/" + target;
+
+    private RequestBody? Body => call.Context.Request.Body as RequestBody;
+
+    /// <summary>The reply to a call whose <see cref="HttpCall.Aborted"/> is cancelled; null if its client has left.</summary>
+    public static LocalReply? ReasonOfAbort(HttpCall call) =>
+        call.Denial is { } denial ? LocalReply.Denied.Because(denial)
+        : call.Deadline.IsOver
+            ? LocalReply.TimedOut.Because(
+                $"{call.Cluster?.Destination.Description} has not answered within {call.Route?.Timeout.TotalSeconds} s"
+            )
+        : null;
+
+    /// <summary>Null if the client has the upstream's answer, or has left.</summary>
+    /// <exception cref="OperationCanceledException">The call is aborted.</exception>
+    public async Task<LocalReply?> RunAsync(ProxyTables tables)
+    {
+        if ((call.Cluster = await tables.FindClusterAsync(Split.Cluster, call.Aborted)) is not { } cluster)
+        {
+            return LocalReply.NoCluster(Split.Cluster);
+        }
+
+        Prepare();
+        var hash = route.Hashes.Of(call);
+        try
+        {
+            while (true)
+            {
+                if ((call.Host = cluster.Choose(hash, call.Downstream.RedirectedFrom)) is not { } host)
+                {
+                    return LocalReply.NoHost(cluster);
+                }
+
+                var retries = _retries;
+                var reply = await AttemptAsync(host);
+                if (_retries == retries)
+                {
+                    return reply;
+                }
+
+                await Task.Delay(RetryRules.PauseBefore(_retries, Random.Shared), time, call.Aborted);
+                Body?.Rewind();
+                call.Context.Response.Clear();
+            }
+        }
+        finally
+        {
+            _retry?.Dispose();
+        }
+    }
+
+    /// <summary>Ends an attempt, and says whether another follows.</summary>
+    /// <param name="isCovered">Whether the route's conditions cover how it has ended.</param>
+    public bool TryRetry(bool isCovered)
+    {
+        _retry?.Dispose();
+        _retry =
+            isCovered && _retries < route.Retries?.CountMax && Body?.CanRewind != false
+                ? call.Cluster?.Breaker.AdmitRetry()
+                : null;
+        if (_retry is not { IsAcquired: true })
+        {
+            return false;
+        }
+
+        _retries++;
+        return true;
+    }
+
+    private void Prepare()
+    {
+        var request = call.Context.Request;
+        if (Target != call.Request.Target)
+        {
+            request.Headers["x-envoy-original-path"] = call.Request.Target;
+        }
+
+        foreach (var changes in Split.Request)
+        {
+            changes.Apply(request.Headers, call);
+        }
+
+        // As in Envoy, the time runs from the end of the request: an upload, a stream of gRPC and a WebSocket have only the idle timeout.
+        if (call.IsWebSocket)
+        {
+            return;
+        }
+
+        if (call.Context.Features.Get<IHttpRequestBodyDetectionFeature>()?.CanHaveBody == true)
+        {
+            request.Body = new RequestBody(request.Body, call, route);
+        }
+        else
+        {
+            call.StartDeadline(route.Timeout);
+        }
+    }
+
+    private async Task<LocalReply?> AttemptAsync(Host host)
+    {
+        var speaksHttp2 = host.Cluster.SpeaksHttp2(HttpProtocol.IsHttp2(call.Context.Request.Protocol));
+        using var connection = speaksHttp2 ? null : await host.Cluster.Breaker.AwaitConnectionAsync(call.Aborted);
+        using var request = connection?.IsAcquired == false ? null : host.Cluster.Breaker.AdmitRequest();
+        if (request?.IsAcquired != true)
+        {
+            return LocalReply.Overflow.Because(
+                $"{host.Cluster.Destination.Description} has its limit of open and waiting requests"
+            );
+        }
+
+        host.Enter();
+        try
+        {
+            return await new Attempt(this, host, time).RunAsync(client, speaksHttp2);
+        }
+        finally
+        {
+            host.Leave();
+        }
+    }
+}

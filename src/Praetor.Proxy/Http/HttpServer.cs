@@ -1,0 +1,133 @@
+using System.Net;
+using System.Text;
+using System.Threading.Channels;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Connections.Features;
+using Microsoft.AspNetCore.Hosting.Server;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.Extensions.Options;
+using Praetor.Proxy.Reporting;
+using Praetor.Proxy.Streams;
+
+namespace Praetor.Proxy.Http;
+
+/// <summary>A Kestrel without a socket and without a host, for one protocol, with the limits of a proxy.</summary>
+internal sealed class HttpServer
+    : IConnectionListenerFactory,
+        IConnectionListener,
+        IHttpApplication<HttpContext>,
+        IDisposable
+{
+    // Envoy's limit.
+    private const int FieldsMax = 100;
+
+    // Of one connection. Kestrel ends a connection whose client resets streams faster than they end.
+    private const int StreamsMax = 1024;
+
+    // Kestrel takes them at once; when it is slower, the connections wait.
+    private readonly Channel<HandedConnection> _handed = Channel.CreateBounded<HandedConnection>(64);
+    private readonly ProxyLog _log;
+    private readonly KestrelServer _kestrel;
+    private readonly Task _started;
+
+    public HttpServer(bool isHttp2, int headersKiB, ProxyLog log)
+    {
+        _log = log;
+        _kestrel = new KestrelServer(Options.Create(OptionsOf(isHttp2, headersKiB * 1024)), this, new KestrelLog(log));
+        _started = _kestrel.StartAsync(this, CancellationToken.None);
+    }
+
+    /// <summary>Selects this listener in Kestrel's options; nothing is bound to it.</summary>
+    public EndPoint EndPoint { get; } = new DnsEndPoint("handed", 0);
+
+    /// <summary>Completes when Kestrel has ended the connection.</summary>
+    public async Task ServeAsync(HandedConnection connection)
+    {
+        await _started;
+        await _handed.Writer.WriteAsync(connection, CancellationToken.None);
+        await connection.Ended;
+    }
+
+    public void Dispose() => _kestrel.Dispose();
+
+    ValueTask<IConnectionListener> IConnectionListenerFactory.BindAsync(
+        EndPoint endpoint,
+        CancellationToken cancellationToken
+    ) => new(this);
+
+    async ValueTask<ConnectionContext?> IConnectionListener.AcceptAsync(CancellationToken cancellationToken) =>
+        await _handed.Reader.WaitToReadAsync(cancellationToken) && _handed.Reader.TryRead(out var connection)
+            ? connection
+            : null;
+
+    ValueTask IConnectionListener.UnbindAsync(CancellationToken cancellationToken)
+    {
+        _handed.Writer.TryComplete();
+        return default;
+    }
+
+    ValueTask IAsyncDisposable.DisposeAsync() => default;
+
+    HttpContext IHttpApplication<HttpContext>.CreateContext(IFeatureCollection contextFeatures) =>
+        new DefaultHttpContext(contextFeatures);
+
+    Task IHttpApplication<HttpContext>.ProcessRequestAsync(HttpContext context) =>
+        context.Features.GetRequiredFeature<HandedConnection>().Handler(context);
+
+    void IHttpApplication<HttpContext>.DisposeContext(HttpContext context, Exception? exception)
+    {
+        // An answer that was cut on purpose is shorter than its length.
+        if (exception is not null && !Connection.HasEnded(exception) && !context.RequestAborted.IsCancellationRequested)
+        {
+            _log.Unexpected(exception);
+        }
+    }
+
+    private KestrelServerOptions OptionsOf(bool isHttp2, int headersLength)
+    {
+        var options = new KestrelServerOptions
+        {
+            AddServerHeader = false,
+            // TLS has ended before Kestrel gets a connection, and its clients still say https.
+            AllowAlternateSchemes = true,
+            AllowHostHeaderOverride = true,
+            RequestHeaderEncodingSelector = HopFields.EncodingOf,
+            ResponseHeaderEncodingSelector = static _ => Encoding.Latin1,
+        };
+        var limits = options.Limits;
+        (limits.MaxRequestHeadersTotalSize, limits.MaxRequestLineSize, limits.Http2.MaxRequestHeaderFieldSize) = (
+            headersLength,
+            headersLength,
+            headersLength
+        );
+        (limits.MaxRequestHeaderCount, limits.Http2.MaxStreamsPerConnection) = (FieldsMax, StreamsMax);
+        limits.KeepAliveTimeout = HttpServers.IdleTimeMax;
+
+        // Bodies are never held, and the idle timeout of a route ends one that stalls.
+        (limits.MaxRequestBodySize, limits.MaxRequestBufferSize) = (null, null);
+        (limits.MinRequestBodyDataRate, limits.MinResponseDataRate) = (null, null);
+
+        // A sixteenth for each stream, so that a few whose upstream does not read leave room for the others.
+        (limits.Http2.InitialConnectionWindowSize, limits.Http2.InitialStreamWindowSize) = (4 << 20, 256 << 10);
+        options.Listen(
+            EndPoint,
+            listen =>
+            {
+                listen.Protocols = isHttp2 ? HttpProtocols.Http2 : HttpProtocols.Http1;
+                listen.Use(static next => connection => ServeUntilRetiredAsync(connection, next));
+            }
+        );
+        return options;
+    }
+
+    private static async Task ServeUntilRetiredAsync(ConnectionContext connection, ConnectionDelegate next)
+    {
+        var lifetime = connection.Features.GetRequiredFeature<IConnectionLifetimeNotificationFeature>();
+        var downstream = connection.Features.GetRequiredFeature<HandedConnection>().Downstream;
+        await using var retired = downstream.Retired.Register(lifetime.RequestClose);
+        await using var closed = downstream.Closed.Register(connection.Abort);
+        await next(connection);
+    }
+}

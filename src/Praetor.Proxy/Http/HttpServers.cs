@@ -1,0 +1,108 @@
+using System.Buffers;
+using System.Collections.Concurrent;
+using System.IO.Pipelines;
+using Microsoft.AspNetCore.Http;
+using Praetor.Foundation.Loops;
+using Praetor.Proxy.Listeners;
+using Praetor.Proxy.Reporting;
+using Praetor.Proxy.Streams;
+
+namespace Praetor.Proxy.Http;
+
+/// <summary>Speaks HTTP/1.1 or HTTP/2 on accepted connections, whichever their first bytes say. From any thread.</summary>
+internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
+{
+    /// <summary>How long a connection without a request stays open, as in Envoy.</summary>
+    public static readonly TimeSpan IdleTimeMax = TimeSpan.FromHours(1);
+
+    // How long the rest of a refused request is read, since a close with unread bytes would reset the refusal away.
+    private static readonly TimeSpan LingerMax = TimeSpan.FromSeconds(1);
+
+    // A Kestrel has one protocol without ALPN, and one limit. Each is started for its first connection.
+    private readonly ConcurrentDictionary<(bool IsHttp2, int HeadersKiB), Lazy<HttpServer>> _servers = [];
+
+    /// <summary>Serves a connection until it has ended.</summary>
+    /// <param name="headersKiB">The most that the fields of a request may have together.</param>
+    public async Task ServeAsync(Downstream downstream, int headersKiB, RequestDelegate handler)
+    {
+        // Kestrel continues on the thread that has read. The pipe must hold the longest head.
+        var length = (headersKiB + 8) * 1024;
+        var input = new Pipe(
+            new PipeOptions(
+                null,
+                PipeScheduler.Inline,
+                PipeScheduler.Inline,
+                length,
+                length / 2,
+                useSynchronizationContext: false
+            )
+        );
+        var handed = new HandedConnection(downstream, input.Reader, handler);
+        var reading = ReadAsync(downstream.Connection.Stream, input.Writer, handed);
+        try
+        {
+            var key = (IsHttp2: await BeginsHttp2Async(input.Reader, downstream.Retired), HeadersKiB: headersKiB);
+            await _servers
+                .GetOrAdd(key, it => new(() => new HttpServer(it.IsHttp2, it.HeadersKiB, log)))
+                .Value.ServeAsync(handed);
+            await input.Reader.CompleteAsync();
+            await downstream.Connection.EndSendingAsync().WaitAsync(LingerMax, time, CancellationToken.None);
+            await reading.WaitAsync(LingerMax, time, CancellationToken.None);
+        }
+        catch (TimeoutException)
+        {
+            // The client keeps its side open.
+        }
+        finally
+        {
+            downstream.Connection.Abort();
+            await input.Reader.CompleteAsync();
+            await reading;
+        }
+    }
+
+    public void Dispose()
+    {
+        foreach (var (_, server) in _servers)
+        {
+            server.Value.Dispose();
+        }
+    }
+
+    /// <summary>Reads ahead of Kestrel, which so learns that a client has left while it waits for an answer.</summary>
+    private static async Task ReadAsync(Stream stream, PipeWriter pipe, HandedConnection handed)
+    {
+        try
+        {
+            while (await stream.ReadAsync(pipe.GetMemory(), CancellationToken.None) is > 0 and var count)
+            {
+                pipe.Advance(count);
+                if ((await pipe.FlushAsync(CancellationToken.None)).IsCompleted)
+                {
+                    await stream.CopyToAsync(Stream.Null, bufferSize: 4096, CancellationToken.None);
+                    break;
+                }
+            }
+        }
+        catch (Exception ended)
+            when (Connection.HasEnded(ended) || ended is System.Security.Authentication.AuthenticationException)
+        {
+            // For Kestrel, a broken connection is one that has ended.
+        }
+        finally
+        {
+            await pipe.CompleteAsync();
+            handed.ClientLeft();
+        }
+    }
+
+    /// <summary>RFC 9113, section 3.4: HTTP/2 begins with a method that HTTP/1.1 does not have.</summary>
+    private async Task<bool> BeginsHttp2Async(PipeReader input, CancellationToken retired)
+    {
+        using var timeout = new ResettableTimeout(IdleTimeMax, time, retired);
+        var first = (await input.ReadAtLeastAsync("PRI "u8.Length, timeout.Token)).Buffer;
+        var isHttp2 = new SequenceReader<byte>(first).IsNext("PRI "u8);
+        input.AdvanceTo(first.Start);
+        return isHttp2;
+    }
+}

@@ -1,0 +1,56 @@
+using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
+using Praetor.Proxy.Reporting;
+using Praetor.Proxy.Resources;
+using Praetor.Proxy.Routes;
+
+namespace Praetor.Proxy.Http;
+
+/// <summary>What a filter chain does with requests. Immutable.</summary>
+internal sealed class HttpTable
+{
+    // Envoy's default and its bound.
+    private const int HeadersKiBDefault = 60;
+    private const int HeadersKiBMax = 8192;
+
+    /// <exception cref="RefusedResourceException">The configuration cannot be used.</exception>
+    public HttpTable(HttpConnectionManager settings, TableContext context)
+    {
+        Settings = settings;
+        RoutesName = settings.Rds?.RouteConfigName;
+        Routes = RoutesName is null ? new RouteTable(settings.RouteConfig ?? new(), context) : null;
+        Filters =
+        [
+            .. from filter in settings.HttpFilters
+            let compiled = RequestFilters.ForListener(filter.TypedConfig, context)
+            where compiled is not null
+            select (filter.Name, compiled),
+        ];
+        Logs = AccessLogFormat.AllOf(settings.AccessLog);
+        IdleTimeout = settings.StreamIdleTimeout.TimeoutOr(TimeSpan.FromMinutes(5));
+        HeadersKiB = Math.Clamp(settings.MaxRequestHeadersKb.Or(HeadersKiBDefault), 1, HeadersKiBMax);
+        AllowsWebSockets = settings.UpgradeConfigs.Any(static it =>
+            it.UpgradeType.Equals("websocket", StringComparison.OrdinalIgnoreCase)
+        );
+    }
+
+    /// <summary>The message itself, which is never changed.</summary>
+    public HttpConnectionManager Settings { get; }
+
+    /// <summary>The name of the resource with its routes; null if it has <see cref="Routes"/>.</summary>
+    public string? RoutesName { get; }
+
+    public RouteTable? Routes { get; }
+
+    /// <summary>In the order in which they see a request.</summary>
+    public (string Name, IRequestFilter Filter)[] Filters { get; }
+
+    public IReadOnlyList<AccessLogFormat> Logs { get; }
+
+    /// <summary>How long nothing of a request or its answer may move, unless the route says otherwise.</summary>
+    public TimeSpan IdleTimeout { get; }
+
+    /// <summary>The most that the fields of a request may have together.</summary>
+    public int HeadersKiB { get; }
+
+    public bool AllowsWebSockets { get; }
+}

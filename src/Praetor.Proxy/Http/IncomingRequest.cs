@@ -1,0 +1,178 @@
+using System.Collections.Frozen;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+using Praetor.Proxy.Matching;
+using Praetor.Proxy.Routes;
+using SlashAction = Envoy.Extensions.Filters.Network.HttpConnectionManager.V3.HttpConnectionManager.Types.PathWithEscapedSlashesAction;
+using UnderscoreAction = Envoy.Config.Core.V3.HttpProtocolOptions.Types.HeadersWithUnderscoresAction;
+
+namespace Praetor.Proxy.Http;
+
+/// <summary>
+/// Refuses what Kestrel accepts and an application could read in another way, and brings the rest into the one form that routes and intentions see and
+/// that is sent on.
+/// </summary>
+internal static class IncomingRequest
+{
+    // Those that Envoy knows. .NET's client would send `get` as GET, past an intention on that method.
+    private static readonly FrozenSet<string> Methods = (
+        "ACL BIND CHECKOUT CONNECT COPY DELETE GET HEAD LINK LOCK M-SEARCH MERGE MKACTIVITY MKCALENDAR MKCOL MOVE NOTIFY OPTIONS PATCH POST PROPFIND "
+        + "PROPPATCH PURGE PUT REBIND REPORT SEARCH SOURCE SUBSCRIBE TRACE UNBIND UNLINK UNLOCK UNSUBSCRIBE"
+    )
+        .Split(' ')
+        .ToFrozenSet(StringComparer.Ordinal);
+
+    /// <summary>Sets the call's <see cref="HttpCall.Request"/>; returns the refusal of a request that does not go on.</summary>
+    public static LocalReply? Prepare(HttpCall call)
+    {
+        var request = call.Context.Request;
+        var tunnel = call.Context.Features.Get<IHttpExtendedConnectFeature>()?.Protocol;
+        var target = TargetOf(call.Context.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget);
+        call.Request = new RequestFacts(tunnel is null ? request.Method : "GET", target, request.Headers)
+        {
+            Scheme = call.Chain.Tls is null ? "http" : "https",
+        };
+        var refusal =
+            RefusalOfHead(request, call.Request) ?? TakeUpgrade(call, tunnel) ?? TakeFields(call) ?? TakePath(call);
+        if (refusal is { Status: 400 or 426 or 501 } && !HttpProtocol.IsHttp2(request.Protocol))
+        {
+            // What follows on the connection may be a part of this request.
+            call.Downstream.Retire();
+        }
+
+        return refusal;
+    }
+
+    /// <summary>The path and the query, also of an absolute target.</summary>
+    private static string TargetOf(string raw) =>
+        raw.StartsWith('/') || raw.Split("://", 2) is not [_, var rest] ? raw
+        : rest.AsSpan().IndexOfAny('/', '?') is >= 0 and var at ? (rest[at] == '/' ? "" : "/") + rest[at..]
+        : "/";
+
+    private static LocalReply? RefusalOfHead(HttpRequest request, RequestFacts facts) =>
+        HttpProtocol.IsHttp10(request.Protocol)
+            ? new LocalReply(426, "Upgrade Required", "DPE").Because("a client speaks HTTP/1.0")
+        : !Methods.Contains(facts.Method) ? LocalReply.Malformed.Because("a request has an unknown method")
+        : request.Headers.Host is not [{ Length: > 0 }] ? LocalReply.Malformed.Because("a request has no host")
+        : facts.Target.AsSpan().ContainsAnyExceptInRange('!', '~')
+        || facts.Target.Contains('#', StringComparison.Ordinal)
+            ? LocalReply.Malformed.Because("a request's target has a character that no URL may have")
+        : facts.Method == "CONNECT" || !facts.Target.StartsWith('/')
+            ? LocalReply.NoRoute.Because("a request has no path")
+        : request.Headers.TransferEncoding is not { Count: > 0 } codings ? null
+        // Kestrel has renamed the length.
+        : request.Headers.ContainsKey("X-Content-Length") || request.ContentLength is not null
+            ? LocalReply.Malformed.Because("a request has both a length and chunks")
+        : "chunked".Equals(codings, StringComparison.OrdinalIgnoreCase) ? null
+        : new LocalReply(501, "Not Implemented", "DPE").Because("a request has an unknown transfer coding");
+
+    /// <summary>Only a WebSocket may take a connection over: any other protocol would carry requests past the intentions.</summary>
+    private static LocalReply? TakeUpgrade(HttpCall call, string? tunnel)
+    {
+        var headers = call.Request.Headers;
+        var protocol =
+            tunnel
+            ?? (
+                call.Context.Features.Get<IHttpUpgradeFeature>()?.IsUpgradableRequest == true
+                    ? headers.Upgrade.ToString()
+                    : ""
+            );
+        call.IsWebSocket =
+            call.Table.AllowsWebSockets
+            && call.Request.Method == "GET"
+            && protocol.Equals("websocket", StringComparison.OrdinalIgnoreCase);
+        if (call.IsWebSocket)
+        {
+            return null;
+        }
+
+        headers.Remove("Upgrade");
+        return tunnel is null && protocol is "" or "h2c"
+            ? null
+            : new LocalReply(403, "", "").Because("a request asks for an upgrade to another protocol than WebSocket");
+    }
+
+    /// <summary>Removes the fields of this hop before the intentions, so that these decide on what the application gets.</summary>
+    private static LocalReply? TakeFields(HttpCall call)
+    {
+        var headers = call.Request.Headers;
+        foreach (var name in HopFields.NamedBy(headers.Connection))
+        {
+            headers.Remove(name);
+        }
+
+        var underscores =
+            call.Table.Settings.CommonHttpProtocolOptions?.HeadersWithUnderscoresAction ?? UnderscoreAction.Allow;
+        List<string>? dropped = null;
+        foreach (var (name, _) in headers)
+        {
+            var hasUnderscore = underscores != UnderscoreAction.Allow && name.Contains('_', StringComparison.Ordinal);
+            if (!HeaderChanges.IsToken(name) || (hasUnderscore && underscores == UnderscoreAction.RejectRequest))
+            {
+                return LocalReply.Malformed.Because(
+                    "the name of a request's field has a character that is not allowed"
+                );
+            }
+
+            if (hasUnderscore)
+            {
+                (dropped ??= []).Add(name);
+            }
+        }
+
+        dropped?.ForEach(name => headers.Remove(name));
+        CallerHeader.Apply(call);
+        headers.TryAdd("x-forwarded-proto", call.Request.Scheme);
+        if (!headers.ContainsKey("x-request-id"))
+        {
+            headers["x-request-id"] = NewRequestId();
+        }
+
+        return null;
+    }
+
+    private static LocalReply? TakePath(HttpCall call)
+    {
+        var (settings, request) = (call.Table.Settings, call.Request);
+        var slashes = RequestPath.HasEscapedSlash(request.Path)
+            ? settings.PathWithEscapedSlashesAction
+            : SlashAction.KeepUnchanged;
+        var given = slashes is SlashAction.UnescapeAndForward or SlashAction.UnescapeAndRedirect
+            ? RequestPath.WithSlashesUnescaped(request.Path)
+            : request.Path;
+        if (
+            slashes == SlashAction.RejectRequest
+            || (settings.NormalizePath == true ? RequestPath.Normalized(given) : given) is not { } path
+        )
+        {
+            return LocalReply.Malformed.Because("a request's path has an escape that is malformed or not allowed");
+        }
+
+        path = settings.MergeSlashes ? RequestPath.WithSlashesMerged(path) : path;
+        if (path != request.Path)
+        {
+            call.Request = new RequestFacts(
+                request.Method,
+                path + request.Target[request.Path.Length..],
+                request.Headers
+            )
+            {
+                Scheme = request.Scheme,
+            };
+        }
+
+        // With two slashes at its start, the location would name another host.
+        return slashes == SlashAction.UnescapeAndRedirect
+            ? new LocalReply(307, "", "") { Location = "/" + call.Request.Target.TrimStart('/', '\\') }
+            : null;
+    }
+
+    /// <summary>A UUID of version 4. It is no secret, and <see cref="Guid.NewGuid"/> would ask the system for each.</summary>
+    private static string NewRequestId()
+    {
+        Span<byte> bytes = stackalloc byte[16];
+        Random.Shared.NextBytes(bytes);
+        (bytes[6], bytes[8]) = ((byte)(bytes[6] & 0x0f | 0x40), (byte)(bytes[8] & 0x3f | 0x80));
+        return new Guid(bytes, bigEndian: true).ToString();
+    }
+}

@@ -1,0 +1,103 @@
+using System.Globalization;
+using System.Text;
+using Envoy.Config.Route.V3;
+using Microsoft.AspNetCore.Http;
+using Praetor.Proxy.Clusters;
+using Praetor.Proxy.Resources;
+
+namespace Praetor.Proxy.Http;
+
+/// <summary>What the proxy answers itself, with Envoy's status and text, and why. A TCP connection is closed instead.</summary>
+/// <param name="Flag">Envoy's abbreviation for access logs; empty for none.</param>
+internal sealed record LocalReply(int Status, string Body, string Flag)
+{
+    private const string Reset = "upstream connect error or disconnect/reset before headers. reset reason: ";
+
+    public static LocalReply Malformed { get; } = new(400, "Bad Request", "DPE");
+
+    public static LocalReply BadHandshake { get; } = new(400, "", "DPE");
+
+    public static LocalReply Unauthorized { get; } = new(401, "Jwt verification fails", "");
+
+    public static LocalReply Denied { get; } = new(403, "RBAC: access denied", "");
+
+    public static LocalReply NoRoute { get; } = new(404, "", "NR");
+
+    public static LocalReply RateLimited { get; } = new(429, "local_rate_limited", "RL");
+
+    public static LocalReply NoHttp { get; } = new(502, Reset + "protocol error", "UPE");
+
+    public static LocalReply Terminated { get; } = new(503, Reset + "connection termination", "UC");
+
+    public static LocalReply Overflow { get; } = new(503, Reset + "overflow", "UO");
+
+    public static LocalReply TimedOut { get; } = new(504, "upstream request timeout", "UT");
+
+    public static LocalReply Idle { get; } = new(504, "stream timeout", "SI");
+
+    /// <summary>For the log, which the client does not see; empty for a reply that the configuration asks for.</summary>
+    public string Cause { get; init; } = "";
+
+    /// <summary>For a gRPC call; null for the one that the status maps to.</summary>
+    public uint? GrpcStatus { get; init; }
+
+    /// <summary>Where a redirect leads; null for another reply.</summary>
+    public string? Location { get; init; }
+
+    public static LocalReply NoCluster(string name) => new(503, "", "NC") { Cause = $"there is no upstream {name}" };
+
+    public static LocalReply NoHost(UpstreamCluster cluster) =>
+        new(503, "no healthy upstream", "UH") { Cause = $"no healthy instance of {cluster.Destination.Description}" };
+
+    public static LocalReply Unreachable(Host host, DialException failure) =>
+        new(503, Reset + (failure.HasTimedOut ? "connection timeout" : "remote connection failure"), "UF")
+        {
+            Cause = $"cannot connect to {host.Cluster.Destination.Description} at {host.Name}: {failure.Message}",
+        };
+
+    /// <exception cref="RefusedResourceException">The route has no action, or an invalid status.</exception>
+    public static LocalReply Direct(DirectResponseAction? action) =>
+        action is { Status: >= 200 and < 600 }
+            ? new((int)action.Status, EnvoyValues.TextOf(action.Body), "")
+            : throw new RefusedResourceException("a route has no valid action");
+
+    public LocalReply Because(string cause) => this with { Cause = cause };
+
+    /// <summary>Answers a request, a gRPC call with trailers only. The answer has not begun.</summary>
+    public Task WriteAsync(HttpCall call)
+    {
+        var response = call.Context.Response;
+        response.Clear();
+        if (call.IsGrpc)
+        {
+            response.ContentType = "application/grpc";
+            response.Headers.GrpcStatus = (GrpcStatus ?? GrpcStatusOf(Status)).ToString(CultureInfo.InvariantCulture);
+            response.Headers.GrpcMessage = Uri.EscapeDataString(Body)
+                .Replace("%20", " ", StringComparison.Ordinal)
+                .Replace("%3A", ":", StringComparison.Ordinal);
+            return Task.CompletedTask;
+        }
+
+        (response.StatusCode, response.Headers.Location) = (Status, Location);
+        if (Body.Length == 0 || Status is 204 or 205 or 304)
+        {
+            return Task.CompletedTask;
+        }
+
+        var body = Encoding.UTF8.GetBytes(Body);
+        (response.ContentType, response.ContentLength) = ("text/plain", body.Length);
+        return response.Body.WriteAsync(body, CancellationToken.None).AsTask();
+    }
+
+    /// <summary>What a client of gRPC makes of an HTTP status: https://github.com/grpc/grpc/blob/master/doc/http-grpc-status-mapping.md.</summary>
+    private static uint GrpcStatusOf(int status) =>
+        status switch
+        {
+            400 => 13,
+            401 => 16,
+            403 => 7,
+            404 => 12,
+            429 or 502 or 503 or 504 => 14,
+            _ => 2,
+        };
+}

@@ -1,0 +1,27 @@
+using Envoy.Extensions.Filters.Http.LocalRatelimit.V3;
+using Praetor.Foundation.Limits;
+using Praetor.Proxy.Resources;
+
+namespace Praetor.Proxy.Http;
+
+/// <summary>Answers 429 to the requests beyond a rate. All callers of the listener or the route share one bucket, which fills evenly.</summary>
+internal sealed class RateLimitFilter(LocalRateLimit settings, TimeProvider time) : IRequestFilter
+{
+    private static readonly LocalReply Refusal = LocalReply.RateLimited.Because("a request is over the rate limit");
+
+    private readonly double _enforcedShare =
+        EnvoyValues.ShareOf(settings.FilterEnabled?.DefaultValue)
+        * EnvoyValues.ShareOf(settings.FilterEnforced?.DefaultValue);
+    private readonly TokenBucket? _bucket = settings.TokenBucket is { } bucket
+        ? new(
+            bucket.TokensPerFill.Or(1) / bucket.FillInterval.Or(TimeSpan.FromSeconds(1)).TotalSeconds,
+            (int)Math.Min(bucket.MaxTokens, int.MaxValue),
+            time
+        )
+        : null;
+
+    public ValueTask<LocalReply?> ApplyAsync(HttpCall call) =>
+        ValueTask.FromResult(
+            _bucket?.TryTake() == false && Random.Shared.NextDouble() < _enforcedShare ? Refusal : null
+        );
+}

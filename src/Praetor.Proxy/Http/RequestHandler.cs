@@ -1,0 +1,110 @@
+using Microsoft.AspNetCore.Http;
+using Praetor.Proxy.Listeners;
+using Praetor.Proxy.Reporting;
+using Praetor.Proxy.Resources;
+
+namespace Praetor.Proxy.Http;
+
+/// <summary>
+/// Serves the requests of one proxy: 1. checks and normalizes; 2. finds the route; 3. applies the filters, among them the intentions; 4. sends the
+/// request on. Each request has the configuration that is in force when it arrives, however old its connection is.
+/// </summary>
+internal sealed class RequestHandler(
+    ProxyTables tables,
+    TrafficReports reports,
+    UpstreamClient client,
+    TimeProvider time
+)
+{
+    private volatile bool _isDraining;
+
+    /// <summary>Has each later answer of HTTP/1.1 tell its client to use a new connection.</summary>
+    public void Drain() => _isDraining = true;
+
+    public async Task ServeAsync(HttpContext context, Downstream downstream)
+    {
+        if (downstream.Chain is not { Http: { } table } chain)
+        {
+            throw new InvalidOperationException("A connection with HTTP has a chain without.");
+        }
+
+        using var call = new HttpCall(context, downstream, chain, table, time);
+        if (table.Logs.Count > 0)
+        {
+            context.Response.Body = new ResponseBody(context.Response.Body, call, time);
+        }
+
+        try
+        {
+            if ((call.Failure = await RunAsync(call)) is { } reply)
+            {
+                await AnswerAsync(call, reply);
+            }
+        }
+        finally
+        {
+            downstream.Forget(call);
+            reports.Ended(call, table.Logs);
+        }
+    }
+
+    private async Task<LocalReply?> RunAsync(HttpCall call)
+    {
+        try
+        {
+            if ((IncomingRequest.Prepare(call) ?? await FilterAsync(call)) is { } refusal)
+            {
+                return refusal;
+            }
+
+            if (call.Route is not { Reply: null } route)
+            {
+                return call.Route?.Reply
+                    ?? LocalReply.NoRoute.Because(
+                        $"no route of {call.Downstream.Listener} takes a request for the host {call.Request.Headers.Host}"
+                    );
+            }
+
+            if (call.BytesPerSecondMax is not null && call.Context.Response.Body is not ResponseBody)
+            {
+                call.Context.Response.Body = new ResponseBody(call.Context.Response.Body, call, time);
+            }
+
+            call.Downstream.Watch(call, call.Chain);
+            return await new Forwarding(call, route, client, time) { ClosesConnection = _isDraining }.RunAsync(tables);
+        }
+        catch (OperationCanceledException) when (call.Aborted.IsCancellationRequested)
+        {
+            return Forwarding.ReasonOfAbort(call);
+        }
+    }
+
+    private async ValueTask<LocalReply?> FilterAsync(HttpCall call)
+    {
+        var table = call.Table;
+        call.Route = (
+            table.RoutesName is { } named ? await tables.FindRoutesAsync(named, call.Aborted) : table.Routes
+        )?.Find(call.Request);
+        foreach (var (name, filter) in table.Filters)
+        {
+            if (await (call.Route?.Filters.GetValueOrDefault(name) ?? filter).ApplyAsync(call) is { } reply)
+            {
+                return reply;
+            }
+        }
+
+        return null;
+    }
+
+    private static Task AnswerAsync(HttpCall call, LocalReply reply)
+    {
+        if (!call.Context.Response.HasStarted)
+        {
+            return reply.WriteAsync(call);
+        }
+
+        // The client must not take the part that it has for the whole.
+        call.Context.Abort();
+        return Task.CompletedTask;
+    }
+}

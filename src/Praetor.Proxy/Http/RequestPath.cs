@@ -1,0 +1,88 @@
+using System.Globalization;
+using System.Text;
+
+namespace Praetor.Proxy.Http;
+
+/// <summary>Gives each path one spelling, so that the intentions and the application mean the same resource. Pure.</summary>
+internal static class RequestPath
+{
+    /// <summary>Whether a path has <c>/</c> or <c>\</c> as an escape.</summary>
+    public static bool HasEscapedSlash(string path) =>
+        path.Contains("%2f", StringComparison.OrdinalIgnoreCase)
+        || path.Contains("%5c", StringComparison.OrdinalIgnoreCase);
+
+    public static string WithSlashesUnescaped(string path) =>
+        path.Replace("%2f", "/", StringComparison.OrdinalIgnoreCase)
+            .Replace("%5c", "\\", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>
+    /// RFC 3986, section 6.2.2: escapes of unreserved characters are decoded, and dot segments removed. A backslash is a slash. Null for a path with a
+    /// <c>%</c> that begins no escape, since decoding around it could make a new one.
+    /// </summary>
+    /// <param name="path">Begins with a slash, and has no query.</param>
+    public static string? Normalized(string path)
+    {
+        if (!path.AsSpan().ContainsAny('%', '\\') && !path.Contains("/.", StringComparison.Ordinal))
+        {
+            return path;
+        }
+
+        if (WithUnreservedDecoded(path)?.Replace('\\', '/').Split('/') is not [_, .. var segments])
+        {
+            return null;
+        }
+
+        var kept = new List<string>();
+        foreach (var segment in segments)
+        {
+            if (segment is not ("." or ".."))
+            {
+                kept.Add(segment);
+            }
+            else if (segment == ".." && kept.Count > 0)
+            {
+                kept.RemoveAt(kept.Count - 1);
+            }
+        }
+
+        return "/" + string.Join('/', segments[^1] is "." or ".." ? kept.Append("") : kept);
+    }
+
+    public static string WithSlashesMerged(string path) =>
+        !path.Contains("//", StringComparison.Ordinal) ? path
+        : path.Split('/', StringSplitOptions.RemoveEmptyEntries) is { Length: > 0 } segments
+            ? $"/{string.Join('/', segments)}{(path[^1] == '/' ? "/" : "")}"
+        : "/";
+
+    private static string? WithUnreservedDecoded(string path)
+    {
+        var result = new StringBuilder(path.Length);
+        for (var at = 0; at < path.Length; at++)
+        {
+            if (path[at] != '%')
+            {
+                result.Append(path[at]);
+                continue;
+            }
+
+            if (
+                at + 2 >= path.Length
+                || !byte.TryParse(
+                    path.AsSpan(at + 1, 2),
+                    NumberStyles.AllowHexSpecifier,
+                    CultureInfo.InvariantCulture,
+                    out var value
+                )
+            )
+            {
+                return null;
+            }
+
+            var isUnreserved = char.IsAsciiLetterOrDigit((char)value) || (char)value is '-' or '.' or '_' or '~';
+            result.Append(isUnreserved ? [(char)value] : path.AsSpan(at, 3));
+            at += 2;
+        }
+
+        return result.ToString();
+    }
+}

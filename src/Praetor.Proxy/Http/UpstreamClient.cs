@@ -1,0 +1,116 @@
+using System.Net;
+using System.Text;
+using Microsoft.Extensions.DependencyInjection;
+using Praetor.Certificates.Connections;
+using Praetor.Proxy.Clusters;
+using Praetor.Proxy.Streams;
+using Yarp.ReverseProxy.Forwarder;
+
+namespace Praetor.Proxy.Http;
+
+/// <summary>YARP's forwarder and .NET's HTTP client, over the connections that clusters dial. They are started for the first request. From any thread.</summary>
+internal sealed class UpstreamClient : IDisposable
+{
+    /// <summary>Where a request says which host a new connection is for.</summary>
+    public static readonly HttpRequestOptionsKey<Host> HostOption = new("host");
+
+    // Also how long the connections to a host that is gone stay open. It is below the usual idle time of load balancers.
+    private static readonly TimeSpan IdleTimeMax = TimeSpan.FromSeconds(55);
+
+    private readonly Lazy<Parts> _parts = new(static () => new Parts());
+
+    public ValueTask<ForwarderError> SendAsync(
+        HttpCall call,
+        Host host,
+        ForwarderRequestConfig settings,
+        HttpTransformer heads
+    ) =>
+        _parts.Value.Forwarder.SendAsync(call.Context, host.Origin, _parts.Value.Client, settings, heads, call.Aborted);
+
+    public void Dispose()
+    {
+        if (_parts.IsValueCreated)
+        {
+            _parts.Value.Dispose();
+        }
+    }
+
+    private sealed class Parts : IDisposable
+    {
+        private readonly ServiceProvider _services = new ServiceCollection()
+            .AddLogging()
+            .AddHttpForwarder()
+            .BuildServiceProvider();
+
+        public Parts()
+        {
+            // Its URLs say http, so it does no TLS itself.
+            var handler = TlsClient.Default.Handler();
+            (handler.UseProxy, handler.UseCookies, handler.AllowAutoRedirect) = (false, false, false);
+            (handler.AutomaticDecompression, handler.ActivityHeadersPropagator) = (DecompressionMethods.None, null);
+            (handler.EnableMultipleHttp2Connections, handler.PooledConnectionIdleTimeout) = (true, IdleTimeMax);
+            handler.RequestHeaderEncodingSelector = handler.ResponseHeaderEncodingSelector = static (_, _) =>
+                Encoding.Latin1;
+            handler.ConnectCallback = ConnectAsync;
+            (Client, Forwarder) = (new HttpMessageInvoker(handler), _services.GetRequiredService<IHttpForwarder>());
+        }
+
+        public HttpMessageInvoker Client { get; }
+
+        public IHttpForwarder Forwarder { get; }
+
+        public void Dispose()
+        {
+            Client.Dispose();
+            _services.Dispose();
+        }
+
+        private static async ValueTask<Stream> ConnectAsync(
+            SocketsHttpConnectionContext context,
+            CancellationToken cancellationToken
+        )
+        {
+            var request = context.InitialRequestMessage;
+            var host = request.Options.TryGetValue(HostOption, out var given)
+                ? given
+                : throw new InvalidOperationException("A request names no host.");
+            var connection = await host.Cluster.Dialer.DialAsync(host.Address, cancellationToken);
+            return request.Version.Major == 1 ? new SingleAttemptStream(connection) : connection.Stream;
+        }
+    }
+
+    /// <summary>
+    /// .NET's client sends a request again, up to three times, if the connection ends before the answer. The application may have acted on it, and only a
+    /// route may decide to retry. The client does not retry after an error, so this stream reports such an end as one.
+    /// </summary>
+    private sealed class SingleAttemptStream(Connection connection) : AsyncStream
+    {
+        private volatile bool _awaitsAnswer;
+
+        public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
+        {
+            _awaitsAnswer = true;
+            return connection.Stream.WriteAsync(buffer, cancellationToken);
+        }
+
+        public override async ValueTask<int> ReadAsync(
+            Memory<byte> buffer,
+            CancellationToken cancellationToken = default
+        )
+        {
+            var count = await connection.Stream.ReadAsync(buffer, cancellationToken);
+            if (count > 0)
+            {
+                _awaitsAnswer = false;
+            }
+
+            return count == 0 && !buffer.IsEmpty && _awaitsAnswer ? throw new IOException("it was closed") : count;
+        }
+
+        protected override void Dispose(bool disposing)
+        {
+            connection.Dispose();
+            base.Dispose(disposing);
+        }
+    }
+}

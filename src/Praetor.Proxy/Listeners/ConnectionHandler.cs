@@ -1,0 +1,132 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Security.Authentication;
+using Praetor.Certificates.Connections;
+using Praetor.Foundation.Loops;
+using Praetor.Proxy.Http;
+using Praetor.Proxy.Reporting;
+using Praetor.Proxy.Resources;
+using Praetor.Proxy.Tcp;
+
+namespace Praetor.Proxy.Listeners;
+
+/// <summary>
+/// Serves the connections of one proxy: 1. finds the filter chain; 2. does the handshake; 3. applies the intentions and the limit; 4. hands the
+/// connection to TCP or HTTP. Nothing is dialled before step 4.
+/// </summary>
+internal sealed class ConnectionHandler(
+    ProxyTables tables,
+    TrafficReports reports,
+    RequestHandler requests,
+    HttpServers servers,
+    TimeProvider time
+)
+{
+    // For steps 1 and 2 together: a client that is not yet known holds a descriptor no longer.
+    private static readonly TimeSpan HandshakeTimeMax = TimeSpan.FromSeconds(10);
+
+    // By listener, for chains with a limit. It outlives changes of the listener.
+    private readonly ConcurrentDictionary<EndPoint, long> _counts = [];
+
+    public async Task ServeAsync(Downstream downstream)
+    {
+        if (tables.Listeners.GetValueOrDefault(downstream.Listener) is not { } listener)
+        {
+            return;
+        }
+
+        var traffic = new Traffic(downstream, time);
+        if (await AdmitAsync(listener, traffic) is { } refusal)
+        {
+            traffic.Failure = refusal;
+            reports.Ended(traffic, downstream.Chain?.Logs ?? listener.Logs);
+        }
+        else if (downstream.Chain is { ConnectionsMax: { } limit } limited)
+        {
+            await ServeWithinAsync(limit, limited, traffic);
+        }
+        else if (downstream.Chain is { } chain)
+        {
+            await ServeAsync(chain, traffic);
+        }
+    }
+
+    private async Task<LocalReply?> AdmitAsync(ListenerTable listener, Traffic traffic)
+    {
+        var downstream = traffic.Downstream;
+        using var timeout = new ResettableTimeout(HandshakeTimeMax, time, downstream.Closed);
+        try
+        {
+            downstream.RedirectedFrom = listener.RestoresDestination
+                ? OriginalDestination.Of(downstream.Connection.Socket)
+                : null;
+            if (listener.NeedsServerName(downstream.Destination))
+            {
+                downstream.ServerName = await ClientHello.PeekServerNameAsync(downstream.Connection, timeout.Token);
+            }
+
+            if (listener.ChainOf(downstream.Destination, downstream.ServerName, downstream.Remote) is not { } chain)
+            {
+                var name = downstream.ServerName?.Length > 0 ? $" with the SNI {downstream.ServerName}" : "";
+                return LocalReply.NoRoute.Because($"no service is configured for {downstream.Destination}{name}");
+            }
+
+            if (chain.Tls is { } tls)
+            {
+                downstream.Caller = await tls.AcceptAsync(downstream.Connection.StartTls(), timeout.Token);
+            }
+
+            return downstream.Judge(tables, chain) is { } denial ? LocalReply.Denied.Because(denial) : null;
+        }
+        catch (AuthenticationException failure)
+        {
+            return HandshakeFailed(
+                downstream,
+                TlsFailure.ReasonOf(failure) is { } reason and not TlsFailure.NotTls ? reason : failure.Message
+            );
+        }
+        catch (OperationCanceledException) when (timeout.IsOver)
+        {
+            return HandshakeFailed(downstream, $"it did not end within {HandshakeTimeMax.TotalSeconds} s");
+        }
+    }
+
+    private static LocalReply HandshakeFailed(Downstream downstream, string reason) =>
+        LocalReply.BadHandshake.Because(
+            $"the handshake of {(downstream.Remote as IPEndPoint)?.Address} at {downstream.Listener} failed: {reason}"
+        );
+
+    private async Task ServeWithinAsync(ulong limit, FilterChainTable chain, Traffic traffic)
+    {
+        var listener = traffic.Downstream.Listener;
+        try
+        {
+            if ((ulong)_counts.AddOrUpdate(listener, 1, static (_, count) => count + 1) <= limit)
+            {
+                await ServeAsync(chain, traffic);
+                return;
+            }
+
+            traffic.Failure = LocalReply.Overflow.Because($"{listener} has its limit of {limit} connections");
+            reports.Ended(traffic, chain.Logs);
+        }
+        finally
+        {
+            _counts.AddOrUpdate(listener, 0, static (_, count) => count - 1);
+        }
+    }
+
+    private async Task ServeAsync(FilterChainTable chain, Traffic traffic)
+    {
+        var downstream = traffic.Downstream;
+        if (chain.Http is { } http)
+        {
+            await servers.ServeAsync(downstream, http.HeadersKiB, context => requests.ServeAsync(context, downstream));
+        }
+        else if (chain.Tcp is { } tcp)
+        {
+            traffic.Failure = await new TcpRelay(traffic, tcp, time).RunAsync(tables);
+            reports.Ended(traffic, tcp.Logs);
+        }
+    }
+}

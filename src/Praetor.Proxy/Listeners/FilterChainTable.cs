@@ -1,0 +1,108 @@
+using System.Net;
+using Envoy.Config.Core.V3;
+using Envoy.Config.Listener.V3;
+using Envoy.Extensions.Filters.Network.ConnectionLimit.V3;
+using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
+using Envoy.Extensions.Filters.Network.Rbac.V3;
+using Envoy.Extensions.Filters.Network.SniCluster.V3;
+using Envoy.Extensions.Filters.Network.TcpProxy.V3;
+using Praetor.Proxy.Authorization;
+using Praetor.Proxy.Http;
+using Praetor.Proxy.Matching;
+using Praetor.Proxy.Reporting;
+using Praetor.Proxy.Resources;
+using Praetor.Proxy.Tcp;
+using Praetor.Proxy.Tls;
+
+namespace Praetor.Proxy.Listeners;
+
+/// <summary>What a listener does with some of its connections: TLS, the intentions, a limit, and then <see cref="Tcp"/> or <see cref="Http"/>. Immutable.</summary>
+internal sealed class FilterChainTable
+{
+    private readonly List<AccessRules> _rules = [];
+
+    /// <exception cref="RefusedResourceException">The configuration cannot be used.</exception>
+    public FilterChainTable(FilterChain chain, TableContext context)
+    {
+        var match = chain.FilterChainMatch ?? new FilterChainMatch();
+        (Port, Networks) = (match.DestinationPort, [.. match.PrefixRanges.Select(NetworkOf)]);
+        ServerNames = [.. match.ServerNames.Select(static it => it.ToLowerInvariant())];
+        Sources = [.. match.SourcePrefixRanges.Select(NetworkOf)];
+        Transports = match.TransportProtocol.Length > 0 ? [match.TransportProtocol] : [];
+        Tls = chain.TransportSocket is { } socket ? new DownstreamTls(socket, context.Tls) : null;
+        var dialsServerName = false;
+        foreach (var filter in chain.Filters.Select(static it => ResourceReader.Unpack(it.TypedConfig)))
+        {
+            switch (filter)
+            {
+                case not null when Tcp is not null || Http is not null:
+                    throw new RefusedResourceException(
+                        $"{filter.Descriptor.Name} stands after the last filter of its chain"
+                    );
+                case RBAC { Rules: var rules }:
+                    _rules.AddRange(rules is null ? [] : [new AccessRules(rules)]);
+                    break;
+                case ConnectionLimit limit:
+                    ConnectionsMax = limit.MaxConnections;
+                    break;
+                case SniCluster:
+                    dialsServerName = true;
+                    break;
+                case TcpProxy proxy:
+                    Tcp = new TcpTable(proxy, dialsServerName);
+                    break;
+                case HttpConnectionManager manager:
+                    Http = new HttpTable(manager, context);
+                    break;
+                default:
+                    throw RefusedResourceException.Unsupported($"{filter?.Descriptor.Name} as a network filter");
+            }
+        }
+    }
+
+    /// <summary>The port that its connections were meant for; null for any.</summary>
+    public uint? Port { get; }
+
+    /// <summary>The addresses that they were meant for; empty for any.</summary>
+    public IReadOnlyList<IPNetwork> Networks { get; }
+
+    /// <summary>Their SNI, in lower case; empty for any.</summary>
+    public IReadOnlyList<string> ServerNames { get; }
+
+    /// <summary>How they begin, <c>tls</c> or <c>raw_buffer</c>; empty for any.</summary>
+    public IReadOnlyList<string> Transports { get; }
+
+    /// <summary>The addresses that they come from; empty for any.</summary>
+    public IReadOnlyList<IPNetwork> Sources { get; }
+
+    /// <summary>Null if the chain does not end TLS.</summary>
+    public DownstreamTls? Tls { get; }
+
+    /// <summary>How many connections it serves at once; null for any number.</summary>
+    public ulong? ConnectionsMax { get; }
+
+    public TcpTable? Tcp { get; }
+
+    public HttpTable? Http { get; }
+
+    public bool UsesServerName => ServerNames.Count + Transports.Count > 0 || Tcp?.DialsServerName == true;
+
+    public IReadOnlyList<AccessLogFormat> Logs => Tcp?.Logs ?? Http?.Logs ?? [];
+
+    /// <summary>Whether it lets only some clients in.</summary>
+    public bool IsGuarded => Tls?.RequiresCertificate == true || _rules.Count + Sources.Count > 0;
+
+    /// <summary>The service that callers reach through it, for logs.</summary>
+    public string Service => Tls?.OwnService ?? "";
+
+    /// <summary>Why a connection of the caller is denied; null if it is allowed.</summary>
+    public string? DenialOf(Caller caller) =>
+        caller == Caller.Anonymous && Tls?.RequiresCertificate == true
+            ? "denied: the client has shown no certificate"
+            : _rules.Select(it => it.DenialOf(caller, Service, RequestFacts.None)).OfType<string>().FirstOrDefault();
+
+    private static IPNetwork NetworkOf(CidrRange range) =>
+        IPNetwork.TryParse($"{range.AddressPrefix}/{range.PrefixLen ?? 0}", out var network)
+            ? network
+            : throw new RefusedResourceException($"the range {range} is invalid");
+}

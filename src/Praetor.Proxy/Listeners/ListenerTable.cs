@@ -1,0 +1,105 @@
+using System.Net;
+using Envoy.Config.Listener.V3;
+using Envoy.Extensions.Filters.Listener.OriginalDst.V3;
+using Envoy.Extensions.Filters.Listener.TlsInspector.V3;
+using Praetor.Proxy.Reporting;
+using Praetor.Proxy.Resources;
+
+namespace Praetor.Proxy.Listeners;
+
+/// <summary>A listener's address, and the choice of a filter chain for each connection. Immutable.</summary>
+/// <remarks>
+/// As in Envoy, the chains are narrowed to those that fit best by port, then by address, then by SNI, by whether they have TLS, and by source, and a step is never taken back. If none is left,
+/// the default chain serves the connection.
+/// </remarks>
+internal sealed class ListenerTable
+{
+    private const int NoFit = -1;
+
+    private readonly FilterChainTable[] _chains;
+    private readonly FilterChainTable? _default;
+    private readonly bool _inspectsTls;
+
+    /// <exception cref="RefusedResourceException">The configuration cannot be used.</exception>
+    public ListenerTable(Listener listener, TableContext context)
+    {
+        Address = EnvoyValues.EndPointOf(listener.Address) is not DnsEndPoint and var address
+            ? address
+            : throw new RefusedResourceException("a listener's address is no IP address");
+        SocketMode = listener.Address.Pipe is { Mode: > 0 and var mode } ? Convert.ToString(mode, 8) : "";
+        var filters = listener.ListenerFilters.Select(static it => ResourceReader.Unpack(it.TypedConfig)).ToList();
+        if (filters.Find(static it => it is not (OriginalDst or TlsInspector)) is { } foreign)
+        {
+            throw RefusedResourceException.Unsupported($"{foreign.Descriptor.Name} as a listener filter");
+        }
+
+        RestoresDestination = filters.Exists(static it => it is OriginalDst);
+        _inspectsTls = filters.Exists(static it => it is TlsInspector);
+        _chains = [.. listener.FilterChains.Select(it => new FilterChainTable(it, context))];
+        _default = listener.DefaultFilterChain is { } other ? new FilterChainTable(other, context) : null;
+        Logs = AccessLogFormat.AllOf(listener.AccessLog);
+    }
+
+    public EndPoint Address { get; }
+
+    /// <summary>The permission bits of a Unix socket, octal; empty for the default.</summary>
+    public string SocketMode { get; }
+
+    /// <summary>Whether chains match the address that a redirected connection was meant for.</summary>
+    public bool RestoresDestination { get; }
+
+    /// <summary>The logs of connections for which there is no chain.</summary>
+    public IReadOnlyList<AccessLogFormat> Logs { get; }
+
+    public IEnumerable<string> RouteNames =>
+        _chains.Append(_default).Select(static it => it?.Http?.RoutesName).OfType<string>();
+
+    /// <summary>Whether the SNI must be read first. Where it cannot matter, a server that speaks first is not kept waiting for it.</summary>
+    public bool NeedsServerName(EndPoint? destination) =>
+        _inspectsTls
+        && At(destination) is var chains
+        && (_default?.UsesServerName == true || chains.Any(static it => it.UsesServerName));
+
+    /// <summary>Null if no chain serves such a connection.</summary>
+    /// <param name="serverName">In lower case; empty for TLS without one; null if no TLS was seen.</param>
+    public FilterChainTable? ChainOf(EndPoint? destination, string? serverName, EndPoint? source)
+    {
+        var byName = Best(At(destination), chain => FitOf(chain.ServerNames, name => FitOf(name, serverName ?? "")));
+        var transport = serverName is null ? "raw_buffer" : "tls";
+        var byTransport = Best(byName, chain => FitOf(chain.Transports, it => it == transport ? 1 : NoFit));
+        return Best(byTransport, chain => FitOf(chain.Sources, it => FitOf(it, source))) is [var first, ..]
+            ? first
+            : _default;
+    }
+
+    private FilterChainTable[] At(EndPoint? destination)
+    {
+        var ip = destination as IPEndPoint;
+        var byPort = Best(
+            _chains,
+            chain =>
+                chain.Port is null ? 0
+                : chain.Port == ip?.Port ? 1
+                : NoFit
+        );
+        return Best(byPort, chain => FitOf(chain.Networks, it => FitOf(it, destination)));
+    }
+
+    private static FilterChainTable[] Best(FilterChainTable[] chains, Func<FilterChainTable, int> fitOf) =>
+        [.. chains.GroupBy(fitOf).Where(static it => it.Key != NoFit).MaxBy(static it => it.Key)?.AsEnumerable() ?? []];
+
+    /// <summary>A chain without conditions fits worse than any with one that holds.</summary>
+    private static int FitOf<T>(IReadOnlyList<T> conditions, Func<T, int> fitOf) =>
+        conditions.Count == 0 ? 0 : conditions.Max(fitOf);
+
+    private static int FitOf(IPNetwork network, EndPoint? address) =>
+        address is IPEndPoint ip && network.Contains(ip.Address) ? network.PrefixLength + 1 : NoFit;
+
+    private static int FitOf(string pattern, string serverName) =>
+        pattern == serverName ? int.MaxValue
+        : pattern is ['*', '.', ..]
+        && serverName.Length >= pattern.Length
+        && serverName.AsSpan().EndsWith(pattern.AsSpan(1))
+            ? pattern.Length
+        : NoFit;
+}

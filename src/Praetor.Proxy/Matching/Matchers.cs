@@ -1,0 +1,108 @@
+using Envoy.Config.Route.V3;
+using Envoy.Type.Matcher.V3;
+using Praetor.Foundation.Text;
+using Praetor.Proxy.Resources;
+using HeaderCase = Envoy.Config.Route.V3.HeaderMatcher.HeaderMatchSpecifierOneofCase;
+using TextCase = Envoy.Type.Matcher.V3.StringMatcher.MatchPatternOneofCase;
+
+namespace Praetor.Proxy.Matching;
+
+/// <summary>Compiles the conditions that routes and intentions share. Each throws <see cref="RefusedResourceException"/> for one that is invalid.</summary>
+internal static class Matchers
+{
+    public static Func<RequestFacts, bool> Of(RouteMatch? match)
+    {
+        var ignoresCase = match?.CaseSensitive == false;
+        var path = Of(
+            match switch
+            {
+                { HasPrefix: true } => new StringMatcher { Prefix = match.Prefix, IgnoreCase = ignoresCase },
+                { HasPath: true } => new StringMatcher { Exact = match.Path, IgnoreCase = ignoresCase },
+                { SafeRegex: { } pattern } => new StringMatcher { SafeRegex = pattern },
+                _ => throw new RefusedResourceException("a route has no path"),
+            }
+        );
+        return All([request => path(request.Path), .. match.Headers.Select(Of), .. match.QueryParameters.Select(Of)]);
+    }
+
+    /// <summary>A missing field meets no condition on its value, also no inverted one.</summary>
+    public static Func<RequestFacts, bool> Of(HeaderMatcher header)
+    {
+        var (name, inverts) = (header.Name.ToLowerInvariant(), header.InvertMatch);
+        if (header.HeaderMatchSpecifierCase is HeaderCase.PresentMatch or HeaderCase.None)
+        {
+            var wantsIt = (header.PresentMatch || !header.HasPresentMatch) != inverts;
+            return request => request.Header(name) is not null == wantsIt;
+        }
+
+        var matches = Of(
+            header.HeaderMatchSpecifierCase switch
+            {
+                HeaderCase.ExactMatch when header.ExactMatch.Length == 0 => new StringMatcher { Prefix = "" },
+                HeaderCase.ExactMatch => new StringMatcher { Exact = header.ExactMatch },
+                HeaderCase.PrefixMatch => new StringMatcher { Prefix = header.PrefixMatch },
+                HeaderCase.SuffixMatch => new StringMatcher { Suffix = header.SuffixMatch },
+                HeaderCase.ContainsMatch => new StringMatcher { Contains = header.ContainsMatch },
+                HeaderCase.SafeRegexMatch => new StringMatcher { SafeRegex = header.SafeRegexMatch },
+                _ => header.StringMatch,
+            }
+        );
+        var missing = header.TreatMissingHeaderAsEmpty ? "" : null;
+        return request => (request.Header(name) ?? missing) is { } value && matches(value) != inverts;
+    }
+
+    /// <summary>A regular expression must match the whole text.</summary>
+    public static Func<string, bool> Of(StringMatcher? matcher)
+    {
+        var comparison = matcher?.IgnoreCase == true ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
+        switch (matcher?.MatchPatternCase)
+        {
+            case TextCase.Exact:
+                return text => text.Equals(matcher.Exact, comparison);
+            case TextCase.Prefix:
+                return text => text.StartsWith(matcher.Prefix, comparison);
+            case TextCase.Suffix:
+                return text => text.EndsWith(matcher.Suffix, comparison);
+            case TextCase.Contains:
+                return text => text.Contains(matcher.Contains, comparison);
+            case TextCase.SafeRegex:
+                // Alone first: between the added brackets, `a)|(b` would be valid.
+                PatternOf(matcher.SafeRegex.Regex);
+                return PatternOf($"^(?:{matcher.SafeRegex.Regex})$").IsMatch;
+            default:
+                throw new RefusedResourceException("a condition on a text is empty");
+        }
+    }
+
+    /// <summary>RE2's syntax, searched in linear time.</summary>
+    public static GoPattern PatternOf(string regex) =>
+        GoPattern.TryRead(regex, out var pattern, out var fault) ? pattern : throw new RefusedResourceException(fault);
+
+    public static Func<RequestFacts, bool> All(Func<RequestFacts, bool>[] conditions) =>
+        Until(conditions, decisive: false);
+
+    public static Func<RequestFacts, bool> Any(Func<RequestFacts, bool>[] conditions) =>
+        Until(conditions, decisive: true);
+
+    private static Func<RequestFacts, bool> Until(Func<RequestFacts, bool>[] conditions, bool decisive) =>
+        conditions is [var only]
+            ? only
+            : request =>
+            {
+                foreach (var holds in conditions)
+                {
+                    if (holds(request) == decisive)
+                    {
+                        return decisive;
+                    }
+                }
+
+                return !decisive;
+            };
+
+    private static Func<RequestFacts, bool> Of(QueryParameterMatcher parameter)
+    {
+        var matches = parameter.StringMatch is { } text ? Of(text) : static _ => true;
+        return request => request.Parameter(parameter.Name) is { } value && matches(value);
+    }
+}

@@ -1,0 +1,123 @@
+using System.Net;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Loops;
+using Praetor.Foundation.Network;
+using Praetor.Platform.Network;
+using Praetor.Platform.Processes;
+using Praetor.Proxy.Http;
+using Praetor.Proxy.Listeners;
+using Praetor.Proxy.Reporting;
+using Praetor.Proxy.Sources;
+
+namespace Praetor.Proxy;
+
+/// <summary>What one process of <c>connect proxy</c> runs.</summary>
+public sealed record ProxyPlan
+{
+    /// <summary>One for each sidecar or gateway. They share no key, no token and no connection.</summary>
+    public required IReadOnlyList<ProxySource> Sources { get; init; }
+
+    /// <summary>How long open connections may go on after the signal to stop.</summary>
+    public required TimeSpan DrainTime { get; init; }
+
+    /// <summary>The loopback address of all admin pages; null for none.</summary>
+    public IPEndPoint? Admin { get; init; }
+
+    /// <summary>The address of <c>/metrics</c> and <c>/ready</c>; null for none.</summary>
+    public IPEndPoint? Metrics { get; init; }
+
+    /// <summary>The address of <c>/ready</c> alone; null for none.</summary>
+    public IPEndPoint? Readiness { get; init; }
+}
+
+/// <summary>Runs the built-in proxy; docs/internals/proxy.md has its parts.</summary>
+/// <param name="loggers">Where it logs.</param>
+/// <param name="time">The clock of all timeouts.</param>
+public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider time)
+{
+    // Enough for a scrape with a few cookies.
+    private const int AdminHeadersKiB = 60;
+
+    private readonly ILogger _logger = loggers.CreateLogger<ProxyProgram>();
+
+    /// <summary>Serves traffic until it has drained. False if a loop has failed, which is logged.</summary>
+    /// <param name="draining">Begins the drain.</param>
+    /// <param name="stopping">Ends it, and closes all connections.</param>
+    public async Task<bool> RunAsync(ProxyPlan plan, CancellationToken draining, CancellationToken stopping)
+    {
+        OpenFileLimit.Raise();
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopping);
+        var hasFailed = false;
+        var loops = new Background(
+            loggers.CreateLogger<Background>(),
+            (_, _) =>
+            {
+                hasFailed = true;
+                ended.Cancel();
+            }
+        );
+        var log = new ProxyLog(string.Join(',', plan.Sources.Select(static it => it.Id)), _logger, time);
+        var services = new ProxyServices(time, _logger, new SocketWebClient(time), new AccessLogWriter(log));
+        var descriptors = new DescriptorLimit(OpenFileLimit.Current, time, loggers.CreateLogger<DescriptorLimit>());
+        using var servers = new HttpServers(log, time);
+        List<MeshProxy> proxies = [.. plan.Sources.Select(it => new MeshProxy(it, services, servers, descriptors))];
+        var (visitors, pages) = (new AcceptedConnections(descriptors, log), new AdminPages(proxies, services.Metrics));
+
+        // It outlives the connections, whose last lines it writes.
+        using var logged = new CancellationTokenSource();
+        var writing = services.AccessLogs.RunAsync(logged.Token);
+        proxies.ForEach(it => it.Start(loops, ended.Token));
+        Offer(plan.Admin, pages.ServeAllAsync);
+        Offer(plan.Metrics, pages.ServeMetricsAsync);
+        Offer(plan.Readiness, pages.ServeReadinessAsync);
+        await DrainAsync(proxies, plan.DrainTime, draining, ended.Token)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        ended.Cancel();
+        await loops.StoppedAsync();
+        await Task.WhenAll(proxies.Select(static it => it.Connections.CloseAsync()).Append(visitors.CloseAsync()));
+        proxies.ForEach(static it => it.Dispose());
+        logged.Cancel();
+        await writing;
+        return !hasFailed;
+
+        void Offer(IPEndPoint? address, RequestDelegate page)
+        {
+            if (address is not null)
+            {
+                var port = new ListeningPort(
+                    address,
+                    "",
+                    socket => visitors.Begin(socket, address, it => servers.ServeAsync(it, AdminHeadersKiB, page)),
+                    log,
+                    time
+                );
+                loops.Run($"port {address}", port.RunAsync, ended.Token);
+            }
+        }
+    }
+
+    private async Task DrainAsync(
+        List<MeshProxy> proxies,
+        TimeSpan drainTime,
+        CancellationToken draining,
+        CancellationToken ended
+    )
+    {
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(draining, ended);
+        await Task.Delay(Timeout.InfiniteTimeSpan, time, either.Token)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
+        ended.ThrowIfCancellationRequested();
+        LogDraining(_logger, proxies.Sum(static it => it.Connections.All.Count()), drainTime.TotalSeconds);
+        using var timeout = new ResettableTimeout(drainTime, time, ended);
+        await new Drain(proxies, time).RunAsync(timeout.Token);
+    }
+
+    [LoggerMessage(
+        EventId = 22008,
+        Level = LogLevel.Information,
+        Message = "Stopping when {Count} open connections have ended, after {Seconds} s, or at a second signal"
+    )]
+    private static partial void LogDraining(ILogger logger, int count, double seconds);
+}

@@ -1,0 +1,73 @@
+using System.Text;
+using System.Threading.Channels;
+using Praetor.Platform.Files;
+
+namespace Praetor.Proxy.Reporting;
+
+/// <summary>Writes the lines of all access logs from one loop, so that no request waits for a disk or a pipe. From any thread.</summary>
+internal sealed class AccessLogWriter(ProxyLog log)
+{
+    // No path has a NUL.
+    public const string StandardOutput = "\0out";
+    public const string StandardError = "\0err";
+
+    // What may wait, in characters. Lines beyond it are dropped, and the log says so.
+    private const long WaitingLengthMax = 8 << 20;
+    private const int BatchLinesMax = 1024;
+
+    private readonly Channel<(string Sink, string Line)> _lines = Channel.CreateUnbounded<(string, string)>(
+        new() { SingleReader = true }
+    );
+    private long _waitingLength;
+
+    public void Write(string sink, string line)
+    {
+        if (
+            Interlocked.Add(ref _waitingLength, line.Length) > WaitingLengthMax
+            || !_lines.Writer.TryWrite((sink, line))
+        )
+        {
+            Interlocked.Add(ref _waitingLength, -line.Length);
+            log.LostAccessLog("they are written more slowly than they come");
+        }
+    }
+
+    /// <summary>Writes until stopping, and then what is waiting.</summary>
+    public async Task RunAsync(CancellationToken stopping)
+    {
+        await using var stop = stopping.Register(() => _lines.Writer.TryComplete());
+        while (await _lines.Reader.WaitToReadAsync(CancellationToken.None))
+        {
+            List<(string Sink, string Line)> batch = [];
+            while (batch.Count < BatchLinesMax && _lines.Reader.TryRead(out var next))
+            {
+                batch.Add(next);
+                Interlocked.Add(ref _waitingLength, -next.Line.Length);
+            }
+
+            foreach (var lines in batch.GroupBy(static it => it.Sink, static it => it.Line))
+            {
+                Append(lines.Key, Encoding.UTF8.GetBytes(string.Concat(lines)));
+            }
+        }
+    }
+
+    /// <summary>A file is opened each time, so that it can be rotated without a signal.</summary>
+    private void Append(string sink, byte[] lines)
+    {
+        try
+        {
+            using var stream = sink switch
+            {
+                StandardOutput or "/dev/stdout" => Console.OpenStandardOutput(),
+                StandardError or "/dev/stderr" => Console.OpenStandardError(),
+                _ => NonBlockingFile.OpenAppend(sink),
+            };
+            stream.Write(lines);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            log.LostAccessLog($"{sink.TrimStart('\0')}: {failure.Message}");
+        }
+    }
+}

@@ -1,0 +1,95 @@
+using System.Net;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Google.Protobuf;
+using Microsoft.AspNetCore.Http;
+using Praetor.Proxy.Resources;
+
+namespace Praetor.Proxy.Reporting;
+
+/// <summary>The pages on which an operator and a monitor read the state of the proxies of a process. They change nothing.</summary>
+internal sealed class AdminPages(IReadOnlyList<MeshProxy> proxies, TrafficMetrics metrics)
+{
+    private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
+
+    /// <summary><c>/ready</c> alone: for the check of an ingress gateway, whose port any client reaches.</summary>
+    public Task ServeReadinessAsync(HttpContext context) =>
+        context.Request.Path != "/ready" ? AnswerAsync(context, 404, "")
+        : proxies.Select(static it => it.FaultOf()).OfType<string>().ToList() is { Count: > 0 } faults
+            ? AnswerAsync(context, 503, string.Join('\n', faults) + "\n")
+        : AnswerAsync(context, 200, "LIVE\n");
+
+    /// <summary>Also <c>/metrics</c>, under Envoy's name too.</summary>
+    public Task ServeMetricsAsync(HttpContext context) =>
+        context.Request.Path.Value is "/metrics" or "/stats/prometheus"
+            ? AnswerAsync(context, 200, metrics.Text(proxies.Sum(static it => it.Connections.All.Count())))
+            : ServeReadinessAsync(context);
+
+    /// <summary>Also <c>/config</c>, and a list of the pages. A web page that points its own name at the loopback address gets nothing.</summary>
+    public Task ServeAllAsync(HttpContext context) =>
+        context.Request.Host.Host != "localhost" && !IPAddress.TryParse(context.Request.Host.Host, out _)
+            ? AnswerAsync(context, 403, "Use localhost or an IP address.\n")
+        : context.Request.Path == "/config"
+            ? AnswerAsync(context, 200, Configuration().ToJsonString(Indented) + "\n", "application/json")
+        : context.Request.Path == "/"
+            ? AnswerAsync(
+                context,
+                200,
+                "/ready    200 if all listeners are open, else why not\n/config   the resources in force\n/metrics  for Prometheus\n"
+            )
+        : ServeMetricsAsync(context);
+
+    private static Task AnswerAsync(
+        HttpContext context,
+        int status,
+        string text,
+        string type = "text/plain; charset=utf-8"
+    )
+    {
+        (context.Response.StatusCode, context.Response.ContentType) = (status, type);
+        return context.Response.WriteAsync(text, context.RequestAborted);
+    }
+
+    private JsonObject Configuration()
+    {
+        var (all, json) = (
+            new JsonObject(),
+            new JsonFormatter(JsonFormatter.Settings.Default.WithTypeRegistry(ResourceReader.Types))
+        );
+        foreach (var proxy in proxies)
+        {
+            var types = (JsonObject)(all[proxy.Id] = new JsonObject());
+            foreach (
+                var ((type, name), held) in proxy.Tables.Held.OrderBy(static it => $"{it.Key}", StringComparer.Ordinal)
+            )
+            {
+                (types[type.Split('.')[^1]] ??= new JsonObject())[name] = held.Message is null
+                    ? new JsonObject { ["refused"] = held.Fault }
+                    : WithoutSecrets(
+                        JsonNode.Parse(json.Format(held.Message), documentOptions: new() { MaxDepth = 512 })
+                    );
+            }
+        }
+
+        return all;
+    }
+
+    /// <summary>Any user of the machine can read the page. Routes may set credentials as headers, and a set of keys may have secret ones.</summary>
+    private static JsonNode? WithoutSecrets(JsonNode? node)
+    {
+        foreach (var (name, value) in (node as JsonObject)?.ToList() ?? [])
+        {
+            if (name is "privateKey" or "localJwks" || (name == "value" && node?["key"] is not null))
+            {
+                node?[name] = "[redacted]";
+            }
+            else
+            {
+                WithoutSecrets(value);
+            }
+        }
+
+        (node as JsonArray)?.ToList().ForEach(static item => WithoutSecrets(item));
+        return node;
+    }
+}

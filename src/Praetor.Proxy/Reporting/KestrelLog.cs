@@ -1,0 +1,40 @@
+using Microsoft.Extensions.Logging;
+
+namespace Praetor.Proxy.Reporting;
+
+/// <summary>Takes from Kestrel's log why it has refused a request or a connection, which no handler gets to see. It drops all else.</summary>
+internal sealed class KestrelLog(ProxyLog log) : ILoggerFactory, ILogger
+{
+    public ILogger CreateLogger(string categoryName) =>
+        categoryName.EndsWith(".BadRequests", StringComparison.Ordinal)
+        || categoryName.EndsWith(".Http2", StringComparison.Ordinal)
+            ? this
+            : Microsoft.Extensions.Logging.Abstractions.NullLogger.Instance;
+
+    // Kestrel quotes the request, with its secrets, only if the level Information is on.
+    public bool IsEnabled(LogLevel logLevel) => logLevel == LogLevel.Debug;
+
+    public void Log<TState>(
+        LogLevel logLevel,
+        EventId eventId,
+        TState state,
+        Exception? exception,
+        Func<TState, Exception?, string> formatter
+    )
+    {
+        if (
+            exception is not null
+            && eventId.Name is "ConnectionBadRequest" or "Http2ConnectionError" or "Http2StreamError"
+        )
+        {
+            log.Failed("malformed", $"a client's HTTP is refused: {exception.Message}");
+        }
+    }
+
+    public IDisposable? BeginScope<TState>(TState state)
+        where TState : notnull => null;
+
+    public void AddProvider(ILoggerProvider provider) { }
+
+    public void Dispose() { }
+}

@@ -1,0 +1,127 @@
+using System.Collections.Concurrent;
+using System.Net;
+using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Logging;
+
+namespace Praetor.Proxy.Reporting;
+
+/// <summary>The log of one proxy. What traffic can repeat is written once in ten seconds for each cause. From any thread.</summary>
+/// <param name="proxy">The ID of the proxy, with which each line ends.</param>
+internal sealed partial class ProxyLog(string proxy, ILogger logger, TimeProvider time)
+{
+    // A client chooses a part of some causes. So each kind has a limit too, and cannot crowd out the others.
+    private const int CausesMax = 1024;
+    private const int CausesOfKindMax = 20;
+    private const int CauseLengthMax = 600;
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
+
+    private readonly ConcurrentDictionary<string, RateLimitedLog> _byCause = [];
+    private readonly ConcurrentDictionary<string, RateLimitedLog> _byKind = [];
+    private readonly ConcurrentDictionary<string, bool> _noted = [];
+
+    /// <summary>Traffic was refused or has failed.</summary>
+    /// <param name="kind">One of a few constants.</param>
+    public void Failed(string kind, string cause)
+    {
+        var printable = string.Concat(cause.Take(CauseLengthMax).Select(static it => char.IsControl(it) ? '?' : it));
+        if (IsDue(kind, printable, out var suppressed))
+        {
+            LogFailed(logger, printable, suppressed + 1, proxy);
+        }
+    }
+
+    public void CannotListen(EndPoint address, string reason) =>
+        Failed("listen", $"cannot listen on {address}, and tries again: {reason}");
+
+    public void LostAccessLog(string reason) => Failed("access log", $"lines of an access log are lost: {reason}");
+
+    public void Ejected(string host, string cluster, TimeSpan duration) =>
+        Failed(
+            "ejected",
+            $"{cluster} at {host} has failed too often in a row, and gets no traffic for {duration.TotalSeconds:0.#} s"
+        );
+
+    public void Ignored(string field) => Note($"the built-in proxy ignores the setting {field}");
+
+    /// <summary>Warns once of something that the proxy does not do.</summary>
+    public void Note(string limitation)
+    {
+        if (_noted.Count < CausesMax && _noted.TryAdd(limitation, true))
+        {
+            LogNote(logger, limitation, proxy);
+        }
+    }
+
+    public void Unexpected(Exception unexpected)
+    {
+        if (IsDue("bug", unexpected.Message, out _))
+        {
+            LogUnexpected(logger, proxy, unexpected);
+        }
+    }
+
+    public void Refused(string resource, string reason) => LogRefused(logger, resource, reason, proxy);
+
+    public void Listening(EndPoint address) => LogListening(logger, address, proxy);
+
+    public void SharesPort(EndPoint address) => LogSharesPort(logger, address, proxy);
+
+    public void Configured(string source) => LogConfigured(logger, source, proxy);
+
+    private bool IsDue(string kind, string cause, out long suppressed)
+    {
+        if (!_byCause.TryGetValue(cause, out var limit))
+        {
+            if (_byCause.Count >= CausesMax)
+            {
+                _byCause.Clear();
+            }
+
+            _byCause[cause] = limit = new RateLimitedLog(time, Interval);
+        }
+
+        return limit.IsDue(out suppressed)
+            && _byKind.GetOrAdd(kind, _ => new RateLimitedLog(time, Interval, CausesOfKindMax)).IsDue(out _);
+    }
+
+    [LoggerMessage(EventId = 22001, Level = LogLevel.Warning, Message = "{Cause}: count={Count} proxy={Proxy}")]
+    private static partial void LogFailed(ILogger logger, string cause, long count, string proxy);
+
+    [LoggerMessage(EventId = 22002, Level = LogLevel.Warning, Message = "{Limitation}: proxy={Proxy}")]
+    private static partial void LogNote(ILogger logger, string limitation, string proxy);
+
+    [LoggerMessage(
+        EventId = 22003,
+        Level = LogLevel.Error,
+        Message = "Unexpected exception in a connection; this is a bug, please report it: proxy={Proxy}"
+    )]
+    private static partial void LogUnexpected(ILogger logger, string proxy, Exception unexpected);
+
+    [LoggerMessage(
+        EventId = 22004,
+        Level = LogLevel.Error,
+        Message = "Refused the resource {Resource}, whose traffic now fails: {Reason}. Change the configuration, or run Envoy for this proxy: proxy={Proxy}"
+    )]
+    private static partial void LogRefused(ILogger logger, string resource, string reason, string proxy);
+
+    [LoggerMessage(
+        EventId = 22005,
+        Level = LogLevel.Information,
+        Message = "Listening: address={Address} proxy={Proxy}"
+    )]
+    private static partial void LogListening(ILogger logger, EndPoint address, string proxy);
+
+    [LoggerMessage(
+        EventId = 22006,
+        Level = LogLevel.Warning,
+        Message = "Another process listens on {Address} too, and gets a share of its connections. That is right only while this proxy replaces it: proxy={Proxy}"
+    )]
+    private static partial void LogSharesPort(ILogger logger, EndPoint address, string proxy);
+
+    [LoggerMessage(
+        EventId = 22007,
+        Level = LogLevel.Information,
+        Message = "The configuration comes from {Source}: proxy={Proxy}"
+    )]
+    private static partial void LogConfigured(ILogger logger, string source, string proxy);
+}

@@ -1,0 +1,108 @@
+using System.Globalization;
+using System.Net;
+using System.Text;
+using System.Text.RegularExpressions;
+using Praetor.Proxy.Http;
+
+namespace Praetor.Proxy.Reporting;
+
+/// <summary>
+/// A text with Envoy's operators, such as <c>%REQ(:METHOD)%</c>, for a line of an access log or the value of a header. An operator that the proxy does not
+/// know has no value. Immutable.
+/// </summary>
+/// <remarks>See https://www.envoyproxy.io/docs/envoy/latest/configuration/observability/access_log/usage.</remarks>
+internal sealed partial class TrafficFormat
+{
+    private readonly List<Func<Traffic, object?>> _parts = [];
+
+    public TrafficFormat(string format)
+    {
+        var end = 0;
+        foreach (Match found in Operator().Matches(format))
+        {
+            AddText(format[end..found.Index]);
+            var value =
+                found.Value == "%%"
+                    ? static _ => "%"
+                    : ValueOf(found.Groups["name"].Value, found.Groups["argument"].Value);
+            _parts.Add(
+                int.TryParse(found.Groups["length"].ValueSpan, CultureInfo.InvariantCulture, out var lengthMax)
+                    ? traffic =>
+                        value(traffic) is string text && text.Length > lengthMax ? text[..lengthMax] : value(traffic)
+                    : value
+            );
+            end = found.Index + found.Length;
+        }
+
+        AddText(format[end..]);
+    }
+
+    /// <param name="missing">Stands for an operator without a value.</param>
+    public string Of(Traffic traffic, string missing)
+    {
+        var text = new StringBuilder();
+        _parts.ForEach(part => text.Append(CultureInfo.InvariantCulture, $"{part(traffic) ?? missing}"));
+        return text.ToString();
+    }
+
+    /// <summary>For JSON: a <see cref="long"/> or null if the format is one operator with such a value, else a text.</summary>
+    public object? TypedOf(Traffic traffic) => _parts is [var only] ? only(traffic) : Of(traffic, missing: "-");
+
+    private void AddText(string text) => _parts.AddRange(text.Length > 0 ? [_ => text] : []);
+
+    private static Func<Traffic, object?> ValueOf(string name, string argument) =>
+        name switch
+        {
+            "START_TIME" => static it =>
+                it.StartTime.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ss.fffZ", CultureInfo.InvariantCulture),
+            "DURATION" => static it => (long)it.Duration.TotalMilliseconds,
+            "BYTES_RECEIVED" => static it => it.BytesReceived,
+            "BYTES_SENT" => static it => it.BytesSent,
+            "RESPONSE_FLAGS" => static it => it.Failure is { Flag: { Length: > 0 } flag } ? flag : "-",
+            "RESPONSE_CODE" => static it => it is HttpCall call ? (long)TrafficReports.StatusOf(call) : 0L,
+            "RESPONSE_CODE_DETAILS" => static it =>
+                it.Failure is { } failure ? failure.Cause
+                : it is HttpCall ? "via_upstream"
+                : null,
+            "CONNECTION_TERMINATION_DETAILS" => static it => it.Downstream.CloseReason,
+            "UPSTREAM_TRANSPORT_FAILURE_REASON" => static it =>
+                it.Failure is { Flag: "UF" } failure ? failure.Cause : null,
+            "UPSTREAM_HOST" or "UPSTREAM_REMOTE_ADDRESS" => static it => it.Host?.Name,
+            "UPSTREAM_CLUSTER" => static it => it.Cluster?.Destination.Text,
+            "DOWNSTREAM_LOCAL_ADDRESS" => static it => it.Downstream.Destination?.ToString(),
+            "DOWNSTREAM_LOCAL_ADDRESS_WITHOUT_PORT" => static it =>
+                (it.Downstream.Destination as IPEndPoint)?.Address.ToString(),
+            "DOWNSTREAM_LOCAL_PORT" => static it => (long?)(it.Downstream.Destination as IPEndPoint)?.Port,
+            "DOWNSTREAM_REMOTE_ADDRESS" or "DOWNSTREAM_DIRECT_REMOTE_ADDRESS" => static it =>
+                it.Downstream.Remote?.ToString(),
+            "DOWNSTREAM_REMOTE_ADDRESS_WITHOUT_PORT" or "DOWNSTREAM_DIRECT_REMOTE_ADDRESS_WITHOUT_PORT" => static it =>
+                (it.Downstream.Remote as IPEndPoint)?.Address.ToString(),
+            "DOWNSTREAM_PEER_URI_SAN" => static it => NullIfEmpty(it.Downstream.Caller.Uri),
+            "DOWNSTREAM_LOCAL_URI_SAN" => static it => NullIfEmpty(it.Downstream.Chain?.Tls?.OwnUri),
+            "REQUESTED_SERVER_NAME" => static it => NullIfEmpty(it.Downstream.ServerName),
+            "HOSTNAME" => static _ => Dns.GetHostName(),
+            _ => ValueOfCall(name, argument.ToLowerInvariant().Split('?')) is var ofCall && ofCall is not null
+                ? it => it is HttpCall call ? ofCall(call) : null
+                : static _ => null,
+        };
+
+    /// <param name="fields">Names of fields, of which the first that the message has counts.</param>
+    private static Func<HttpCall, object?>? ValueOfCall(string name, string[] fields) =>
+        name switch
+        {
+            "REQ" => call => fields.Select(call.Request.Header).OfType<string>().FirstOrDefault(),
+            "RESP" => call =>
+                fields.Select(it => (string?)call.Context.Response.Headers[it]).OfType<string>().FirstOrDefault(),
+            "PROTOCOL" => static call => call.Context.Request.Protocol,
+            "ROUTE_NAME" => static call => NullIfEmpty(call.Route?.Name),
+            _ => null,
+        };
+
+    private static string? NullIfEmpty(string? text) => text is "" ? null : text;
+
+    [GeneratedRegex(
+        @"%%|%(?<name>[A-Z][A-Z0-9_]*)(?:\((?<argument>[^)]*)\))?(?::(?<length>[0-9]+))?%",
+        RegexOptions.NonBacktracking
+    )]
+    private static partial Regex Operator();
+}

@@ -1,0 +1,124 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using System.Text;
+
+namespace Praetor.Proxy.Reporting;
+
+/// <summary>The labels of what is counted together.</summary>
+/// <param name="Direction"><c>inbound</c> for a caller with a certificate of the mesh, else <c>outbound</c>.</param>
+/// <param name="Status">That of HTTP; null for a TCP connection.</param>
+/// <param name="Outcome"><c>passed</c>, <c>denied</c> or <c>failed</c>.</param>
+internal readonly record struct TrafficSeries(
+    string Direction,
+    (string Source, string Destination) Services,
+    int? Status,
+    string Outcome
+);
+
+/// <summary>Counts the traffic of a process, and writes it in Prometheus' text format. From any thread, without a lock.</summary>
+internal sealed class TrafficMetrics
+{
+    // About 2 MB. Later pairs of services are counted together, under the name `other`.
+    private const int SeriesMax = 10_000;
+
+    private static readonly double[] BucketSeconds =
+    [
+        0.001,
+        0.005,
+        0.025,
+        0.1,
+        0.25,
+        1,
+        2.5,
+        10,
+        double.PositiveInfinity,
+    ];
+
+    private readonly ConcurrentDictionary<TrafficSeries, Counts> _series = [];
+
+    public void Count(TrafficSeries series, Traffic traffic)
+    {
+        if (!_series.TryGetValue(series, out var counts))
+        {
+            counts = _series.GetOrAdd(
+                _series.Count < SeriesMax ? series : series with { Services = ("other", "other") },
+                static _ => new()
+            );
+        }
+
+        var duration = traffic.Duration;
+        var bucket = Array.BinarySearch(BucketSeconds, duration.TotalSeconds);
+        Interlocked.Increment(ref counts.Buckets[bucket >= 0 ? bucket : ~bucket]);
+        Interlocked.Add(ref counts.Ticks, duration.Ticks);
+        Interlocked.Add(ref counts.BytesReceived, traffic.BytesReceived);
+        Interlocked.Add(ref counts.BytesSent, traffic.BytesSent);
+    }
+
+    /// <param name="openCount">How many accepted connections are open.</param>
+    public string Text(int openCount)
+    {
+        var all = _series
+            .Select(static it => (it.Key.Status, Labels: LabelsOf(it.Key), Counts: it.Value))
+            .OrderBy(static it => it.Labels, StringComparer.Ordinal)
+            .ToList();
+        var (requests, connections) = (
+            all.FindAll(static it => it.Status is not null),
+            all.FindAll(static it => it.Status is null)
+        );
+        var text = new StringBuilder();
+        Family("requests_total", "counter", "HTTP requests that have ended.");
+        requests.ForEach(it => Sample("requests_total", it.Labels, it.Counts.Buckets.Sum()));
+        Family("request_duration_seconds", "histogram", "From the head of a request to the end of its answer.");
+        requests.ForEach(it => Histogram("request_duration_seconds", it.Labels, it.Counts));
+        Family("connections_total", "counter", "TCP connections that have ended, and any that were refused.");
+        connections.ForEach(it => Sample("connections_total", it.Labels, it.Counts.Buckets.Sum()));
+        Family("received_bytes_total", "counter", "Bytes from the clients of TCP connections that have ended.");
+        connections.ForEach(it => Sample("received_bytes_total", it.Labels, it.Counts.BytesReceived));
+        Family("sent_bytes_total", "counter", "Bytes to the clients of TCP connections that have ended.");
+        connections.ForEach(it => Sample("sent_bytes_total", it.Labels, it.Counts.BytesSent));
+        Family("open_connections", "gauge", "Accepted connections that are open.");
+        return text.Append(CultureInfo.InvariantCulture, $"praetor_proxy_open_connections {openCount}\n").ToString();
+
+        void Family(string name, string type, string help) =>
+            text.Append(
+                CultureInfo.InvariantCulture,
+                $"# HELP praetor_proxy_{name} {help}\n# TYPE praetor_proxy_{name} {type}\n"
+            );
+
+        void Sample(string name, string labels, double value) =>
+            text.Append(CultureInfo.InvariantCulture, $"praetor_proxy_{name}{{{labels}}} {value}\n");
+
+        void Histogram(string name, string labels, Counts counts)
+        {
+            var total = 0L;
+            foreach (var (bound, count) in BucketSeconds.Zip(counts.Buckets))
+            {
+                Sample(
+                    $"{name}_bucket",
+                    $"{labels},le=\"{(double.IsFinite(bound) ? bound.ToString(CultureInfo.InvariantCulture) : "+Inf")}\"",
+                    total += count
+                );
+            }
+
+            Sample($"{name}_sum", labels, (double)counts.Ticks / TimeSpan.TicksPerSecond);
+            Sample($"{name}_count", labels, total);
+        }
+    }
+
+    private static string LabelsOf(TrafficSeries series) =>
+        $"direction=\"{series.Direction}\",source=\"{Escaped(series.Services.Source)}\",destination=\"{Escaped(series.Services.Destination)}\","
+        + (series.Status is { } status ? $"status=\"{status}\"," : "")
+        + $"outcome=\"{series.Outcome}\"";
+
+    private static string Escaped(string value) =>
+        new StringBuilder(value).Replace("\\", @"\\").Replace("\"", "\\\"").Replace("\n", @"\n").ToString();
+
+    // Fields, for Interlocked.
+    private sealed class Counts
+    {
+        public readonly long[] Buckets = new long[BucketSeconds.Length];
+        public long Ticks;
+        public long BytesReceived;
+        public long BytesSent;
+    }
+}

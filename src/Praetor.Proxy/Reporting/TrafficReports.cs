@@ -1,0 +1,50 @@
+using Praetor.Proxy.Http;
+
+namespace Praetor.Proxy.Reporting;
+
+/// <summary>Reports each connection and request of one proxy when it has ended: to the log if it has failed, to the metrics, and to access logs.</summary>
+/// <param name="service">The service or the gateway that the proxy stands for.</param>
+internal sealed class TrafficReports(string service, ProxyServices services, ProxyLog log)
+{
+    public void Ended(Traffic traffic, IReadOnlyList<AccessLogFormat> accessLogs)
+    {
+        if (traffic.Failure is { Cause.Length: > 0 } failure)
+        {
+            log.Failed(failure.Flag, failure.Cause);
+        }
+
+        var (caller, called) = (traffic.Downstream.Caller.Service, traffic.Downstream.Chain?.Service ?? "");
+        var status = traffic is HttpCall call ? StatusOf(call) : (int?)null;
+        var series =
+            caller.Length > 0
+                ? new TrafficSeries("inbound", (caller, called), status, OutcomeOf(traffic))
+                : new TrafficSeries(
+                    "outbound",
+                    (service, traffic.Cluster?.Destination.Service ?? ""),
+                    status,
+                    OutcomeOf(traffic)
+                );
+        services.Metrics.Count(series, traffic);
+        for (var at = 0; at < accessLogs.Count; at++)
+        {
+            if (accessLogs[at].LineOf(traffic) is { } line)
+            {
+                services.AccessLogs.Write(accessLogs[at].Sink, line);
+            }
+        }
+    }
+
+    /// <summary>The status that the client has got; 0 if it has left before.</summary>
+    public static int StatusOf(HttpCall call) =>
+        !call.Context.Response.HasStarted && call.Failure is null && call.Aborted.IsCancellationRequested
+            ? 0
+            : call.Context.Response.StatusCode;
+
+    private static string OutcomeOf(Traffic traffic) =>
+        traffic.Failure switch
+        {
+            null or { Cause: "" } => "passed",
+            { Status: 401 or 403 } => "denied",
+            _ => "failed",
+        };
+}

@@ -1,0 +1,84 @@
+using System.Net;
+using System.Net.Sockets;
+using Envoy.Config.Core.V3;
+using Envoy.Type.V3;
+using Google.Protobuf.WellKnownTypes;
+
+namespace Praetor.Proxy.Resources;
+
+/// <summary>Converts the small messages that many resources have. Each throws <see cref="RefusedResourceException"/> for a value that is invalid.</summary>
+internal static class EnvoyValues
+{
+    // The longest time that a timer of .NET takes is 49 days.
+    private const long SecondsMax = 40 * 24 * 3600;
+
+    /// <summary>The duration, at most 40 days; the fallback if it is not set.</summary>
+    public static TimeSpan Or(this Duration? duration, TimeSpan fallback) =>
+        duration switch
+        {
+            null => fallback,
+            { Seconds: < 0 } or { Nanos: < 0 or >= Duration.NanosecondsPerSecond } =>
+                throw new RefusedResourceException("a duration is negative or malformed"),
+            { Seconds: > SecondsMax } => TimeSpan.FromSeconds(SecondsMax),
+            _ => duration.ToTimeSpan(),
+        };
+
+    /// <summary>The same for a timeout, where zero means none.</summary>
+    public static TimeSpan TimeoutOr(this Duration? timeout, TimeSpan fallback) =>
+        timeout.Or(fallback) is { Ticks: not 0 } time ? time : Timeout.InfiniteTimeSpan;
+
+    /// <summary>The number, or the fallback if it is not set.</summary>
+    public static int Or(this uint? count, int fallback) => (int)Math.Min(count ?? (uint)fallback, int.MaxValue);
+
+    /// <summary>From 0 to 1; 0 if it is not set.</summary>
+    public static double ShareOf(FractionalPercent? percent) =>
+        (percent?.Numerator ?? 0)
+        / percent?.Denominator switch
+        {
+            FractionalPercent.Types.DenominatorType.TenThousand => 1e4,
+            FractionalPercent.Types.DenominatorType.Million => 1e6,
+            _ => 100,
+        };
+
+    /// <summary>The text of a source, read now if it is a file; empty if it is not set.</summary>
+    public static string TextOf(DataSource? source)
+    {
+        try
+        {
+            return source?.SpecifierCase switch
+            {
+                DataSource.SpecifierOneofCase.Filename => File.ReadAllText(source.Filename),
+                DataSource.SpecifierOneofCase.InlineBytes => source.InlineBytes.ToStringUtf8(),
+                DataSource.SpecifierOneofCase.EnvironmentVariable => Environment.GetEnvironmentVariable(
+                    source.EnvironmentVariable
+                ) ?? throw new RefusedResourceException($"the variable {source.EnvironmentVariable} is not set"),
+                _ => source?.InlineString ?? "",
+            };
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new RefusedResourceException($"cannot read a file: {failure.Message}");
+        }
+    }
+
+    /// <summary>An IP address or a host name with its port, or a Unix socket, which is an abstract one if it begins with <c>@</c>.</summary>
+    public static EndPoint EndPointOf(Address? address)
+    {
+        try
+        {
+            return address switch
+            {
+                { Pipe.Path: ['@', .. var name] } => new UnixDomainSocketEndPoint($"\0{name}"),
+                { Pipe.Path: var path } => new UnixDomainSocketEndPoint(path),
+                { SocketAddress: { } socket } => IPAddress.TryParse(socket.Address, out var ip)
+                    ? new IPEndPoint(ip, (int)socket.PortValue)
+                    : new DnsEndPoint(socket.Address, (int)socket.PortValue),
+                _ => throw new RefusedResourceException("an address is missing"),
+            };
+        }
+        catch (ArgumentException)
+        {
+            throw new RefusedResourceException($"the address {address} is invalid");
+        }
+    }
+}

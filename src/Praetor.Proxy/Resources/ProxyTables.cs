@@ -1,0 +1,200 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Net;
+using Envoy.Config.Cluster.V3;
+using Envoy.Config.Endpoint.V3;
+using Envoy.Config.Listener.V3;
+using Envoy.Config.Route.V3;
+using Envoy.Service.Discovery.V3;
+using Google.Protobuf;
+using Praetor.Proxy.Clusters;
+using Praetor.Proxy.Listeners;
+using Praetor.Proxy.Reporting;
+using Praetor.Proxy.Routes;
+using Praetor.Proxy.Tls;
+
+namespace Praetor.Proxy.Resources;
+
+/// <summary>What the proxy knows of a resource that it has been sent.</summary>
+/// <param name="Message">Null if it was refused.</param>
+/// <param name="Fault">Why it was refused; null if it is in force.</param>
+internal sealed record HeldResource(string Version, IMessage? Message, string? Fault);
+
+/// <summary>
+/// The configuration of one proxy, in the form that connections and requests use. Its source alone calls <see cref="Apply"/>; all other members are
+/// for any thread.
+/// </summary>
+/// <remarks>
+/// A refused resource is removed. Envoy keeps the last good version, but that of a listener has the old intentions, and would pass traffic that the
+/// new one denies.
+/// </remarks>
+internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
+{
+    // A route and the instances of its cluster arrive in different messages. So long may traffic wait for the later one.
+    private static readonly TimeSpan WarmingMax = TimeSpan.FromSeconds(2);
+
+    private readonly ConcurrentDictionary<string, UpstreamCluster> _clusters = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, RouteTable> _routes = new(StringComparer.Ordinal);
+
+    // The newest listener is last, and wins an address that two have.
+    private readonly OrderedDictionary<string, ListenerTable> _listeners = new(StringComparer.Ordinal);
+    private volatile Dictionary<EndPoint, ListenerTable> _byAddress = [];
+    private volatile ImmutableDictionary<(string Type, string Name), HeldResource> _held = [];
+    private volatile TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private volatile bool _hasListeners;
+
+    public IReadOnlyDictionary<EndPoint, ListenerTable> Listeners => _byAddress;
+
+    public IReadOnlyDictionary<(string Type, string Name), HeldResource> Held => _held;
+
+    /// <summary>Whether the source has said which listeners there are, if any.</summary>
+    public bool HasListeners => _hasListeners;
+
+    /// <summary>Completes at the next change. Take it before reading the tables.</summary>
+    public Task Changed => _changed.Task;
+
+    public UpstreamCluster? ClusterOf(string name) => _clusters.GetValueOrDefault(name);
+
+    /// <summary>The cluster, for whose instances this waits if it is new; null if there is none.</summary>
+    public async ValueTask<UpstreamCluster?> FindClusterAsync(string name, CancellationToken cancellationToken)
+    {
+        if (ClusterOf(name) is { IsWarm: false })
+        {
+            await WarmAsync(name, it => ClusterOf(it) is not { IsWarm: false }, cancellationToken);
+        }
+
+        return ClusterOf(name);
+    }
+
+    /// <summary>The routes, for which this waits if a listener has only just named them; null if there are none.</summary>
+    public async ValueTask<RouteTable?> FindRoutesAsync(string name, CancellationToken cancellationToken)
+    {
+        if (!_routes.ContainsKey(name))
+        {
+            await WarmAsync(name, it => _held.ContainsKey((ResourceTypes.Routes, it)), cancellationToken);
+        }
+
+        return _routes.GetValueOrDefault(name);
+    }
+
+    /// <summary>The names of the endpoints or the routes that clusters and listeners refer to. Only the source calls this.</summary>
+    public HashSet<string> Wanted(string type) =>
+        type == ResourceTypes.Endpoints
+            ? [.. _clusters.Values.Select(static it => it.EndpointsName).OfType<string>()]
+            : [.. _listeners.Values.SelectMany(static it => it.RouteNames)];
+
+    /// <summary>Puts the resources of one type in force and removes others. Returns why each that was refused was refused.</summary>
+    public List<string> Apply(string type, IEnumerable<Resource> resources, IEnumerable<string> removed)
+    {
+        var (faults, held) = (new List<string>(), _held.ToBuilder());
+        var context = new TableContext(services, log, new TlsMaterials(), ClusterOf);
+        foreach (var name in removed)
+        {
+            held.Remove((type, name));
+            Remove(type, name);
+        }
+
+        foreach (var resource in resources)
+        {
+            var name = resource.Name;
+            try
+            {
+                var message = new ResourceReader(log.Ignored).Accept(resource.Resource_);
+                Put(type, name, message, context);
+                held[(type, name)] = new HeldResource(resource.Version, message, null);
+            }
+            catch (RefusedResourceException refused)
+            {
+                Remove(type, name);
+                held[(type, name)] = new HeldResource("", null, refused.Message);
+                faults.Add($"{name}: {refused.Message}");
+                log.Refused(name, refused.Message);
+            }
+        }
+
+        _held = held.ToImmutable();
+        Publish(type);
+        return faults;
+    }
+
+    private void Put(string type, string name, IMessage message, TableContext context)
+    {
+        switch (type, message)
+        {
+            case (ResourceTypes.Clusters, Cluster cluster):
+                var upstream = new UpstreamCluster(cluster, context);
+                if (_held.GetValueOrDefault((ResourceTypes.Endpoints, upstream.EndpointsName ?? "")) is { } known)
+                {
+                    upstream.Assign(known.Message as ClusterLoadAssignment);
+                }
+
+                _clusters[name] = upstream;
+                break;
+            case (ResourceTypes.Endpoints, ClusterLoadAssignment assignment):
+                Assign(name, assignment);
+                break;
+            case (ResourceTypes.Listeners, Listener listener):
+                var table = new ListenerTable(listener, context);
+                _listeners.Remove(name);
+                _listeners.Add(name, table);
+                break;
+            case (ResourceTypes.Routes, RouteConfiguration routes):
+                _routes[name] = new RouteTable(routes, context);
+                break;
+            default:
+                throw new RefusedResourceException($"a {message.Descriptor.Name} is not of the type {type}");
+        }
+    }
+
+    private void Remove(string type, string name)
+    {
+        switch (type)
+        {
+            case ResourceTypes.Clusters:
+                _clusters.TryRemove(name, out _);
+                break;
+            case ResourceTypes.Endpoints:
+                Assign(name, null);
+                break;
+            case ResourceTypes.Listeners:
+                _listeners.Remove(name);
+                break;
+            case ResourceTypes.Routes:
+                _routes.TryRemove(name, out _);
+                break;
+        }
+    }
+
+    private void Assign(string name, ClusterLoadAssignment? assignment)
+    {
+        foreach (var (_, cluster) in _clusters.Where(it => it.Value.EndpointsName == name))
+        {
+            cluster.Assign(assignment);
+        }
+    }
+
+    private void Publish(string type)
+    {
+        if (type == ResourceTypes.Listeners)
+        {
+            _byAddress = _listeners
+                .Values.Reverse()
+                .DistinctBy(static it => it.Address)
+                .ToDictionary(static it => it.Address);
+            _hasListeners = true;
+        }
+
+        var changed = _changed;
+        _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        changed.SetResult();
+    }
+
+    private async Task WarmAsync(string name, Func<string, bool> hasArrived, CancellationToken cancellationToken)
+    {
+        var late = Task.Delay(WarmingMax, services.Time, cancellationToken);
+        for (var changed = Changed; !hasArrived(name) && !late.IsCompleted; changed = Changed)
+        {
+            await Task.WhenAny(changed, late);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+using System.Buffers;
+using System.Text;
+using Envoy.Config.Core.V3;
+using Microsoft.AspNetCore.Http;
+using Praetor.Foundation.Text;
+using Praetor.Proxy.Reporting;
+using Praetor.Proxy.Resources;
+using AppendAction = Envoy.Config.Core.V3.HeaderValueOption.Types.HeaderAppendAction;
+
+namespace Praetor.Proxy.Routes;
+
+/// <summary>The fields that one level of the routes removes from a message, and then adds. Immutable.</summary>
+internal sealed class HeaderChanges(IEnumerable<HeaderValueOption> added, IEnumerable<string> removed)
+{
+    // RFC 9110, section 5.6.2.
+    private static readonly SearchValues<char> NameCharacters = SearchValues.Create(
+        "!#$%&'*+-.^_`|~0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
+    );
+
+    private readonly string[] _removed = [.. removed.Select(Checked)];
+    private readonly Addition[] _added =
+    [
+        .. added.Select(static it => new Addition(
+            Checked(it.Header?.Key ?? ""),
+            new TrafficFormat(it.Header?.Value ?? ""),
+            it.Append == false ? AppendAction.OverwriteIfExistsOrAdd : it.AppendAction,
+            it.KeepEmptyValue
+        )),
+    ];
+
+    /// <summary>Whether a text may be the name of a field, or a method.</summary>
+    public static bool IsToken(string name) => name.Length > 0 && !name.AsSpan().ContainsAnyExcept(NameCharacters);
+
+    public void Apply(IHeaderDictionary headers, Traffic traffic)
+    {
+        foreach (var name in _removed)
+        {
+            headers.Remove(name);
+        }
+
+        foreach (var (name, format, action, keepsEmpty) in _added)
+        {
+            var value = BytesOf(format.Of(traffic, missing: ""));
+            var applies = action switch
+            {
+                AppendAction.AddIfAbsent => !headers.ContainsKey(name),
+                AppendAction.OverwriteIfExists => headers.ContainsKey(name),
+                _ => true,
+            };
+            if (applies && (value.Length > 0 || keepsEmpty))
+            {
+                headers[name] =
+                    action == AppendAction.AppendIfExistsOrAdd
+                        ? Microsoft.Extensions.Primitives.StringValues.Concat(headers[name], value)
+                        : value;
+            }
+        }
+    }
+
+    /// <summary>Envoy refuses the host too. A change of the framing would let the two sides disagree about where a message ends.</summary>
+    private static string Checked(string name) =>
+        IsToken(name) && name.ToLowerInvariant() is not ("host" or "content-length" or "transfer-encoding")
+            ? name
+            : throw new RefusedResourceException($"a route may not change the header {GoQuote.Quote(name)}");
+
+    /// <summary>A character for each byte of UTF-8, as messages are written, and a blank for each control character.</summary>
+    private static string BytesOf(string text) =>
+        text.AsSpan().ContainsAnyExceptInRange(' ', '~')
+            ? string.Concat(Encoding.UTF8.GetBytes(text).Select(static it => it is < 0x20 or 0x7f ? ' ' : (char)it))
+            : text;
+
+    private sealed record Addition(string Name, TrafficFormat Value, AppendAction Action, bool KeepsEmpty);
+}

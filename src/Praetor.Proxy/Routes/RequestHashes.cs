@@ -1,0 +1,67 @@
+using System.Net;
+using System.Numerics;
+using System.Security.Cryptography;
+using Praetor.Proxy.Clusters;
+using Praetor.Proxy.Http;
+using Praetor.Proxy.Resources;
+using HashPolicy = Envoy.Config.Route.V3.RouteAction.Types.HashPolicy;
+
+namespace Praetor.Proxy.Routes;
+
+/// <summary>The values by which the requests of a route keep their instance. Immutable.</summary>
+internal sealed class RequestHashes(IEnumerable<HashPolicy> policies)
+{
+    private readonly (HashPolicy Policy, string? CookieAttributes)[] _policies =
+    [
+        .. policies.Select(static it => (it, AttributesOf(it.Cookie))),
+    ];
+
+    /// <summary>Null if the request has none of the values. A cookie that the route sets and the request lacks is made here.</summary>
+    public ulong? Of(HttpCall call)
+    {
+        ulong? hash = null;
+        foreach (var (policy, cookieAttributes) in _policies)
+        {
+            var value = policy switch
+            {
+                { Header: { } header } => call.Request.Header(header.HeaderName),
+                { QueryParameter: { } parameter } => call.Request.Parameter(parameter.Name),
+                { ConnectionProperties.SourceIp: true } => (call.Downstream.Remote as IPEndPoint)?.Address.ToString(),
+                { Cookie: { } cookie } => call.Request.Cookie(cookie.Name)
+                    ?? NewCookie(call, cookie.Name, cookieAttributes),
+                _ => null,
+            };
+            if (value is not null)
+            {
+                // Rotated, so that two equal values do not cancel each other.
+                hash = BitOperations.RotateLeft(hash ?? 0, 1) ^ HashRing.HashOf(value);
+            }
+
+            if (policy.Terminal && hash is not null)
+            {
+                break;
+            }
+        }
+
+        return hash;
+    }
+
+    private static string? NewCookie(HttpCall call, string name, string? attributes)
+    {
+        if (attributes is null)
+        {
+            return null;
+        }
+
+        var value = RandomNumberGenerator.GetHexString(16, lowercase: true);
+        (call.NewCookies ??= []).Add($"{name}=\"{value}\"{attributes}");
+        return value;
+    }
+
+    /// <summary>Null for a cookie that the proxy does not set. A time of zero lasts for the browser's session.</summary>
+    private static string? AttributesOf(HashPolicy.Types.Cookie? cookie) =>
+        cookie?.Ttl is not { } time ? null
+        : (cookie.Name + cookie.Path).AsSpan().ContainsAnyExceptInRange(' ', '~')
+            ? throw new RefusedResourceException("a cookie has a character that no header may have")
+        : $"{(time.Seconds > 0 ? $"; Max-Age={time.Seconds}" : "")}{(cookie.Path.Length > 0 ? $"; Path={cookie.Path}" : "")}; HttpOnly";
+}

@@ -1,0 +1,64 @@
+using System.Text;
+using Envoy.Config.Route.V3;
+using Praetor.Foundation.Text;
+using Praetor.Proxy.Matching;
+using Praetor.Proxy.Resources;
+
+namespace Praetor.Proxy.Routes;
+
+/// <summary>How a route changes the path and the host of its requests. Immutable.</summary>
+internal sealed class RequestRewrite(RouteMatch match, RouteAction action)
+{
+    private readonly GoPattern? _pattern = action.RegexRewrite is { } rewrite
+        ? Matchers.PatternOf(rewrite.Pattern?.Regex ?? "")
+        : null;
+    private readonly string _prefix = Checked(action.PrefixRewrite);
+    private readonly string _substitution = Checked(action.RegexRewrite?.Substitution ?? "");
+    private readonly string _host = Checked(action.HostRewriteLiteral);
+
+    /// <summary>The path with the query that is sent. Only the text that the route has matched is replaced.</summary>
+    public string TargetOf(RequestFacts request) =>
+        _prefix.Length > 0 ? _prefix + request.Target[(match.HasPrefix ? match.Prefix.Length : request.Path.Length)..]
+        : _pattern is not null ? Replaced(_pattern, request.Path) + request.Target[request.Path.Length..]
+        : request.Target;
+
+    /// <summary>The value of <c>Host</c> for an upstream; null for the client's.</summary>
+    public string? HostOf(System.Net.EndPoint upstream) =>
+        _host.Length > 0 ? _host
+        : action.AutoHostRewrite == true && upstream is System.Net.DnsEndPoint named ? named.Host
+        : null;
+
+    // A blank or a line break would begin another request at the upstream.
+    private static string Checked(string text) =>
+        text.AsSpan().ContainsAnyExceptInRange('!', '~')
+            ? throw new RefusedResourceException(
+                $"the rewrite {GoQuote.Quote(text)} has a character that no URL may have"
+            )
+            : text;
+
+    /// <summary>Replaces each match; <c>\1</c> in the substitution is the first group.</summary>
+    private string Replaced(GoPattern pattern, string path)
+    {
+        var (result, end) = (new StringBuilder(), 0);
+        foreach (var groups in pattern.Matches(path, CancellationToken.None))
+        {
+            var whole = groups[0] ?? ..0;
+            result.Append(path, end, whole.Start.Value - end);
+            for (var at = 0; at < _substitution.Length; at++)
+            {
+                if (_substitution.AsSpan(at) is ['\\', >= '0' and <= '9', ..])
+                {
+                    result.Append(path[groups.ElementAtOrDefault(_substitution[++at] - '0') ?? ..0]);
+                }
+                else
+                {
+                    result.Append(_substitution[at]);
+                }
+            }
+
+            end = whole.End.Value;
+        }
+
+        return result.Append(path.AsSpan(end)).ToString();
+    }
+}

@@ -1,0 +1,93 @@
+using Envoy.Config.Route.V3;
+using Praetor.Proxy.Http;
+using Praetor.Proxy.Matching;
+using Praetor.Proxy.Resources;
+
+namespace Praetor.Proxy.Routes;
+
+/// <summary>A part of the requests of a route.</summary>
+/// <param name="Request">The changes of its fields, in their order.</param>
+/// <param name="Response">The same for the answer.</param>
+internal sealed record Split(string Cluster, long Weight, HeaderChanges[] Request, HeaderChanges[] Response);
+
+/// <summary>One route: which requests it takes, and where and how they are sent. Immutable.</summary>
+internal sealed class RouteEntry
+{
+    private readonly Split[] _splits;
+    private readonly long _weightsTotal;
+
+    /// <exception cref="RefusedResourceException">The configuration cannot be used.</exception>
+    public RouteEntry(Route route, VirtualHost host, TableContext context)
+    {
+        var action = route.Route_ ?? new RouteAction();
+        (Name, Matches) = (route.Name, Matchers.Of(route.Match));
+        Filters = route.TypedPerFilterConfig.ToDictionary(
+            static it => it.Key,
+            it => RequestFilters.ForRoute(it.Value, context)
+        );
+        Reply = route.Route_ is null ? LocalReply.Direct(route.DirectResponse) : null;
+        Timeout = action.Timeout.TimeoutOr(TimeSpan.FromSeconds(15));
+        IdleTimeout = action.IdleTimeout?.TimeoutOr(default);
+        Retries = action.RetryPolicy is { } policy ? new RetryRules(policy) : null;
+        (Rewrite, Hashes) = (new RequestRewrite(route.Match, action), new RequestHashes(action.HashPolicy));
+
+        // The less specific level comes later, and so wins.
+        HeaderChanges[] request =
+        [
+            new(route.RequestHeadersToAdd, route.RequestHeadersToRemove),
+            new(host.RequestHeadersToAdd, host.RequestHeadersToRemove),
+        ];
+        HeaderChanges[] response =
+        [
+            new(route.ResponseHeadersToAdd, route.ResponseHeadersToRemove),
+            new(host.ResponseHeadersToAdd, host.ResponseHeadersToRemove),
+        ];
+        _splits = action.WeightedClusters is not { } weighted
+            ? [new Split(action.Cluster, 1, request, response)]
+            :
+            [
+                .. weighted.Clusters.Select(it => new Split(
+                    it.Name,
+                    it.Weight ?? 0,
+                    [new(it.RequestHeadersToAdd, it.RequestHeadersToRemove), .. request],
+                    [new(it.ResponseHeadersToAdd, it.ResponseHeadersToRemove), .. response]
+                )),
+            ];
+        _weightsTotal = _splits.Sum(static it => it.Weight) is > 0 and var total
+            ? total
+            : throw new RefusedResourceException("the weights of a route are all 0");
+    }
+
+    public string Name { get; }
+
+    public Func<RequestFacts, bool> Matches { get; }
+
+    /// <summary>What takes the place of the listener's filters with these names.</summary>
+    public IReadOnlyDictionary<string, IRequestFilter> Filters { get; }
+
+    /// <summary>What the proxy answers itself; null if requests are sent on.</summary>
+    public LocalReply? Reply { get; }
+
+    /// <summary>From the end of the request to the end of the answer, with all retries.</summary>
+    public TimeSpan Timeout { get; }
+
+    /// <summary>How long nothing may move; null for the listener's time.</summary>
+    public TimeSpan? IdleTimeout { get; }
+
+    public RetryRules? Retries { get; }
+
+    public RequestRewrite Rewrite { get; }
+
+    public RequestHashes Hashes { get; }
+
+    public Split ChooseSplit(Random random)
+    {
+        var (position, at) = (random.NextInt64(_weightsTotal), 0);
+        while ((position -= _splits[at].Weight) >= 0)
+        {
+            at++;
+        }
+
+        return _splits[at];
+    }
+}

@@ -1,0 +1,258 @@
+using System.Globalization;
+using Envoy.Config.Cluster.V3;
+using Envoy.Config.Core.V3;
+using Envoy.Config.Endpoint.V3;
+using Envoy.Config.Listener.V3;
+using Envoy.Config.Rbac.V3;
+using Envoy.Extensions.Filters.Network.TcpProxy.V3;
+using Envoy.Extensions.TransportSockets.Tls.V3;
+using Envoy.Type.Matcher.V3;
+using Google.Protobuf;
+using Google.Protobuf.WellKnownTypes;
+using Praetor.Mesh.Spiffe;
+using Praetor.Model.Services;
+using Praetor.Proxy.Reporting;
+using Filter = Envoy.Config.Listener.V3.Filter;
+using NetworkRbac = Envoy.Extensions.Filters.Network.Rbac.V3.RBAC;
+
+namespace Praetor.Proxy.Sources;
+
+/// <summary>Makes the resources of a TCP sidecar from <see cref="ApiFacts"/>, so that traffic takes the same way as with xDS.</summary>
+internal sealed class ApiResources
+{
+    public const string PublicListenerName = "public_listener";
+
+    private const string Loopback = "127.0.0.1";
+    private const string Application = "local_app";
+
+    private readonly AgentService _sidecar;
+    private readonly AgentServiceProxy _proxy;
+    private readonly ApiFacts _facts;
+    private readonly ServiceSpiffeId _own;
+    private readonly CommonTlsContext _tls;
+
+    private ApiResources(AgentService sidecar, ApiFacts facts, ServiceSpiffeId own, CommonTlsContext tls) =>
+        (_sidecar, _proxy, _facts, _own, _tls) = (sidecar, sidecar.Proxy ?? new AgentServiceProxy(), facts, own, tls);
+
+    /// <summary>Null until the leaf and the roots have come.</summary>
+    public static ApiResources? Of(AgentService sidecar, ApiFacts facts, ProxyLog log)
+    {
+        if (
+            facts is not { Leaf.Value: { } leaf, Roots.Value.Roots: { } roots }
+            || !SpiffeUri.TryParse(leaf.ServiceURI, out var id, out _)
+            || id is not ServiceSpiffeId own
+        )
+        {
+            return null;
+        }
+
+        foreach (var (upstream, _) in facts.Upstreams.Where(static it => it.Watch is null))
+        {
+            log.Note(
+                $"without xDS the upstream {upstream.DestinationName} of the peer {upstream.DestinationPeer} has no listener"
+            );
+        }
+
+        var tls = new CommonTlsContext
+        {
+            TlsCertificates =
+            {
+                new TlsCertificate
+                {
+                    CertificateChain = new() { InlineString = leaf.CertPEM },
+                    PrivateKey = new() { InlineString = leaf.PrivateKeyPEM },
+                },
+            },
+            ValidationContext = new()
+            {
+                TrustedCa = new() { InlineString = string.Join('\n', roots.Select(static it => it.RootCert)) },
+            },
+        };
+        return new ApiResources(sidecar, facts, own, tls);
+    }
+
+    /// <summary>By name; null for one whose facts have not come yet.</summary>
+    public Dictionary<string, IMessage?> Clusters()
+    {
+        var all = new Dictionary<string, IMessage?>
+        {
+            [Application] = ClusterOf(
+                Application,
+                [ApplicationAddress()],
+                TimeoutOf(_proxy.Config, "local_connect_timeout_ms", 1000)
+            ),
+        };
+        foreach (var (upstream, watch) in _facts.Upstreams)
+        {
+            all[NameOf(upstream)] = watch?.Value is { } found ? ClusterOf(upstream, found) : null;
+        }
+
+        return all;
+    }
+
+    /// <inheritdoc cref="Clusters"/>
+    public Dictionary<string, IMessage?> Listeners()
+    {
+        var all = new Dictionary<string, IMessage?>();
+        if (_facts.Verdicts is { } verdicts)
+        {
+            all[PublicListenerName] = verdicts.Value is { } known ? PublicListener(known) : null;
+        }
+
+        foreach (var (upstream, watch) in _facts.Upstreams)
+        {
+            var address =
+                upstream.LocalBindPort > 0
+                    ? AddressOf(
+                        upstream.LocalBindAddress is "" ? Loopback : upstream.LocalBindAddress,
+                        upstream.LocalBindPort
+                    )
+                    : new Address
+                    {
+                        Pipe = new()
+                        {
+                            Path = upstream.LocalBindSocketPath,
+                            Mode = ModeOf(upstream.LocalBindSocketMode),
+                        },
+                    };
+            all[$"{upstream.DestinationName}:{Resources.EnvoyValues.EndPointOf(address)}"] = watch?.Value is null
+                ? null
+                : new Listener
+                {
+                    Address = address,
+                    FilterChains = { new FilterChain { Filters = { To(NameOf(upstream)) } } },
+                };
+        }
+
+        return all;
+    }
+
+    private Listener PublicListener(CallerVerdicts verdicts)
+    {
+        var rules = new RBAC { Action = verdicts.AllowsOthers ? RBAC.Types.Action.Deny : RBAC.Types.Action.Allow };
+        rules.Policies["intentions"] = new Policy
+        {
+            Permissions = { new Permission { Any = true } },
+            Principals =
+            {
+                verdicts.Exceptions.Select(it => new Principal
+                {
+                    Authenticated = new()
+                    {
+                        PrincipalName = new()
+                        {
+                            Suffix = $"/svc/{(_own with { Service = it }).ToString().Split('/')[^1]}",
+                        },
+                    },
+                }),
+            },
+        };
+        var chain = new FilterChain
+        {
+            Filters =
+            {
+                new Filter { TypedConfig = Any.Pack(new NetworkRbac { Rules = rules }) },
+                To(Application),
+            },
+            TransportSocket = new()
+            {
+                TypedConfig = Any.Pack(
+                    new DownstreamTlsContext { CommonTlsContext = _tls, RequireClientCertificate = true }
+                ),
+            },
+        };
+        var host = Setting(_proxy.Config, "bind_address") ?? (_sidecar.Address is "" ? "0.0.0.0" : _sidecar.Address);
+        var port = int.TryParse(Setting(_proxy.Config, "bind_port"), CultureInfo.InvariantCulture, out var given)
+            ? given
+            : _sidecar.Port;
+        return new Listener { Address = AddressOf(host, port), FilterChains = { chain } };
+    }
+
+    private Address ApplicationAddress() =>
+        Setting(_proxy.Config, "local_service_address") is { } both
+        && both.LastIndexOf(':') is >= 0 and var colon
+        && int.TryParse(both.AsSpan(colon + 1), CultureInfo.InvariantCulture, out var port)
+            ? AddressOf(colon == 0 ? Loopback : both[..colon].Trim('[', ']'), port)
+        : _proxy.LocalServiceSocketPath.Length > 0
+            ? new Address { Pipe = new() { Path = _proxy.LocalServiceSocketPath } }
+        : AddressOf(_proxy.LocalServiceAddress is "" ? Loopback : _proxy.LocalServiceAddress, _proxy.LocalServicePort);
+
+    private Cluster ClusterOf(AgentUpstream upstream, UpstreamInstances found)
+    {
+        var expected = _own with
+        {
+            Service = found.Service,
+            Datacenter = found.Datacenter is "" ? _own.Datacenter : found.Datacenter,
+        };
+        var tls = _tls.Clone();
+        tls.ValidationContext.MatchSubjectAltNames.Add(new StringMatcher { Exact = expected.ToString() });
+        var addresses = found.Instances.Select(static it =>
+            AddressOf(it.Service?.Address is { Length: > 0 } own ? own : it.Node?.Address ?? "", it.Service?.Port ?? 0)
+        );
+        var cluster = ClusterOf(NameOf(upstream), addresses, TimeoutOf(upstream.Config, "connect_timeout_ms", 10_000));
+        var sni = $"{expected.Service}.default.{expected.Datacenter}.internal.{expected.Host}";
+        cluster.TransportSocket = new()
+        {
+            TypedConfig = Any.Pack(new UpstreamTlsContext { CommonTlsContext = tls, Sni = sni }),
+        };
+        return cluster;
+    }
+
+    private string NameOf(AgentUpstream upstream) =>
+        $"{upstream.DestinationName}.default.{(upstream.Datacenter is "" ? _own.Datacenter : upstream.Datacenter)}.{(upstream.DestinationType == "prepared_query" ? "query" : "internal")}.{_own.Host}"
+        + upstream.DestinationPeer;
+
+    /// <summary>Consul's own proxy has no limit on connections.</summary>
+    private static Cluster ClusterOf(string name, IEnumerable<Address> addresses, Duration connectTimeout) =>
+        new()
+        {
+            Name = name,
+            ConnectTimeout = connectTimeout,
+            CircuitBreakers = new()
+            {
+                Thresholds = { new CircuitBreakers.Types.Thresholds { MaxConnections = int.MaxValue } },
+            },
+            LoadAssignment = new()
+            {
+                Endpoints =
+                {
+                    new LocalityLbEndpoints
+                    {
+                        LbEndpoints =
+                        {
+                            addresses.Select(static it => new LbEndpoint { Endpoint = new() { Address = it } }),
+                        },
+                    },
+                },
+            },
+        };
+
+    private static Filter To(string cluster) => new() { TypedConfig = Any.Pack(new TcpProxy { Cluster = cluster }) };
+
+    private static Address AddressOf(string host, int port) =>
+        new()
+        {
+            SocketAddress = new() { Address = host, PortValue = (uint)port },
+        };
+
+    private static uint ModeOf(string octal) =>
+        octal.Length is > 0 and < 6 && octal.All(static it => it is >= '0' and <= '7') ? Convert.ToUInt32(octal, 8) : 0;
+
+    private static Duration TimeoutOf(
+        IReadOnlyDictionary<string, object?>? settings,
+        string key,
+        int fallbackMilliseconds
+    ) =>
+        TimeSpan
+            .FromMilliseconds(
+                int.TryParse(Setting(settings, key), CultureInfo.InvariantCulture, out var given) && given > 0
+                    ? given
+                    : fallbackMilliseconds
+            )
+            .ToDuration();
+
+    private static string? Setting(IReadOnlyDictionary<string, object?>? settings, string key) =>
+        Convert.ToString(settings?.GetValueOrDefault(key), CultureInfo.InvariantCulture) is { Length: > 0 } text
+            ? text
+            : null;
+}

@@ -1,0 +1,147 @@
+using System.Threading.Channels;
+using Envoy.Service.Discovery.V3;
+using Google.Protobuf;
+using Google.Protobuf.WellKnownTypes;
+using Praetor.Client;
+using Praetor.Model.Services;
+using Praetor.Proxy.Reporting;
+using Praetor.Proxy.Resources;
+
+namespace Praetor.Proxy.Sources;
+
+/// <summary>
+/// Builds the configuration of a sidecar from the agent's HTTP API, where there is no stream: for an agent without a gRPC port, and for a proxy that is
+/// not registered. It carries whole connections only, as Consul's own <c>connect proxy</c> does.
+/// </summary>
+/// <param name="client">Has the service's token.</param>
+/// <param name="sidecar">The registration, or what the command line says in its place.</param>
+/// <param name="isRegistered">Whether the agent has that registration, whose changes are then followed.</param>
+public sealed class ApiSource(ApiClient client, AgentService sidecar, bool isRegistered)
+    : ProxySource(sidecar.ID, sidecar.Proxy?.DestinationServiceName ?? "")
+{
+    /// <summary>Whether a proxy that is not registered registers itself while it runs.</summary>
+    public bool Registers { get; init; }
+
+    internal override Task RunAsync(ProxyTables tables, ProxyLog log, TimeProvider time, CancellationToken stopping) =>
+        Registers
+            ? UntilFirstEndsAsync(
+                [
+                    token => FollowRegistrationsAsync(tables, log, time, token),
+                    token => new OwnRegistration(client, sidecar, log, time).RunAsync(tables, token),
+                ],
+                stopping
+            )
+            : FollowRegistrationsAsync(tables, log, time, stopping);
+
+    /// <summary>Runs loops side by side, cancels the others when one has ended, and ends as that one has.</summary>
+    private static async Task UntilFirstEndsAsync(
+        IEnumerable<Func<CancellationToken, Task>> loops,
+        CancellationToken stopping
+    )
+    {
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopping);
+        Task[] running = [.. loops.Select(run => run(ended.Token))];
+        var first = await Task.WhenAny(running);
+        ended.Cancel();
+        await Task.WhenAll(running).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await first;
+    }
+
+    private async Task FollowRegistrationsAsync(
+        ProxyTables tables,
+        ProxyLog log,
+        TimeProvider time,
+        CancellationToken stopping
+    )
+    {
+        log.Configured("the HTTP API");
+        log.Note(
+            "without xDS the proxy passes whole TCP connections straight to healthy instances. It applies no routers, splitters or resolvers, uses no "
+                + "gateways and no transparent mode, and denies callers whose intentions have permissions or a JWT. For those, register the proxy and set ports.grpc"
+        );
+        for (var current = sidecar; ; )
+        {
+            await UntilFirstEndsAsync(
+                [
+                    token => FollowAsync(current, tables, log, time, token),
+                    async token => current = await NextRegistrationAsync(current, log, time, token),
+                ],
+                stopping
+            );
+        }
+    }
+
+    private async Task<AgentService> NextRegistrationAsync(
+        AgentService known,
+        ProxyLog log,
+        TimeProvider time,
+        CancellationToken stopping
+    )
+    {
+        await Task.Delay(isRegistered ? TimeSpan.Zero : Timeout.InfiniteTimeSpan, time, stopping);
+        for (var failures = 1; ; failures++)
+        {
+            try
+            {
+                if (
+                    await client.Agent.ServiceAsync(Id, known.ContentHash, stopping) is var newest
+                    && newest.ContentHash != known.ContentHash
+                )
+                {
+                    return newest;
+                }
+
+                failures = 1;
+            }
+            catch (ApiException failure)
+            {
+                log.Failed(
+                    "source",
+                    $"cannot read the proxy's registration, and traffic goes on with the last: {failure.Message}"
+                );
+            }
+
+            await Task.Delay(Retries.After(failures), time, stopping);
+        }
+    }
+
+    /// <summary>Watches all that one version of the registration needs, and builds the resources again after each change.</summary>
+    private async Task FollowAsync(
+        AgentService registration,
+        ProxyTables tables,
+        ProxyLog log,
+        TimeProvider time,
+        CancellationToken stopping
+    )
+    {
+        var changes = Channel.CreateBounded<bool>(
+            new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
+        );
+        var facts = new ApiFacts(client, registration);
+        var watches = facts.Watches.Select<IApiWatch, Func<CancellationToken, Task>>(it =>
+            token => it.RunAsync(() => changes.Writer.TryWrite(true), Retries, log, time, token)
+        );
+        await UntilFirstEndsAsync([BuildAsync, .. watches], stopping);
+
+        async Task BuildAsync(CancellationToken ended)
+        {
+            while (await changes.Reader.ReadAsync(ended))
+            {
+                if (ApiResources.Of(registration, facts, log) is { } resources)
+                {
+                    Replace(tables, ResourceTypes.Clusters, resources.Clusters());
+                    Replace(tables, ResourceTypes.Listeners, resources.Listeners());
+                }
+            }
+        }
+    }
+
+    /// <param name="all">By name. Null stands for one whose facts have not come yet, and which stays as it is.</param>
+    private static void Replace(ProxyTables tables, string type, Dictionary<string, IMessage?> all) =>
+        tables.Apply(
+            type,
+            all.Where(it => it.Value?.Equals(tables.Held.GetValueOrDefault((type, it.Key))?.Message) == false)
+                .Select(static it => new Resource { Name = it.Key, Resource_ = Any.Pack(it.Value) }),
+            tables.Held.Keys.Where(it => it.Type == type && !all.ContainsKey(it.Name)).Select(static it => it.Name)
+        );
+}

@@ -1,0 +1,83 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using Praetor.Client;
+using Praetor.Model.Services;
+using Praetor.Proxy.Reporting;
+using Praetor.Proxy.Resources;
+
+namespace Praetor.Proxy.Sources;
+
+/// <summary>Keeps a proxy of the command line registered with the agent while it runs: <c>-service NAME -register</c>.</summary>
+internal sealed class OwnRegistration(ApiClient client, AgentService sidecar, ProxyLog log, TimeProvider time)
+{
+    // A third of the check's time to live.
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan LeaveTimeMax = TimeSpan.FromSeconds(2);
+
+    private string CheckId => $"{sidecar.ID}-ttl";
+
+    /// <summary>Registers when the proxy has its listeners, and again if the agent has lost it. Deregisters when it is stopped.</summary>
+    public async Task RunAsync(ProxyTables tables, CancellationToken stopping)
+    {
+        for (
+            var changed = tables.Changed;
+            !tables.Held.ContainsKey((ResourceTypes.Listeners, ApiResources.PublicListenerName));
+            changed = tables.Changed
+        )
+        {
+            await changed.WaitAsync(stopping);
+        }
+
+        try
+        {
+            for (var isRegistered = false; ; await Task.Delay(isRegistered ? Interval : Interval / 10, time, stopping))
+            {
+                isRegistered = await TryAsync(
+                    isRegistered
+                        ? client.Agent.UpdateCheckAsync(CheckId, """{"Status":"passing"}"""u8.ToArray(), stopping)
+                        : client.Agent.RegisterServiceAsync(Definition(), stopping)
+                );
+            }
+        }
+        finally
+        {
+            using var late = new CancellationTokenSource(LeaveTimeMax, time);
+            await TryAsync(client.Agent.DeregisterServiceAsync(sidecar.ID, late.Token));
+        }
+    }
+
+    private async Task<bool> TryAsync(Task request)
+    {
+        try
+        {
+            await request;
+            return true;
+        }
+        catch (ApiException failure)
+        {
+            log.Failed("source", $"cannot keep the proxy's registration up to date: {failure.Message}");
+            return false;
+        }
+    }
+
+    private byte[] Definition() =>
+        Encoding.UTF8.GetBytes(
+            new JsonObject
+            {
+                ["Kind"] = sidecar.Kind,
+                ["ID"] = sidecar.ID,
+                ["Name"] = sidecar.Service,
+                // For all addresses of the machine, callers get that of the node.
+                ["Address"] = sidecar.Address is "0.0.0.0" or "::" ? "" : sidecar.Address,
+                ["Port"] = sidecar.Port,
+                ["Proxy"] = new JsonObject { ["DestinationServiceName"] = sidecar.Proxy?.DestinationServiceName },
+                ["Check"] = new JsonObject
+                {
+                    ["CheckID"] = CheckId,
+                    ["Name"] = "proxy heartbeat",
+                    ["TTL"] = "30s",
+                    ["Status"] = "passing",
+                },
+            }.ToJsonString()
+        );
+}

@@ -1,0 +1,23 @@
+using Praetor.Foundation.Loops;
+using Praetor.Proxy.Reporting;
+using Praetor.Proxy.Resources;
+
+namespace Praetor.Proxy.Sources;
+
+/// <summary>Which proxy is run, and where its configuration comes from: an <see cref="XdsSource"/> or an <see cref="ApiSource"/>.</summary>
+public abstract class ProxySource
+{
+    private protected ProxySource(string id, string service) => (Id, Service) = (id, service);
+
+    /// <summary>The ID of the proxy's registration, or its name if it has none.</summary>
+    public string Id { get; }
+
+    /// <summary>The service or the gateway that it stands for.</summary>
+    public string Service { get; }
+
+    /// <summary>A restarted agent answers within seconds, and has only the proxies of its own machine to serve.</summary>
+    private protected static Backoff Retries { get; } = new(TimeSpan.FromMilliseconds(200), TimeSpan.FromSeconds(5));
+
+    /// <summary>Keeps the tables up to date until stopping. While the agent is away they stay as they are.</summary>
+    internal abstract Task RunAsync(ProxyTables tables, ProxyLog log, TimeProvider time, CancellationToken stopping);
+}

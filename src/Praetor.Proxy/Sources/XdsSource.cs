@@ -1,0 +1,172 @@
+using System.Net;
+using System.Net.Security;
+using System.Net.Sockets;
+using Envoy.Config.Core.V3;
+using Envoy.Service.Discovery.V3;
+using Google.Protobuf.WellKnownTypes;
+using Grpc.Core;
+using Grpc.Net.Client;
+using Praetor.Certificates.Connections;
+using Praetor.Proxy.Reporting;
+using Praetor.Proxy.Resources;
+using Praetor.Proxy.Streams;
+
+namespace Praetor.Proxy.Sources;
+
+/// <summary>Gets the configuration as Envoy does, by incremental xDS from the gRPC port of an agent of Praetor or Consul.</summary>
+public sealed class XdsSource(string id, string service) : ProxySource(id, service)
+{
+    // A transparent proxy gets a cluster, with its leaf and the roots, for each service of the mesh in one message.
+    private const int MessageLengthMax = 256 << 20;
+
+    // Consul ends a connection that pings more often than every 15 s.
+    private static readonly TimeSpan PingInterval = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan AnswerTimeMax = TimeSpan.FromSeconds(10);
+
+    /// <summary>The gRPC port, or a Unix socket.</summary>
+    public required EndPoint Agent { get; init; }
+
+    /// <summary>Null for a port without TLS.</summary>
+    public required TlsClient? Tls { get; init; }
+
+    /// <summary>The secret of a token with <c>service:write</c> for the proxy; empty for none.</summary>
+    public required string Token { get; init; }
+
+    /// <summary>The node of the catalog that has the proxy; empty for a proxy of the agent.</summary>
+    public string Node { get; init; } = "";
+
+    internal override async Task RunAsync(
+        ProxyTables tables,
+        ProxyLog log,
+        TimeProvider time,
+        CancellationToken stopping
+    )
+    {
+        for (var failures = 1; ; failures++)
+        {
+            var began = time.GetTimestamp();
+            var reason = await StreamAsync(tables, log, stopping);
+            stopping.ThrowIfCancellationRequested();
+            log.Failed("source", $"no configuration comes from {Agent}, and traffic goes on with the last: {reason}");
+            failures = time.GetElapsedTime(began) > AnswerTimeMax ? 1 : failures;
+            await Task.Delay(Retries.After(failures), time, stopping);
+        }
+    }
+
+    /// <summary>Runs one stream on a connection of its own, and returns why it has ended.</summary>
+    private async Task<string> StreamAsync(ProxyTables tables, ProxyLog log, CancellationToken stopping)
+    {
+        using var channel = NewChannel();
+        var headers = Token.Length > 0 ? new Grpc.Core.Metadata { { "x-consul-token", Token } } : [];
+        using var call = new AggregatedDiscoveryService.AggregatedDiscoveryServiceClient(
+            channel
+        ).DeltaAggregatedResources(headers, cancellationToken: stopping);
+        var session = new DeltaSession(tables);
+        try
+        {
+            await SendAsync(call.RequestStream, session.Begin(NodeMessage()));
+            for (var isFirst = true; await call.ResponseStream.MoveNext(stopping); isFirst = false)
+            {
+                if (isFirst)
+                {
+                    log.Configured($"{Agent}");
+                }
+
+                await SendAsync(call.RequestStream, session.Take(call.ResponseStream.Current));
+            }
+
+            return "the agent has ended the stream";
+        }
+        catch (RpcException ended)
+        {
+            return ended.Status.DebugException is { } cause
+                ? TlsFailure.ReasonOf(cause) ?? cause.GetBaseException().Message
+                : $"{ended.StatusCode}: {ended.Status.Detail}";
+        }
+    }
+
+    private static async Task SendAsync(
+        IClientStreamWriter<DeltaDiscoveryRequest> stream,
+        List<DeltaDiscoveryRequest> requests
+    )
+    {
+        try
+        {
+            foreach (var request in requests)
+            {
+                await stream.WriteAsync(request);
+            }
+        }
+        catch (Exception ended) when (ended is RpcException or InvalidOperationException or IOException)
+        {
+            // The next read has the reason.
+        }
+    }
+
+    private Node NodeMessage()
+    {
+        var metadata = new Struct
+        {
+            Fields = { ["namespace"] = Value.ForString("default"), ["partition"] = Value.ForString("default") },
+        };
+        if (Node.Length > 0)
+        {
+            metadata.Fields["node_name"] = Value.ForString(Node);
+        }
+
+        return new Node
+        {
+            Id = Id,
+            Cluster = Service,
+            UserAgentName = "praetor",
+            Metadata = metadata,
+        };
+    }
+
+    private GrpcChannel NewChannel()
+    {
+        var handler = TlsClient.Default.Handler();
+        (handler.UseProxy, handler.ConnectTimeout, handler.ConnectCallback) = (
+            false,
+            AnswerTimeMax,
+            (_, cancellationToken) => ConnectAsync(cancellationToken)
+        );
+        (handler.KeepAlivePingDelay, handler.KeepAlivePingTimeout) = (PingInterval, AnswerTimeMax);
+        return GrpcChannel.ForAddress(
+            "http://localhost",
+            new()
+            {
+                HttpHandler = handler,
+                DisposeHttpClient = true,
+                MaxReceiveMessageSize = MessageLengthMax,
+            }
+        );
+    }
+
+    private async ValueTask<Stream> ConnectAsync(CancellationToken cancellationToken)
+    {
+        var socket = new Socket(Agent.AddressFamily, SocketType.Stream, ProtocolType.Unspecified);
+        try
+        {
+            await socket.ConnectAsync(Agent, cancellationToken);
+            if (Agent is IPEndPoint)
+            {
+                socket.NoDelay = true;
+            }
+
+            var connection = new Connection(socket);
+            if (Tls?.Options((Agent as IPEndPoint)?.Address.ToString() ?? "") is { } options)
+            {
+                options.ApplicationProtocols = [SslApplicationProtocol.Http2];
+                await connection.StartTls().AuthenticateAsClientAsync(options, cancellationToken);
+            }
+
+            return connection.Stream;
+        }
+        catch
+        {
+            socket.Dispose();
+            throw;
+        }
+    }
+}

@@ -1,0 +1,73 @@
+using System.Net.Security;
+using System.Net.Sockets;
+
+namespace Praetor.Proxy.Streams;
+
+/// <summary>A connected socket that it owns, with or without TLS. One task may read while another writes, and any may call <see cref="Abort"/>.</summary>
+internal sealed class Connection : IDisposable
+{
+    private readonly SocketStream _plain;
+
+    public Connection(Socket socket)
+    {
+        Socket = socket;
+        Stream = _plain = new SocketStream(socket);
+    }
+
+    public Socket Socket { get; }
+
+    public Stream Stream { get; private set; }
+
+    /// <summary>Whether an exception of a read or a write only says that a connection has ended.</summary>
+    public static bool HasEnded(Exception failure) =>
+        failure is IOException or SocketException or ObjectDisposedException or OperationCanceledException;
+
+    /// <summary>Has the next reads return bytes that were read already. Only before TLS.</summary>
+    public void Unread(ReadOnlyMemory<byte> bytes) => _plain.Unread = bytes;
+
+    /// <summary>Makes TLS the stream. The caller does the handshake.</summary>
+    public SslStream StartTls()
+    {
+        var secured = new SslStream(_plain);
+        Stream = secured;
+        return secured;
+    }
+
+    /// <summary>Tells the other side that nothing more is sent. Reading goes on.</summary>
+    public async Task EndSendingAsync()
+    {
+        if (Stream is SslStream secured)
+        {
+            await secured.ShutdownAsync();
+        }
+
+        Socket.Shutdown(SocketShutdown.Send);
+    }
+
+    /// <summary>Closes the socket, so that the reads and writes in progress fail.</summary>
+    public void Abort() => Socket.Dispose();
+
+    public void Dispose()
+    {
+        Stream.Dispose();
+        _plain.Dispose();
+    }
+
+    private sealed class SocketStream(Socket socket) : NetworkStream(socket, ownsSocket: true)
+    {
+        public ReadOnlyMemory<byte> Unread { get; set; }
+
+        public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+        {
+            if (Unread.IsEmpty)
+            {
+                return base.ReadAsync(buffer, cancellationToken);
+            }
+
+            var count = Math.Min(buffer.Length, Unread.Length);
+            Unread[..count].CopyTo(buffer);
+            Unread = count == Unread.Length ? default : Unread[count..];
+            return ValueTask.FromResult(count);
+        }
+    }
+}

@@ -1,0 +1,97 @@
+using System.Net.Security;
+using System.Security.Authentication;
+using System.Security.Cryptography.X509Certificates;
+using Envoy.Config.Core.V3;
+using Envoy.Extensions.TransportSockets.Tls.V3;
+using Praetor.Certificates.Connections;
+using Praetor.Certificates.Trust;
+using Praetor.Mesh.Spiffe;
+using Praetor.Proxy.Resources;
+
+namespace Praetor.Proxy.Tls;
+
+/// <summary>How a filter chain accepts TLS. Immutable.</summary>
+internal sealed class DownstreamTls
+{
+    private readonly TlsServer _server;
+    private readonly SslProtocols _versions;
+    private readonly CipherSuitesPolicy? _suites;
+    private readonly List<SslApplicationProtocol>? _protocols;
+
+    /// <exception cref="RefusedResourceException">The configuration cannot be used.</exception>
+    public DownstreamTls(TransportSocket socket, TlsMaterials materials)
+    {
+        if (
+            ResourceReader.Unpack(socket.TypedConfig)
+            is not DownstreamTlsContext { CommonTlsContext: { } common } context
+        )
+        {
+            throw new RefusedResourceException("the transport socket of a listener is no DownstreamTlsContext");
+        }
+
+        if (common.ValidationContext is { MatchSubjectAltNames.Count: > 0 } or { MatchTypedSubjectAltNames.Count: > 0 })
+        {
+            throw RefusedResourceException.Unsupported("a list of the names that clients must have");
+        }
+
+        var own =
+            materials.IdentityOf(common) ?? throw new RefusedResourceException("a TLS listener has no certificate");
+        var domains = materials.DomainsOf(common);
+        var trust =
+            context.RequireClientCertificate != true
+                ? null
+                : materials.TrustOf(common)
+                    ?? domains?.Values.FirstOrDefault()
+                    ?? throw new RefusedResourceException("a listener with mutual TLS has no roots");
+        _server = new TlsServer
+        {
+            Certificate = own.Certificate,
+            ClientTrust = trust,
+            TrustFor = domains is null ? null : shown => DomainTrustOf(domains, shown),
+        };
+        (OwnUri, OwnService) = (own.Uri, Caller.ServiceOf(own.Uri));
+        (_versions, _suites) = (TlsMaterials.VersionsOf(common.TlsParams), TlsMaterials.SuitesOf(common.TlsParams));
+
+        // A client that offers only h2, as Consul's own proxy does, would be refused, where Envoy goes on without ALPN. HTTP/1.1 needs none.
+        _protocols = common.AlpnProtocols is ["http/1.1"] ? null : TlsMaterials.ProtocolsOf(common);
+    }
+
+    /// <summary>The SPIFFE ID that clients see; empty for a certificate from outside the mesh.</summary>
+    public string OwnUri { get; }
+
+    public string OwnService { get; }
+
+    public bool RequiresCertificate => _server.ClientTrust is not null;
+
+    /// <summary>Does the handshake, and returns who the client is.</summary>
+    /// <exception cref="AuthenticationException">The handshake failed, or the client is not trusted.</exception>
+    public async Task<Caller> AcceptAsync(SslStream stream, CancellationToken cancellationToken)
+    {
+        UntrustedPeerException? untrusted = null;
+        var options = _server.Options(refusal => untrusted = refusal);
+        (options.EnabledSslProtocols, options.CipherSuitesPolicy) = (_versions, _suites);
+        options.ApplicationProtocols = _protocols;
+        try
+        {
+            await stream.AuthenticateAsServerAsync(options, cancellationToken);
+        }
+        catch (AuthenticationException) when (untrusted is not null)
+        {
+            throw untrusted;
+        }
+
+        return !RequiresCertificate ? Caller.Anonymous
+            : stream.RemoteCertificate is X509Certificate2 shown && CertificateTrust.UrisOf(shown) is [var uri]
+                ? new Caller(uri, shown)
+            : throw new AuthenticationException("the client's certificate does not have exactly one URI");
+    }
+
+    /// <summary>Only the roots of a trust domain vouch for its identities.</summary>
+    private static CertificateTrust? DomainTrustOf(
+        Dictionary<string, CertificateTrust> domains,
+        X509Certificate2 shown
+    ) =>
+        CertificateTrust.UrisOf(shown) is [var uri] && SpiffeUri.TryParse(uri, out var id, out _)
+            ? domains.GetValueOrDefault(id.Host)
+            : null;
+}

@@ -1,0 +1,121 @@
+using System.Net.Security;
+using System.Security.Authentication;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Envoy.Extensions.TransportSockets.Tls.V3;
+using Praetor.Certificates.Connections;
+using Praetor.Certificates.Trust;
+using Praetor.Platform.Tls;
+using Praetor.Proxy.Resources;
+
+namespace Praetor.Proxy.Tls;
+
+/// <summary>A certificate that the proxy shows, and the URI in it; empty if it has none.</summary>
+internal sealed record OwnIdentity(OwnCertificate Certificate, string Uri);
+
+/// <summary>
+/// Reads what both sides of TLS have in their configuration. The clusters of one message all repeat one leaf and one set of roots, which are parsed
+/// once. Each member throws <see cref="RefusedResourceException"/>.
+/// </summary>
+internal sealed class TlsMaterials
+{
+    private readonly Dictionary<(string Chain, string Key), OwnIdentity> _identities = [];
+    private readonly Dictionary<string, CertificateTrust> _trusts = [];
+
+    /// <summary>Null if the context has no certificate.</summary>
+    public OwnIdentity? IdentityOf(CommonTlsContext context)
+    {
+        if (context.TlsCertificates is not [var only])
+        {
+            return context.TlsCertificates.Count == 0
+                ? null
+                : throw RefusedResourceException.Unsupported("more than one certificate in a TLS context");
+        }
+
+        var pem = (Chain: EnvoyValues.TextOf(only.CertificateChain), Key: EnvoyValues.TextOf(only.PrivateKey));
+        try
+        {
+            if (!_identities.TryGetValue(pem, out var identity))
+            {
+                var own = OwnCertificate.FromPem(pem.Chain, pem.Key);
+                using var first = X509Certificate2.CreateFromPem(pem.Chain);
+                _identities[pem] = identity = new(own, CertificateTrust.UrisOf(first) is [var uri] ? uri : "");
+            }
+
+            return identity;
+        }
+        catch (CryptographicException unusable)
+        {
+            throw new RefusedResourceException($"the certificate cannot be used: {unusable.Message}");
+        }
+    }
+
+    /// <summary>The roots of each trust domain, for a listener that peers call; null for any other.</summary>
+    public Dictionary<string, CertificateTrust>? DomainsOf(CommonTlsContext context) =>
+        context.ValidationContext?.CustomValidatorConfig is not { } validator ? null
+        : ResourceReader.Unpack(validator.TypedConfig) is SPIFFECertValidatorConfig spiffe
+            // The first is the proxy's own, so a peer that claims the same domain cannot vouch for it.
+            ? spiffe
+                .TrustDomains.DistinctBy(static it => it.Name)
+                .ToDictionary(static it => it.Name, it => TrustOf(it.TrustBundle))
+        : throw RefusedResourceException.Unsupported(validator.Name);
+
+    /// <summary>Null if the context names no authorities.</summary>
+    public CertificateTrust? TrustOf(CommonTlsContext context) =>
+        context.ValidationContext?.TrustedCa is { } source ? TrustOf(source) : null;
+
+    private CertificateTrust TrustOf(Envoy.Config.Core.V3.DataSource? source)
+    {
+        var pem = EnvoyValues.TextOf(source);
+        if (!_trusts.TryGetValue(pem, out var trust))
+        {
+            _trusts[pem] = trust =
+                CertificateTrust.FromPem(pem) ?? throw new RefusedResourceException("trusted_ca has no certificate");
+        }
+
+        return trust;
+    }
+
+    /// <summary>Versions before 1.2 are never spoken.</summary>
+#pragma warning disable CA5397 // It takes the numbers of Envoy's versions for those of .NET.
+    public static SslProtocols VersionsOf(TlsParameters? parameters) =>
+        (parameters?.TlsMinimumProtocolVersion, parameters?.TlsMaximumProtocolVersion) switch
+        {
+            (_, TlsParameters.Types.TlsProtocol.Tlsv10 or TlsParameters.Types.TlsProtocol.Tlsv11) =>
+                throw RefusedResourceException.Unsupported("TLS before 1.2"),
+            (TlsParameters.Types.TlsProtocol.Tlsv13, _) => SslProtocols.Tls13,
+            (_, TlsParameters.Types.TlsProtocol.Tlsv12) => SslProtocols.Tls12,
+            _ => SslProtocols.Tls12 | SslProtocols.Tls13,
+        };
+#pragma warning restore CA5397
+
+    /// <summary>The suites of TLS 1.2; null for the library's choice.</summary>
+    public static CipherSuitesPolicy? SuitesOf(TlsParameters? parameters) =>
+        parameters is not { CipherSuites.Count: > 0 } ? null
+        : OperatingSystem.IsWindows()
+            ? throw RefusedResourceException.Unsupported("a choice of cipher suites on Windows")
+        : TlsProfile.PolicyOf([.. parameters.CipherSuites.Select(SuiteOf)]);
+
+    /// <summary>Null if there are none for ALPN.</summary>
+    public static List<SslApplicationProtocol>? ProtocolsOf(CommonTlsContext context) =>
+        context.AlpnProtocols.Count == 0 ? null
+        : context.AlpnProtocols.All(static it => it.Length is > 0 and < 64)
+            ? [.. context.AlpnProtocols.Select(static it => new SslApplicationProtocol(it))]
+        : throw new RefusedResourceException("a protocol for ALPN is empty or too long");
+
+    /// <summary>OpenSSL's <c>ECDHE-RSA-AES128-SHA</c> is <c>TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA</c>.</summary>
+    private static TlsCipherSuite SuiteOf(string name)
+    {
+        var words = name.Replace("AES", "AES-", StringComparison.Ordinal).Split('-');
+        var (exchange, cipher) = words is ["ECDHE", var key, .. var rest] ? ($"ECDHE_{key}", rest) : ("RSA", words);
+        var standard = cipher switch
+        {
+            ["AES", var bits, var hash] => $"AES_{bits}_CBC_{hash}",
+            ["CHACHA20", "POLY1305"] => "CHACHA20_POLY1305_SHA256",
+            _ => string.Join('_', cipher),
+        };
+        return Enum.TryParse<TlsCipherSuite>($"TLS_{exchange}_WITH_{standard}", out var suite)
+            ? suite
+            : throw RefusedResourceException.Unsupported($"the cipher suite {name}");
+    }
+}

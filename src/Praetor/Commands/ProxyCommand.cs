@@ -1,0 +1,280 @@
+using System.Net;
+using System.Net.Sockets;
+using Microsoft.Extensions.Logging;
+using Praetor.Certificates.Trust;
+using Praetor.Cli.Connect.Proxies;
+using Praetor.Cli.Running;
+using Praetor.Client;
+using Praetor.Client.Connecting;
+using Praetor.Composition;
+using Praetor.Configuration;
+using Praetor.Foundation.Flags;
+using Praetor.Foundation.Logging;
+using Praetor.Foundation.Text;
+using Praetor.Logging;
+using Praetor.Model.Catalog;
+using Praetor.Proxy;
+using Praetor.Proxy.Sources;
+
+namespace Praetor.Commands;
+
+/// <summary><c>connect proxy</c>: finds the proxies that the flags name and the source of each, and runs them until a signal.</summary>
+internal sealed class ProxyCommand : AgentAskingCommand
+{
+    private readonly ProxyFlags _proxy;
+    private readonly GatewayFlags _gateway;
+    private readonly XdsFlags _xds;
+    private readonly UnregisteredProxy _unregistered;
+    private readonly GoFlag<IReadOnlyDictionary<string, string>> _tokenFiles;
+    private readonly GoFlag<string> _admin;
+    private readonly GoFlag<string> _metrics;
+    private readonly GoFlag<GoDuration> _drainTime;
+    private readonly GoFlag<string> _logLevel;
+    private readonly GoFlag<bool> _logsJson;
+    private readonly GoFlag<string> _profiler;
+    private readonly List<ApiClient> _clients = [];
+
+    public ProxyCommand()
+        : base(HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
+    {
+        (_proxy, _gateway, _xds, _unregistered) = (new(Flags), new(Flags), new(Flags), new(Flags));
+        _tokenFiles = Flags.AddMap(
+            "sidecar-token-file",
+            "`ID=path` of the token for one of several -sidecar-for. May be repeated."
+        );
+        _admin = Flags.AddString(
+            "admin-bind",
+            "",
+            "The loopback `address` and port of /ready, /config and /metrics. By default there is none."
+        );
+        _metrics = Flags.AddString(
+            "metrics-bind",
+            "",
+            "An `address` and port at which other machines read /metrics and /ready."
+        );
+        _drainTime = Flags.AddDuration(
+            "drain-time",
+            GoDuration.FromSeconds(30),
+            "How long open connections may go on after SIGTERM or SIGINT."
+        );
+        _logLevel = Flags.AddString("log-level", "INFO", $"One of {LogLevels.Names}.");
+        _logsJson = Flags.AddBool("log-json", false, "Writes the log as JSON.");
+        _profiler = Flags.AddString("pprof-addr", "", "Has no effect: Praetor is no Go program.");
+    }
+
+    protected override string Usage => "consul connect proxy [options]";
+
+    protected override string Description =>
+        """
+            Runs a sidecar or a gateway of the service mesh, for TCP, HTTP and gRPC, in
+            place of Envoy. Its token needs service:write for the proxy. -sidecar-for may
+            be repeated.
+
+                $ consul connect proxy -sidecar-for web
+                $ consul connect proxy -gateway ingress -register
+                $ consul connect proxy -service web -upstream db:5432
+            """;
+
+    protected override Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    ) =>
+        arguments.Count > 0 ? throw new CommandException("Should have no non-flag arguments.")
+        : LogLevels.Find(_logLevel.Value) is null
+            ? throw new CommandException(
+                $"Invalid log level: {_logLevel.Value}. Valid log levels are: [{LogLevels.Names}]"
+            )
+        : AskAsync(
+            context,
+            "Error asking the agent",
+            async client =>
+            {
+                try
+                {
+                    return await RunAsync(
+                        context,
+                        await PlanAsync(context, client, cancellationToken),
+                        cancellationToken
+                    );
+                }
+                finally
+                {
+                    _clients.ForEach(static it => it.Dispose());
+                }
+            }
+        );
+
+    private async Task<ProxyPlan> PlanAsync(
+        CommandContext context,
+        ApiClient client,
+        CancellationToken cancellationToken
+    )
+    {
+        // Before a gateway is registered, so that a wrong flag leaves nothing behind.
+        var plan = new ProxyPlan
+        {
+            Sources = [],
+            DrainTime = TimeSpan.FromSeconds(
+                Math.Clamp(_drainTime.Value.ToTimeSpan().TotalSeconds, 0, TimeSpan.FromDays(1).TotalSeconds)
+            ),
+            Admin = await AddressOfAsync(_admin.Value, "-admin-bind", HostAndPort.Loopback, cancellationToken),
+            Metrics = await AddressOfAsync(_metrics.Value, "-metrics-bind", "0.0.0.0", cancellationToken),
+        };
+        if (plan.Admin is { } admin && !IPAddress.IsLoopback(admin.Address))
+        {
+            throw new CommandException(
+                "-admin-bind must be a loopback address, since it shows the configuration. Other machines can read -metrics-bind"
+            );
+        }
+
+        if (_profiler.Value.Length > 0)
+        {
+            context.Error.WriteLine("-pprof-addr has no effect");
+        }
+
+        if (_unregistered.Of(_proxy.ServiceAlone, _gateway.Registers) is { } sidecar)
+        {
+            return plan with
+            {
+                Sources = [new ApiSource(client, sidecar, isRegistered: false) { Registers = _gateway.Registers }],
+            };
+        }
+
+        var choices = _proxy.ChoicesOf(context);
+        if (_tokenFiles.Value.Keys.FirstOrDefault(id => choices.All(it => it.SidecarFor != id)) is { } unknown)
+        {
+            throw new CommandException($"-sidecar-token-file names {unknown}, and no -sidecar-for does");
+        }
+
+        foreach (var choice in choices)
+        {
+            plan = plan with
+            {
+                Sources =
+                [
+                    .. plan.Sources,
+                    await SourceOfAsync(context, ClientOf(context, choice) ?? client, choice, cancellationToken),
+                ],
+            };
+        }
+
+        // An ingress gateway has no listener on its own port, which its check connects to.
+        return choices is [{ GatewayKind: ServiceKinds.IngressGateway }]
+            ? plan with
+            {
+                Readiness = await AddressOfAsync(
+                    $"{_gateway.LanAddress(context)}",
+                    "-address",
+                    HostAndPort.Loopback,
+                    cancellationToken
+                ),
+            }
+            : plan;
+    }
+
+    private ApiClient? ClientOf(CommandContext context, ProxyChoice choice)
+    {
+        if (_tokenFiles.Value.GetValueOrDefault(choice.SidecarFor) is not { } path)
+        {
+            return null;
+        }
+
+        _clients.Add(ConnectWith(context, path));
+        return _clients[^1];
+    }
+
+    private async Task<ProxySource> SourceOfAsync(
+        CommandContext context,
+        ApiClient client,
+        ProxyChoice choice,
+        CancellationToken cancellationToken
+    )
+    {
+        const string NoPort =
+            "Gateways and proxies of the catalog need the agent's gRPC port: set ports.grpc or ports.grpc_tls there, or give -grpc-addr";
+        var agent = await _xds.HasPortAsync(context, client, cancellationToken)
+            ? await _xds.FindAsync(context, client, cancellationToken)
+            : null;
+        var id =
+            agent is null && choice.GatewayKind.Length + choice.Node.Length > 0
+                ? throw new CommandException(NoPort)
+                : await _gateway.RegisterAsync(context, client, choice, cancellationToken)
+                    ?? await choice.FindIdAsync(client, cancellationToken);
+        var proxy = await choice.FetchAsync(client, id, cancellationToken);
+        if (agent is null)
+        {
+            return proxy.Kind == ServiceKinds.ConnectProxy
+                ? new ApiSource(client, proxy, isRegistered: true)
+                : throw new CommandException(NoPort);
+        }
+
+        // Without authorities, a port of this machine is trusted as its HTTP port is, and any other by the authorities of the machine.
+        EndPoint address = agent.Port is { } port
+            ? IPEndPoint.Parse($"{port}")
+            : new UnixDomainSocketEndPoint(agent.SocketPath);
+        var isRemote = agent.Authorities is "" && address is IPEndPoint ip && !IPAddress.IsLoopback(ip.Address);
+        return new XdsSource(id, proxy.Proxy is { DestinationServiceName: { Length: > 0 } name } ? name : proxy.Service)
+        {
+            Agent = address,
+            Token = client.Transport.Secret,
+            Node = choice.Node,
+            Tls = agent.Authorities is not { } authorities
+                ? null
+                : TlsOptions.Of(client.Tls) with
+                {
+                    Trust =
+                        authorities.Length > 0
+                            ? CertificateTrust.FromPem(authorities)
+                                ?? throw new CommandException("Error loading CA: no certificate can be used")
+                        : isRemote ? CertificateTrust.Machine
+                        : null,
+                    VerifiesHost = isRemote,
+                },
+        };
+    }
+
+    private static async Task<IPEndPoint?> AddressOfAsync(
+        string text,
+        string flag,
+        string hostDefault,
+        CancellationToken cancellationToken
+    ) =>
+        text.Length == 0
+            ? null
+            : IPEndPoint.Parse(
+                $"{await HostAndPort.Require(text, flag).Or(hostDefault).ResolveAsync(flag, cancellationToken)}"
+            );
+
+    private async Task<int> RunAsync(CommandContext context, ProxyPlan plan, CancellationToken cancellationToken)
+    {
+        context.Error.Flush();
+        using var output = new StreamWriter(context.Output.Unbuffered, leaveOpen: true);
+        using var log = new AgentLog(output, LoggingOf(), context.Clock);
+        using var loggers = new LoggerFactory([log]);
+        log.Open(banner: "");
+        using var draining = new CancellationTokenSource();
+        using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        using var signals = context.OnEndSignal(() =>
+            (draining.IsCancellationRequested ? stopping : draining).Cancel()
+        );
+        var trimming = new MemoryTrim(context.Clock).RunAsync(stopping.Token);
+        var hasDrained = await new ProxyProgram(loggers, context.Clock).RunAsync(plan, draining.Token, stopping.Token);
+        stopping.Cancel();
+        await trimming.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return hasDrained ? ExitCodes.Success : ExitCodes.Failure;
+    }
+
+    private LoggingConfig LoggingOf() =>
+        new()
+        {
+            Level = _logLevel.Value,
+            Json = _logsJson.Value,
+            File = "",
+            RotateBytes = 0,
+            RotateDuration = default,
+            RotateMaxFiles = 0,
+            EnableSyslog = false,
+            SyslogFacility = "",
+        };
+}

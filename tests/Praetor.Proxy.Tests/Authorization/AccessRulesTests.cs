@@ -1,0 +1,94 @@
+using Envoy.Config.Rbac.V3;
+using Microsoft.AspNetCore.Http;
+using Praetor.Proxy.Authorization;
+using Praetor.Proxy.Matching;
+using Praetor.Proxy.Tls;
+using Xunit;
+
+namespace Praetor.Proxy.Tests.Authorization;
+
+public sealed class AccessRulesTests
+{
+    private static readonly string[] Names = ["a", "b", "ab"];
+
+    /// <summary>The rules decide the caller first and fold constants. The model walks the whole tree for each request.</summary>
+    [Fact]
+    public void Random_rules_decide_as_a_naive_model()
+    {
+        var random = new Random(1);
+        for (var trial = 0; trial < 1000; trial++)
+        {
+            var rbac = new RBAC { Action = random.Next(2) == 0 ? RBAC.Types.Action.Allow : RBAC.Types.Action.Deny };
+            for (var count = random.Next(3); count > 0; count--)
+            {
+                rbac.Policies[$"{count}"] = new Policy
+                {
+                    Principals = { Several(() => PrincipalOf(random, 3), random) },
+                    Permissions = { Several(() => PermissionOf(random, 3), random) },
+                };
+            }
+
+            var rules = new AccessRules(rbac);
+            foreach (var caller in Names.Select(static it => new Caller(it, null)))
+            {
+                foreach (var (path, header) in Names.SelectMany(static path => Names.Select(header => (path, header))))
+                {
+                    var request = new RequestFacts("GET", $"{path}?a", new HeaderDictionary { ["x"] = header });
+                    var matches = rbac.Policies.Values.Any(it =>
+                        it.Principals.Any(who => Holds(who, caller.Uri, header))
+                        && it.Permissions.Any(what => Holds(what, path))
+                    );
+                    Assert.Equal(
+                        matches == (rbac.Action == RBAC.Types.Action.Allow),
+                        rules.DenialOf(caller, "db", request) is null
+                    );
+                }
+            }
+        }
+    }
+
+    private static List<T> Several<T>(Func<T> one, Random random) =>
+        [.. Enumerable.Range(0, random.Next(1, 4)).Select(_ => one())];
+
+    private static Principal PrincipalOf(Random random, int depth) =>
+        random.Next(depth == 0 ? 3 : 6) switch
+        {
+            0 => new() { Any = true },
+            1 => new()
+            {
+                Authenticated = new() { PrincipalName = new() { SafeRegex = new() { Regex = Names[random.Next(3)] } } },
+            },
+            2 => new()
+            {
+                Header = new() { Name = "X", ExactMatch = Names[random.Next(3)] },
+            },
+            3 => new() { NotId = PrincipalOf(random, depth - 1) },
+            4 => new() { AndIds = new() { Ids = { Several(() => PrincipalOf(random, depth - 1), random) } } },
+            _ => new() { OrIds = new() { Ids = { Several(() => PrincipalOf(random, depth - 1), random) } } },
+        };
+
+    private static Permission PermissionOf(Random random, int depth) =>
+        random.Next(depth == 0 ? 2 : 5) switch
+        {
+            0 => new() { Any = true },
+            1 => new() { UrlPath = new() { Path = new() { Exact = Names[random.Next(3)] } } },
+            2 => new() { NotRule = PermissionOf(random, depth - 1) },
+            3 => new() { AndRules = new() { Rules = { Several(() => PermissionOf(random, depth - 1), random) } } },
+            _ => new() { OrRules = new() { Rules = { Several(() => PermissionOf(random, depth - 1), random) } } },
+        };
+
+    private static bool Holds(Principal rule, string caller, string header) =>
+        rule.Any
+        || rule.Authenticated?.PrincipalName.SafeRegex.Regex == caller
+        || rule.Header?.ExactMatch == header
+        || (rule.NotId is { } other && !Holds(other, caller, header))
+        || rule.AndIds?.Ids.All(it => Holds(it, caller, header)) == true
+        || rule.OrIds?.Ids.Any(it => Holds(it, caller, header)) == true;
+
+    private static bool Holds(Permission rule, string path) =>
+        rule.Any
+        || rule.UrlPath?.Path.Exact == path
+        || (rule.NotRule is { } other && !Holds(other, path))
+        || rule.AndRules?.Rules.All(it => Holds(it, path)) == true
+        || rule.OrRules?.Rules.Any(it => Holds(it, path)) == true;
+}

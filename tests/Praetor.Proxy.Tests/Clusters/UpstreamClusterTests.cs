@@ -1,0 +1,131 @@
+using Envoy.Config.Cluster.V3;
+using Envoy.Config.Core.V3;
+using Envoy.Config.Endpoint.V3;
+using Praetor.Proxy.Clusters;
+using Xunit;
+
+namespace Praetor.Proxy.Tests.Clusters;
+
+public sealed class UpstreamClusterTests
+{
+    private const string NoPanic = "'commonLbConfig':{'healthyPanicThreshold':{}}";
+
+    private readonly TestTables _proxy = new();
+
+    [Fact]
+    public void Round_robin_gives_each_host_its_weight_in_each_round()
+    {
+        var random = new Random(1);
+        for (var trial = 0; trial < 200; trial++)
+        {
+            var weights = Enumerable.Range(0, random.Next(1, 7)).Select(_ => random.Next(1, 20)).ToList();
+            var cluster = ClusterOf("api", "", [.. weights.Select((weight, port) => HostOf(port, weight: weight))]);
+
+            var counts = Enumerable
+                .Range(0, weights.Sum())
+                .CountBy(_ => PortOf(cluster.Choose(null, null)))
+                .OrderBy(static it => it.Key);
+
+            Assert.Equal(weights, counts.Select(static it => it.Value));
+        }
+    }
+
+    [Theory]
+    [InlineData(3, 100)]
+    [InlineData(2, 70)]
+    [InlineData(1, 35)]
+    [InlineData(0, 0)]
+    public void Target_of_a_failover_keeps_its_healthy_share_times_the_factor(int healthyOfFour, int percent)
+    {
+        ClusterOf(
+            "near",
+            NoPanic,
+            [.. Enumerable.Range(0, 4).Select(port => HostOf(port, isHealthy: port < healthyOfFour))]
+        );
+        ClusterOf("far", NoPanic, [HostOf(9)]);
+        var both = ClusterOf(
+            "both",
+            "'clusterType':{'typedConfig':{'@type':'type.googleapis.com/envoy.extensions.clusters.aggregate.v3.ClusterConfig','clusters':['near','far']}}",
+            []
+        );
+
+        Assert.Equal(percent, Enumerable.Range(0, 100).Count(hash => PortOf(both.Choose((ulong)hash, null)) != 9));
+    }
+
+    [Theory]
+    [InlineData("", 3)]
+    [InlineData(NoPanic, 1)]
+    public void Unhealthy_hosts_are_used_only_below_the_panic_threshold(string settings, int used)
+    {
+        var cluster = ClusterOf("api", settings, [HostOf(1), HostOf(2, isHealthy: false), HostOf(3, isHealthy: false)]);
+
+        Assert.Equal(used, PortsOf(cluster).Count);
+    }
+
+    [Fact]
+    public void Host_is_ejected_for_longer_each_time_and_stays_so_when_other_hosts_change()
+    {
+        var cluster = ClusterOf(
+            "api",
+            $"{NoPanic},'outlierDetection':{{'consecutive5xx':1,'maxEjectionPercent':50}}",
+            [HostOf(1), HostOf(2)]
+        );
+        var hosts = Enumerable
+            .Range(0, 2)
+            .Select(_ => cluster.Choose(null, null))
+            .OfType<Host>()
+            .OrderBy(PortOf)
+            .ToList();
+        foreach (var seconds in (int[])[30, 60])
+        {
+            hosts.ForEach(host => cluster.Report(host, hasFailed: true));
+            cluster.Assign(AssignmentOf([HostOf(2), HostOf(1)]));
+
+            _proxy.Clock.Advance(TimeSpan.FromSeconds(seconds - 1));
+            Assert.Equal([2], PortsOf(cluster));
+            _proxy.Clock.Advance(TimeSpan.FromSeconds(1));
+            Assert.Equal([1, 2], PortsOf(cluster));
+        }
+    }
+
+    [Fact]
+    public void Aggregate_that_names_itself_has_no_host() =>
+        Assert.Null(
+            ClusterOf(
+                    "loop",
+                    "'clusterType':{'typedConfig':{'@type':'type.googleapis.com/envoy.extensions.clusters.aggregate.v3.ClusterConfig','clusters':['loop']}}",
+                    []
+                )
+                .Choose(null, null)
+        );
+
+    private static LbEndpoint HostOf(int port, int weight = 1, bool isHealthy = true) =>
+        new()
+        {
+            Endpoint = new()
+            {
+                Address = new()
+                {
+                    SocketAddress = new() { Address = "10.0.0.1", PortValue = (uint)port },
+                },
+            },
+            LoadBalancingWeight = (uint)weight,
+            HealthStatus = isHealthy ? HealthStatus.Healthy : HealthStatus.Unhealthy,
+        };
+
+    private static ClusterLoadAssignment AssignmentOf(LbEndpoint[] hosts) =>
+        new() { Endpoints = { new LocalityLbEndpoints { LbEndpoints = { hosts } } } };
+
+    private static int PortOf(Host? host) => Assert.IsType<System.Net.IPEndPoint>(host?.Address).Port;
+
+    private static List<int> PortsOf(UpstreamCluster cluster) =>
+        [.. Enumerable.Range(0, 12).Select(_ => PortOf(cluster.Choose(null, null))).Distinct().Order()];
+
+    private UpstreamCluster ClusterOf(string name, string settings, LbEndpoint[] hosts)
+    {
+        var cluster = TestTables.Json.Parse<Cluster>($"{{{settings}}}".Replace('\'', '"'));
+        (cluster.Name, cluster.LoadAssignment) = (name, AssignmentOf(hosts));
+        Assert.Null(_proxy.Put(name, cluster));
+        return Assert.IsType<UpstreamCluster>(_proxy.Tables.ClusterOf(name));
+    }
+}

@@ -1,0 +1,135 @@
+using System.Net;
+using Envoy.Config.Cluster.V3;
+using Envoy.Config.Listener.V3;
+using Envoy.Config.Route.V3;
+using Envoy.Service.Discovery.V3;
+using Google.Protobuf;
+using Praetor.Proxy.Resources;
+using Praetor.Proxy.Sources;
+using Xunit;
+
+namespace Praetor.Proxy.Tests.Resources;
+
+public sealed class ProxyTablesTests
+{
+    private const string Address = "'address':{'socketAddress':{'address':'127.0.0.1','portValue':1}}";
+
+    private readonly TestTables _proxy = new();
+
+    [Fact]
+    public void Refused_listener_takes_its_last_good_version_with_it()
+    {
+        Assert.Null(_proxy.Put<Listener>("public", $"{{{Address}}}"));
+
+        var fault = _proxy.Put<Listener>("public", $"{{{Address},'filterChains':[{{'useProxyProto':true}}]}}");
+
+        Assert.Equal("public: FilterChain.use_proxy_proto is not implemented by the built-in proxy", fault);
+        Assert.Empty(_proxy.Tables.Listeners);
+    }
+
+    [Fact]
+    public void Field_of_a_newer_Envoy_is_refused()
+    {
+        // Field 1000 with the value 1.
+        var listener = Listener.Parser.ParseFrom([
+            .. TestTables.Json.Parse<Listener>($"{{{Address}}}".Replace('\'', '"')).ToByteArray(),
+            0xc0,
+            0x3e,
+            0x01,
+        ]);
+
+        Assert.Contains("a field of a newer Envoy", _proxy.Put("public", listener), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("'route':{'cluster':'a','prefixRewrite':'/a HTTP/1.1'}")]
+    [InlineData("'route':{'cluster':'a'},'requestHeadersToRemove':['Content-Length']")]
+    [InlineData("'route':{'cluster':'a'},'requestHeadersToAdd':[{'header':{'key':'a: b\\r\\nc'}}]")]
+    public void Route_that_could_split_a_request_is_refused(string action) =>
+        Assert.NotNull(
+            _proxy.Put<RouteConfiguration>(
+                "api",
+                $"{{'virtualHosts':[{{'domains':['*'],'routes':[{{'match':{{'prefix':'/'}},{action}}}]}}]}}"
+            )
+        );
+
+    [Theory]
+    [InlineData("10.0.0.1:80", null, "exact")]
+    [InlineData("10.0.0.2:80", null, "range")]
+    [InlineData("10.0.0.1:443", "a.test", "name")]
+    [InlineData("10.0.0.1:443", "b.a.test", "wildcard")]
+    [InlineData("10.0.0.1:443", null, "plain")]
+    [InlineData("10.0.0.1:443", "other", "default")]
+    [InlineData("10.0.0.1:1", null, "local")]
+    [InlineData("10.0.0.1:2", null, "default")]
+    [InlineData("11.0.0.1:80", null, "default")]
+    public void Chain_is_chosen_by_port_address_name_transport_and_source_without_going_back(
+        string destination,
+        string? serverName,
+        string cluster
+    )
+    {
+        static string Chain(string match, string cluster) =>
+            $"{{'filterChainMatch':{{{match}}},'filters':[{{'typedConfig':{{'@type':'type.googleapis.com/envoy.extensions.filters.network.tcp_proxy.v3.TcpProxy','cluster':'{cluster}'}}}}]}}";
+        string[] chains =
+        [
+            Chain("'prefixRanges':[{'addressPrefix':'10.0.0.0','prefixLen':8}]", "range"),
+            Chain("'prefixRanges':[{'addressPrefix':'10.0.0.1','prefixLen':32}]", "exact"),
+            Chain("'destinationPort':443,'serverNames':['*.test']", "wildcard"),
+            Chain("'destinationPort':443,'serverNames':['A.test']", "name"),
+            Chain("'destinationPort':443,'transportProtocol':'raw_buffer'", "plain"),
+            Chain("'destinationPort':1,'sourcePrefixRanges':[{'addressPrefix':'127.0.0.1','prefixLen':8}]", "local"),
+            Chain("'destinationPort':2,'sourcePrefixRanges':[{'addressPrefix':'127.0.0.1','prefixLen':32}]", "agent"),
+        ];
+        Assert.Null(
+            _proxy.Put<Listener>(
+                "all",
+                $"{{{Address},'filterChains':[{string.Join(',', chains)}],'defaultFilterChain':{Chain("", "default")}}}"
+            )
+        );
+
+        Assert.Equal(
+            cluster,
+            _proxy
+                .Tables.Listeners.Values.Single()
+                .ChainOf(IPEndPoint.Parse(destination), serverName, IPEndPoint.Parse("127.0.0.9:1"))
+                ?.Tcp?.ClusterOf(null)
+        );
+    }
+
+    [Fact]
+    public void Session_subscribes_to_the_endpoints_of_its_clusters_and_a_second_one_tells_its_versions()
+    {
+        var first = new DeltaSession(_proxy.Tables);
+        Assert.Equal(
+            [ResourceTypes.Clusters, ResourceTypes.Listeners],
+            first.Begin(new()).Select(static it => it.TypeUrl)
+        );
+        Resource[] clusters =
+        [
+            .. "ab".Select(static name =>
+                TestTables.ResourceOf(
+                    $"{name}",
+                    new Cluster { Name = $"{name}", Type = Cluster.Types.DiscoveryType.Eds }
+                )
+            ),
+        ];
+
+        var added = first.Take(
+            new()
+            {
+                TypeUrl = ResourceTypes.Clusters,
+                Nonce = "1",
+                Resources = { clusters },
+            }
+        );
+        var removed = first.Take(new() { TypeUrl = ResourceTypes.Clusters, RemovedResources = { "a" } });
+        var again = new DeltaSession(_proxy.Tables).Begin(new());
+
+        Assert.Equal(["a", "b"], added[0].ResourceNamesSubscribe);
+        Assert.Equal(("1", null), (added[1].ResponseNonce, added[1].ErrorDetail));
+        Assert.Equal(["a"], removed[0].ResourceNamesUnsubscribe);
+        Assert.Equal(KeyValuePair.Create("b", "b-1"), Assert.Single(again[0].InitialResourceVersions));
+        Assert.Equal(["b"], again[1].ResourceNamesSubscribe);
+    }
+}
