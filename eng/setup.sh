@@ -68,6 +68,17 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     need openssl openssl
     programs+=(consul vault traefik)
     ;;
+  traffic)
+    need /usr/lib/python3/dist-packages/h2 python3-h2
+    need openssl openssl
+    need nft nftables
+    need iptables iptables
+    ;;
+  proxy-partners)
+    need h2load nghttp2-client
+    need chromium chromium
+    programs+=(consul traefik grpcurl)
+    ;;
   s3) programs+=(seaweedfs) ;;
   firewalls)
     need nft nftables

@@ -82,6 +82,23 @@ stage_templates() {
   fi
 }
 
+# Traffic through the built-in proxy. Each push runs the scenarios that need no long wait and no large transfer.
+stage_traffic() {
+  eng/setup.sh native traffic
+  published
+  if ! unshare --net true 2>/dev/null; then
+    echo "left out: this machine permits no network namespaces"
+  elif [ "${PRAETOR_TESTS:-}" = full ]; then
+    eng/setup.sh proxy-partners
+    for program in consul traefik grpcurl; do PATH=$PWD/artifacts/programs/$program/bin:$PATH; done
+    check tests/traffic/run "$PRAETOR_BINARY" --without peering
+  else
+    check tests/traffic/run "$PRAETOR_BINARY" -j 3 beyond intentions caller upstream-wrong-identity tcp-half-close http-messages http-own-answers \
+      http-odd-requests grpc websocket router-paths retry-on-status resolver-failover ingress-hosts terminating-tls api-gateway-tls \
+      normalization-settings pages-and-causes refuses-what-it-lacks deny-ends-open-traffic without
+  fi
+}
+
 stage_packages() {
   eng/setup.sh native packages
   published

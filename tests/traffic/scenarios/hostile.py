@@ -1,0 +1,120 @@
+"""Clients and backends that misbehave. Each time the proxy's memory stays bounded, and other callers are served."""
+from traffic import *
+import resource
+
+PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
+# GET / over http, for the host "a", in HPACK.
+GET = b"\x82\x84\x86\x01\x01a"
+
+
+def h2_frame(kind, flags, stream, payload=b""):
+    return struct.pack(">I", len(payload))[1:] + struct.pack(">BBI", kind, flags, stream) + payload
+
+
+def mib(process):
+    with open(f"/proc/{process.pid}/status") as status:
+        return next(int(line.split()[1]) for line in status if line.startswith("RssAnon")) / 1024
+
+
+def outbound(t):
+    agent = t.agent()
+    agent.protocol("http")
+    api = agent.native("api")
+    web = agent.service("web", ["api"])
+    t.reaches(web.to("api"), "api")
+    return api, web, web.to("api")
+
+
+def survives(t, service, port, before, growth):
+    t.reaches(port, "api", what="another caller is served")
+    t.check(mib(service.process) - before < growth, f"memory has grown by less than {growth} MiB", round(mib(service.process) - before))
+    t.check("Unexpected exception" not in t.text(f"{service.id}-sidecar-dc1.log"), "no exception is logged")
+
+
+@scenario
+def hostile_http2_floods(t):
+    "Rapid reset, CONTINUATION without end, and floods of settings and pings from a client that reads nothing."
+    api, web, port = outbound(t)
+    before = mib(web.process)
+    floods = {"rapid reset": (b"", lambda n: h2_frame(1, 5, 2 * n + 1, GET) + h2_frame(3, 0, 2 * n + 1, b"\0\0\0\x08")),
+              "CONTINUATION": (h2_frame(1, 1, 1, GET), lambda n: h2_frame(9, 0, 1, b"\x00\x03x-a\x7e" + b"a" * 126)),
+              "settings": (b"", lambda n: h2_frame(4, 0, 0)), "pings": (b"", lambda n: h2_frame(6, 0, 0, b"12345678"))}
+    for what, (first, next_of) in floods.items():
+        sent = 0
+        with port.connect(2) as sock:
+            try:
+                sock.sendall(PREFACE + h2_frame(4, 0, 0) + first)
+                for sent in range(0, 3_000_000, 1000):
+                    sock.sendall(b"".join(next_of(sent + n) for n in range(1000)))
+            except OSError:
+                pass
+        t.check(sent < 2_999_000, f"{what}: the proxy ends the connection or stops reading", sent)
+    survives(t, web, port, before, 200)
+
+
+@scenario
+def hostile_slow_sides(t):
+    "An endless body for a backend that reads nothing, and an endless answer for a client that reads nothing: the sender stalls."
+    api, web, port = outbound(t)
+    before, piece = mib(web.process), noise(1 << 20)
+    def pushed(sock):
+        sock.settimeout(2)
+        try:
+            for count in range(300):
+                sock.sendall(piece)
+        except TimeoutError:
+            return count
+    counts = []
+    api.backend.answer = lambda request: request.sock.sendall(b"HTTP/1.1 200 OK\r\n\r\n") or counts.append(pushed(request.sock)) or "close"
+    with port.connect() as sock:
+        sock.sendall(request_bytes())
+        t.check(t.until(lambda: counts, "the backend has ended")[0] is not None, "the backend stalls before 300 MiB", counts)
+    api.backend.answer, api.backend.tcp = None, lambda sock: time.sleep(30)
+    with port.connect() as sock:
+        sock.sendall(request_bytes("/", {"content-length": 1 << 40}, "POST"))
+        t.check(pushed(sock) is not None, "the client stalls before 300 MiB")
+    api.backend.tcp = None
+    survives(t, web, port, before, 64)
+
+
+@scenario
+def hostile_handshakes(t):
+    "Hellos that never end are closed after 10 s, and noise at once."
+    agent = t.agent()
+    api = agent.service("api")
+    web = api.called_by("web")
+    t.reaches(web, "api")
+    before, socks = mib(api.process), [Target(api.public).connect() for _ in range(200)]
+    for n, sock in enumerate(socks):
+        sock.sendall([b"", b"\x16", b"\x16\x03\x01\x3f\xff\x01\x00\x3f\xfb", noise(300, n)][n % 4])
+    survives(t, api, web, before, 64)
+    t.check(all(ended(sock, 30) for sock in socks), "all are closed")
+    t.check(t.text("api-sidecar-dc1.log").count("\n") < 50, "the log is short")
+
+
+@scenario
+def hostile_idle_connections(t):
+    "10,000 connections that have made no request."
+    resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
+    api, web, port = outbound(t)
+    before, socks = mib(web.process), [port.connect() for _ in range(10000)]
+    survives(t, web, port, before, 200)
+    t.note("MiB", mib(web.process) - before)
+    t.equal(exchange(socks[0], request_bytes()).outcome, "api", "the first of them")
+
+
+@scenario
+def hostile_descriptors(t):
+    "With 400 descriptors, connections beyond them are closed, the log says why, and open ones go on."
+    agent = t.agent()
+    api = agent.native("api", tcp=echo)
+    web = agent.service("web", ["api"], start=False)
+    t.options.binary = t.write("limited", f'#!/bin/sh\nulimit -n 400\nexec {t.options.binary} "$@"\n')
+    os.chmod(t.options.binary, 0o755)
+    web.start()
+    port = web.to("api")
+    first, socks = t.until(port.echoing, "an echo comes"), [port.echoing() for _ in range(250)]
+    t.check(None in socks and echoes(first), "some are closed, and the first goes on", socks.count(None))
+    t.check("Raise the limit" in t.text("web-sidecar-dc1.log"), "the log says what to do")
+    [sock.close() for sock in socks if sock]
+    t.until(port.echoing, "a new connection is served afterwards")
