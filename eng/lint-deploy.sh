@@ -11,8 +11,9 @@ unit() {
   # A root folder of its own, in which the unit's programs exist and the units of this machine do not.
   install -D /bin/true "$work/root/usr/bin/consul"
   install -D /bin/true "$work/root/bin/kill"
-  install -D -m 644 "$1" "$work/root/etc/systemd/system/consul.service"
-  systemd-analyze verify --root="$work/root" --recursive-errors=no consul.service
+  local name=${1##*/}
+  install -D -m 644 "$1" "$work/root/etc/systemd/system/$name"
+  systemd-analyze verify --root="$work/root" --recursive-errors=no "${name/@/@web}"
 }
 
 # Any output is a finding: some linters end with 0 after a warning.
@@ -32,4 +33,4 @@ lint() {
 lint shellcheck 's/"\$@"/$@/' deploy/*/*.sh
 lint compose 's/hostname:/hostnam:/' deploy/container/*.yaml
 lint dockerfile 's/--from=/--form=/' deploy/container/Dockerfile
-lint unit 's/^Restart=/Restrat=/' deploy/systemd/consul.service
+lint unit 's/^Restart=/Restrat=/' deploy/systemd/*.service
