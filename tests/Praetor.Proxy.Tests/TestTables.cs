@@ -7,6 +7,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Resources;
 using Praetor.TestKit.Clocks;
+using Praetor.TestKit.Logging;
 using Praetor.TestKit.Network;
 
 namespace Praetor.Proxy.Tests;
@@ -16,7 +17,7 @@ internal sealed class TestTables
 {
     public TestTables()
     {
-        var log = new ProxyLog("test", NullLogger.Instance, Clock);
+        var log = new ProxyLog("test", Log.CreateLogger("proxy"), Clock);
         Tables = new ProxyTables(
             new ProxyServices(Clock, NullLogger.Instance, new SimulatedWeb(), new AccessLogWriter(log)),
             log
@@ -35,6 +36,8 @@ internal sealed class TestTables
                 )
             )
         );
+
+    public LogRecorder Log { get; } = new();
 
     public ManualClock Clock { get; } = new();
 

@@ -93,14 +93,14 @@ internal sealed partial class ProxyLog(string proxy, ILogger logger, TimeProvide
     [LoggerMessage(
         EventId = 22003,
         Level = LogLevel.Error,
-        Message = "Unexpected exception in a connection; this is a bug, please report it: proxy={Proxy}"
+        Message = "Unexpected exception for a connection or a resource; this is a bug, please report it: proxy={Proxy}"
     )]
     private static partial void LogUnexpected(ILogger logger, string proxy, Exception unexpected);
 
     [LoggerMessage(
         EventId = 22004,
         Level = LogLevel.Error,
-        Message = "Refused the resource {Resource}, whose traffic now fails: {Reason}. Change the configuration, or run Envoy for this proxy: proxy={Proxy}"
+        Message = "Refused {Resource}, whose traffic now fails: {Reason}. Change the configuration, or run Envoy for this proxy: proxy={Proxy}"
     )]
     private static partial void LogRefused(ILogger logger, string resource, string reason, string proxy);
 

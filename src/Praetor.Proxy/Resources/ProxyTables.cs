@@ -103,8 +103,14 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
                 Put(type, name, message, context);
                 held[(type, name)] = new HeldResource(resource.Version, message, null);
             }
-            catch (RefusedResourceException refused)
+            catch (Exception refused)
             {
+                // The boundary of a message: the owners of other services write parts of it, and no bug of ours may let them end the process.
+                if (refused is not RefusedResourceException)
+                {
+                    log.Unexpected(refused);
+                }
+
                 Remove(type, name);
                 held[(type, name)] = new HeldResource("", null, refused.Message);
                 faults.Add($"{name}: {refused.Message}");

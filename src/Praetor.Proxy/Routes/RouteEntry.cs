@@ -13,11 +13,12 @@ internal sealed record Split(string Cluster, long Weight, HeaderChanges[] Reques
 /// <summary>One route: which requests it takes, and where and how they are sent. Immutable.</summary>
 internal sealed class RouteEntry
 {
+    private const uint FailedStatus = 500;
+
     private readonly Split[] _splits;
     private readonly long _weightsTotal;
 
-    /// <exception cref="RefusedResourceException">The configuration cannot be used.</exception>
-    public RouteEntry(Route route, VirtualHost host, TableContext context)
+    private RouteEntry(Route route, VirtualHost host, TableContext context)
     {
         var action = route.Route_ ?? new RouteAction();
         (Name, Matches) = (route.Name, Matchers.Of(route.Match));
@@ -79,6 +80,33 @@ internal sealed class RouteEntry
     public RequestRewrite Rewrite { get; }
 
     public RequestHashes Hashes { get; }
+
+    /// <summary>
+    /// A route that cannot be used answers 500: to its own requests, or to all that reach it if its match is at fault. The routes of a gateway come from
+    /// the owners of many services, and one must not take the others down.
+    /// </summary>
+    public static RouteEntry Of(Route route, VirtualHost host, TableContext context)
+    {
+        try
+        {
+            return new RouteEntry(route, host, context);
+        }
+        catch (RefusedResourceException refused)
+        {
+            var isLast = route.DirectResponse?.Status == FailedStatus;
+            if (!isLast)
+            {
+                context.Log.Refused($"a route of {host.Name}", refused.Message);
+            }
+
+            var failing = new Route
+            {
+                Match = isLast ? new() { Prefix = "/" } : route.Match,
+                DirectResponse = new() { Status = FailedStatus },
+            };
+            return Of(failing, new VirtualHost(), context);
+        }
+    }
 
     public Split ChooseSplit(Random random)
     {

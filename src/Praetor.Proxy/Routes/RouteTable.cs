@@ -12,12 +12,11 @@ internal sealed class RouteTable
     // Envoy's order: `*.suffix` before `prefix.*` before `*`, and the longest first.
     private readonly List<(string Domain, RouteEntry[] Routes)> _wildcards;
 
-    /// <exception cref="RefusedResourceException">The configuration cannot be used.</exception>
     public RouteTable(RouteConfiguration configuration, TableContext context)
     {
         var all = (
             from host in configuration.VirtualHosts
-            let routes = host.Routes.Select(route => new RouteEntry(route, host, context)).ToArray()
+            let routes = host.Routes.Select(route => RouteEntry.Of(route, host, context)).ToArray()
             from domain in host.Domains
             select (Domain: domain, Routes: routes)
         ).ToLookup(static it => it.Domain is ['*', ..] or [.., '*']);

@@ -4,7 +4,10 @@ using Envoy.Config.Listener.V3;
 using Envoy.Config.Route.V3;
 using Envoy.Service.Discovery.V3;
 using Google.Protobuf;
+using Microsoft.AspNetCore.Http;
+using Praetor.Proxy.Matching;
 using Praetor.Proxy.Resources;
+using Praetor.Proxy.Routes;
 using Praetor.Proxy.Sources;
 using Xunit;
 
@@ -45,12 +48,17 @@ public sealed class ProxyTablesTests
     [InlineData("'route':{'cluster':'a','prefixRewrite':'/a HTTP/1.1'}")]
     [InlineData("'route':{'cluster':'a'},'requestHeadersToRemove':['Content-Length']")]
     [InlineData("'route':{'cluster':'a'},'requestHeadersToAdd':[{'header':{'key':'a: b\\r\\nc'}}]")]
-    public void Route_that_could_split_a_request_is_refused(string action) =>
-        Assert.NotNull(
-            _proxy.Put<RouteConfiguration>(
-                "api",
-                $"{{'virtualHosts':[{{'domains':['*'],'routes':[{{'match':{{'prefix':'/'}},{action}}}]}}]}}"
-            )
+    public async Task Route_that_could_split_a_request_fails_and_the_others_go_on(string action)
+    {
+        Assert.Equal([500, null], await StatusesAsync($"{{'match':{{'prefix':'/bad'}},{action}}}", "/bad", "/good"));
+        Assert.Contains(_proxy.Log.Lines, static it => it.Text.StartsWith("Refused a route", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Route_with_an_invalid_match_lets_no_request_reach_a_later_one() =>
+        Assert.Equal(
+            [500],
+            await StatusesAsync("{'match':{'safeRegex':{'regex':'a)|(b'}},'route':{'cluster':'a'}}", "/good")
         );
 
     [Theory]
@@ -131,5 +139,27 @@ public sealed class ProxyTablesTests
         Assert.Equal(["a"], removed[0].ResourceNamesUnsubscribe);
         Assert.Equal(KeyValuePair.Create("b", "b-1"), Assert.Single(again[0].InitialResourceVersions));
         Assert.Equal(["b"], again[1].ResourceNamesSubscribe);
+    }
+
+    /// <summary>What the proxy answers itself for each path, with this route before one that takes all.</summary>
+    private async Task<List<int?>> StatusesAsync(string route, params string[] paths)
+    {
+        Assert.Null(
+            _proxy.Put<RouteConfiguration>(
+                "api",
+                $"{{'virtualHosts':[{{'domains':['*'],'routes':[{route},{{'match':{{'prefix':'/'}},'route':{{'cluster':'b'}}}}]}}]}}"
+            )
+        );
+        var routes = await _proxy.Tables.FindRoutesAsync("api", CancellationToken.None);
+        return
+        [
+            .. paths.Select(path =>
+                Assert
+                    .IsType<RouteEntry>(
+                        routes?.Find(new RequestFacts("GET", path, new HeaderDictionary { ["host"] = "a" }))
+                    )
+                    .Reply?.Status
+            ),
+        ];
     }
 }

@@ -50,9 +50,11 @@ public sealed class RecordedResourcesTests
     [MemberData(nameof(Recordings))]
     public void Recording_is_accepted_or_refused_for_the_listed_reason(string recording)
     {
-        var tables = new TestTables().Tables;
+        var proxy = new TestTables();
 
-        var faults = ResourcesOf(recording).SelectMany(it => tables.Apply(it.Resource_.TypeUrl, [it], [])).ToList();
+        var faults = ResourcesOf(recording)
+            .SelectMany(it => proxy.Tables.Apply(it.Resource_.TypeUrl, [it], []))
+            .ToList();
 
         var reasons = Refused
             .Where(it => FileSystemName.MatchesSimpleExpression(it.Recordings, recording))
@@ -60,6 +62,10 @@ public sealed class RecordedResourcesTests
             .ToList();
         Assert.True(faults.TrueForAll(fault => reasons.Exists(fault.Contains)), string.Join('\n', faults));
         Assert.Equal(reasons.Count > 0, faults.Count > 0);
+        Assert.DoesNotContain(
+            proxy.Log.Lines,
+            static it => it.Text.StartsWith("Refused a route", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -81,9 +87,13 @@ public sealed class RecordedResourcesTests
             {
                 var type = ResourceTypes.All[bytes.FirstOrDefault() % ResourceTypes.All.Count];
                 var packed = new Any { TypeUrl = type, Value = ByteString.CopyFrom([.. bytes.Skip(1)]) };
-                return new TestTables()
-                        .Tables.Apply(type, [new Resource { Name = "any", Resource_ = packed }], [])
-                        .Count == 0;
+                var proxy = new TestTables();
+                var faults = proxy.Tables.Apply(type, [new Resource { Name = "any", Resource_ = packed }], []);
+                Assert.DoesNotContain(
+                    proxy.Log.Lines,
+                    static it => it.Text.StartsWith("Unexpected", StringComparison.Ordinal)
+                );
+                return faults.Count == 0;
             },
             bytesAllowed: 64 << 20
         );
