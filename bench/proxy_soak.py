@@ -56,6 +56,8 @@ try:
         agent.config("service-defaults", "api", Protocol="http")
         api, extra, store = agent.service("api"), agent.service("api", id="extra"), agent.service("store", tcp=traffic.echo)
         web = agent.service("web", ["api", "store"])
+        # A restarted agent knows only a status that was reported, and not the initial one.
+        api.health("passing"), store.health("passing")
         t.reaches(web.to("api"), {"api", "extra"})
         held = t.until(web.to("store").echoing, "an echo comes")
         jobs = [traffic.background(requests, web.to("api")), traffic.background(connections, web.to("store"))]
@@ -63,7 +65,6 @@ try:
         for step, health in zip(range(1, steps + 1), itertools.cycle(["critical", "passing"])):
             time.sleep(max(0, start + step * minutes * 60 / steps - time.monotonic()))
             extra.health(health)
-            # Its proxy closes its port when it is deregistered, so it leaves only after a step without traffic.
             if step % 4 == 2:
                 extra.health("critical"), time.sleep(1), extra.deregister()
                 time.sleep(1), extra.register()

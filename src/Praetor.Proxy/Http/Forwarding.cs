@@ -108,7 +108,7 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
             changes.Apply(request.Headers, call);
         }
 
-        // As in Envoy, the time runs from the end of the request: an upload, a stream of gRPC and a WebSocket have only the idle timeout.
+        // As in Envoy, a WebSocket has only the idle timeout, and so have an upload and a stream of gRPC until the client has sent all.
         if (call.IsWebSocket)
         {
             return;
@@ -118,10 +118,8 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
         {
             request.Body = new RequestBody(request.Body, call, route);
         }
-        else
-        {
-            call.StartDeadline(route.Timeout);
-        }
+
+        call.StartDeadline(route.Timeout);
     }
 
     private async Task<LocalReply?> AttemptAsync(Host host)

@@ -4,7 +4,7 @@ using Praetor.Proxy.Streams;
 
 namespace Praetor.Proxy.Http;
 
-/// <summary>The body of a request as the attempts read it. It counts the bytes, keeps them for a retry, and begins the route's time at their end.</summary>
+/// <summary>The body of a request as the attempts read it. It counts the bytes, keeps them for a retry, and has the route's time begin anew at their end.</summary>
 internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route) : AsyncStream
 {
     // As in Envoy. A longer body is not sent again.
@@ -17,6 +17,7 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route) 
 
     // An attempt that is dropped cancels its read. Kestrel's reader does not survive that, so the read goes on for the next attempt.
     private Task<int>? _reading;
+    private bool _hasBegun;
     private bool _hasEnded;
 
     public bool CanRewind => _kept is { WrittenCount: <= KeptLengthMax };
@@ -26,6 +27,13 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route) 
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
+        if (!_hasBegun)
+        {
+            // The time has so far bounded the wait for a connection.
+            _hasBegun = true;
+            call.StartDeadline(Timeout.InfiniteTimeSpan);
+        }
+
         if (
             _kept is { WrittenCount: > KeptLengthMax }
             && _position == _kept.WrittenCount

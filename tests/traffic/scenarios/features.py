@@ -143,3 +143,20 @@ def retry_with_large_bodies(t):
         t.equal((reply.status, [r.body == noise(size) for r in api.backend.seen(f"/{size}")]), (500, [True] * tries), f"{size} bytes")
     api.backend.answer = lambda request: "close" if len(api.backend.seen(request.path)) == 1 else 200
     t.equal(port.get("/reset", {}, "POST", b"again").body, b"again", "after a connection that was closed")
+
+
+@scenario
+def timeout_with_a_body(t):
+    "RequestTimeout does not run during an upload. It does while a request with a body waits for a connection."
+    agent = t.agent()
+    agent.protocol("http")
+    agent.config("service-defaults", "web", Protocol="http", UpstreamConfig={"Defaults": {"Limits": {"MaxConnections": 1}}})
+    agent.routes("api", ({"PathPrefix": "/brief"}, {"RequestTimeout": "1s"}))
+    api = agent.native("api")
+    port = agent.service("web", ["api"]).to("api")
+    t.reaches(port, "api")
+    with port.connect() as sock:
+        sock.sendall(request_bytes("/brief/upload", {"content-length": 2}, "POST") + b"a")
+        t.until(lambda: api.backend.seen("/brief/upload"), "an upload has the only connection")
+        t.timed(port.get("/brief", {}, "POST", b"waits"), 504, 1, "a second request")
+        t.equal(exchange(sock, b"b").body, b"ab", "the upload, after more than a second")
