@@ -47,6 +47,20 @@ public sealed class ReloadTests
             Assert.Null(agent.Local.View.Check("alone"));
         });
 
+    [Fact]
+    public void A_sidecar_keeps_its_port_when_another_is_defined_before_it() =>
+        Live(async agent =>
+        {
+            var config = ConfigOf(
+                """
+                service { name = "api", connect { sidecar_service {} } }
+                service { name = "web", connect { sidecar_service {} } }
+                """
+            );
+            Assert.Null(await agent.ReloadAsync(config, CancellationToken.None));
+            Assert.Equal([0, 21001, 0, 21000], agent.Local.View.LiveServices.Select(it => it.Service.Port));
+        });
+
     // The node's settings were in effect before a service or check was refused, and so were the definitions before it.
     [Theory]
     [InlineData(

@@ -14,12 +14,14 @@ internal sealed class DefinitionLoading(
 )
 {
     /// <summary>
-    /// At the agent's start: registers what files define, then what is persisted and not defined by a file.
+    /// At the agent's start: registers what is persisted and what files define; a file replaces what is persisted under its ID. Persisted
+    /// services come first, so that a sidecar of a file does not take the port of one.
     /// </summary>
     /// <returns>Why one of them was refused; null if all are registered.</returns>
     public async ValueTask<RegistrationFault?> LoadAsync(FileDefinitions defined)
     {
         files?.Open();
+        var persisted = files is null ? [] : LoadServices(files);
         if (await AddDefinedAsync(defined, LocalView.Empty) is { } fault)
         {
             return fault;
@@ -27,7 +29,7 @@ internal sealed class DefinitionLoading(
 
         if (files is not null)
         {
-            LoadServices(files);
+            persisted.FindAll(id => local.View.Service(id)?.Source == EntrySource.File).ForEach(files.DeleteService);
             await LoadChecksAsync(files);
         }
 
@@ -42,9 +44,9 @@ internal sealed class DefinitionLoading(
     public async ValueTask<RegistrationFault?> ReloadAsync(FileDefinitions defined)
     {
         // 1. Find what is not defined any more. Services that still are get overwritten, so that checks which clients
-        //    added stay.
+        //    added stay, and sidecars keep their ports.
         var before = local.View;
-        var stay = defined.Services.Select(static it => it.ID.Length > 0 ? it.ID : it.Name).ToHashSet();
+        var stay = defined.Services.SelectMany(IdsOf).ToHashSet();
         var goneChecks = before
             .LiveChecks.Where(static it => it.Source == EntrySource.File)
             .Select(static it => it.Check.CheckID)
@@ -74,6 +76,13 @@ internal sealed class DefinitionLoading(
         }
 
         return await AddDefinedAsync(defined, before);
+    }
+
+    /// <summary>The ID of a service, and that of its sidecar if it has one.</summary>
+    private static string[] IdsOf(ServiceDefinition service)
+    {
+        var id = service.ID.Length > 0 ? service.ID : service.Name;
+        return service.Connect?.SidecarService is null ? [id] : [id, Sidecars.IdOf(id)];
     }
 
     /// <summary>The view without a service and its sidecar.</summary>
@@ -141,8 +150,10 @@ internal sealed class DefinitionLoading(
         return null;
     }
 
-    private void LoadServices(DefinitionFiles persisted)
+    /// <returns>Their IDs.</returns>
+    private List<string> LoadServices(DefinitionFiles persisted)
     {
+        var ids = new List<string>();
         foreach (var file in persisted.Services().ToList())
         {
             if (file.Service is not { ID.Length: > 0 } service)
@@ -150,13 +161,7 @@ internal sealed class DefinitionLoading(
                 continue;
             }
 
-            if (local.View.Service(service.ID) is not null)
-            {
-                // A configuration file defines it now.
-                persisted.DeleteService(service.ID);
-                continue;
-            }
-
+            ids.Add(service.ID);
             services.AddPersisted(
                 new ServiceEntry
                 {
@@ -166,6 +171,8 @@ internal sealed class DefinitionLoading(
                 }
             );
         }
+
+        return ids;
     }
 
     private async ValueTask LoadChecksAsync(DefinitionFiles persisted)

@@ -40,6 +40,26 @@ public sealed class PersistenceTests
     }
 
     [Fact]
+    public void A_sidecar_of_a_file_does_not_take_the_port_of_a_persisted_one()
+    {
+        var disk = new MemoryDisk();
+        var registered = new ServiceDefinition
+        {
+            Name = "db",
+            Port = 1,
+            Connect = new() { SidecarService = new() },
+        };
+        new RegistrarWorld(disk).Live(async registrar =>
+            Assert.Null(await registrar.RegisterServiceAsync(registered, "", false, CancellationToken.None))
+        );
+
+        var next = new RegistrarWorld(disk);
+        next.Live(static _ => Task.CompletedTask, registered with { Name = "web" });
+
+        Assert.Equal([1, 21000, 1, 21001], next.Local.View.LiveServices.Select(it => it.Service.Port));
+    }
+
+    [Fact]
     public void Registrations_and_deregistrations_survive_any_crash()
     {
         for (var seed = 0; seed < 50; seed++)
