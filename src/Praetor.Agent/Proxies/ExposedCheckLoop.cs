@@ -7,7 +7,9 @@ namespace Praetor.Agent.Proxies;
 internal sealed class ExposedCheckLoop(LocalState local, (int Min, int Max) ports, TimeProvider time)
 {
     /// <summary>Updates it once, so that a registration is answered with the ports of its checks. From any thread.</summary>
-    public void Update() => local.Change(view => IsNeeded(view) ? ExposedChecks.Update(view, ports) : view);
+    /// <remarks>Not during a reload, which removes checks before it adds them again: they would get other ports.</remarks>
+    public void Update() =>
+        local.Change(view => IsNeeded(view) && !local.IsPaused ? ExposedChecks.Update(view, ports) : view);
 
     /// <summary>Updates it after each change, until stopping. It sleeps while no sidecar exposes checks.</summary>
     public async Task RunAsync(CancellationToken stopping)

@@ -42,8 +42,13 @@ internal static class ExposedChecks
     /// <returns>The same view if nothing changes.</returns>
     public static LocalView Update(LocalView view, (int Min, int Max) ports)
     {
+        // A sidecar that is registered again lacks for a moment what config entries add to it.
         var wanted = view
-            .ExposingIds.SelectMany(id => ChecksOf(view, view.Services[id].Service))
+            .ExposingIds.Union(
+                view.Exposed.Values.Select(static it => it.ProxyId)
+                    .Where(id => view.Service(id) is { AwaitsCentralConfig: true })
+            )
+            .SelectMany(id => ChecksOf(view, view.Services[id].Service))
             .DistinctBy(static it => it.Id)
             .OrderBy(static it => it.Check.Path.Protocol, StringComparer.Ordinal)
             .ToList();

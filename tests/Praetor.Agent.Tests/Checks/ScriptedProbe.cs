@@ -5,7 +5,7 @@ namespace Praetor.Agent.Tests.Checks;
 /// <summary>A probe whose results a test decides, in a simulated world.</summary>
 internal sealed class ScriptedProbe(TimeProvider time) : ICheckProbe
 {
-    public CheckKind Kind => CheckKind.Tcp;
+    public CheckKind Kind { get; init; } = CheckKind.Tcp;
 
     /// <summary>What each look finds; an exception is thrown.</summary>
     public Func<ProbeRequest, ProbeResult> Find { get; set; } =

@@ -30,7 +30,7 @@ internal sealed class RegistrarWorld
     {
         Runner = new CheckRunner(
             Local,
-            [new ScriptedProbe(_world)],
+            [new ScriptedProbe(_world), new ScriptedProbe(_world) { Kind = CheckKind.Http }],
             Settings,
             _world,
             new Random(5),
