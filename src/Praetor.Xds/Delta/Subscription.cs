@@ -12,6 +12,9 @@ internal sealed class Subscription
     // A string and its place in a set.
     private const int BytesPerName = 64;
 
+    // Envoy applies the valid resources of a response that it rejects. So each of them is sent again, and removed when it is gone.
+    private const string UnknownVersion = "";
+
     private readonly bool _wantsAll;
     private readonly HashSet<string> _wanted = new(StringComparer.Ordinal);
 
@@ -139,16 +142,14 @@ internal sealed class Subscription
         if (rejection is not null)
         {
             (_isPaused, _settled) = (true, null);
-            SendAgain(update.Changed.Select(static resource => resource.Name));
-            return;
         }
 
         foreach (var resource in update.Changed.Where(resource => Wants(resource.Name)))
         {
-            SetVersion(resource.Name, resource.Version);
+            SetVersion(resource.Name, rejection is null ? resource.Version : UnknownVersion);
         }
 
-        foreach (var name in update.Removed)
+        foreach (var name in rejection is null ? update.Removed : [])
         {
             SetVersion(name, null);
         }

@@ -78,6 +78,20 @@ public sealed class DeltaSessionTests
     }
 
     [Fact]
+    public void A_listener_of_a_rejected_response_is_removed_when_it_is_gone()
+    {
+        Settle(SetOf("db"));
+        var more = SetOf("db");
+        more.Add(new Listener { Name = "valid" }, []);
+        _session.Offer(more, isPartial: false);
+        Answer(Expect(ResourceType.Listener, "valid"), new Rejection { Message = "another one is invalid" });
+
+        _session.Offer(SetOf("db"), isPartial: false);
+
+        Assert.Equal(["valid"], Expect(ResourceType.Listener).Removed);
+    }
+
+    [Fact]
     public void Nothing_is_removed_while_a_part_is_missing()
     {
         Settle(SetOf("db"));
