@@ -47,7 +47,10 @@ internal sealed class DiscoveryChainHandlers(BlockingQuery queries, ServerSettin
     )
     {
         var (index, entries) = view.EntrySet(watch);
-        var trustDomain = SpiffeId.TrustDomainOf(view.ClusterId ?? Guid.Empty.ToString());
+        // The names of targets contain it, and a chain can be asked for before there is an authority.
+        var (configured, cluster) = view.ClusterId(watch);
+        index = Math.Max(index, configured);
+        var trustDomain = SpiffeId.TrustDomainOf(cluster ?? Guid.Empty.ToString());
         if (!ChainCompiler.TryCompile(entries, request, trustDomain, out var chain, out fault))
         {
             // The largest index ends the wait.

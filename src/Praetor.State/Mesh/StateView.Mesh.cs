@@ -12,19 +12,24 @@ namespace Praetor.State;
 public sealed partial class StateView
 {
     /// <summary>The ID of the cluster in the names of the mesh; null without a certificate authority.</summary>
-    public string? ClusterId => Schema.CAConfiguration.Find(_view, [])?.Value.ClusterID;
+    public Indexed<string?> ClusterId(WatchSet? watch)
+    {
+        watch?.AddKey(this, Schema.CAConfiguration.Tree, []);
+        var stored = CAConfiguration;
+        return new(stored?.ModifyIndex ?? 0, stored?.ClusterID);
+    }
 
     /// <summary>The public part of the certificate authority's roots.</summary>
     public IndexedCARoots CARoots(WatchSet? watch)
     {
         WatchIndex(watch, IndexTable.CARoots);
-        watch?.AddKey(this, Schema.CAConfiguration.Tree, []);
+        var (configured, cluster) = ClusterId(watch);
         var roots = ListOf(Schema.CARoots.Prefix(_view, [])).ConvertAll(static root => root.Value);
         return new IndexedCARoots
         {
-            Index = Math.Max(IndexTable.Max(_view, IndexTable.CARoots), CAConfiguration?.ModifyIndex ?? 0),
+            Index = Math.Max(IndexTable.Max(_view, IndexTable.CARoots), configured),
             ActiveRootID = roots.Find(static root => root.Active)?.ID ?? "",
-            TrustDomain = ClusterId is { } cluster ? SpiffeId.TrustDomainOf(cluster) : "",
+            TrustDomain = cluster is null ? "" : SpiffeId.TrustDomainOf(cluster),
             Roots = roots,
         };
     }

@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using Praetor.Model.Chains;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
@@ -140,6 +141,23 @@ public sealed class AuthorityTests
 
         Assert.Null(Issuer.FaultOfChain(own, root.RootCert, DateTimeOffset.UtcNow));
         Assert.Contains("is not valid for our domain", other.Error?.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Chain_from_before_the_first_root_changes_with_the_trust_domain()
+    {
+        await using var server = await StartAsync(Config(("PrivateKeyType", "unknown")));
+        var request = new DiscoveryChainRequest { Name = "db" };
+        var before = await server.CallAsync(DiscoveryChainMethods.Get, request);
+        var waiting = server.CallAsync(DiscoveryChainMethods.Get, request with { MinQueryIndex = before.Index });
+
+        await server.CallAsync(CAMethods.ConfigurationSet, Set(Config()));
+
+        Assert.True((await server.CallAsync(DiscoveryChainMethods.Get, request)).Index > before.Index);
+        Assert.Equal(
+            $"db.default.dc1.internal.{(await ActiveAsync(server)).ExternalTrustDomain}.consul",
+            Assert.Single((await waiting).Chain?.Targets?.Values ?? []).Name
+        );
     }
 
     private static async Task<RunningServer> StartAsync(CAConfiguration first)
