@@ -24,10 +24,13 @@ internal sealed record Leaf
     /// <summary>How often in a row replacing it has failed.</summary>
     public int Failures { get; init; }
 
-    /// <summary>It is not replaced before this time, unless it has expired.</summary>
+    /// <summary>It is not replaced before this time, unless it has expired since it was fetched.</summary>
     public required DateTimeOffset KeptUntil { get; init; }
 
     public DateTimeOffset Expires => Certificate.ValidBefore.ToDateTimeOffset();
+
+    /// <summary>Whether it was valid when it arrived. If not, the clocks of this agent and of the leader differ.</summary>
+    public bool HasArrivedValid => Certificate.ValidAfter.ToDateTimeOffset() <= Fetched && Fetched < Expires;
 
     /// <summary>When it is to be replaced, for a caller that waits for the next leaf or one that wants a leaf now.</summary>
     public DateTimeOffset DueAt(KnownRoots roots, bool isWaiting)
@@ -35,7 +38,9 @@ internal sealed record Leaf
         // Not only by the index: a restored snapshot may have other roots under the same one.
         var isRotated = roots != Roots && roots.SigningKeyId != AuthorityKeyId;
         var rotation = !isRotated ? DateTimeOffset.MaxValue : roots.Since + (isWaiting ? RotationDelay : TimeSpan.Zero);
-        return Earlier(Later(Earlier(RenewAt, rotation), KeptUntil), Expires);
+        var due = Later(Earlier(RenewAt, rotation), KeptUntil);
+        // One that arrives expired would be replaced without a pause, at the cost of every other agent's share of the signing.
+        return Fetched < Expires ? Earlier(due, Expires) : due;
     }
 
     private static DateTimeOffset Earlier(DateTimeOffset one, DateTimeOffset other) => one < other ? one : other;

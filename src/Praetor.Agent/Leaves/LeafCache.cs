@@ -3,6 +3,7 @@ using Praetor.Acl.Authorizer;
 using Praetor.Acl.Tokens;
 using Praetor.Agent.Caching;
 using Praetor.Agent.Loops;
+using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
 using Praetor.Links;
@@ -32,6 +33,7 @@ public sealed partial class LeafCache
     private readonly TimeProvider _time;
     private readonly QueryFollower _follower;
     private readonly ChildTasks _following;
+    private readonly RateLimitedLog _clockWarnings;
     private readonly ILogger _logger;
 
     // Guards the fields below, and the entries.
@@ -51,6 +53,7 @@ public sealed partial class LeafCache
         (_source, _tokens, _time, _logger) = (source, tokens, time, logger);
         _follower = new QueryFollower(Retries, jitter, time) { RestartsAfterError = true };
         _following = new ChildTasks(logger);
+        _clockWarnings = new RateLimitedLog(time, TimeSpan.FromMinutes(5));
     }
 
     /// <summary>Follows the roots, once a leaf was asked for, until stopping.</summary>
@@ -181,6 +184,10 @@ public sealed partial class LeafCache
 
                 LogNotRenewed(_logger, query.Service, old.Certificate.ValidBefore, error.Text);
                 leaf = _source.AfterFailure(old, error);
+            }
+            else if (!leaf.HasArrivedValid && _clockWarnings.IsDue(out _))
+            {
+                LogClocksDiffer(_logger, query.Service, leaf.Certificate.ValidAfter, leaf.Certificate.ValidBefore);
             }
 
             lock (_gate)
@@ -325,4 +332,11 @@ public sealed partial class LeafCache
         Message = "could not renew a leaf certificate, the old one stays in use: service={Service} expires={Expires} error={Error}"
     )]
     private static partial void LogNotRenewed(ILogger logger, string service, GoTime expires, string error);
+
+    [LoggerMessage(
+        EventId = 11558,
+        Level = LogLevel.Warning,
+        Message = "a new leaf certificate is not valid by this agent's clock; compare that clock with the leader's: service={Service} begins={Begins} expires={Expires}"
+    )]
+    private static partial void LogClocksDiffer(ILogger logger, string service, GoTime begins, GoTime expires);
 }

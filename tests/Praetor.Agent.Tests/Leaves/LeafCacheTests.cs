@@ -1,5 +1,5 @@
 using System.Net;
-using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Logging;
 using Praetor.Agent.Leaves;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Signing;
@@ -7,6 +7,7 @@ using Praetor.Foundation.Wire;
 using Praetor.Links;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
+using Praetor.TestKit.Logging;
 using Praetor.TestKit.Signing;
 using Praetor.TestKit.Simulation;
 using Praetor.TestKit.Tokens;
@@ -19,7 +20,9 @@ public sealed class LeafCacheTests : IServerLink
 {
     private readonly SimWorld _world = new(1);
     private readonly SimulatedIssuer _issuer = new();
+    private readonly LogRecorder _log = new();
     private readonly LeafCache _cache;
+    private TimeSpan _leaderAhead;
     private string _signingKey;
     private ulong _rootsIndex = 1;
     private ulong _signed;
@@ -35,7 +38,7 @@ public sealed class LeafCacheTests : IServerLink
             OpenTokens.Resolver(this, _world),
             _world,
             jitter,
-            NullLogger<LeafCache>.Instance
+            _log.CreateLogger<LeafCache>()
         );
     }
 
@@ -131,6 +134,18 @@ public sealed class LeafCacheTests : IServerLink
             );
         });
 
+    [Theory]
+    [InlineData(-120)]
+    [InlineData(120)]
+    public void Clocks_that_differ_are_logged_and_cause_no_signing_without_a_pause(int leaderAheadMinutes) =>
+        Run(async () =>
+        {
+            _leaderAhead = TimeSpan.FromMinutes(leaderAheadMinutes);
+            await IndexAsync(await IndexAsync());
+            Assert.True(_world.Now >= TimeSpan.FromSeconds(30));
+            Assert.Contains(_log.Lines, static line => line.Text.Contains("clock", StringComparison.Ordinal));
+        });
+
     public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
@@ -157,7 +172,8 @@ public sealed class LeafCacheTests : IServerLink
 
     private IssuedCert Sign(SigningRequest request)
     {
-        var terms = new CertificateTerms(++_signed, _world.GetUtcNow(), _world.GetUtcNow().AddMinutes(100));
+        var now = _world.GetUtcNow() + _leaderAhead;
+        var terms = new CertificateTerms(++_signed, now, now.AddMinutes(100));
         return new IssuedCert
         {
             CertPEM = _issuer.Sign(
