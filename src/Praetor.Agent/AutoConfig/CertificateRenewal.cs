@@ -1,6 +1,8 @@
 using System.Security.Cryptography;
 using Microsoft.Extensions.Logging;
+using Praetor.Acl.Tokens;
 using Praetor.Agent.Leaves;
+using Praetor.Agent.Tokens;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
 using Praetor.Links;
@@ -12,13 +14,13 @@ namespace Praetor.Agent.AutoConfig;
 
 /// <summary>
 /// Follows the roots, and replaces a client agent's certificate when a <see cref="Leaf"/> of a service would be, over its usual connection. If
-/// the servers may no longer accept that certificate, it asks without one, as at the first start.
+/// the servers may no longer accept that certificate, it asks without one, as at the first start; also if they refuse the token of <c>auto_config</c>.
 /// </summary>
 internal sealed partial class CertificateRenewal(
     Enrollment enrollment,
     IServerLink link,
     string datacenter,
-    Func<string> token,
+    AgentTokenStore tokens,
     EnrollmentSeams seams
 )
 {
@@ -48,13 +50,17 @@ internal sealed partial class CertificateRenewal(
     {
         var result = await FollowAsync(index, stopping);
         var isRefused = _reached is { } reached && seams.Time.GetElapsedTime(reached) > UnreachableMax;
+        // A restored snapshot may be older than the token.
+        var lacksToken = result.Error?.Kind == RpcErrorKind.PermissionDenied && enrollment.Values is not null;
+        var given = enrollment.GivenToken;
         if (
             result.Error is not null
-            && (isRefused || Leaf.Expires <= seams.Time.GetUtcNow())
-            && await enrollment.TryAskAsync(token(), stopping)
+            && (isRefused || lacksToken || Leaf.Expires <= seams.Time.GetUtcNow())
+            && await enrollment.TryAskAsync(tokens.OwnToken, stopping)
         )
         {
             (_leaf, _reached) = (enrollment.Answer.Certificate is null ? _leaf : null, null);
+            await tokens.ReplaceAsync(AgentTokenKind.Agent, (given, enrollment.GivenToken), stopping);
         }
 
         return result;
@@ -94,7 +100,13 @@ internal sealed partial class CertificateRenewal(
     )
     {
         var first = enrollment.First;
-        var signed = await _source.SignAsync(first.NewKey, first.NamesIn(roots.TrustDomain), token(), roots, stopping);
+        var signed = await _source.SignAsync(
+            first.NewKey,
+            first.NamesIn(roots.TrustDomain),
+            tokens.OwnToken,
+            roots,
+            stopping
+        );
         if (!signed.TryGet(out var leaf, out var error))
         {
             return error;

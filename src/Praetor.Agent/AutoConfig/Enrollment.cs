@@ -39,6 +39,9 @@ public sealed partial class Enrollment
     /// <summary>What is in use. It is replaced, never changed.</summary>
     internal AutoConfigResponse Answer => _answer;
 
+    /// <summary>The agent token among the <see cref="Values"/>; empty for none.</summary>
+    internal string GivenToken => Values?.ACL?.Tokens?.Agent ?? "";
+
     internal FirstCertificate First { get; }
 
     /// <summary>Takes what an earlier start has kept, or else asks the servers until one answers. Before the agent joins or listens.</summary>
@@ -52,10 +55,10 @@ public sealed partial class Enrollment
             return;
         }
 
-        var tokens = new AgentTokens();
         var disk = _config.Acl.PersistsTokens ? _seams.Disk : null;
-        new AgentTokenStore(tokens, disk, NullLogger<AgentTokenStore>.Instance).Load(_config.Acl);
-        for (var failures = 1; !await TryAskAsync(TokenOf(tokens), cancellationToken); failures++)
+        var tokens = new AgentTokenStore(new AgentTokens(), disk, NullLogger<AgentTokenStore>.Instance);
+        tokens.Load(_config.Acl);
+        for (var failures = 1; !await TryAskAsync(tokens.OwnToken, cancellationToken); failures++)
         {
             delayed();
             await Task.Delay(Retries.After(failures, _seams.Jitter), _seams.Time, cancellationToken);
@@ -64,14 +67,12 @@ public sealed partial class Enrollment
 
     /// <summary>Renews the certificate, if the servers have given one, until stopping.</summary>
     /// <param name="link">The agent's usual way to a server.</param>
-    /// <param name="tokens">Has the agent's token of the moment.</param>
+    /// <param name="tokens">Has the agent's token of the moment, and gets the one of a later answer.</param>
     /// <param name="stopping">Ends it.</param>
-    public Task RunAsync(IServerLink link, AgentTokens tokens, CancellationToken stopping) =>
+    public Task RunAsync(IServerLink link, AgentTokenStore tokens, CancellationToken stopping) =>
         _answer.Certificate is null
             ? Task.Delay(Timeout.InfiniteTimeSpan, _seams.Time, stopping)
-            : new CertificateRenewal(this, link, _config.Node.Datacenter, () => TokenOf(tokens), _seams).RunAsync(
-                stopping
-            );
+            : new CertificateRenewal(this, link, _config.Node.Datacenter, tokens, _seams).RunAsync(stopping);
 
     /// <summary>Asks each server once, without a certificate, and uses the first answer. Logs why there is none.</summary>
     internal async ValueTask<bool> TryAskAsync(string token, CancellationToken cancellationToken)
@@ -110,9 +111,6 @@ public sealed partial class Enrollment
             LogNotKept(_logger, broken.Message);
         }
     }
-
-    private static string TokenOf(AgentTokens tokens) =>
-        tokens[AgentTokenKind.Agent] is { Length: > 0 } own ? own : tokens[AgentTokenKind.Default];
 
     private void Use(AutoConfigResponse answer)
     {

@@ -26,6 +26,10 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
     /// <summary>The token with which DNS questions are answered.</summary>
     public string DnsToken => tokens[AgentTokenKind.Dns] is { Length: > 0 } own ? own : tokens[AgentTokenKind.Default];
 
+    /// <summary>The token with which the agent asks for itself.</summary>
+    internal string OwnToken =>
+        tokens[AgentTokenKind.Agent] is { Length: > 0 } own ? own : tokens[AgentTokenKind.Default];
+
     /// <summary>Persists a token and uses it from now on.</summary>
     /// <returns>Why it could not be persisted, in which case nothing has changed; null if it is in use.</returns>
     public ValueTask<string?> SetAsync(AgentTokenKind kind, string secret, CancellationToken cancellationToken) =>
@@ -54,6 +58,21 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
                 return ValueTask.FromResult(true);
             },
             CancellationToken.None
+        );
+
+    /// <summary>Uses a new secret instead of an old one that <c>auto_config</c> has given. One from a file or from the API stays.</summary>
+    internal async ValueTask ReplaceAsync(
+        AgentTokenKind kind,
+        (string Old, string New) secrets,
+        CancellationToken cancellationToken
+    ) =>
+        await _queue.EnqueueAsync(
+            () =>
+            {
+                Use(kind, tokens[kind] == secrets.Old ? secrets.New : tokens[kind]);
+                return ValueTask.FromResult(true);
+            },
+            cancellationToken
         );
 
     /// <summary>Applies changes one after another, until stopping.</summary>

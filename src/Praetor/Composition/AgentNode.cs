@@ -133,7 +133,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
 
         pools.RunEvents(_pools, _role, _agent, _background, _stopping.Token);
         _agent.Run(_background, _stopping.Token);
-        RunRenewal(_role);
+        RunRenewal(_role, _agent);
         _reload = StartReloads(_agent, certificates);
         _background.Run("memory-trim", new MemoryTrim(PreciseClock.Instance).RunAsync, _stopping.Token);
 
@@ -273,13 +273,13 @@ internal sealed partial class AgentNode : IAsyncDisposable
         }
     }
 
-    private void RunRenewal(IAgentRole role)
+    private void RunRenewal(IAgentRole role, LocalAgent agent)
     {
         if (_enrollment is { } enrollment)
         {
             _background.Run(
                 "own-certificate",
-                stopping => enrollment.RunAsync(role.Link, role.Tokens.AgentTokens, stopping),
+                stopping => enrollment.RunAsync(role.Link, agent.TokenStore, stopping),
                 _stopping.Token
             );
         }

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Acl.Tokens;
 using Praetor.Agent.AutoConfig;
+using Praetor.Agent.Tokens;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Signing;
 using Praetor.Foundation.Storage;
@@ -28,6 +29,8 @@ public sealed class EnrollmentTests : IServerLink
     private readonly SimulatedIssuer _issuer = new();
     private readonly MemoryDisk _disk = new();
     private readonly List<string> _signed = [];
+    private readonly AgentTokens _tokens = new();
+    private string _knownToken = "first";
     private string _signingKey;
     private ulong _rootsIndex = 1;
     private string _shown = "";
@@ -92,6 +95,22 @@ public sealed class EnrollmentTests : IServerLink
             Assert.True(Shown.Terms.NotAfter > _world.GetUtcNow());
         });
 
+    [Theory]
+    [InlineData("first", "second")]
+    [InlineData("own", "own")]
+    public void Token_that_a_restore_has_lost_is_replaced_unless_it_is_the_agents_own(string before, string after) =>
+        Run(async () =>
+        {
+            await StartAsync(Configures);
+            _tokens.Set(AgentTokenKind.Agent, before);
+            (_knownToken, _signingKey) = ("second", _issuer.NewKey("ec", 256));
+            await PassAsync(minutes: 1);
+            Assert.Equal(
+                (_issuer.PublicKeyOf(_signingKey).Encoded, after),
+                (Shown.AuthorityKeyId, _tokens[AgentTokenKind.Agent])
+            );
+        });
+
     [Fact]
     public void Second_start_takes_the_renewed_certificate_from_the_disk_without_a_server() =>
         Run(async () =>
@@ -146,6 +165,11 @@ public sealed class EnrollmentTests : IServerLink
             return new RpcError(RpcErrorKind.Unavailable, "connection refused");
         }
 
+        if (request is CASignRequest sign && sign.Token != _knownToken)
+        {
+            return RpcError.Of(WellKnownErrors.AclNotFound);
+        }
+
         var root = new CARoot { Active = true, SigningKeyID = _issuer.PublicKeyOf(_signingKey).Encoded };
         var roots = new IndexedCARoots
         {
@@ -159,7 +183,11 @@ public sealed class EnrollmentTests : IServerLink
             AutoEncryptRequest it => new AutoEncryptReply { IssuedCert = Sign(method, it.CSR), ConnectCARoots = roots },
             AutoConfigRequest it => new AutoConfigResponse
             {
-                Config = new() { NodeName = it.Node },
+                Config = new()
+                {
+                    NodeName = it.Node,
+                    ACL = new() { Tokens = new() { Agent = _knownToken } },
+                },
                 Certificate = AutoConfigForms.Of(Sign(method, it.CSR)),
             },
             _ => roots,
@@ -222,8 +250,10 @@ public sealed class EnrollmentTests : IServerLink
             }
         );
         await enrollment.StartAsync(static () => { }, default);
-        // It ends with the world.
-        _ = enrollment.RunAsync(this, new AgentTokens(), default);
+        _tokens.Set(AgentTokenKind.Agent, _knownToken);
+        var tokens = new AgentTokenStore(_tokens, disk: null, NullLogger<AgentTokenStore>.Instance);
+        // They end with the world.
+        _ = Task.WhenAll(tokens.RunAsync(default), enrollment.RunAsync(this, tokens, default));
         return enrollment;
     }
 
