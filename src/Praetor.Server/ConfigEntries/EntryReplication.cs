@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Acl.Tokens;
+using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Operations;
@@ -34,6 +35,8 @@ internal sealed partial class EntryReplication(
     [
         .. ConfigEntryKinds.All.Except([ConfigEntryKinds.ExportedServices, ConfigEntryKinds.BoundApiGateway]),
     ];
+
+    private readonly RateLimitedLog _filtered = new(time, TimeSpan.FromMinutes(10));
 
     public void AddTo(LeaderTasks tasks)
     {
@@ -81,6 +84,11 @@ internal sealed partial class EntryReplication(
             return error;
         }
 
+        if (primary.ResultsFilteredByAcls && _filtered.IsDue(out _))
+        {
+            LogFiltered(logger, settings.PrimaryDatacenter);
+        }
+
         var local = store.View().ConfigEntries(null).Value;
         RpcError? failure = null;
         foreach (var change in EntryDifference.Between(local, primary.Entries, Kinds))
@@ -113,4 +121,11 @@ internal sealed partial class EntryReplication(
         Message = "replication of config entries failed, will retry: primary_datacenter={Datacenter} error={Error}"
     )]
     private static partial void LogFailed(ILogger logger, string datacenter, string error);
+
+    [LoggerMessage(
+        EventId = 5902,
+        Level = LogLevel.Warning,
+        Message = "the replication token may not read all config entries, and this datacenter deletes those that it cannot read; it needs operator:write, and read on all services and their intentions: primary_datacenter={Datacenter}"
+    )]
+    private static partial void LogFiltered(ILogger logger, string datacenter);
 }

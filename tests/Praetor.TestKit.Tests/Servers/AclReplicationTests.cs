@@ -1,5 +1,6 @@
 using Praetor.Foundation.Text;
 using Praetor.Model.Acl;
+using Praetor.Model.ConfigEntries;
 using Xunit;
 
 namespace Praetor.TestKit.Tests.Servers;
@@ -117,6 +118,27 @@ public sealed class AclReplicationTests
                 Assert.Equal([3, 2, 1], entries.Select(entry => entry.Count()));
                 Assert.Equal("global-management", Assert.Single(entries[^1]).Name);
                 Assert.Single(roles.DistinctBy(it => it.CreateIndex));
+            }
+        );
+
+    [Fact]
+    public void Secondary_warns_if_its_token_cannot_read_all_config_entries() =>
+        AclDatacenter.Run(
+            async (primary, secondary) =>
+            {
+                secondary.ReplicateWith((await primary.CreateReaderAsync()).SecretID);
+                var entry = ConfigEntry.Of(ConfigEntryKinds.ServiceDefaults, new ServiceDefaults { Name = "web" });
+                await primary.CallAsync(ConfigEntryMethods.Apply, new(entry) { Token = AclDatacenter.Management });
+
+                await primary.World.UntilAsync(
+                    "the secondary datacenter warns",
+                    () =>
+                        Task.FromResult(
+                            secondary.Leader.Running?.Log.Lines.Any(static line =>
+                                $"{line}".Contains("may not read all config entries", StringComparison.Ordinal)
+                            ) == true
+                        )
+                );
             }
         );
 
