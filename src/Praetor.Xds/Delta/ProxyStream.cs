@@ -137,6 +137,12 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
             _session.Offer(resources, isPartial);
             if (_session.Next() is { } first)
             {
+                // The round does not end while the proxy takes nothing.
+                _status = proxy.Describe() with
+                {
+                    State = ProxyStatus.Updating,
+                    Notes = proxy.Notes,
+                };
                 await server.PaceAsync(aborted);
                 for (var response = first; response is not null; response = _session.Next())
                 {
