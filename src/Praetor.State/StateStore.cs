@@ -19,6 +19,16 @@ public sealed class StateStore
     /// <summary>How many watches are registered: one for each thing that each waiting query looked at.</summary>
     public int WatchCount => _versions.Watches.Count;
 
+    /// <summary>
+    /// The log index at which a snapshot last replaced the content; 0 if none has. A client with a lower index may have it from the content before.
+    /// Set by the loop that applies, read from any thread.
+    /// </summary>
+    public ulong ReplacedAt
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    }
+
     /// <summary>Differs after each change of a token, role or policy. From any thread; allocates nothing.</summary>
     public (long Epoch, ulong Index) AclVersion
     {

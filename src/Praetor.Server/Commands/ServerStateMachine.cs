@@ -76,7 +76,11 @@ internal sealed partial class ServerStateMachine(
 
     public ISnapshotSource Snapshot() => new StateSnapshotSource(store.View(), _applied.Value, metrics);
 
-    public void Restore(Stream state, LogIndex index) => StateArchive.Restore(store, state);
+    public void Restore(Stream state, LogIndex index)
+    {
+        store.ReplacedAt = index.Value;
+        StateArchive.Restore(store, state);
+    }
 
     private CommandResult ApplyOrRollBack(LogEntry entry)
     {

@@ -26,7 +26,7 @@ internal delegate TReply StateQuery<TReply>(StateView view, WatchSet? watch, Aut
 /// 3. If the index has not passed the client's: wait until one of the watched keys changes, the store is replaced, the wait time
 ///    is over, this server stops or the client disconnects. After a change, continue with 1.
 /// 4. A query that waited while a snapshot was restored is answered whatever its index is: that of the restored state may be far lower,
-///    and the client would wait for a change that it has missed.
+///    and the client would wait for a change that it has missed. One that arrives afterwards, with an index from before, waits only briefly.
 /// </remarks>
 internal sealed partial class BlockingQuery(
     StateStore store,
@@ -40,6 +40,9 @@ internal sealed partial class BlockingQuery(
     CancellationToken stopping
 )
 {
+    // Not zero: a client that ignores a lower index would ask again without a pause.
+    private static readonly TimeSpan OutdatedWaitMax = TimeSpan.FromSeconds(1);
+
     // Guards random: Random is not thread-safe.
     private readonly Lock _randomLock = new();
 
@@ -93,6 +96,9 @@ internal sealed partial class BlockingQuery(
                     return wokenBy.Length == 0 ? result : End(QueryEnd.Changed, result);
                 }
 
+                var isOutdated = reply.Index < options.MinQueryIndex && options.MinQueryIndex < store.ReplacedAt;
+                using var sooner = isOutdated ? new CancellationTokenSource(OutdatedWaitMax, time) : null;
+                using var shortened = sooner?.Token.Register(deadline.Cancel);
                 if (!await watch.WaitAsync(ended.Token))
                 {
                     cancellationToken.ThrowIfCancellationRequested();

@@ -56,18 +56,12 @@ public sealed class BlockingQueryTests
         var log = new LogRecorder();
         await using var server = await RunningServer.StartAsync(log);
         await PutAsync(server, "a");
-        var archive = new MemoryStream();
-        await using (var saved = (await server.Snapshots.SaveAsync(new SnapshotRequest(), default)).Value)
-        {
-            await saved.WriteArchiveAsync(archive, default);
-        }
-
+        var archive = new MemoryStream(await server.SaveAsync());
         await PutAsync(server, "b");
         var first = await server.CallAsync(KvMethods.List, new KeyRequest());
         var waiting = server.CallAsync(KvMethods.List, new KeyRequest { MinQueryIndex = first.Index });
         Assert.False(waiting.IsCompleted);
 
-        archive.Position = 0;
         var restore = new SnapshotRequest { Op = SnapshotOp.Restore };
         Assert.Null(await server.Snapshots.RestoreAsync(restore, archive, default));
 
@@ -78,6 +72,24 @@ public sealed class BlockingQueryTests
             log.Lines,
             line => line.Text.Contains("reason=Changed changed=the whole store", StringComparison.Ordinal)
         );
+    }
+
+    /// <summary>Bug: a proxy whose query was between two calls during a restore kept its old entries and intentions for ten minutes.</summary>
+    [Fact]
+    public async Task Query_with_an_index_from_before_a_restore_does_not_wait_for_the_next_change()
+    {
+        await using var server = await RunningServer.StartAsync();
+        await PutAsync(server, "a");
+        var archive = new MemoryStream(await server.SaveAsync());
+        await PutAsync(server, "b");
+        var first = await server.CallAsync(KvMethods.List, new KeyRequest());
+        Assert.Null(await server.Snapshots.RestoreAsync(new() { Op = SnapshotOp.Restore }, archive, default));
+
+        var restored = await server
+            .CallAsync(KvMethods.List, new KeyRequest { MinQueryIndex = first.Index })
+            .WaitAsync(TimeSpan.FromSeconds(30), TestContext.Current.CancellationToken);
+
+        Assert.Equal("a", $"{Assert.Single(restored.Entries!).Key}");
     }
 
     private static Task<bool> PutAsync(RunningServer server, string key) =>
