@@ -43,12 +43,18 @@ internal sealed record MeshInstancesQuery(string Service, string Datacenter, str
                 Datacenter = DatacenterFor(asking),
                 ServiceName = Service,
                 Connect = !IsBehindGateway,
-                Filter = Filter,
+                Filter = FilterWithGateways(),
                 AllowStale = true,
             },
             reply => Instances.Of(Service, DatacenterFor(asking), asking, reply.Nodes),
             cancellationToken
         );
+
+    /// <summary>A terminating gateway belongs to every subset: it has its own tags and meta, and applies the filter to the instances behind it.</summary>
+    private string FilterWithGateways() =>
+        IsBehindGateway || string.IsNullOrWhiteSpace(Filter)
+            ? Filter
+            : $"Service.Kind == \"{ServiceKinds.TerminatingGateway}\" or {Filter}";
 }
 
 /// <summary>The instances of all mesh gateways of a datacenter.</summary>
