@@ -13,6 +13,9 @@ namespace Praetor.Xds.Resources;
 /// <summary>The forms of clusters, and the settings that all kinds of proxies give them.</summary>
 internal static class Clusters
 {
+    // Envoy's own.
+    private const ulong RingSizeMinDefault = 1024;
+
     private static readonly GoDuration ConnectTimeoutDefault = GoDuration.FromSeconds(5);
 
     /// <summary>A cluster whose instances come as a load assignment of its name.</summary>
@@ -118,7 +121,7 @@ internal static class Clusters
         return cluster;
     }
 
-    /// <summary>Sets the policy of a resolver. Consul also sends 0 for a count or a largest size that is not set, which Envoy refuses.</summary>
+    /// <summary>Sets the policy of a resolver. Consul also sends 0 for a count or a size that is not set, which Envoy refuses or takes for an empty ring.</summary>
     public static Cluster Balanced(this Cluster cluster, LoadBalancer? balancer)
     {
         cluster.LbPolicy = balancer?.Policy switch
@@ -137,7 +140,12 @@ internal static class Clusters
         {
             cluster.RingHashLbConfig = new()
             {
-                MinimumRingSize = ring.MinimumRingSize,
+                MinimumRingSize = ring switch
+                {
+                    { MinimumRingSize: > 0 } => ring.MinimumRingSize,
+                    { MaximumRingSize: > 0 and < RingSizeMinDefault } => ring.MaximumRingSize,
+                    _ => null,
+                },
                 MaximumRingSize = ring.MaximumRingSize > 0 ? ring.MaximumRingSize : null,
             };
         }

@@ -66,7 +66,7 @@ internal static class EnvoyRules
             }
         }
 
-        return null;
+        return UnwrittenRules.FaultOf(message);
     }
 
     private static MessageRules RulesOf(MessageDescriptor type)

@@ -1,0 +1,33 @@
+using System.Text;
+using Envoy.Config.Cluster.V3;
+using Envoy.Config.Core.V3;
+using Envoy.Config.Route.V3;
+using Google.Protobuf;
+
+namespace Praetor.Xds.Resources;
+
+/// <summary>The rules that Envoy applies in its code and that its descriptors do not carry, as far as a valid entry can break them.</summary>
+internal static class UnwrittenRules
+{
+    /// <summary>In the form of <see cref="EnvoyRules.FaultOf(IMessage, bool)"/>, for the message's own fields.</summary>
+    public static string? FaultOf(IMessage message) =>
+        message switch
+        {
+            Route it => FaultOf(it.RequestHeadersToAdd, it.RequestHeadersToRemove)
+                ?? FaultOf(it.ResponseHeadersToAdd, it.ResponseHeadersToRemove),
+            VirtualHost it => FaultOf(it.RequestHeadersToAdd, it.RequestHeadersToRemove)
+                ?? FaultOf(it.ResponseHeadersToAdd, it.ResponseHeadersToRemove),
+            WeightedCluster.Types.ClusterWeight it => FaultOf(it.RequestHeadersToAdd, it.RequestHeadersToRemove)
+                ?? FaultOf(it.ResponseHeadersToAdd, it.ResponseHeadersToRemove),
+            Cluster.Types.RingHashLbConfig it when it.MinimumRingSize > it.MaximumRingSize =>
+                ".minimum_ring_size: is above the maximum",
+            _ => null,
+        };
+
+    private static string? FaultOf(IList<HeaderValueOption> added, IList<string> removed) =>
+        added.Any(static it => IsFixed(it.Header.Key)) || removed.Any(IsFixed)
+            ? ": changes the header Host, or one that begins with a colon"
+            : null;
+
+    private static bool IsFixed(string header) => header.StartsWith(':') || Ascii.EqualsIgnoreCase(header, "host");
+}

@@ -1,0 +1,69 @@
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Xds.Resources;
+using Xunit;
+using static Praetor.Xds.Tests.Gateways.RenderedGateway;
+
+namespace Praetor.Xds.Tests.Resources;
+
+/// <summary>Entries of the upstream <c>a</c> that are valid, and that Envoy would reject together with the resources of <c>b</c>.</summary>
+public sealed class UnwrittenRulesTests
+{
+    [Theory]
+    [InlineData("'RequestHeaders':{'Set':{'HOST':'x'}}", false)]
+    [InlineData("'RequestHeaders':{'Remove':[':path']}", false)]
+    [InlineData("'ResponseHeaders':{'Add':{':status':'200'}}", false)]
+    [InlineData("'ResponseHeaders':{'Remove':['host']}", false)]
+    [InlineData("'RequestHeaders':{'Set':{'x-host':'x'}}", true)]
+    public void Route_or_split_that_changes_a_fixed_header_is_not_sent(string changes, bool isSent)
+    {
+        ConfigEntry[] entries =
+        [
+            Entry<ServiceRouter>(
+                ConfigEntryKinds.ServiceRouter,
+                $"{{'Name':'a','Routes':[{{'Destination':{{{changes}}}}}]}}"
+            ),
+            Entry<ServiceSplitter>(
+                ConfigEntryKinds.ServiceSplitter,
+                $"{{'Name':'a','Splits':[{{'Weight':100,{changes}}}]}}"
+            ),
+        ];
+
+        foreach (var proxy in entries.Select(it => new RenderedSidecar(RenderedSidecar.Http, AllHttp, it)))
+        {
+            Assert.Equal(isSent, proxy.Resources[ResourceType.Route].ContainsKey("a"));
+            Assert.NotEmpty(proxy.ListenerOf("b:").FilterChains);
+        }
+    }
+
+    [Theory]
+    [InlineData(0, 0, null)]
+    [InlineData(0, 4096, null)]
+    [InlineData(0, 100, 100ul)]
+    [InlineData(8, 0, 8ul)]
+    public void Ring_is_neither_empty_nor_above_its_maximum(int min, int max, ulong? sent) =>
+        Assert.Equal(sent, WithRing(min, max).ClusterOf("a.").RingHashLbConfig.MinimumRingSize);
+
+    [Fact]
+    public void Ring_whose_minimum_is_above_its_maximum_is_not_sent()
+    {
+        var clusters = WithRing(9, 8).Resources[ResourceType.Cluster].Keys;
+
+        Assert.Equal(["b", "local_app"], clusters.Select(it => it.Split('.')[0]).Order(StringComparer.Ordinal));
+    }
+
+    private static RenderedSidecar WithRing(int min, int max) =>
+        new(
+            RenderedSidecar.Http,
+            AllHttp,
+            Entry<ServiceResolver>(
+                ConfigEntryKinds.ServiceResolver,
+                FormattableString.Invariant(
+                    $$"""
+                    {'Name':'a',
+                     'LoadBalancer':{'Policy':'ring_hash','RingHashConfig':{'MinimumRingSize':{{min}},'MaximumRingSize':{{max}} } } }
+                    """
+                )
+            )
+        );
+}
