@@ -1,6 +1,7 @@
 using Envoy.Config.Core.V3;
 using Envoy.Config.Route.V3;
 using Envoy.Type.Matcher.V3;
+using Google.Protobuf.WellKnownTypes;
 using Praetor.Foundation.Text;
 using Praetor.Model.Chains;
 using Praetor.Model.ConfigEntries;
@@ -83,8 +84,8 @@ internal static class ChainRoutes
     public static Route RouteOf(RouteMatch match, RouteAction action, ServiceRouteDestination destination)
     {
         action.PrefixRewrite = destination.PrefixRewrite;
-        action.Timeout = destination.RequestTimeout.IfPositive();
-        action.IdleTimeout = destination.IdleTimeout.IfPositive();
+        action.Timeout = TimeoutOf(destination.RequestTimeout);
+        action.IdleTimeout = TimeoutOf(destination.IdleTimeout);
         action.RetryPolicy = RetriesOf(destination);
         return new Route
         {
@@ -96,6 +97,9 @@ internal static class ChainRoutes
             ResponseHeadersToRemove = { destination.ResponseHeaders?.Remove ?? [] },
         };
     }
+
+    /// <summary>Zero is Envoy's default. A negative one switches the timeout off, for which Envoy wants zero.</summary>
+    private static Duration? TimeoutOf(GoDuration time) => time < GoDuration.Zero ? new Duration() : time.IfPositive();
 
     public static RouteMatch MatchOf(HttpRequestMatch http, RenderBudget budget)
     {
