@@ -74,6 +74,12 @@ internal sealed partial class AuthorityDuty(
         if (result.Error is { } error && error != RpcError.NoLeader && _failures.IsDue(out _))
         {
             LogFailed(logger, error.Text);
+
+            // The usual cause is a token that has ended, and the usual answer is a new one in the file.
+            if (first.Provider == ProviderSettings.Vault && store.Read().Configuration is not null)
+            {
+                LogFileDoesNotCount(logger);
+            }
         }
 
         return result;
@@ -112,4 +118,11 @@ internal sealed partial class AuthorityDuty(
         Message = "could not set up or renew the certificate authority of the mesh, will retry: error={Error}"
     )]
     private static partial void LogFailed(ILogger logger, string error);
+
+    [LoggerMessage(
+        EventId = 5512,
+        Level = LogLevel.Warning,
+        Message = "the certificate authority uses its stored configuration and not connect.ca_config; change it, also its token, with `connect ca set-config`"
+    )]
+    private static partial void LogFileDoesNotCount(ILogger logger);
 }
