@@ -63,7 +63,7 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     programs+=(vault nomad)
     ;;
   packages) need rpmbuild rpm ;;
-  other-tools) programs+=(vault nomad terraform traefik) ;;
+  other-tools) programs+=(vault nomad terraform terraform-provider-consul traefik) ;;
   mesh)
     need openssl openssl
     programs+=(consul vault traefik)
@@ -128,7 +128,7 @@ for folder in "${folders[@]}"; do
 done
 
 for name in "${programs[@]}"; do
-  [ ! -d "artifacts/programs/$name/bin" ] || continue
+  [ ! -d "artifacts/programs/$name/conda-meta" ] || continue
   echo "Installing $name of conda-forge into artifacts/programs, with micromamba"
   micromamba create -q -y -p "$PWD/artifacts/programs/$name" -c conda-forge "$name" >/dev/null
 done

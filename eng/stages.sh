@@ -50,6 +50,7 @@ stage_go() {
 # The published executable under real clients, the golden replays and the field cases.
 stage_end-to-end() {
   eng/setup.sh native go clients
+  [ "${PRAETOR_TESTS:-}" != full ] || eng/setup.sh other-tools
   once build
   partner
   published

@@ -3,7 +3,7 @@ import socket, struct
 
 from peers import *
 
-DATA, HEADERS, RESET, SETTINGS, PING, GOAWAY = 0, 1, 3, 4, 6, 7
+DATA, HEADERS, RESET, SETTINGS, PING, GOAWAY, WINDOW_UPDATE = 0, 1, 3, 4, 6, 7, 8
 END_STREAM, END_HEADERS, ACK = 1, 4, 1
 PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
 
@@ -36,6 +36,22 @@ def message(payload, compressed=False):
 def text_field(number, value):
     value = value if isinstance(value, bytes) else value.encode()
     return varint(number << 3 | 2) + varint(len(value)) + value
+
+
+def read_varint(bytes_, at):
+    value, after = (0, at + 1) if bytes_[at] < 128 else read_varint(bytes_, at + 1)
+    return value << 7 | bytes_[at] & 127, after
+
+
+def fields_of(bytes_):
+    at = 0
+    while at < len(bytes_):
+        key, at = read_varint(bytes_, at)
+        value, start = (8, at) if key & 7 == 1 else read_varint(bytes_, at)
+        at = start + {0: 0, 1: value, 2: value}[key & 7]
+        if at > len(bytes_):
+            raise IndexError
+        yield key >> 3, bytes_[start:at] if key & 7 else value
 
 
 def frames(connection):
