@@ -16,7 +16,7 @@ using Xunit;
 namespace Praetor.Agent.Tests.Leaves;
 
 /// <summary>When the agent has a leaf signed, in simulated time. The test is the servers, whose leaves live for 100 minutes.</summary>
-public sealed class LeafCacheTests : IServerLink
+public sealed class LeafCacheTests : IServerLink, IDisposable
 {
     private readonly SimWorld _world = new(1);
     private readonly SimulatedIssuer _issuer = new();
@@ -145,6 +145,8 @@ public sealed class LeafCacheTests : IServerLink
             Assert.True(_world.Now >= TimeSpan.FromSeconds(30));
             Assert.Contains(_log.Lines, static line => line.Text.Contains("clock", StringComparison.Ordinal));
         });
+
+    public void Dispose() => _log.Dispose();
 
     public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
