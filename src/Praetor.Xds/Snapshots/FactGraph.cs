@@ -206,6 +206,12 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
 
         FactState Find(Fact read)
         {
+            // A large proxy renders for seconds, and its answers would go on arriving meanwhile. The common scope is never overrun.
+            if (part.Scope.Overrun.IsCancellationRequested)
+            {
+                throw new RenderException("its token has more than its share of the memory");
+            }
+
             var input = Link(part, read, payer);
             if (!inputs.TryGetValue(input, out var state))
             {

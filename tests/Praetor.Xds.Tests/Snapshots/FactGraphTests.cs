@@ -108,6 +108,17 @@ public sealed class FactGraphTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Nothing_more_is_rendered_for_a_token_far_beyond_its_share()
+    {
+        using var lease = Follow("few", Authorizer.DenyAll);
+
+        Answer((await AskedAsync()).Node, "a", bytes: 900 << 20);
+
+        Assert.Null(lease.Read().Value);
+        Assert.True(lease.IsBeyondShare(0));
+    }
+
+    [Fact]
     public async Task A_kept_proxy_is_dropped_when_its_answers_outgrow_the_share()
     {
         new KeptProxies(TimeProvider.System).Keep("p", Follow("few", Authorizer.DenyAll));
