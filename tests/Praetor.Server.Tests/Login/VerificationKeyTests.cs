@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using Praetor.Acl.Jwt;
-using Praetor.Server.Acl.Login.Jwt;
 using Praetor.TestKit.Login;
 using Xunit;
 using static Praetor.Server.Tests.Login.ValidatorWorld;
