@@ -203,7 +203,7 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
         var upstream = $"{host.Cluster.Destination.Description} at {host.Name}";
         return (error, failure) switch
         {
-            _ when _call.Aborted.IsCancellationRequested => (Forwarding.ReasonOfAbort(_call), null),
+            _ when _call.IsAborted => (Forwarding.ReasonOfAbort(_call), null),
             (
                 ForwarderError.ResponseBodyClient
                     or ForwarderError.UpgradeRequestClient

@@ -56,6 +56,9 @@ internal sealed class HttpCall(
 
     public CancellationToken Aborted => Deadline.Token;
 
+    /// <summary>Also true in the moment in which Kestrel and YARP know that the client has left, and <see cref="Aborted"/> is not yet cancelled.</summary>
+    public bool IsAborted => Aborted.IsCancellationRequested || context.RequestAborted.IsCancellationRequested;
+
     /// <summary>The intention that has ended it on its way; null if none has.</summary>
     public string? Denial => _denial;
 

@@ -36,7 +36,7 @@ internal sealed class TrafficReports(string service, ProxyServices services, Pro
 
     /// <summary>The status that the client has got; 0 if it has left before.</summary>
     public static int StatusOf(HttpCall call) =>
-        !call.Context.Response.HasStarted && call.Failure is null && call.Aborted.IsCancellationRequested
+        !call.Context.Response.HasStarted && call.Failure is null && call.IsAborted
             ? 0
             : call.Context.Response.StatusCode;
 

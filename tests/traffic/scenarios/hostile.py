@@ -78,6 +78,28 @@ def hostile_slow_sides(t):
 
 
 @scenario
+def hostile_vanishing_clients(t):
+    "Clients leave while they wait, in an upload and in a WebSocket's handshake. Their requests are ended, and the upstream is not blamed."
+    api, web, port = outbound(t)
+    api.agent.routes("api", ({"PathPrefix": "/wait"}, {"NumRetries": 2, "RetryOn": ["reset"]}), ({"PathPrefix": "/new"}, {"PrefixRewrite": "/routed"}))
+    t.until(lambda: port.get("/new") and api.backend.seen("/routed"), "the route with retries is in force")
+    before, backend = mib(web.process), api.backend
+    backend.answer = lambda request: request.path == "/wait" and ended(request.sock, 60) and "close"
+    requests = [request_bytes("/wait"), request_bytes("/wait", {"transfer-encoding": "chunked"}, "POST") + b"2\r\na",
+                request_bytes("/wait", {"connection": "upgrade", "upgrade": "websocket"})]
+    for _ in range(5):
+        goal, socks = len(backend.seen("/wait")) + 30, [port.connect() for _ in range(45)]
+        for n, sock in enumerate(socks):
+            sock.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", n % 2, 0))
+            sock.sendall(requests[n % 3])
+        t.until(lambda: len(backend.seen("/wait")) >= goal, "the requests without a body have arrived")
+        [sock.close() for sock in socks]
+    t.until(lambda: [r for r in backend.seen("/wait") if r.sock in backend.open], "their connections to the upstream are closed", [])
+    survives(t, web, port, before, 64)
+    t.equal([line for line in t.text("web-sidecar-dc1.log").splitlines() if "service api" in line and "no healthy" not in line], [], "causes that name the upstream")
+
+
+@scenario
 def hostile_handshakes(t):
     "Hellos that never end are closed after 10 s, and noise at once."
     agent = t.agent()
