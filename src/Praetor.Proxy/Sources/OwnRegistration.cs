@@ -14,9 +14,13 @@ internal sealed class OwnRegistration(ApiClient client, AgentService sidecar, Pr
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan LeaveTimeMax = TimeSpan.FromSeconds(2);
 
+    // A process that replaces this one registers the same ID. The mark in the registration says whose it is.
+    private const string MarkKey = "praetor-process";
+    private readonly string _mark = Random.Shared.GetHexString(16, lowercase: true);
+
     private string CheckId => $"{sidecar.ID}-ttl";
 
-    /// <summary>Registers when the proxy has its listeners, and again if the agent has lost it. Deregisters when it is stopped.</summary>
+    /// <summary>Registers when the proxy has its listeners, and again if the agent has lost it. Deregisters when it is stopped, unless another process has replaced it.</summary>
     public async Task RunAsync(ProxyTables tables, CancellationToken stopping)
     {
         for (
@@ -42,7 +46,16 @@ internal sealed class OwnRegistration(ApiClient client, AgentService sidecar, Pr
         finally
         {
             using var late = new CancellationTokenSource(LeaveTimeMax, time);
-            await TryAsync(client.Agent.DeregisterServiceAsync(sidecar.ID, late.Token));
+            await TryAsync(LeaveAsync(late.Token));
+        }
+    }
+
+    private async Task LeaveAsync(CancellationToken cancellationToken)
+    {
+        var registered = await client.Agent.ServiceAsync(sidecar.ID, "", cancellationToken);
+        if (registered.Meta?.GetValueOrDefault(MarkKey) == _mark)
+        {
+            await client.Agent.DeregisterServiceAsync(sidecar.ID, cancellationToken);
         }
     }
 
@@ -70,6 +83,7 @@ internal sealed class OwnRegistration(ApiClient client, AgentService sidecar, Pr
                 // For all addresses of the machine, callers get that of the node.
                 ["Address"] = sidecar.Address is "0.0.0.0" or "::" ? "" : sidecar.Address,
                 ["Port"] = sidecar.Port,
+                ["Meta"] = new JsonObject { [MarkKey] = _mark },
                 ["Proxy"] = new JsonObject { ["DestinationServiceName"] = sidecar.Proxy?.DestinationServiceName },
                 ["Check"] = new JsonObject
                 {

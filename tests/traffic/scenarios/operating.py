@@ -160,7 +160,7 @@ def without_grpc_port(t):
 
 @scenario
 def without_registration(t):
-    "-service with -upstream, and with -listen and -register, which is undone at the end."
+    "-service with -upstream, and with -listen and -register, which the last process of an upgrade undoes at its end."
     agent = t.agent(watches=[{"type": "connect_roots", "args": ["sh", "-c", "cat >watched.json"]}])
     t.until(lambda: agent.domain in t.text("watched.json"), "a watch reads the roots with the same client")
     Backend("db", ("127.0.0.1", 7001))
@@ -168,6 +168,11 @@ def without_registration(t):
     agent.proxy("web", ["-service", "web", "-upstream", "db:7002"])
     port = Target(("127.0.0.1", 7002))
     t.reaches(port, "db")
+    first = agent.api("GET", "/v1/agent/services")
+    old, db = db, t.spawn("db", db.args)
+    t.until(lambda: agent.api("GET", "/v1/agent/services") != first, "a second process has registered")
+    old.terminate()
+    t.equal((stopped(t, old), list(agent.api("GET", "/v1/agent/services"))), (0, ["db-proxy"]), "the first one's exit code, and the services that it leaves")
     agent.intentions("db", {"web": "deny"})
     t.reaches(port, 0)
     db.terminate()
