@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.NetworkInformation;
+using Praetor.Proxy.Listeners;
 
 namespace Praetor.Proxy;
 
@@ -8,7 +9,8 @@ namespace Praetor.Proxy;
 /// A port stays open until another process listens on it too, or until the connections from before the signal have ended. So the new process may
 /// start before the signal or after it, and no connection is refused in between.
 /// </remarks>
-internal sealed class Drain(IReadOnlyList<MeshProxy> proxies, TimeProvider time)
+/// <param name="pages">The ports of the admin pages. They stay open to the end, unless another process can answer in the place of this one.</param>
+internal sealed class Drain(IReadOnlyList<MeshProxy> proxies, IReadOnlyList<ListeningPort> pages, TimeProvider time)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
 
@@ -18,10 +20,10 @@ internal sealed class Drain(IReadOnlyList<MeshProxy> proxies, TimeProvider time)
     /// <summary>Completes when no port and no connection is open.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        var began = time.GetTimestamp();
         var earlier = proxies
             .SelectMany(static proxy => proxy.Connections.All.Select(it => (proxy.Connections, Connection: it)))
             .ToList();
+        var (retiring, graceBegan) = (earlier.ConvertAll(static it => it.Connection), time.GetTimestamp());
         foreach (var proxy in proxies)
         {
             proxy.Drain();
@@ -31,12 +33,18 @@ internal sealed class Drain(IReadOnlyList<MeshProxy> proxies, TimeProvider time)
         {
             earlier.RemoveAll(static it => !it.Connections.Has(it.Connection));
             var open = proxies.SelectMany(static it => it.Ports).Where(static it => it.IsOpen).ToList();
-            var shared = open.Count > 0 && earlier.Count > 0 ? SharedAddresses() : [];
+            var shared = open.Count > 0 || pages.Any(static it => it.IsOpen) ? SharedAddresses() : [];
             open.FindAll(port => earlier.Count == 0 || shared.Contains(port.Address))
                 .ForEach(static port => port.Close());
-            if (time.GetElapsedTime(began) > IdleGrace)
+            pages.Where(port => shared.Contains(port.Address)).ToList().ForEach(static port => port.Close());
+            if (time.GetElapsedTime(graceBegan) > IdleGrace)
             {
-                proxies.SelectMany(static it => it.Connections.All).ToList().ForEach(static it => it.Retire());
+                // Connections that were accepted meanwhile get a grace of their own: their first request may be on its way.
+                retiring.ForEach(static it => it.Retire());
+                (retiring, graceBegan) = (
+                    [.. proxies.SelectMany(static it => it.Connections.All)],
+                    time.GetTimestamp()
+                );
             }
 
             await Task.Delay(Interval, time, cancellationToken);

@@ -68,10 +68,11 @@ public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider ti
         using var logged = new CancellationTokenSource();
         var writing = services.AccessLogs.RunAsync(logged.Token);
         proxies.ForEach(it => it.Start(loops, ended.Token));
+        List<ListeningPort> pagePorts = [];
         Offer(plan.Admin, pages.ServeAllAsync);
         Offer(plan.Metrics, pages.ServeMetricsAsync);
         Offer(plan.Readiness, pages.ServeReadinessAsync);
-        await DrainAsync(proxies, plan.DrainTime, draining, ended.Token)
+        await DrainAsync(proxies, pagePorts, plan.DrainTime, draining, ended.Token)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
         ended.Cancel();
@@ -79,7 +80,7 @@ public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider ti
         await Task.WhenAll(proxies.Select(static it => it.Connections.CloseAsync()).Append(visitors.CloseAsync()));
         proxies.ForEach(static it => it.Dispose());
         logged.Cancel();
-        await writing;
+        await QueuedOutput.AwaitLastLinesAsync(writing, time);
         return !hasFailed;
 
         void Offer(IPEndPoint? address, RequestDelegate page)
@@ -93,6 +94,7 @@ public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider ti
                     log,
                     time
                 );
+                pagePorts.Add(port);
                 loops.Run($"port {address}", port.RunAsync, ended.Token);
             }
         }
@@ -100,6 +102,7 @@ public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider ti
 
     private async Task DrainAsync(
         List<MeshProxy> proxies,
+        List<ListeningPort> pagePorts,
         TimeSpan drainTime,
         CancellationToken draining,
         CancellationToken ended
@@ -111,7 +114,7 @@ public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider ti
         ended.ThrowIfCancellationRequested();
         LogDraining(_logger, proxies.Sum(static it => it.Connections.All.Count()), drainTime.TotalSeconds);
         using var timeout = new ResettableTimeout(drainTime, time, ended);
-        await new Drain(proxies, time).RunAsync(timeout.Token);
+        await new Drain(proxies, pagePorts, time).RunAsync(timeout.Token);
     }
 
     [LoggerMessage(

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Runtime.InteropServices;
 using Microsoft.Extensions.Logging;
 using Praetor.Certificates.Trust;
 using Praetor.Cli.Connect.Proxies;
@@ -14,6 +15,7 @@ using Praetor.Foundation.Text;
 using Praetor.Logging;
 using Praetor.Model.Catalog;
 using Praetor.Proxy;
+using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Sources;
 
 namespace Praetor.Commands;
@@ -249,7 +251,10 @@ internal sealed class ProxyCommand : AgentAskingCommand
     private async Task<int> RunAsync(CommandContext context, ProxyPlan plan, CancellationToken cancellationToken)
     {
         context.Error.Flush();
-        using var output = new StreamWriter(context.Output.Unbuffered, leaveOpen: true);
+
+        // Not the command's own output, whose buffer is flushed at the end and would wait for a full pipe.
+        await using var standardOutput = Console.OpenStandardOutput();
+        await using var output = new QueuedOutput(standardOutput, context.Clock);
         using var log = new AgentLog(output, LoggingOf(), context.Clock);
         using var loggers = new LoggerFactory([log]);
         log.Open(banner: "");
@@ -258,6 +263,9 @@ internal sealed class ProxyCommand : AgentAskingCommand
         using var signals = context.OnEndSignal(() =>
             (draining.IsCancellationRequested ? stopping : draining).Cancel()
         );
+
+        // Envoy ignores it too, and scripts that rotate logs send it. On Windows it is the end of the console, which ends the process anyway.
+        using var hangUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, static signal => signal.Cancel = true);
         var trimming = new MemoryTrim(context.Clock).RunAsync(stopping.Token);
         var hasDrained = await new ProxyProgram(loggers, context.Clock).RunAsync(plan, draining.Token, stopping.Token);
         stopping.Cancel();

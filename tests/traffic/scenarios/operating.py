@@ -58,6 +58,49 @@ def drain_has_an_end(t):
 
 
 @scenario
+def drain_serves_new_callers(t):
+    "SIGHUP does nothing. Late in a drain, a new connection has time for its request. The admin pages go to the process that takes over."
+    agent = t.agent()
+    agent.config("service-defaults", "api", Protocol="http")
+    api, store = agent.native("api"), agent.native("store", tcp=echo)
+    web = agent.service("web", ["api", "store"], start=False)
+    web.start(["-sidecar-for", "web", "-drain-time", "5m", "-metrics-bind", "127.0.0.1:7000"])
+    old, port, pages = web.process, web.to("api"), Target(("127.0.0.1", 7000))
+    t.reaches(port, "api")
+    old.send_signal(signal.SIGHUP)
+    sock, idle = t.until(web.to("store").echoing, "an echo comes after SIGHUP"), port.connect()
+    t.equal(exchange(idle, request_bytes()).outcome, "api", "a connection that is then idle")
+    old.terminate()
+    t.check(ended(idle, t.options.wait), "the drain closes it")
+    with port.connect() as late:
+        time.sleep(0.2)
+        t.equal(exchange(late, request_bytes()).outcome, "api", "a request that follows its connection after a pause")
+    t.equal(pages.get("/ready").status, 503, "readiness in the drain")
+    web.start(old.args[3:9])
+    t.until(lambda: pages.count(20, "/ready"), "only the new process answers", {None: 20})
+    t.check(echoes(sock), "the old one still runs")
+
+
+@scenario
+def output_that_nobody_reads(t):
+    "With a full pipe as its output, the proxy answers, follows its configuration, and ends at a signal."
+    agent = t.agent()
+    agent.protocol("http", AccessLogs={"Enabled": True})
+    api = agent.service("api", start=False)
+    os.mkfifo(t.path("api-sidecar-dc1.log"))
+    os.open(t.path("api-sidecar-dc1.log"), os.O_RDONLY | os.O_NONBLOCK)
+    api.start()
+    web = api.called_by("web")
+    t.reaches(web, "api")
+    t.equal(web.count(40, "/" + "a" * 5000), {"api": 40}, "requests whose lines fill the pipe")
+    t.equal(web.who("/", {"content-length": "x"}), 400, "a request whose refusal is logged")
+    agent.intentions("api", {"web": "deny"})
+    t.reaches(web, 403)
+    api.process.terminate()
+    t.equal(stopped(t, api.process), 0, "the exit code")
+
+
+@scenario
 def pages_and_causes(t):
     "Readiness, the configuration without secrets, and metrics. Each refusal has its cause in the log, and a repeated one only once."
     agent = t.agent()
