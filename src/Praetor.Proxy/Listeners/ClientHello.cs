@@ -1,4 +1,6 @@
 using System.Buffers.Binary;
+using System.Globalization;
+using System.Text;
 using Praetor.Proxy.Streams;
 using Yarp.ReverseProxy.Utilities.Tls;
 
@@ -37,7 +39,10 @@ internal static class ClientHello
         {
             var frame = default(TlsFrameHelper.TlsFrameInfo);
             TlsFrameHelper.TryGetFrameInfo(record, ref frame, TlsFrameHelper.ProcessingOptions.ServerName);
-            return frame.TargetName?.ToLowerInvariant() ?? "";
+
+            // The library decodes labels with `xn--`, and listeners have them as they are sent.
+            var name = frame.TargetName ?? "";
+            return (Ascii.IsValid(name) ? name : new IdnMapping().GetAscii(name)).ToLowerInvariant();
         }
         catch (Exception malformed) when (malformed is ArgumentException or IndexOutOfRangeException)
         {

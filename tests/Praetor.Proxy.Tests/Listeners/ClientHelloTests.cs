@@ -15,10 +15,10 @@ public sealed class ClientHelloTests
         using var sent = new MemoryStream();
         await using var client = new SslStream(sent);
         await Assert.ThrowsAsync<IOException>(() =>
-            client.AuthenticateAsClientAsync(TlsClient.Default.Options("My_API.dc1.consul"))
+            client.AuthenticateAsClientAsync(TlsClient.Default.Options("My_API.xn--bcher-kva.consul"))
         );
 
-        Assert.Equal("my_api.dc1.consul", ClientHello.ServerNameOf(sent.ToArray()));
+        Assert.Equal("my_api.xn--bcher-kva.consul", ClientHello.ServerNameOf(sent.ToArray()));
         DecoderFuzz.Run([sent.ToArray()], static bytes => ClientHello.ServerNameOf(bytes).Length > 0);
     }
 }
