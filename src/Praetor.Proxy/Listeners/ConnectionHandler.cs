@@ -6,6 +6,7 @@ using Praetor.Foundation.Loops;
 using Praetor.Proxy.Http;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Resources;
+using Praetor.Proxy.Streams;
 using Praetor.Proxy.Tcp;
 
 namespace Praetor.Proxy.Listeners;
@@ -22,11 +23,14 @@ internal sealed class ConnectionHandler(
     TimeProvider time
 )
 {
+    private const string Displaced = "it was the oldest of too many unfinished handshakes";
+
     // For steps 1 and 2 together: a client that is not yet known holds a descriptor no longer.
     private static readonly TimeSpan HandshakeTimeMax = TimeSpan.FromSeconds(10);
 
     // By listener, for chains with a limit. It outlives changes of the listener.
     private readonly ConcurrentDictionary<EndPoint, long> _counts = [];
+    private readonly OpenHandshakes _handshakes = new();
 
     public async Task ServeAsync(Downstream downstream)
     {
@@ -55,8 +59,16 @@ internal sealed class ConnectionHandler(
     {
         var downstream = traffic.Downstream;
         using var timeout = new ResettableTimeout(HandshakeTimeMax, time, downstream.Closed);
+        var (place, displaced) = _handshakes.Enter(downstream);
         try
         {
+            if (displaced is not null)
+            {
+                // Its memory is free only when its task has run, which a flood of new connections would delay.
+                displaced.Close(Displaced);
+                await displaced.Served.WaitAsync(timeout.Token);
+            }
+
             downstream.RedirectedFrom = listener.RestoresDestination
                 ? OriginalDestination.Of(downstream.Connection.Socket)
                 : null;
@@ -88,6 +100,14 @@ internal sealed class ConnectionHandler(
         catch (OperationCanceledException) when (timeout.IsOver)
         {
             return HandshakeFailed(downstream, $"it did not end within {HandshakeTimeMax.TotalSeconds} s");
+        }
+        catch (Exception ended) when (Connection.HasEnded(ended) && downstream.CloseReason == Displaced)
+        {
+            return HandshakeFailed(downstream, Displaced);
+        }
+        finally
+        {
+            _handshakes.Leave(place);
         }
     }
 
