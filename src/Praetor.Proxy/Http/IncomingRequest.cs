@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Collections.Frozen;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -22,6 +23,13 @@ internal static class IncomingRequest
         .Split(' ')
         .ToFrozenSet(StringComparer.Ordinal);
 
+    private static readonly char[] Blanks = [' ', '\t'];
+
+    // RFC 9110, section 5.5. Some applications take these for white space.
+    private static readonly SearchValues<char> Controls = SearchValues.Create([
+        .. Enumerable.Range(0, ' ').Append(0x7f).Where(static it => it != '\t').Select(static it => (char)it),
+    ]);
+
     /// <summary>Sets the call's <see cref="HttpCall.Request"/>; returns the refusal of a request that does not go on.</summary>
     public static LocalReply? Prepare(HttpCall call)
     {
@@ -33,7 +41,11 @@ internal static class IncomingRequest
             Scheme = call.Chain.Tls is null ? "http" : "https",
         };
         var refusal =
-            RefusalOfHead(request, call.Request) ?? TakeUpgrade(call, tunnel) ?? TakeFields(call) ?? TakePath(call);
+            RefusalOfHead(request, call.Request)
+            ?? TakeUpgrade(call, tunnel)
+            ?? TakeValues(request.Headers)
+            ?? TakeFields(call)
+            ?? TakePath(call);
         if (refusal is { Status: 400 or 426 or 501 } && !HttpProtocol.IsHttp2(request.Protocol))
         {
             // What follows on the connection may be a part of this request.
@@ -90,6 +102,34 @@ internal static class IncomingRequest
         return tunnel is null && protocol is "" or "h2c"
             ? null
             : new LocalReply(403, "", "").Because("a request asks for an upgrade to another protocol than WebSocket");
+    }
+
+    /// <summary>Gives each field the one value that the application will read. HTTP/2 keeps the blanks around a value, and HTTP/1.1 does not.</summary>
+    private static LocalReply? TakeValues(IHeaderDictionary headers)
+    {
+        List<(string Name, string Value)>? changed = null;
+        foreach (var (name, values) in headers)
+        {
+            var value = values is [{ } only]
+                ? only.Trim(Blanks)
+                : string.Join(
+                        name.Equals("Cookie", StringComparison.OrdinalIgnoreCase) ? "; " : ",",
+                        values.Select(static it => it?.Trim(Blanks))
+                    )
+                    .TrimEnd(' ');
+            if (value.AsSpan().ContainsAny(Controls))
+            {
+                return LocalReply.Malformed.Because("the value of a request's field has a control character");
+            }
+
+            if (values != value)
+            {
+                (changed ??= []).Add((name, value));
+            }
+        }
+
+        changed?.ForEach(it => headers[it.Name] = it.Value);
+        return null;
     }
 
     /// <summary>Removes the fields of this hop before the intentions, so that these decide on what the application gets.</summary>
