@@ -49,7 +49,9 @@ internal sealed class AccessRules
     public string? DenialOf(Caller caller, string destination, RequestFacts request)
     {
         var matches = _byCaller.GetOrAdd(caller, static (it, policies) => policies(it), _policies);
-        return matches(request) == _allowsMatches ? null
+        var isAllowed = matches(request) == _allowsMatches;
+        return request.IsTooCostly ? "denied: the regular expressions of the intentions take too long for a request"
+            : isAllowed ? null
             : caller == Caller.Anonymous ? "denied: the request lacks a valid JWT with the required claims"
             : _allowsMatches ? $"denied: no intention allows {caller.Service} => {destination}"
             : $"denied by intention {caller.Service} => {destination}";
@@ -63,7 +65,7 @@ internal sealed class AccessRules
             { OrIds: { } any } => Any(any.Ids.Select(Of)),
             { NotId: { } other } => Not(Of(other)),
             { Authenticated: { } identity } => Identified(
-                identity.PrincipalName is { } name ? Matchers.Of(name) : static _ => true
+                identity.PrincipalName is { } name ? Matchers.Of(name) : static (_, _) => true
             ),
             { Header: { } header } => Fixed(Matchers.Of(header)),
             { Metadata: { } claim } => Fixed(ClaimOf(claim)),
@@ -98,16 +100,16 @@ internal sealed class AccessRules
                 request.Claims is { } verified
                 && path.Aggregate(verified.GetValueOrDefault(provider.Key), static (claims, key) => claims[key]).Value
                     is string value
-                && matches(value)
+                && matches(value, request)
             );
     }
 
     private static Rule Fixed(Condition condition) => _ => condition;
 
-    private static Rule AtPath(Func<string, bool> matches) => Fixed(request => matches(request.Path));
+    private static Rule AtPath(TextCondition matches) => Fixed(request => matches(request.Path, request));
 
-    private static Rule Identified(Func<string, bool> matches) =>
-        caller => caller != Caller.Anonymous && matches(caller.Uri) ? Always : Never;
+    private static Rule Identified(TextCondition matches) =>
+        caller => caller != Caller.Anonymous && matches(caller.Uri, null) ? Always : Never;
 
     private static Rule Not(Rule rule) =>
         caller =>

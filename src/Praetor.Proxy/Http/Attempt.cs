@@ -91,6 +91,12 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
             to.TryAddWithoutValidation("Host", authority);
         }
 
+        if (to.Host is null)
+        {
+            // .NET's client would send the pool's name as a second host.
+            throw new FormatException("The host is malformed.");
+        }
+
         proxyRequest.RequestUri = new Uri(destinationPrefix + forwarding.Target, Unchanged);
         proxyRequest.Options.Set(UpstreamClient.HostOption, host);
     }
@@ -105,6 +111,11 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
         if (proxyResponse is null)
         {
             return false;
+        }
+
+        if (!IsPossible(proxyResponse))
+        {
+            throw new HttpRequestException(HttpRequestError.InvalidResponse);
         }
 
         _isAnswered = true;
@@ -139,6 +150,16 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
 
         return true;
     }
+
+    /// <summary>.NET's client accepts these answers. Another protocol than WebSocket would carry requests past the intentions.</summary>
+    private bool IsPossible(HttpResponseMessage answer) =>
+        (int)answer.StatusCode switch
+        {
+            101 => _call.IsWebSocket
+                && "websocket".Equals(ValueOf(answer.Headers, "Upgrade"), StringComparison.OrdinalIgnoreCase),
+            204 or 205 => ValueOf(answer.Content.Headers, "Content-Length") is null or "0",
+            var status => status >= 200,
+        };
 
     private static string? ValueOf(HttpHeaders headers, string name) =>
         headers.NonValidated.TryGetValues(name, out var values) ? values.ToString() : null;
@@ -182,9 +203,9 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
         headers["x-envoy-upstream-service-time"] = ((long)time.GetElapsedTime(_began).TotalMilliseconds).ToString(
             CultureInfo.InvariantCulture
         );
-        foreach (var changes in forwarding.Split.Response)
+        if (!HeaderChanges.TryApply(forwarding.Split.Response, headers, _call))
         {
-            changes.Apply(headers, _call);
+            throw new HttpRequestException(HttpRequestError.ConfigurationLimitExceeded);
         }
 
         if (_call.NewCookies is { } cookies)

@@ -48,6 +48,13 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
             return LocalReply.NoCluster(Split.Cluster);
         }
 
+        if (!TryChangeFields())
+        {
+            return new LocalReply(500, "", "").Because(
+                $"the fields that a route to {cluster.Destination.Description} adds are too long"
+            );
+        }
+
         Prepare();
         var hash = route.Hashes.Of(call);
         try
@@ -95,7 +102,7 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
         return true;
     }
 
-    private void Prepare()
+    private bool TryChangeFields()
     {
         var request = call.Context.Request;
         if (Target != call.Request.Target)
@@ -103,10 +110,12 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
             request.Headers["x-envoy-original-path"] = call.Request.Target;
         }
 
-        foreach (var changes in Split.Request)
-        {
-            changes.Apply(request.Headers, call);
-        }
+        return HeaderChanges.TryApply(Split.Request, request.Headers, call);
+    }
+
+    private void Prepare()
+    {
+        var request = call.Context.Request;
 
         // As in Envoy, a WebSocket has only the idle timeout, and so have an upload and a stream of gRPC until the client has sent all.
         if (call.IsWebSocket)

@@ -68,7 +68,8 @@ internal sealed class HttpCall(
         var rules = (newer.Http?.Filters ?? []).Select(static it => it.Filter).OfType<RbacFilter>();
         if (
             Authorized is { } request
-            && rules.Select(it => it.DenialOf(this, request)).OfType<string>().FirstOrDefault() is { } denial
+            && rules.Select(it => it.DenialOf(this, request.WithAllSteps())).OfType<string>().FirstOrDefault()
+                is { } denial
         )
         {
             _denial = denial;

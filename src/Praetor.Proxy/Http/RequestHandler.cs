@@ -34,17 +34,36 @@ internal sealed class RequestHandler(
             context.Response.Body = new ResponseBody(context.Response.Body, call, time);
         }
 
+        var answering = Task.CompletedTask;
         try
         {
             if ((call.Failure = await RunAsync(call)) is { } reply)
             {
-                await AnswerAsync(call, reply);
+                answering = AnswerAsync(call, reply);
             }
         }
         finally
         {
             downstream.Forget(call);
             reports.Ended(call, table.Logs);
+            DropFields(call);
+        }
+
+        await answering;
+    }
+
+    /// <summary>
+    /// A client of HTTP/2 can send 60 KiB of fields in 30 bytes, and keep the stream open by not taking its answer. The limits of a cluster do not
+    /// count a request that was refused or has ended, so its fields must not stay in memory.
+    /// </summary>
+    private static void DropFields(HttpCall call)
+    {
+        if (HttpProtocol.IsHttp2(call.Context.Request.Protocol))
+        {
+            // Clear would keep the values of well-known fields for the next request.
+            var headers = call.Context.Request.Headers;
+            headers.Keys.ToList().ForEach(name => headers.Remove(name));
+            call.Authorized = null;
         }
     }
 
@@ -85,6 +104,11 @@ internal sealed class RequestHandler(
         call.Route = (
             table.RoutesName is { } named ? await tables.FindRoutesAsync(named, call.Aborted) : table.Routes
         )?.Find(call.Request);
+        if (call.Request.IsTooCostly)
+        {
+            return LocalReply.Malformed.Because("the regular expressions of the routes take too long for a request");
+        }
+
         foreach (var (name, filter) in table.Filters)
         {
             if (await (call.Route?.Filters.GetValueOrDefault(name) ?? filter).ApplyAsync(call) is { } reply)

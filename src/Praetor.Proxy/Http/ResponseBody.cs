@@ -22,8 +22,9 @@ internal sealed class ResponseBody(Stream body, HttpCall call, TimeProvider time
                 await Task.Delay(TimeSpan.FromSeconds(count / rate), time, cancellationToken);
             }
 
-            await body.WriteAsync(buffer[..count], cancellationToken);
+            // Counted first: a refusal is logged before the client has taken it.
             call.BytesSent += count;
+            await body.WriteAsync(buffer[..count], cancellationToken);
             buffer = buffer[count..];
         }
     }

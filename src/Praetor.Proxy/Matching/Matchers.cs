@@ -7,6 +7,10 @@ using TextCase = Envoy.Type.Matcher.V3.StringMatcher.MatchPatternOneofCase;
 
 namespace Praetor.Proxy.Matching;
 
+/// <summary>Whether a text meets a condition.</summary>
+/// <param name="request">The request that has the text, and pays for a regular expression; null for the name in a certificate.</param>
+internal delegate bool TextCondition(string text, RequestFacts? request);
+
 /// <summary>Compiles the conditions that routes and intentions share. Each throws <see cref="RefusedResourceException"/> for one that is invalid.</summary>
 internal static class Matchers
 {
@@ -22,7 +26,11 @@ internal static class Matchers
                 _ => throw new RefusedResourceException("a route has no path"),
             }
         );
-        return All([request => path(request.Path), .. match.Headers.Select(Of), .. match.QueryParameters.Select(Of)]);
+        return All([
+            request => path(request.Path, request),
+            .. match.Headers.Select(Of),
+            .. match.QueryParameters.Select(Of),
+        ]);
     }
 
     /// <summary>A missing field meets no condition on its value, also no inverted one.</summary>
@@ -48,27 +56,28 @@ internal static class Matchers
             }
         );
         var missing = header.TreatMissingHeaderAsEmpty ? "" : null;
-        return request => (request.Header(name) ?? missing) is { } value && matches(value) != inverts;
+        return request => (request.Header(name) ?? missing) is { } value && matches(value, request) != inverts;
     }
 
     /// <summary>A regular expression must match the whole text.</summary>
-    public static Func<string, bool> Of(StringMatcher? matcher)
+    public static TextCondition Of(StringMatcher? matcher)
     {
         var comparison = matcher?.IgnoreCase == true ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
         switch (matcher?.MatchPatternCase)
         {
             case TextCase.Exact:
-                return text => text.Equals(matcher.Exact, comparison);
+                return (text, _) => text.Equals(matcher.Exact, comparison);
             case TextCase.Prefix:
-                return text => text.StartsWith(matcher.Prefix, comparison);
+                return (text, _) => text.StartsWith(matcher.Prefix, comparison);
             case TextCase.Suffix:
-                return text => text.EndsWith(matcher.Suffix, comparison);
+                return (text, _) => text.EndsWith(matcher.Suffix, comparison);
             case TextCase.Contains:
-                return text => text.Contains(matcher.Contains, comparison);
+                return (text, _) => text.Contains(matcher.Contains, comparison);
             case TextCase.SafeRegex:
                 // Alone first: between the added brackets, `a)|(b` would be valid.
                 PatternOf(matcher.SafeRegex.Regex);
-                return PatternOf($"^(?:{matcher.SafeRegex.Regex})$").IsMatch;
+                var whole = PatternOf($"^(?:{matcher.SafeRegex.Regex})$");
+                return (text, request) => request is null ? whole.IsMatch(text) : whole.IsMatch(text, request.Steps);
             default:
                 throw new RefusedResourceException("a condition on a text is empty");
         }
@@ -102,7 +111,7 @@ internal static class Matchers
 
     private static Func<RequestFacts, bool> Of(QueryParameterMatcher parameter)
     {
-        var matches = parameter.StringMatch is { } text ? Of(text) : static _ => true;
-        return request => request.Parameter(parameter.Name) is { } value && matches(value);
+        var matches = parameter.StringMatch is { } text ? Of(text) : static (_, _) => true;
+        return request => request.Parameter(parameter.Name) is { } value && matches(value, request);
     }
 }

@@ -1,6 +1,7 @@
 using System.Text;
 using Microsoft.AspNetCore.Http;
 using Praetor.Acl.Jwt;
+using Praetor.Foundation.Limits;
 
 namespace Praetor.Proxy.Matching;
 
@@ -9,6 +10,11 @@ namespace Praetor.Proxy.Matching;
 /// <param name="Headers">Each byte of a value is one character.</param>
 internal sealed record RequestFacts(string Method, string Target, IHeaderDictionary Headers)
 {
+    // For all regular expressions together, about 0.15 s. The owner of one service writes those of a gateway that many share.
+    private const long StepsMax = 10_000_000;
+
+    private StepBudget? _steps;
+
     /// <summary>For the rules of a connection that carries no HTTP.</summary>
     public static RequestFacts None { get; } = new("", "", new HeaderDictionary());
 
@@ -20,6 +26,15 @@ internal sealed record RequestFacts(string Method, string Target, IHeaderDiction
 
     /// <summary>The claims of each verified JWT, under the key that its provider names; null if there is none.</summary>
     public Dictionary<string, ForeignJson>? Claims { get; set; }
+
+    /// <summary>What regular expressions may still spend on it.</summary>
+    public StepBudget Steps => _steps ??= new(StepsMax, CancellationToken.None);
+
+    /// <summary>Whether a regular expression was cut short. What has matched means nothing then.</summary>
+    public bool IsTooCostly => _steps?.IsExhausted == true;
+
+    /// <summary>A copy for another decision, which has all of the steps again.</summary>
+    public RequestFacts WithAllSteps() => this with { _steps = null };
 
     /// <summary>The text of a field or of a pseudo-header such as <c>:method</c>, with repeated fields joined by commas; null if it is missing.</summary>
     public string? Header(string name) =>

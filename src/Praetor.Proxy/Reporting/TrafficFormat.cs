@@ -24,7 +24,7 @@ internal sealed partial class TrafficFormat
             var value =
                 found.Value == "%%"
                     ? static _ => "%"
-                    : ValueOf(found.Groups["name"].Value, found.Groups["argument"].Value);
+                    : Printable(ValueOf(found.Groups["name"].Value, found.Groups["argument"].Value));
             _parts.Add(
                 int.TryParse(found.Groups["length"].ValueSpan, CultureInfo.InvariantCulture, out var lengthMax)
                     ? traffic =>
@@ -32,16 +32,24 @@ internal sealed partial class TrafficFormat
                     : value
             );
             end = found.Index + found.Length;
+            OperatorCount += found.Value == "%%" ? 0 : 1;
         }
 
         AddText(format[end..]);
     }
 
+    public int OperatorCount { get; }
+
     /// <param name="missing">Stands for an operator without a value.</param>
-    public string Of(Traffic traffic, string missing)
+    /// <param name="lengthMax">The text ends with the first part that makes it longer.</param>
+    public string Of(Traffic traffic, string missing, int lengthMax = int.MaxValue)
     {
         var text = new StringBuilder();
-        _parts.ForEach(part => text.Append(CultureInfo.InvariantCulture, $"{part(traffic) ?? missing}"));
+        for (var at = 0; at < _parts.Count && text.Length <= lengthMax; at++)
+        {
+            text.Append(CultureInfo.InvariantCulture, $"{_parts[at](traffic) ?? missing}");
+        }
+
         return text.ToString();
     }
 
@@ -49,6 +57,13 @@ internal sealed partial class TrafficFormat
     public object? TypedOf(Traffic traffic) => _parts is [var only] ? only(traffic) : Of(traffic, missing: "-");
 
     private void AddText(string text) => _parts.AddRange(text.Length > 0 ? [_ => text] : []);
+
+    /// <summary>A client chooses some values, such as the SNI, and could write a line of its own into a log.</summary>
+    private static Func<Traffic, object?> Printable(Func<Traffic, object?> valueOf) =>
+        traffic =>
+            valueOf(traffic) is var value && value is string text && text.AsSpan().ContainsAnyExceptInRange(' ', '~')
+                ? string.Concat(text.Select(static it => char.IsControl(it) ? ' ' : it))
+                : value;
 
     private static Func<Traffic, object?> ValueOf(string name, string argument) =>
         name switch

@@ -12,26 +12,43 @@ namespace Praetor.Proxy.Routes;
 /// <summary>The fields that one level of the routes removes from a message, and then adds. Immutable.</summary>
 internal sealed class HeaderChanges(IEnumerable<HeaderValueOption> added, IEnumerable<string> removed)
 {
+    // Operators copy fields, also those added before, so a few lines could multiply a request until memory ends. No upstream takes a longer head.
+    private const int AddedLengthMax = 60 * 1024;
+
+    // Each may read a field of that length, also where it keeps nothing of it.
+    private const int OperatorsMax = 100;
+
     // RFC 9110, section 5.6.2.
     private static readonly SearchValues<char> NameCharacters = SearchValues.Create(
         "!#$%&'*+-.^_`|~0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
     );
 
     private readonly string[] _removed = [.. removed.Select(Checked)];
-    private readonly Addition[] _added =
-    [
+    private readonly Addition[] _added = Checked([
         .. added.Select(static it => new Addition(
             Checked(it.Header?.Key ?? ""),
             new TrafficFormat(it.Header?.Value ?? ""),
             it.Append == false ? AppendAction.OverwriteIfExistsOrAdd : it.AppendAction,
             it.KeepEmptyValue
         )),
-    ];
+    ]);
 
     /// <summary>Whether a text may be the name of a field, or a method.</summary>
     public static bool IsToken(string name) => name.Length > 0 && !name.AsSpan().ContainsAnyExcept(NameCharacters);
 
-    public void Apply(IHeaderDictionary headers, Traffic traffic)
+    /// <summary>Applies the levels in their order. False if they add too much; the message must not be sent then.</summary>
+    public static bool TryApply(HeaderChanges[] levels, IHeaderDictionary headers, Traffic traffic)
+    {
+        var room = AddedLengthMax;
+        for (var at = 0; at < levels.Length && room >= 0; at++)
+        {
+            levels[at].Apply(headers, traffic, ref room);
+        }
+
+        return room >= 0;
+    }
+
+    private void Apply(IHeaderDictionary headers, Traffic traffic, ref int room)
     {
         foreach (var name in _removed)
         {
@@ -40,7 +57,12 @@ internal sealed class HeaderChanges(IEnumerable<HeaderValueOption> added, IEnume
 
         foreach (var (name, format, action, keepsEmpty) in _added)
         {
-            var value = BytesOf(format.Of(traffic, missing: ""));
+            var value = BytesOf(format.Of(traffic, missing: "", room));
+            if ((room -= name.Length + value.Length) < 0)
+            {
+                return;
+            }
+
             var applies = action switch
             {
                 AppendAction.AddIfAbsent => !headers.ContainsKey(name),
@@ -56,6 +78,11 @@ internal sealed class HeaderChanges(IEnumerable<HeaderValueOption> added, IEnume
             }
         }
     }
+
+    private static Addition[] Checked(Addition[] additions) =>
+        additions.Sum(static it => it.Value.OperatorCount) <= OperatorsMax
+            ? additions
+            : throw new RefusedResourceException($"the changes of headers have more than {OperatorsMax} operators");
 
     /// <summary>Envoy refuses the host too. A change of the framing would let the two sides disagree about where a message ends.</summary>
     private static string Checked(string name) =>

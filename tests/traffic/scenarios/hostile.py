@@ -140,3 +140,97 @@ def hostile_descriptors(t):
     t.check("Raise the limit" in t.text("web-sidecar-dc1.log"), "the log says what to do")
     [sock.close() for sock in socks if sock]
     t.until(port.echoing, "a new connection is served afterwards")
+
+
+def guarded(t, permissions=()):
+    agent = t.agent()
+    agent.protocol("http")
+    agent.intentions("api", {"thief": "deny", "web": [*permissions, allow(PathPrefix="/")]})
+    api = agent.service("api")
+    t.reaches(api.called_by("web"), "api")
+    return api, api.called_by("web")
+
+
+@scenario(needs=["h2"])
+def hostile_attack_field_values(t):
+    "Intentions decide on the value that the application reads."
+    api, web = guarded(t, [deny(Header=[{"Name": name, "Exact": value}]) for name, value in {"x-role": "admin", "cookie": "a=1; b=2", "content-type": "a,b"}.items()])
+    for value, status in {" admin": 403, "admin\t": 403, "admin\x0b": 400}.items():
+        t.equal(web.get2("/bad", {"x-role": value}).status, status, f"HTTP/2 with {value!r}")
+    t.table(web, [(400, "/bad", {"x-role": "\x0cadmin"}), (403, "/bad", [("cookie", "a=1"), ("cookie", "b=2")]), (403, "/bad", [("content-type", "a"), ("content-type", "b")])])
+    t.equal(web.who("/bad", host="inner:99999999999"), 400, "a host that would be sent as two")
+    t.equal(api.backend.seen("/bad"), [], "refused requests at the application")
+    t.equal({web.who(host=host) for host in ("my_api", "[::1]:80", "api.test.", "10.0.0.1:1", "-a")}, {"api"}, "unusual hosts")
+
+
+@scenario
+def hostile_attack_impossible_answers(t):
+    "An application cannot switch to a protocol that was not asked for."
+    api, web = guarded(t)
+    switch, websocket = b"101 x\r\nconnection: upgrade\r\nupgrade: h2c", {"connection": "upgrade", "upgrade": "websocket"}
+    for answer, fields in [(switch, {}), (switch, websocket), (b"099 x\r\ncontent-length: 0", {}), (b"204 x\r\ncontent-length: 3", {})]:
+        api.backend.answer = lambda request: request.sock.sendall(b"HTTP/1.1 " + answer + b"\r\n\r\n") or "close"
+        t.equal(web.who("/", fields), 502, f"{answer} to {fields}")
+    t.check("Unexpected exception" not in t.text("api-sidecar-dc1.log"), "no exception is logged")
+
+
+@scenario(needs=["h2"])
+def hostile_attack_compressed_fields(t):
+    "A denied caller sends 57 KB of fields in 30 bytes, 6,000 times, and takes no answer."
+    import hpack
+    api, web = guarded(t)
+    before, socks = mib(api.process), [api.called_by("thief").connect() for _ in range(6)]
+    fields = [(":method", "GET"), (":scheme", "https"), (":authority", "a"), (":path", "/"), *[("user-agent", "a" * 3800)] * 15]
+    for sock in socks:
+        encoder = hpack.Encoder()
+        sock.sendall(PREFACE + h2_frame(4, 0, 0, struct.pack(">HI", 4, 0)))
+        for first in range(1, 2000, 200):
+            sock.sendall(b"".join(h2_frame(1, 5, first + 2 * n, encoder.encode(fields)) for n in range(100)))
+            heads = 0
+            while heads < 100:
+                frame_head = read(sock, 9)
+                read(sock, int.from_bytes(frame_head[:3], "big"))
+                heads += frame_head[3] == 1
+    survives(t, api, web, before, 300)
+
+
+@scenario
+def hostile_attack_unfinished_handshakes(t):
+    "Hellos that announce 130 KB: the oldest give way, and a caller is served."
+    resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
+    api, web = guarded(t)
+    before, socks = mib(api.process), []
+    for _ in range(15000):
+        socks.append(Target(api.public).connect())
+        socks[-1].sendall(b"\x16\x03\x01\x00\x30\x01\x01\xff\x00\x03\x03" + bytes(42))
+    t.until(lambda: "too many unfinished handshakes" in t.text("api-sidecar-dc1.log"), "the log has the cause")
+    survives(t, api, web, before, 1200)
+
+
+@scenario
+def hostile_attack_costly_routes(t):
+    "The routes of one service cannot take the memory or the time of a shared gateway, and a costly request passes no deny."
+    costly, path = "/" + "(.*a.{200})" * 20 + "x", "/" + "ab" * 25000
+    api, web = guarded(t, [deny(PathRegex=costly)])
+    t.equal(web.who(path + "x"), 403, "a deny that is cut short")
+    t.equal(web.who(path), 403, "also where it would not have matched")
+    agent, copies = api.agent, {"Set": {"x-b": "%REQ(x-a)%" * 40, "x-c": "%REQ(x-b)%" * 40}}
+    agent.native("evil")
+    agent.routes("evil", ({"PathExact": "/request"}, {"RequestHeaders": copies}), ({"PathExact": "/answer"}, {"ResponseHeaders": copies}),
+                 ({"PathExact": "/many"}, {"RequestHeaders": {"Set": {"x-b": "%REQ(x-a):0%" * 101}}}), ({"PathRegex": costly}, {"Service": "evil"}))
+    agent.config("ingress-gateway", "door", Listeners=[{"Port": 7001, "Protocol": "http", "Services": [{"Name": "evil", "Hosts": ["evil"]}]}])
+    port = agent.gateway("ingress", "door").port(7001, host="evil")
+    t.reaches(port, "evil", "/request", {"x-a": "a"})
+    t.table(port, [(500, "/request", {"x-a": "a" * 100}), (502, "/answer", {"x-a": "a" * 5000}), (500, "/many"), (400, path)])
+
+
+@scenario
+def hostile_attack_log_lines(t):
+    "A line break in an SNI begins no line of an access log."
+    agent = t.agent()
+    agent.protocol("tcp", AccessLogs={"Enabled": True, "Type": "file", "Path": t.path("access"), "TextFormat": "<%REQUESTED_SERVER_NAME%>\n"})
+    agent.outside("bank")
+    agent.config("terminating-gateway", "exit", Services=[{"Name": "bank"}])
+    port = agent.gateway("terminating", "exit").port(8443, tls=context(), sni="a\nforged")
+    t.until(lambda: port.who() or "forged" in t.text("access"), "the connection is logged")
+    t.check("<a forged>" in t.text("access"), "in one line", t.text("access"))
