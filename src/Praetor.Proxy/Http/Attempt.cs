@@ -15,6 +15,9 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
     // A unary answer of gRPC for a client of HTTP/1.1, which must be held until its status has come.
     private const int BridgedLengthMax = 4 << 20;
 
+    // RFC 9113, section 7.
+    private const long RefusedStream = 7;
+
     // YARP takes these for fields of one hop, and applications need them.
     private static readonly string[] KeptOfRequests = ["Proxy-Authorization", "Upgrade-Insecure-Requests"];
     private static readonly string[] KeptOfAnswers = ["Alt-Svc", "Proxy-Authenticate", "Strict-Transport-Security"];
@@ -259,6 +262,12 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
                 ),
                 AttemptFailure.Reset
             ),
+            _ when IsRefusal(failure?.GetBaseException()) => (
+                LocalReply.Terminated.Because(
+                    $"{upstream} has refused a stream, as a server does that stops or is at its limit"
+                ),
+                AttemptFailure.Refused
+            ),
             _ => (
                 LocalReply.Terminated.Because(
                     $"{upstream} has ended the connection before its answer was complete: {failure?.GetBaseException().Message}"
@@ -267,4 +276,10 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
             ),
         };
     }
+
+    /// <summary>.NET's client itself sends a refused request again, up to three times. For one with a body that fails in YARP, with this text.</summary>
+    private static bool IsRefusal(Exception? cause) =>
+        cause
+            is HttpProtocolException { ErrorCode: RefusedStream }
+                or InvalidOperationException { Message: "Stream was already consumed." };
 }

@@ -9,6 +9,9 @@ internal enum AttemptFailure
     /// <summary>No connection came about, so nothing was sent.</summary>
     Connect,
 
+    /// <summary>An upstream of HTTP/2 has said that it has not processed the request, by REFUSED_STREAM or GOAWAY.</summary>
+    Refused,
+
     /// <summary>The connection or the stream ended before the answer, or the answer was no HTTP.</summary>
     Reset,
 }
@@ -32,6 +35,7 @@ internal sealed class RetryRules(RetryPolicy policy)
         _on.Contains("5xx")
         || _on.Contains("gateway-error")
         || _on.Contains("reset")
+        || (failure == AttemptFailure.Refused && _on.Contains("refused-stream"))
         || (
             failure == AttemptFailure.Connect
             && (_on.Contains("connect-failure") || _on.Contains("reset-before-request"))

@@ -100,6 +100,30 @@ def hostile_vanishing_clients(t):
 
 
 @scenario
+def hostile_refused_streams(t):
+    "RetryOn refused-stream covers a call that the upstream has not processed, and no other."
+    def backend(sock):
+        read(sock, len(PREFACE))
+        sock.sendall(h2_frame(4, 0, 0) + h2_frame(4, 1, 0))
+        while head := read(sock, 9):
+            kind, flags, stream = struct.unpack(">BBI", head[3:])
+            read(sock, int.from_bytes(head[:3], "big"))
+            if kind in (0, 1) and flags & 1:
+                sock.sendall(faults.pop()(stream) if faults else h2_frame(1, 5, stream, b"\x88\x00\x05x-who\x03api"))
+    agent, faults = t.agent(), []
+    agent.protocol("http2")
+    agent.native("api", tcp=backend)
+    agent.routes("api", ({"PathPrefix": "/"}, {"RetryOn": ["refused-stream"]}))
+    port = agent.service("web", ["api"]).to("api")
+    t.reaches(port, "api")
+    for what, outcome, fault in [("REFUSED_STREAM", "api", lambda n: h2_frame(3, 0, n, struct.pack(">I", 7))),
+                                 ("GOAWAY", "api", lambda n: h2_frame(7, 0, 0, struct.pack(">II", n - 2, 0))),
+                                 ("INTERNAL_ERROR", 503, lambda n: h2_frame(3, 0, n, struct.pack(">I", 2)))]:
+        faults.append(fault)
+        t.equal(port.who("/", {}, "POST", b"parcel"), outcome, f"a POST that meets {what}")
+
+
+@scenario
 def hostile_handshakes(t):
     "Hellos that never end are closed after 10 s, and noise at once."
     agent = t.agent()
