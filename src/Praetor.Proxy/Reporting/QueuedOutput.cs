@@ -4,7 +4,7 @@ using System.Threading.Channels;
 namespace Praetor.Proxy.Reporting;
 
 /// <summary>
-/// The output of the proxy's log. A pipe that nobody reads must hold up neither traffic nor a new deny, so entries wait here for one loop that writes
+/// The output of the proxy's log. A full pipe must block neither traffic nor a new deny, so entries wait here for one loop that writes
 /// them. From any thread.
 /// </summary>
 public sealed class QueuedOutput : TextWriter

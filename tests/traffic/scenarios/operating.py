@@ -82,7 +82,7 @@ def drain_serves_new_callers(t):
 
 
 @scenario
-def output_that_nobody_reads(t):
+def output_that_is_full(t):
     "With a full pipe as its output, the proxy answers, follows its configuration, and ends at a signal."
     agent = t.agent()
     agent.protocol("http", AccessLogs={"Enabled": True})
