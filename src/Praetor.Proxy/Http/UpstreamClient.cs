@@ -86,6 +86,8 @@ internal sealed class UpstreamClient : IDisposable
     private sealed class SingleAttemptStream(Connection connection) : AsyncStream
     {
         private volatile bool _awaitsAnswer;
+        private bool _hasAnswered;
+        private ReadOnlyMemory<byte> _unread;
 
         public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
         {
@@ -98,19 +100,45 @@ internal sealed class UpstreamClient : IDisposable
             CancellationToken cancellationToken = default
         )
         {
-            var count = await connection.Stream.ReadAsync(buffer, cancellationToken);
-            if (count > 0)
+            if (!_unread.IsEmpty)
             {
-                _awaitsAnswer = false;
+                var length = Math.Min(buffer.Length, _unread.Length);
+                _unread[..length].CopyTo(buffer);
+                _unread = _unread[length..];
+                return length;
             }
 
-            return count == 0 && !buffer.IsEmpty && _awaitsAnswer ? throw new IOException("it was closed") : count;
+            var count = await connection.Stream.ReadAsync(buffer, cancellationToken);
+            if (count == 0)
+            {
+                return !buffer.IsEmpty && _awaitsAnswer ? throw new IOException("it was closed") : 0;
+            }
+
+            count = _hasAnswered ? count : TakeFirstAnswer(buffer.Span[..count]);
+            (_awaitsAnswer, _hasAnswered) = (false, true);
+            return count;
         }
 
         protected override void Dispose(bool disposing)
         {
             connection.Dispose();
             base.Dispose(disposing);
+        }
+
+        /// <summary>
+        /// A server of HTTP/1.0 closes the connection after its answer without saying so (RFC 9112, section 9.3), and .NET's client would send the next
+        /// request into that close. So the client reads a field that says it, after the status line. Returns how many bytes the client gets now.
+        /// </summary>
+        private int TakeFirstAnswer(ReadOnlySpan<byte> bytes)
+        {
+            var lineLength = bytes.IndexOf((byte)'\n') + 1;
+            if (lineLength == 0 || !bytes.StartsWith("HTTP/1.0 "u8) || bytes.StartsWith("HTTP/1.0 101"u8))
+            {
+                return bytes.Length;
+            }
+
+            _unread = (byte[])[.. "Connection: close\r\n"u8, .. bytes[lineLength..]];
+            return lineLength;
         }
     }
 }
