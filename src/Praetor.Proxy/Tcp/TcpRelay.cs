@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Net.Sockets;
 using Praetor.Foundation.Loops;
 using Praetor.Proxy.Clusters;
 using Praetor.Proxy.Http;
@@ -15,7 +16,9 @@ internal sealed class TcpRelay(Traffic traffic, TcpTable table, TimeProvider tim
     private const int SmallLength = 2 * 1024;
     private const int LargeLength = 64 * 1024;
 
-    /// <summary>Runs until both directions have ended. Returns why no host was reached, or null.</summary>
+    private volatile bool _wasReset;
+
+    /// <summary>Runs until both directions have ended. Returns why no host was reached or the connection has failed, or null.</summary>
     public async Task<LocalReply?> RunAsync(ProxyTables tables)
     {
         var downstream = traffic.Downstream;
@@ -41,8 +44,7 @@ internal sealed class TcpRelay(Traffic traffic, TcpTable table, TimeProvider tim
         {
             using var upstream = await host.Cluster.Dialer.DialAsync(host.Address, downstream.Closed);
             host.Cluster.Report(host, hasFailed: false);
-            await RelayAsync(downstream.Connection, upstream);
-            return null;
+            return await RelayAsync(downstream.Connection, upstream, host);
         }
         catch (DialException failure)
         {
@@ -55,7 +57,7 @@ internal sealed class TcpRelay(Traffic traffic, TcpTable table, TimeProvider tim
         }
     }
 
-    private async Task RelayAsync(Connection downstream, Connection upstream)
+    private async Task<LocalReply?> RelayAsync(Connection downstream, Connection upstream, Host host)
     {
         using var idle = new ResettableTimeout(table.IdleTimeout, time, traffic.Downstream.Closed);
         await using var abort = idle.Token.Register(Abort);
@@ -64,6 +66,10 @@ internal sealed class TcpRelay(Traffic traffic, TcpTable table, TimeProvider tim
             await CopyAsync((downstream, upstream), idle, Abort),
             await sending
         );
+        var description = host.Cluster.Destination.Description;
+        return _wasReset ? LocalReply.Terminated.Because($"{description} at {host.Name} has reset the connection")
+            : idle.IsOver ? LocalReply.Idle.Because($"a connection to {description} was idle for too long")
+            : null;
 
         void Abort()
         {
@@ -75,12 +81,14 @@ internal sealed class TcpRelay(Traffic traffic, TcpTable table, TimeProvider tim
     /// <summary>Passes the end of the source on as a half-close, and a failure of either side as the end of both. Returns the count of bytes.</summary>
     private async Task<long> CopyAsync((Connection From, Connection To) way, ResettableTimeout idle, Action abort)
     {
-        var (buffer, total) = (ArrayPool<byte>.Shared.Rent(SmallLength), 0L);
+        var (buffer, total, inUse) = (ArrayPool<byte>.Shared.Rent(SmallLength), 0L, way.From);
         try
         {
             while (await way.From.Stream.ReadAsync(buffer, CancellationToken.None) is > 0 and var count)
             {
+                inUse = way.To;
                 await way.To.Stream.WriteAsync(buffer.AsMemory(0, count), CancellationToken.None);
+                inUse = way.From;
                 idle.Restart(table.IdleTimeout);
                 total += count;
                 if ((count >= SmallLength ? LargeLength : SmallLength) is var length && length != buffer.Length)
@@ -90,11 +98,21 @@ internal sealed class TcpRelay(Traffic traffic, TcpTable table, TimeProvider tim
                 }
             }
 
+            inUse = way.To;
             await way.To.EndSendingAsync();
         }
         catch (Exception ended)
             when (Connection.HasEnded(ended) || ended is System.Security.Authentication.AuthenticationException)
         {
+            // A client may leave as it likes.
+            if (
+                inUse != traffic.Downstream.Connection
+                && ended.GetBaseException() is SocketException { SocketErrorCode: SocketError.ConnectionReset }
+            )
+            {
+                _wasReset = true;
+            }
+
             abort();
         }
         finally

@@ -27,3 +27,28 @@ def application_of_http_1_0(t):
     with web.connect() as sock:
         bodies = [b"", b"a", noise(100000), b"b"]
         t.equal([exchange(sock, request_bytes("/", {}, "POST", body)).body == body for body in bodies], [True] * 4, "answers on one connection of the caller")
+
+
+@scenario
+def application_resets(t):
+    "A reset of tcp is in the log and the metrics. An answer of http that breaks off is never taken for a whole one."
+    agent = t.agent()
+    agent.config("service-defaults", "api", Protocol="http")
+    store, api = agent.service("store", tcp=echo, start=False), agent.service("api")
+    store.start(["-sidecar-for", "store", "-metrics-bind", f"{store.ip}:9102"])
+    metrics, web = Target((store.ip, 9102)), store.called_by("web")
+    counted = lambda outcome: f'connections_total{{direction="inbound",source="web",destination="store",outcome="{outcome}"}} 1\n' in metrics.get("/metrics").body.decode()
+    with t.until(web.echoing, "an echo comes") as sock:
+        reset(sock)
+    t.until(lambda: counted("passed"), "a client's reset is no failure")
+    store.backend.tcp = lambda sock: sock.recv(1) and reset(sock)
+    t.equal(web.echoing(), None, "a connection that the application resets")
+    says(t, store, f"the application at 127.0.0.1:{store.port} has reset the connection")
+    t.until(lambda: counted("failed"), "the metrics count it")
+    t.equal([metrics.get(page).status for page in ("/ready", "/config")], [200, 404], "the other pages of -metrics-bind")
+    t.reaches(api.called_by("web"), "api")
+    api.backend.answer = lambda request: reset(request.sock) or "close"
+    t.equal(api.called_by("web").who(), 503, "a reset before the answer")
+    says(t, api, "has ended the connection before its answer was complete")
+    api.backend.answer = lambda request: request.sock.sendall(b"HTTP/1.1 200 OK\r\n\r\nthe first half") or reset(request.sock) or "close"
+    t.check((reply := api.called_by("web").get()).error or reply.status == 503, "a reset in an answer without a length", reply)
