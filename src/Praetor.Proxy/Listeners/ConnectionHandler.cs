@@ -80,7 +80,9 @@ internal sealed class ConnectionHandler(
             if (listener.ChainOf(downstream.Destination, downstream.ServerName, downstream.Remote) is not { } chain)
             {
                 var name = downstream.ServerName?.Length > 0 ? $" with the SNI {downstream.ServerName}" : "";
-                return LocalReply.NoRoute.Because($"no service is configured for {downstream.Destination}{name}");
+                return LocalReply.NoRoute.Because(
+                    $"no service at {downstream.Destination} takes a connection from {(downstream.Remote as IPEndPoint)?.Address}{name}"
+                );
             }
 
             if (chain.Tls is { } tls)

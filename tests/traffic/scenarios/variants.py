@@ -52,3 +52,16 @@ def application_resets(t):
     says(t, api, "has ended the connection before its answer was complete")
     api.backend.answer = lambda request: request.sock.sendall(b"HTTP/1.1 200 OK\r\n\r\nthe first half") or reset(request.sock) or "close"
     t.check((reply := api.called_by("web").get()).error or reply.status == 503, "a reset in an answer without a length", reply)
+
+
+@scenario
+def expose_checks(t):
+    "Expose.Checks: the agent's HTTP check passes through a port of the proxy, which serves no other path and no other machine."
+    agent = t.agent(advertise_addr="10.77.0.254")  # from which all connections come
+    side = Backend("health", ("127.0.0.1", 7001))
+    api = agent.service("api", proxy={"Expose": {"Checks": True}}, Check={"CheckID": "alive", "HTTP": "http://127.0.0.1:7001/alive", "Interval": "1s"})
+    t.until(lambda: side.seen("/alive")[-1].headers.get("x-request-id"), "a check arrives through the proxy")
+    t.until(lambda: agent.api("GET", "/v1/agent/checks")["alive"]["Status"], "it passes", "passing")
+    port = Target((api.ip, agent.api("GET", "/v1/agent/checks")["alive"]["ExposedPort"]))
+    t.equal([port.who("/alive"), port.who("/"), port.but(source="10.77.9.9").who("/alive")], ["health", 404, 0], "its path, another one, and another client")
+    says(t, api, "takes a connection from 10.77.9.9")
