@@ -28,7 +28,7 @@ class Agent:
 
     def __init__(self, t, datacenter="dc1", acl=False, lasting=False, ca=(), **config):
         self.t, self.datacenter, self.acl, self.ip = t, datacenter, acl, f"10.77.0.{next(t.numbers)}"
-        self.node = f"node-{datacenter}"
+        self.node = config.get("node_name", f"node-{datacenter}")
         config = {"datacenter": datacenter, "node_name": self.node, "bind_addr": self.ip, "client_addr": self.ip, "log_level": "info",
                   "ports": {"grpc": 8502, "grpc_tls": 8503}, "peering": {"enabled": True}, "disable_update_check": True,
                   "connect": {"enabled": True, "ca_config": {"csr_max_per_second": 0, **dict(ca)}}, **config}

@@ -15,6 +15,21 @@ def partner_consul_proxy(t):
     t.reaches(old.to("api"), 0), t.reaches(old.to("shop"), 403)
 
 
+@scenario(needs=["consul"])
+def partner_consul_agent(t):
+    "Under Consul's own agent without a gRPC port, our sidecar calls Consul's and is called by it, and intentions hold."
+    t.spawn("agent", ["consul", "agent", "-dev", "-grpc-port", "-1", "-log-level", "info"])
+    t.until(lambda: b"RootCert" in Target(("127.0.0.1", 8500)).get("/v1/connect/ca/roots").body, "the agent has a CA", times=2)
+    for n, (name, other, program) in enumerate([("ours", "theirs", t.options.binary), ("theirs", "ours", "consul")]):
+        Backend(name, ("127.0.0.1", 7001 + n))
+        sidecar = {"checks": [{"ttl": "1h", "status": "passing"}], "proxy": {"upstreams": [{"destination_name": other, "local_bind_port": 9001 + n}]}}
+        t.sh("consul", "services", "register", t.write(f"{name}.json", json.dumps({"service": {"name": name, "port": 7001 + n, "connect": {"sidecar_service": sidecar}}})))
+        t.spawn(name, [program, "connect", "proxy", "-sidecar-for", name])
+    t.reaches(Target(("127.0.0.1", 9001)), "theirs"), t.reaches(Target(("127.0.0.1", 9002)), "ours")
+    t.sh("consul", "intention", "create", "-deny", "theirs", "ours")
+    t.reaches(Target(("127.0.0.1", 9002)), 0)
+
+
 @scenario(needs=["traefik"])
 def partner_traefik(t):
     "Traefik reaches a sidecar with its own leaf, and is the application behind one."
