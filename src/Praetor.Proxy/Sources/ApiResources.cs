@@ -147,6 +147,18 @@ internal sealed class ApiResources
                 }),
             },
         };
+        if (verdicts.AllowsOthers)
+        {
+            // As the agent's `authorize` does: agents and mesh gateways have certificates of the mesh too, and are no services.
+            var service = new StringMatcher
+            {
+                SafeRegex = new() { Regex = "spiffe://[^/]+/ns/default/dc/[^/]+/svc/[^/]+" },
+            };
+            rules
+                .Policies["intentions"]
+                .Principals.Add(new Principal { NotId = new() { Authenticated = new() { PrincipalName = service } } });
+        }
+
         var chain = new FilterChain
         {
             Filters =
