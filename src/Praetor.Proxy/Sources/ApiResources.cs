@@ -115,7 +115,8 @@ internal sealed class ApiResources
                             Mode = ModeOf(upstream.LocalBindSocketMode),
                         },
                     };
-            all[$"{upstream.DestinationName}:{Resources.EnvoyValues.EndPointOf(address)}"] = watch?.Value is null
+            var place = address.Pipe?.Path ?? $"{address.SocketAddress.Address}:{upstream.LocalBindPort}";
+            all[$"{upstream.DestinationName}:{place}"] = watch?.Value is null
                 ? null
                 : new Listener
                 {

@@ -193,8 +193,10 @@ def without_grpc_port(t):
     t.reaches(web.to("api"), "b")
     agent.api("POST", "/v1/query", {"Name": "any", "Service": {"Service": "api"}})
     agent.api("PUT", "/v1/acl/policy", {"Name": "queries", "Rules": 'query_prefix "" { policy = "read" }'})
-    web.register(["api", {"DestinationType": "prepared_query", "DestinationName": "any"}])
+    too_long = {"DestinationName": "shop", "LocalBindSocketPath": "/" + "a" * 200}
+    web.register(["api", {"DestinationType": "prepared_query", "DestinationName": "any"}, too_long])
     t.reaches(web.to("any"), "b")
+    t.until(lambda: "Refused shop:/aaa" in t.text("web-sidecar-dc1.log"), "an upstream with an invalid address is refused alone")
     agent.intentions("api", {"*": "allow", "web": "deny"})
     t.reaches(web.to("api"), 0)
     t.reaches(api.called_by("shop"), "a")
