@@ -1,8 +1,10 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Text;
 using Envoy.Config.Core.V3;
 using Envoy.Type.V3;
 using Google.Protobuf.WellKnownTypes;
+using Praetor.Platform.Files;
 
 namespace Praetor.Proxy.Resources;
 
@@ -47,7 +49,9 @@ internal static class EnvoyValues
         {
             return source?.SpecifierCase switch
             {
-                DataSource.SpecifierOneofCase.Filename => File.ReadAllText(source.Filename),
+                DataSource.SpecifierOneofCase.Filename => Encoding
+                    .UTF8.GetString(NonBlockingFile.ReadAll(source.Filename))
+                    .TrimStart('\uFEFF'),
                 DataSource.SpecifierOneofCase.InlineBytes => source.InlineBytes.ToStringUtf8(),
                 DataSource.SpecifierOneofCase.EnvironmentVariable => Environment.GetEnvironmentVariable(
                     source.EnvironmentVariable
@@ -57,7 +61,7 @@ internal static class EnvoyValues
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new RefusedResourceException($"cannot read a file: {failure.Message}");
+            throw new RefusedResourceException($"cannot read a file, {source?.Filename}: {failure.Message}");
         }
     }
 

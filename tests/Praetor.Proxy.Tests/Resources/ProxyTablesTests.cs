@@ -31,6 +31,14 @@ public sealed class ProxyTablesTests
     }
 
     [Fact]
+    public void Device_without_an_end_is_read_as_an_empty_file()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "It has no such device.");
+
+        Assert.Empty(EnvoyValues.TextOf(new() { Filename = "/dev/zero" }));
+    }
+
+    [Fact]
     public void Field_of_a_newer_Envoy_is_refused()
     {
         // Field 1000 with the value 1.
