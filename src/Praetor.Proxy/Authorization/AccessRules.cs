@@ -1,4 +1,4 @@
-using System.Runtime.CompilerServices;
+using System.Collections.Concurrent;
 using Envoy.Config.Rbac.V3;
 using Envoy.Type.Matcher.V3;
 using Praetor.Proxy.Matching;
@@ -10,19 +10,22 @@ namespace Praetor.Proxy.Authorization;
 
 /// <summary>Envoy's RBAC rules, the form in which intentions arrive. From any thread.</summary>
 /// <remarks>
-/// The rules are evaluated in two stages. All that depends on the caller is decided once for a connection, and leaves a condition on requests, which for
-/// most callers is a constant. So the number of intentions does not add to the cost of a request.
+/// The rules are evaluated in two stages. All that depends on the caller is decided once for each SPIFFE ID, and leaves a condition on requests, which for
+/// most callers is a constant. So the number of intentions adds to the cost of neither a connection nor a request.
 /// </remarks>
 internal sealed class AccessRules
 {
     private const string JwtFilter = "envoy.filters.http.jwt_authn";
+
+    // More services than call one in a large mesh. When it is reached, all are decided anew.
+    private const int CallersMax = 4096;
 
     private static readonly Condition Always = static _ => true;
     private static readonly Condition Never = static _ => false;
 
     private readonly bool _allowsMatches;
     private readonly Rule _policies;
-    private readonly ConditionalWeakTable<Caller, Condition> _byCaller = [];
+    private readonly ConcurrentDictionary<string, Condition> _byCaller = new(StringComparer.Ordinal);
 
     /// <exception cref="RefusedResourceException">A rule is invalid.</exception>
     public AccessRules(RBAC rules)
@@ -41,14 +44,24 @@ internal sealed class AccessRules
     }
 
     /// <summary>What is left of a rule when the caller is known.</summary>
-    private delegate Condition Rule(Caller caller);
+    /// <param name="caller">Its SPIFFE ID; empty if it has shown none.</param>
+    private delegate Condition Rule(string caller);
 
     /// <summary>Why the traffic is denied, for the log; null if it is allowed.</summary>
     /// <param name="destination">The service that is called.</param>
     /// <param name="request"><see cref="RequestFacts.None"/> for a connection.</param>
     public string? DenialOf(Caller caller, string destination, RequestFacts request)
     {
-        var matches = _byCaller.GetOrAdd(caller, static (it, policies) => policies(it), _policies);
+        if (!_byCaller.TryGetValue(caller.Uri, out var matches))
+        {
+            if (_byCaller.Count >= CallersMax)
+            {
+                _byCaller.Clear();
+            }
+
+            _byCaller[caller.Uri] = matches = _policies(caller.Uri);
+        }
+
         var isAllowed = matches(request) == _allowsMatches;
         return request.IsTooCostly ? "denied: the regular expressions of the intentions take too long for a request"
             : isAllowed ? null
@@ -109,7 +122,7 @@ internal sealed class AccessRules
     private static Rule AtPath(TextCondition matches) => Fixed(request => matches(request.Path, request));
 
     private static Rule Identified(TextCondition matches) =>
-        caller => caller != Caller.Anonymous && matches(caller.Uri, null) ? Always : Never;
+        caller => caller.Length > 0 && matches(caller, null) ? Always : Never;
 
     private static Rule Not(Rule rule) =>
         caller =>

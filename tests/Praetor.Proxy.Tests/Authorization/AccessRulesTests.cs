@@ -47,6 +47,20 @@ public sealed class AccessRulesTests
         }
     }
 
+    /// <summary>Evaluating the rules allocates, and finding the earlier result does not.</summary>
+    [Fact]
+    public void Second_connection_of_a_caller_does_not_evaluate_the_rules_again()
+    {
+        var rules = new AccessRules(new RBAC { Action = RBAC.Types.Action.Deny });
+        var (first, second) = (new Caller("web", null), new Caller("web", null));
+        Assert.Null(rules.DenialOf(first, "db", RequestFacts.None));
+
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        rules.DenialOf(second, "db", RequestFacts.None);
+
+        Assert.Equal(0, GC.GetAllocatedBytesForCurrentThread() - before);
+    }
+
     private static List<T> Several<T>(Func<T> one, Random random) =>
         [.. Enumerable.Range(0, random.Next(1, 4)).Select(_ => one())];
 
