@@ -12,7 +12,7 @@ namespace Praetor.Proxy.Tcp;
 /// <summary>Joins one accepted connection to a host. A direction reads again only when it has written, so a slow reader stops the sender.</summary>
 internal sealed class TcpRelay(Traffic traffic, TcpTable table, TimeProvider time)
 {
-    // A direction waits with the small buffer, and has the large one while reads fill the small.
+    // A direction has the large buffer while its reads would fill the small one, and never waits for bytes with it.
     private const int SmallLength = 2 * 1024;
     private const int LargeLength = 64 * 1024;
 
@@ -91,10 +91,18 @@ internal sealed class TcpRelay(Traffic traffic, TcpTable table, TimeProvider tim
                 inUse = way.From;
                 idle.Restart(table.IdleTimeout);
                 total += count;
-                if ((count >= SmallLength ? LargeLength : SmallLength) is var length && length != buffer.Length)
+                var isLarge = count >= SmallLength;
+                if (isLarge || buffer.Length > SmallLength)
                 {
                     ArrayPool<byte>.Shared.Return(buffer);
-                    buffer = ArrayPool<byte>.Shared.Rent(length);
+                    buffer = [];
+                    if (isLarge)
+                    {
+                        // An empty read completes when there are bytes, or the end.
+                        _ = await way.From.Stream.ReadAsync(Memory<byte>.Empty, CancellationToken.None);
+                    }
+
+                    buffer = ArrayPool<byte>.Shared.Rent(isLarge ? LargeLength : SmallLength);
                 }
             }
 

@@ -260,3 +260,16 @@ def hostile_attack_log_lines(t):
     port = agent.gateway("terminating", "exit").port(8443, tls=context(), sni="a\nforged")
     t.until(lambda: port.who() or "forged" in t.text("access"), "the connection is logged")
     t.check("<a forged>" in t.text("access"), "in one line", t.text("access"))
+
+
+@scenario
+def hostile_idle_after_bulk(t):
+    "400 TCP connections that fall silent after a large message keep no buffer of the relay, which would take 50 MiB."
+    agent = t.agent()
+    agent.native("store", tcp=echo)
+    web = agent.service("web", ["store"])
+    t.until(web.to("store").echoing, "an echo comes")
+    socks, message = [web.to("store").echoing() for _ in range(400)], noise(60_000)
+    before = mib(web.process)
+    t.check(all(echoes(sock, message) for sock in socks), "each has a large echo")
+    t.check(mib(web.process) - before < 50, "memory has grown by less than 50 MiB", round(mib(web.process) - before))
