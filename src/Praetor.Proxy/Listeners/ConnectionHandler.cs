@@ -39,6 +39,7 @@ internal sealed class ConnectionHandler(
             return;
         }
 
+        downstream.IsInbound = listener.IsInbound;
         var traffic = new Traffic(downstream, time);
         if (await AdmitAsync(listener, traffic) is { } refusal)
         {

@@ -35,6 +35,9 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
     /// <summary>The SNI in lower case; empty if the hello has none; null without TLS, or if the listener does not look.</summary>
     public string? ServerName { get; set; }
 
+    /// <inheritdoc cref="ListenerTable.IsInbound"/>
+    public bool IsInbound { get; set; }
+
     public Caller Caller { get; set; } = Caller.Anonymous;
 
     /// <summary>The newest chain that it fits; null before the handshake has ended.</summary>

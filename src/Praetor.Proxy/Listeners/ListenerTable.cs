@@ -37,6 +37,7 @@ internal sealed class ListenerTable
         _inspectsTls = filters.Exists(static it => it is TlsInspector);
         _chains = [.. listener.FilterChains.Select(it => new FilterChainTable(it, context))];
         _default = listener.DefaultFilterChain is { } other ? new FilterChainTable(other, context) : null;
+        IsInbound = listener.TrafficDirection == Envoy.Config.Core.V3.TrafficDirection.Inbound;
         Logs = AccessLogFormat.AllOf(listener.AccessLog);
     }
 
@@ -47,6 +48,9 @@ internal sealed class ListenerTable
 
     /// <summary>Whether chains match the address that a redirected connection was meant for.</summary>
     public bool RestoresDestination { get; }
+
+    /// <summary>Whether other machines call the proxy's own service at it.</summary>
+    public bool IsInbound { get; }
 
     /// <summary>The logs of connections for which there is no chain.</summary>
     public IReadOnlyList<AccessLogFormat> Logs { get; }

@@ -5,7 +5,7 @@ using System.Text;
 namespace Praetor.Proxy.Reporting;
 
 /// <summary>The labels of what is counted together.</summary>
-/// <param name="Direction"><c>inbound</c> for a caller with a certificate of the mesh, else <c>outbound</c>.</param>
+/// <param name="Direction"><c>inbound</c> at an inbound listener, and for a caller with a certificate of the mesh; else <c>outbound</c>.</param>
 /// <param name="Status">That of HTTP; null for a TCP connection.</param>
 /// <param name="Outcome"><c>passed</c>, <c>denied</c> or <c>failed</c>.</param>
 internal readonly record struct TrafficSeries(

@@ -13,18 +13,7 @@ internal sealed class TrafficReports(string service, ProxyServices services, Pro
             log.Failed(failure.Flag, failure.Cause);
         }
 
-        var (caller, called) = (traffic.Downstream.Caller.Service, traffic.Downstream.Chain?.Service ?? "");
-        var status = traffic is HttpCall call ? StatusOf(call) : (int?)null;
-        var series =
-            caller.Length > 0
-                ? new TrafficSeries("inbound", (caller, called), status, OutcomeOf(traffic))
-                : new TrafficSeries(
-                    "outbound",
-                    (service, traffic.Cluster?.Destination.Service ?? ""),
-                    status,
-                    OutcomeOf(traffic)
-                );
-        services.Metrics.Count(series, traffic);
+        services.Metrics.Count(SeriesOf(traffic), traffic);
         for (var at = 0; at < accessLogs.Count; at++)
         {
             if (accessLogs[at].LineOf(traffic) is { } line)
@@ -39,6 +28,21 @@ internal sealed class TrafficReports(string service, ProxyServices services, Pro
         !call.Context.Response.HasStarted && call.Failure is null && call.IsAborted
             ? 0
             : call.Context.Response.StatusCode;
+
+    private TrafficSeries SeriesOf(Traffic traffic)
+    {
+        var downstream = traffic.Downstream;
+        var (direction, source, destination) =
+            downstream.IsInbound || downstream.Caller.Service.Length > 0
+                ? ("inbound", downstream.Caller.Service, downstream.Chain?.Tls?.OwnService ?? service)
+                : ("outbound", service, traffic.Cluster?.Destination.Service ?? "");
+        return new(
+            direction,
+            (source, destination),
+            traffic is HttpCall call ? StatusOf(call) : null,
+            OutcomeOf(traffic)
+        );
+    }
 
     private static string OutcomeOf(Traffic traffic) =>
         traffic.Failure switch

@@ -178,7 +178,12 @@ internal sealed class ApiResources
         var port = int.TryParse(Setting(_proxy.Config, "bind_port"), CultureInfo.InvariantCulture, out var given)
             ? given
             : _sidecar.Port;
-        return new Listener { Address = AddressOf(host, port), FilterChains = { chain } };
+        return new Listener
+        {
+            Address = AddressOf(host, port),
+            TrafficDirection = TrafficDirection.Inbound,
+            FilterChains = { chain },
+        };
     }
 
     private Address ApplicationAddress() =>

@@ -123,6 +123,9 @@ def pages_and_causes(t):
     t.equal(admin(web).get("/config", host="evil.test").status, 403, "the same under a foreign name")
     line = 'praetor_proxy_requests_total{direction="inbound",source="thief",destination="api",status="403",outcome="denied"} 5\n'
     t.until(lambda: line in admin(api).get("/metrics").body.decode(), "the metrics count the denied requests")
+    Target(api.public).who()
+    line = 'praetor_proxy_connections_total{direction="inbound",source="",destination="api",outcome="failed"} 1\n'
+    t.until(lambda: line in admin(api).get("/metrics").body.decode(), "and a caller without TLS, as inbound")
 
 
 @scenario
