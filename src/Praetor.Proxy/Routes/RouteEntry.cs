@@ -93,19 +93,29 @@ internal sealed class RouteEntry
         }
         catch (RefusedResourceException refused)
         {
-            var isLast = route.DirectResponse?.Status == FailedStatus;
-            if (!isLast)
-            {
-                context.Log.Refused($"a route of {host.Name}", refused.Message);
-            }
-
-            var failing = new Route
-            {
-                Match = isLast ? new() { Prefix = "/" } : route.Match,
-                DirectResponse = new() { Status = FailedStatus },
-            };
-            return Of(failing, new VirtualHost(), context);
+            context.Log.Refused($"a route of {host.Name}", refused.Message);
         }
+
+        try
+        {
+            return Failing(route.Match);
+        }
+        catch (RefusedResourceException)
+        {
+            // The match is at fault, and the log has said so.
+            return Failing(new RouteMatch { Prefix = "/" });
+        }
+
+        RouteEntry Failing(RouteMatch match) =>
+            new(
+                new Route
+                {
+                    Match = match,
+                    DirectResponse = new() { Status = FailedStatus },
+                },
+                new VirtualHost(),
+                context
+            );
     }
 
     public Split ChooseSplit(Random random)

@@ -56,6 +56,7 @@ public sealed class ProxyTablesTests
     [InlineData("'route':{'cluster':'a','prefixRewrite':'/a HTTP/1.1'}")]
     [InlineData("'route':{'cluster':'a'},'requestHeadersToRemove':['Content-Length']")]
     [InlineData("'route':{'cluster':'a'},'requestHeadersToAdd':[{'header':{'key':'a: b\\r\\nc'}}]")]
+    [InlineData("'directResponse':{'status':500},'requestHeadersToRemove':['Content-Length']")]
     public async Task Route_that_could_split_a_request_fails_and_the_others_go_on(string action)
     {
         Assert.Equal([500, null], await StatusesAsync($"{{'match':{{'prefix':'/bad'}},{action}}}", "/bad", "/good"));
