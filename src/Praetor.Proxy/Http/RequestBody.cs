@@ -9,10 +9,12 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route) 
 {
     // As in Envoy. A longer body is not sent again.
     private const int KeptLengthMax = 1 << 20;
-    private const int PieceLength = 16 * 1024;
+
+    // Most bodies fit. The buffer doubles when it is full.
+    private const int KeptLengthFirst = 4 * 1024;
 
     // Null without retries, and when the body has become too long.
-    private ArrayBufferWriter<byte>? _kept = route.Retries is null ? null : new();
+    private ArrayBufferWriter<byte>? _kept = route.Retries is null ? null : new(KeptLengthFirst);
     private int _position;
 
     // An attempt that is dropped cancels its read. Kestrel's reader does not survive that, so the read goes on for the next attempt.
@@ -52,7 +54,7 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route) 
 
         if (_position == kept.WrittenCount && !_hasEnded)
         {
-            _reading ??= body.ReadAsync(kept.GetMemory(PieceLength), CancellationToken.None).AsTask();
+            _reading ??= body.ReadAsync(kept.GetMemory(), CancellationToken.None).AsTask();
             kept.Advance(Counted(await _reading.WaitAsync(cancellationToken)));
             _reading = null;
         }

@@ -16,7 +16,7 @@ internal sealed class ListenerTable
 {
     private const int NoFit = -1;
 
-    private readonly FilterChainTable[] _chains;
+    private readonly List<FilterChainTable> _chains;
     private readonly FilterChainTable? _default;
     private readonly bool _inspectsTls;
 
@@ -76,7 +76,7 @@ internal sealed class ListenerTable
             : _default;
     }
 
-    private FilterChainTable[] At(EndPoint? destination)
+    private List<FilterChainTable> At(EndPoint? destination)
     {
         var ip = destination as IPEndPoint;
         var byPort = Best(
@@ -89,12 +89,39 @@ internal sealed class ListenerTable
         return Best(byPort, chain => FitOf(chain.Networks, it => FitOf(it, destination)));
     }
 
-    private static FilterChainTable[] Best(FilterChainTable[] chains, Func<FilterChainTable, int> fitOf) =>
-        [.. chains.GroupBy(fitOf).Where(static it => it.Key != NoFit).MaxBy(static it => it.Key)?.AsEnumerable() ?? []];
+    /// <summary>A transparent proxy and a mesh gateway have a chain for each service, and each connection passes them all.</summary>
+    private static List<FilterChainTable> Best(List<FilterChainTable> chains, Func<FilterChainTable, int> fitOf)
+    {
+        var (best, bestFit) = (new List<FilterChainTable>(), 0);
+        foreach (var chain in chains)
+        {
+            var fit = fitOf(chain);
+            if (fit > bestFit)
+            {
+                best.Clear();
+                bestFit = fit;
+            }
+
+            if (fit == bestFit)
+            {
+                best.Add(chain);
+            }
+        }
+
+        return best;
+    }
 
     /// <summary>A chain without conditions fits worse than any with one that holds.</summary>
-    private static int FitOf<T>(IReadOnlyList<T> conditions, Func<T, int> fitOf) =>
-        conditions.Count == 0 ? 0 : conditions.Max(fitOf);
+    private static int FitOf<T>(IReadOnlyList<T> conditions, Func<T, int> fitOf)
+    {
+        var best = conditions.Count == 0 ? 0 : NoFit;
+        for (var at = 0; at < conditions.Count; at++)
+        {
+            best = Math.Max(best, fitOf(conditions[at]));
+        }
+
+        return best;
+    }
 
     private static int FitOf(IPNetwork network, EndPoint? address) =>
         address is IPEndPoint ip && network.Contains(ip.Address) ? network.PrefixLength + 1 : NoFit;

@@ -38,6 +38,9 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
 
     // The newest listener is last, and wins an address that two have.
     private readonly OrderedDictionary<string, ListenerTable> _listeners = new(StringComparer.Ordinal);
+    private ILookup<string?, UpstreamCluster> _byEndpoints = Array
+        .Empty<UpstreamCluster>()
+        .ToLookup(static it => it.EndpointsName);
     private volatile Dictionary<EndPoint, ListenerTable> _byAddress = [];
     private volatile ImmutableDictionary<(string Type, string Name), HeldResource> _held = [];
     private volatile TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -173,7 +176,7 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
 
     private void Assign(string name, ClusterLoadAssignment? assignment)
     {
-        foreach (var (_, cluster) in _clusters.Where(it => it.Value.EndpointsName == name))
+        foreach (var cluster in _byEndpoints[name])
         {
             cluster.Assign(assignment);
         }
@@ -181,7 +184,11 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
 
     private void Publish(string type)
     {
-        if (type == ResourceTypes.Listeners)
+        if (type == ResourceTypes.Clusters)
+        {
+            _byEndpoints = _clusters.Values.ToLookup(static it => it.EndpointsName);
+        }
+        else if (type == ResourceTypes.Listeners)
         {
             _byAddress = _listeners
                 .Values.Reverse()
