@@ -71,19 +71,14 @@ internal sealed class JwtVerifier
         {
             var token = SignedToken.Parse(text);
             var claims = ForeignJson.Read(token.Payload);
-            if (
-                (
-                    FaultOf(claims)
-                    ?? (
-                        await IsSignedAsync(token, cancellationToken)
-                            ? null
-                            : "no key of the provider has signed the JWT"
-                    )
-                ) is
-                { } fault
-            )
+            if (FaultOf(claims) is { } fault)
             {
                 return fault;
+            }
+
+            if (!await IsSignedAsync(token, cancellationToken))
+            {
+                return "no key of the provider has signed the JWT";
             }
 
             (request.Claims ??= [])[_provider.PayloadInMetadata] = claims;

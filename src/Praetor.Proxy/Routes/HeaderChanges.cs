@@ -33,7 +33,7 @@ internal sealed class HeaderChanges(IEnumerable<HeaderValueOption> added, IEnume
         )),
     ]);
 
-    /// <summary>Whether a text may be the name of a field, or a method.</summary>
+    /// <summary>Whether a text may be the name of a field.</summary>
     public static bool IsToken(string name) => name.Length > 0 && !name.AsSpan().ContainsAnyExcept(NameCharacters);
 
     /// <summary>Applies the levels in their order. False if they add too much; the message must not be sent then.</summary>

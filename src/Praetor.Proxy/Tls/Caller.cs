@@ -11,7 +11,7 @@ internal sealed class Caller
     private string? _pem;
 
     /// <param name="uri">The SPIFFE ID in the certificate.</param>
-    /// <param name="certificate">The connection owns it.</param>
+    /// <param name="certificate"><see cref="System.Net.Security.SslStream"/> does not dispose one that it has given out, so its finalizer frees it.</param>
     public Caller(string uri, X509Certificate2? certificate)
     {
         (Uri, _certificate) = (uri, certificate);
