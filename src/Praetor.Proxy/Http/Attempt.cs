@@ -31,6 +31,7 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
     private readonly HttpCall _call = forwarding.Call;
     private readonly long _began = time.GetTimestamp();
     private bool _isAnswered;
+    private bool _isComplete;
 
     /// <summary>Null if the upstream has answered, or the client has left. <see cref="Forwarding.TryRetry"/> has then been asked.</summary>
     public async Task<LocalReply?> RunAsync(UpstreamClient client, bool speaksHttp2)
@@ -42,12 +43,26 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
             VersionPolicy = HttpVersionPolicy.RequestVersionExact,
         };
         var error = await client.SendAsync(_call, host, settings, this);
-        if (error == ForwarderError.None)
+
+        // An upstream of HTTP/2 may complete its answer and refuse the rest of the request (RFC 9113, section 8.1). YARP reports that as an error.
+        if (error == ForwarderError.None || _isComplete)
         {
             return null;
         }
 
         var failure = _call.Context.GetForwarderErrorFeature()?.Exception;
+        if (
+            failure is AggregateException { InnerExceptions: [OperationCanceledException copy, var cause] }
+            && (
+                cause.GetBaseException() is HttpIOException
+                || (error == ForwarderError.RequestBodyClient && copy.CancellationToken.IsCancellationRequested)
+            )
+        )
+        {
+            // The upstream's failure has cancelled the copy of the request's body, and YARP blames the client or the time.
+            (error, failure) = (ForwarderError.Request, cause);
+        }
+
         var (reply, retriable) = ReplyOf(error, failure);
         if (!_isAnswered && reply is { Status: >= 500 })
         {
@@ -152,6 +167,16 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
         }
 
         return true;
+    }
+
+    public override ValueTask TransformResponseTrailersAsync(
+        HttpContext httpContext,
+        HttpResponseMessage proxyResponse,
+        CancellationToken cancellationToken
+    )
+    {
+        _isComplete = true;
+        return base.TransformResponseTrailersAsync(httpContext, proxyResponse, cancellationToken);
     }
 
     /// <summary>.NET's client accepts these answers. Another protocol than WebSocket would carry requests past the intentions.</summary>

@@ -15,8 +15,12 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
     // Held from the decision to retry until that retry has its answer.
     private RateLimitLease? _retry;
 
-    /// <summary>Whether an answer of HTTP/1.1 is the last of its connection.</summary>
-    public bool ClosesConnection { get; init; }
+    /// <summary>Whether an answer of HTTP/1.1 is the last of its connection. It is so before the request's end, whose rest may never be read.</summary>
+    public bool ClosesConnection
+    {
+        get => field || Body is { HasEnded: false };
+        init;
+    }
 
     public HttpCall Call => call;
 

@@ -20,7 +20,8 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route) 
     // An attempt that is dropped cancels its read. Kestrel's reader does not survive that, so the read goes on for the next attempt.
     private Task<int>? _reading;
     private bool _hasBegun;
-    private bool _hasEnded;
+
+    public bool HasEnded { get; private set; }
 
     public bool CanRewind => _kept is { WrittenCount: <= KeptLengthMax };
 
@@ -52,7 +53,7 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route) 
             return buffer.IsEmpty ? 0 : Counted(read);
         }
 
-        if (_position == kept.WrittenCount && !_hasEnded)
+        if (_position == kept.WrittenCount && !HasEnded)
         {
             _reading ??= body.ReadAsync(kept.GetMemory(), CancellationToken.None).AsTask();
             kept.Advance(Counted(await _reading.WaitAsync(cancellationToken)));
@@ -68,9 +69,9 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route) 
     private int Counted(int count)
     {
         call.BytesReceived += count;
-        if (count == 0 && !_hasEnded)
+        if (count == 0 && !HasEnded)
         {
-            _hasEnded = true;
+            HasEnded = true;
             call.StartDeadline(route.Timeout);
         }
 
