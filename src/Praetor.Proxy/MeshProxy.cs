@@ -19,7 +19,7 @@ internal sealed class MeshProxy : IDisposable
     private readonly ProxySource _source;
     private readonly ProxyServices _services;
     private readonly ProxyLog _log;
-    private readonly UpstreamClient _client = new();
+    private readonly UpstreamClient _client;
     private readonly RequestHandler _requests;
     private readonly ConnectionHandler _handler;
 
@@ -32,6 +32,7 @@ internal sealed class MeshProxy : IDisposable
         (_source, _services, _log) = (source, services, new ProxyLog(source.Id, services.Logger, services.Time));
         (Tables, Connections) = (new ProxyTables(services, _log), new AcceptedConnections(descriptors, _log));
         var reports = new TrafficReports(source.Service, services, _log);
+        _client = new UpstreamClient(services.Time);
         _requests = new RequestHandler(Tables, reports, _client, services.Time);
         _handler = new ConnectionHandler(Tables, reports, _requests, servers, services.Time);
     }

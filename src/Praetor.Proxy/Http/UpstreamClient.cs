@@ -9,7 +9,7 @@ using Yarp.ReverseProxy.Forwarder;
 namespace Praetor.Proxy.Http;
 
 /// <summary>YARP's forwarder and .NET's HTTP client, over the connections that clusters dial. They are started for the first request. From any thread.</summary>
-internal sealed class UpstreamClient : IDisposable
+internal sealed class UpstreamClient(TimeProvider time) : IDisposable
 {
     /// <summary>Where a request says which host a new connection is for.</summary>
     public static readonly HttpRequestOptionsKey<Host> HostOption = new("host");
@@ -17,7 +17,7 @@ internal sealed class UpstreamClient : IDisposable
     // Also how long the connections to a host that is gone stay open. It is below the usual idle time of load balancers.
     private static readonly TimeSpan IdleTimeMax = TimeSpan.FromSeconds(55);
 
-    private readonly Lazy<Parts> _parts = new(static () => new Parts());
+    private readonly Lazy<Parts> _parts = new(() => new Parts(time));
 
     public ValueTask<ForwarderError> SendAsync(
         HttpCall call,
@@ -42,7 +42,7 @@ internal sealed class UpstreamClient : IDisposable
             .AddHttpForwarder()
             .BuildServiceProvider();
 
-        public Parts()
+        public Parts(TimeProvider time)
         {
             // Its URLs say http, so it does no TLS itself.
             var handler = TlsClient.Default.Handler();
@@ -51,8 +51,8 @@ internal sealed class UpstreamClient : IDisposable
             (handler.EnableMultipleHttp2Connections, handler.PooledConnectionIdleTimeout) = (true, IdleTimeMax);
             handler.RequestHeaderEncodingSelector = handler.ResponseHeaderEncodingSelector = static (_, _) =>
                 Encoding.Latin1;
-            handler.ConnectCallback = ConnectAsync;
-            (Client, Forwarder) = (new HttpMessageInvoker(handler), _services.GetRequiredService<IHttpForwarder>());
+            handler.ConnectCallback = (context, cancellationToken) => ConnectAsync(context, time, cancellationToken);
+            (Client, Forwarder) = (new FlushingInvoker(handler), _services.GetRequiredService<IHttpForwarder>());
         }
 
         public HttpMessageInvoker Client { get; }
@@ -67,6 +67,7 @@ internal sealed class UpstreamClient : IDisposable
 
         private static async ValueTask<Stream> ConnectAsync(
             SocketsHttpConnectionContext context,
+            TimeProvider time,
             CancellationToken cancellationToken
         )
         {
@@ -75,7 +76,7 @@ internal sealed class UpstreamClient : IDisposable
                 ? given
                 : throw new InvalidOperationException("A request names no host.");
             var connection = await host.Cluster.Dialer.DialAsync(host.Address, cancellationToken);
-            return request.Version.Major == 1 ? new SingleAttemptStream(connection) : connection.Stream;
+            return request.Version.Major == 1 ? new SingleAttemptStream(connection, time) : connection.Stream;
         }
     }
 
@@ -83,16 +84,44 @@ internal sealed class UpstreamClient : IDisposable
     /// .NET's client sends a request again, up to three times, if the connection ends before the answer. The application may have acted on it, and only a
     /// route may decide to retry. The client does not retry after an error, so this stream reports such an end as one.
     /// </summary>
-    private sealed class SingleAttemptStream(Connection connection) : AsyncStream
+    private sealed class SingleAttemptStream(Connection connection, TimeProvider time) : AsyncStream
     {
+        // How long the rest of a request is dropped. Then its client learns that the upstream has left, even if its body has no end.
+        private static readonly TimeSpan DropTimeMax = TimeSpan.FromSeconds(5);
+
+        private long? _brokenAt;
         private volatile bool _awaitsAnswer;
         private bool _hasAnswered;
         private ReadOnlyMemory<byte> _unread;
 
-        public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
+        /// <summary>
+        /// An application may refuse an upload and close without reading it. .NET's client reads that answer only after it has written all, so what
+        /// cannot be written is dropped. If there is no answer, the read fails.
+        /// </summary>
+        public override async ValueTask WriteAsync(
+            ReadOnlyMemory<byte> buffer,
+            CancellationToken cancellationToken = default
+        )
         {
+            if (_brokenAt is { } since)
+            {
+                if (time.GetElapsedTime(since) > DropTimeMax)
+                {
+                    throw new IOException("it was closed during the request");
+                }
+
+                return;
+            }
+
             _awaitsAnswer = true;
-            return connection.Stream.WriteAsync(buffer, cancellationToken);
+            try
+            {
+                await connection.Stream.WriteAsync(buffer, cancellationToken);
+            }
+            catch (IOException)
+            {
+                _brokenAt = time.GetTimestamp();
+            }
         }
 
         public override async ValueTask<int> ReadAsync(
