@@ -99,7 +99,9 @@ internal static class IncomingRequest
         }
 
         headers.Remove("Upgrade");
-        return tunnel is null && protocol is "" or "h2c"
+
+        // Offers that clients make unasked, and that they expect a server to ignore. Apache's HttpClient 5.4 offers TLS (RFC 2817).
+        return tunnel is null && (protocol is "" or "h2c" || protocol.StartsWith("TLS/", StringComparison.Ordinal))
             ? null
             : new LocalReply(403, "", "").Because("a request asks for an upgrade to another protocol than WebSocket");
     }
