@@ -239,7 +239,8 @@ public sealed class Registrar
 
     private async ValueTask<RegistrationFault?> SetMaintenanceAsync(HealthCheck check, bool isEnabled, string token)
     {
-        var isThere = _local.View.Check(check.CheckID) is not null;
+        // The check of another service may have taken the ID, and is replaced.
+        var isThere = _local.View.Check(check.CheckID)?.Check.ServiceID == check.ServiceID;
         if (isEnabled && !isThere)
         {
             // A second reason does not replace the first, as in Consul.

@@ -14,20 +14,17 @@ namespace Praetor.Http.ConfigEntries;
 /// <summary>Configuration entries: <c>/v1/config</c>.</summary>
 internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
 {
+    // Three bytes, `{}` and a comma, become a record of kilobytes. So few cost a millisecond, and are read for any caller.
+    private const int RecordsWithoutRightsMax = 100;
+
+    // More than the largest entry has if each record has a name and an action.
+    private const int RecordsMax = 25_000;
+
+    private static readonly AclResource[] Written = [AclResource.Service, AclResource.Intention, AclResource.Mesh];
+
     public IEnumerable<Route> Routes =>
         [
-            new Route(
-                "/v1/config",
-                ["PUT"],
-                LargeBodies.Guard(
-                    agent,
-                    ApplyAsync,
-                    AclAccess.Write,
-                    AclResource.Service,
-                    AclResource.Intention,
-                    AclResource.Mesh
-                )
-            ),
+            new Route("/v1/config", ["PUT"], LargeBodies.Guard(agent, ApplyAsync, AclAccess.Write, Written)),
             new Route(
                 "/v1/config/",
                 ["GET", "DELETE"],
@@ -104,6 +101,22 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
+        var records = RecordsIn(body);
+        if (
+            records > RecordsWithoutRightsMax
+            && await LargeBodies.DenialOfAnyAsync(exchange, agent, AclAccess.Write, Written) is { } denial
+        )
+        {
+            await exchange.AnswerErrorAsync(denial);
+            return;
+        }
+
+        if (records > RecordsMax)
+        {
+            await TreeBody.RefuseAsync(exchange, $"the entry has more than {RecordsMax} objects");
+            return;
+        }
+
         // Only an object has a kind.
         if (!ConfigEntryText.TryRead(ConfigEntryKinds.Of(kind), (ObjectNode)body, out var entry, out fault))
         {
@@ -136,6 +149,15 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
                 : exchange.AnswerErrorAsync(error)
         );
     }
+
+    /// <summary>The objects of a body, and what stands for one in a list. The parser has bounded its depth.</summary>
+    private static int RecordsIn(ValueNode node) =>
+        node switch
+        {
+            ObjectNode members => 1 + members.Entries.Sum(static it => RecordsIn(it.Value)),
+            ListNode list => list.Items.Sum(static it => it is NullNode ? 1 : RecordsIn(it)),
+            _ => 0,
+        };
 
     private async ValueTask DeleteAsync(ApiExchange exchange)
     {

@@ -39,14 +39,25 @@ internal static class LargeBodies
                 return;
             }
 
-            var denial = DenialOf(await agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted));
-            if (denial is not null && DatacenterOf(exchange, agent) != agent.Datacenter)
-            {
-                denial = DenialOf(await RemoteRights.OfCallerAsync(exchange, agent));
-            }
-
+            var denial = await DenialOfAnyAsync(exchange, agent, access, resources);
             await (denial is null ? answer(exchange) : exchange.AnswerErrorAsync(denial));
         }
+    }
+
+    /// <summary>Null if the caller has the access to at least one name of one of the resources.</summary>
+    public static async ValueTask<RpcError?> DenialOfAnyAsync(
+        ApiExchange exchange,
+        ApiAgent agent,
+        AclAccess access,
+        AclResource[] resources
+    )
+    {
+        var denial = agent.Tokens.IsEnabled
+            ? DenialOf(await agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted))
+            : null;
+        return denial is not null && DatacenterOf(exchange, agent) != agent.Datacenter
+            ? DenialOf(await RemoteRights.OfCallerAsync(exchange, agent))
+            : denial;
 
         RpcError? DenialOf(RpcResult<Authorizer> resolved) =>
             !resolved.TryGet(out var rights, out var unknown) ? unknown

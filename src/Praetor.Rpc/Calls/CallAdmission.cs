@@ -48,8 +48,14 @@ internal sealed record CallAdmission(
     )
     {
         var bytes = ((long)request.Length * (method.IsRead ? CopiesOfRead : 1)) + (values * ValueBytes);
+
+        // The change of a configuration entry is one string, each byte of which may be a value.
+        var hidden =
+            !request.IsEmpty && new MsgPackReader(request.Span).NextKind == MsgPackKind.Raw
+                ? (long)request.Length * ValueBytes
+                : 0;
         if (
-            bytes > CallLimits.WithoutRightsBytesMax
+            bytes + hidden > CallLimits.WithoutRightsBytesMax
             && DenialOfLarge is not null
             && await DenialOfLarge(TokenOf(request.Span), cancellationToken) is { } denial
         )
