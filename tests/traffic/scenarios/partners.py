@@ -60,7 +60,7 @@ def partner_clients(t):
         return subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True).stdout
     t.until(lambda: agent.domain in call("WatchRoots", "-max-time", "3"), "a stream of roots arrives")
     t.check("InvalidArgument" in (answer := call("Sign", "-d", "{}")), "an error keeps its status", answer)
-    for options in (["--h1"], ["-m", "20"]):
+    for options in (["--h1"], ["-m", "10"]):  # the agent takes 200 connections of one client
         t.check("2000 succeeded" in (report := t.sh("h2load", "-n", "2000", "-c", "10", *options, f"http://{console}/v1/status/leader")), f"h2load {options}", report[-300:])
     page = t.sh("chromium", "--headless", "--no-sandbox", "--disable-gpu", "--disable-background-networking", f"--user-data-dir={t.path('profile')}", "--timeout=15000", "--dump-dom", f"http://{console}/ui/")
     t.check("<nav" in page, "the browser shows the console", page[-200:])
