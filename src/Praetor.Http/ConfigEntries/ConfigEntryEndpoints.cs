@@ -150,7 +150,7 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
         );
     }
 
-    /// <summary>The objects of a body, and what stands for one in a list. The parser has bounded its depth.</summary>
+    /// <summary>Counts the objects of a body, and each null in a list, which also decodes to a record. The parser has bounded its depth.</summary>
     private static int RecordsIn(ValueNode node) =>
         node switch
         {

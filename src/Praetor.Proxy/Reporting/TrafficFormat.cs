@@ -40,7 +40,7 @@ internal sealed partial class TrafficFormat
 
     public int OperatorCount { get; }
 
-    /// <param name="missing">Stands for an operator without a value.</param>
+    /// <param name="missing">The text that is written for an operator without a value.</param>
     /// <param name="lengthMax">The text ends with the first part that makes it longer.</param>
     public string Of(Traffic traffic, string missing, int lengthMax = int.MaxValue)
     {

@@ -3,7 +3,7 @@ using Praetor.Proxy.Http;
 namespace Praetor.Proxy.Reporting;
 
 /// <summary>Reports each connection and request of one proxy when it has ended: to the log if it has failed, to the metrics, and to access logs.</summary>
-/// <param name="service">The service or the gateway that the proxy stands for.</param>
+/// <param name="service">The name of the sidecar's service or of the gateway, for the labels of metrics.</param>
 internal sealed class TrafficReports(string service, ProxyServices services, ProxyLog log)
 {
     public void Ended(Traffic traffic, IReadOnlyList<AccessLogFormat> accessLogs)

@@ -5,7 +5,7 @@ namespace Praetor.Proxy.Resources;
 /// listed if the proxy obeys it, or if it changes nothing about which traffic passes, such as a name for statistics.
 /// </summary>
 /// <remarks>
-/// A line is a message, named without <c>envoy.</c>, <c>config.</c>, <c>extensions.</c> and <c>.v3</c>, and its fields. <c>*</c> stands for
+/// A line is a message, named without <c>envoy.</c>, <c>config.</c>, <c>extensions.</c> and <c>.v3</c>, and its fields. <c>*</c> accepts
 /// all of them with all that they contain. A field with <c>~</c> before it has no effect, and the log says so.
 /// </remarks>
 internal static class SupportedFields

@@ -136,7 +136,7 @@ public sealed class ApiSource(ApiClient client, AgentService sidecar, bool isReg
         }
     }
 
-    /// <param name="all">By name. Null stands for one whose facts have not come yet, and which stays as it is.</param>
+    /// <param name="all">By name. A null value keeps the resource unchanged, because the agent has not answered for it yet.</param>
     private static void Replace(ProxyTables tables, string type, Dictionary<string, IMessage?> all) =>
         tables.Apply(
             type,

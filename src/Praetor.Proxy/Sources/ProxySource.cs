@@ -12,7 +12,7 @@ public abstract class ProxySource
     /// <summary>The ID of the proxy's registration, or its name if it has none.</summary>
     public string Id { get; }
 
-    /// <summary>The service or the gateway that it stands for.</summary>
+    /// <summary>The name of the sidecar's service, or of the gateway.</summary>
     public string Service { get; }
 
     /// <summary>A restarted agent answers within seconds, and has only the proxies of its own machine to serve.</summary>

@@ -86,7 +86,7 @@ internal sealed class UpstreamTls
 
         var uris = stream.RemoteCertificate is X509Certificate2 shown ? CertificateTrust.UrisOf(shown) : [];
 
-        // Only a URI stands for a URI: the mesh's authority signs the DNS names that a service asks for.
+        // An expected SPIFFE ID is compared with URIs only: the mesh's authority signs the DNS names that a service asks for.
         if (
             _expected.Length > 0
             && !_expected.Any(name =>

@@ -114,22 +114,7 @@ internal sealed class ProxyCommand : AgentAskingCommand
     )
     {
         // Before a gateway is registered, so that a wrong flag leaves nothing behind.
-        var plan = new ProxyPlan
-        {
-            Sources = [],
-            DrainTime = TimeSpan.FromSeconds(
-                Math.Clamp(_drainTime.Value.ToTimeSpan().TotalSeconds, 0, TimeSpan.FromDays(1).TotalSeconds)
-            ),
-            Admin = await AddressOfAsync(_admin.Value, "-admin-bind", HostAndPort.Loopback, cancellationToken),
-            Metrics = await AddressOfAsync(_metrics.Value, "-metrics-bind", "0.0.0.0", cancellationToken),
-        };
-        if (plan.Admin is { } admin && !IPAddress.IsLoopback(admin.Address))
-        {
-            throw new CommandException(
-                "-admin-bind must be a loopback address, since it shows the configuration. Other machines can read -metrics-bind"
-            );
-        }
-
+        var plan = await PlanWithoutSourcesAsync(cancellationToken);
         if (_profiler.Value.Length > 0)
         {
             context.Error.WriteLine("-pprof-addr has no effect");
@@ -173,6 +158,27 @@ internal sealed class ProxyCommand : AgentAskingCommand
                 ),
             }
             : plan;
+    }
+
+    private async Task<ProxyPlan> PlanWithoutSourcesAsync(CancellationToken cancellationToken)
+    {
+        var plan = new ProxyPlan
+        {
+            Sources = [],
+            DrainTime = TimeSpan.FromSeconds(
+                Math.Clamp(_drainTime.Value.ToTimeSpan().TotalSeconds, 0, TimeSpan.FromDays(1).TotalSeconds)
+            ),
+            Admin = await AddressOfAsync(_admin.Value, "-admin-bind", HostAndPort.Loopback, cancellationToken),
+            Metrics = await AddressOfAsync(_metrics.Value, "-metrics-bind", "0.0.0.0", cancellationToken),
+        };
+        if (plan.Admin is { } admin && !IPAddress.IsLoopback(admin.Address))
+        {
+            throw new CommandException(
+                "-admin-bind must be a loopback address, since it shows the configuration. Other machines can read -metrics-bind"
+            );
+        }
+
+        return plan;
     }
 
     private ApiClient? ClientOf(CommandContext context, ProxyChoice choice)

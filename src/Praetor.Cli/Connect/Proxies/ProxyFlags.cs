@@ -37,7 +37,7 @@ public sealed class ProxyFlags(GoFlagSet flags)
     private readonly GoFlag<string> _service = flags.AddString(
         "service",
         "",
-        "The name of the gateway's service. With -register the default is its kind, such as mesh-gateway. Without -gateway, connect proxy stands for this service, and needs no registration."
+        "The name of the gateway's service. With -register the default is its kind, such as mesh-gateway. Without -gateway, connect proxy uses the identity of this service, and needs no registration."
     );
 
     /// <summary>The value of <c>-service</c> if no other flag names a proxy; else empty.</summary>
