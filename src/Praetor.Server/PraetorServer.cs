@@ -258,6 +258,9 @@ public sealed record ServerSeams
     /// <summary>Connects to other servers to save and restore their state.</summary>
     public required ISnapshotDialer SnapshotDialer { get; init; }
 
+    /// <summary>Calls the servers of peers; null for a server that dials none.</summary>
+    public IPeerDialer? Peers { get; init; }
+
     /// <summary>Opens connections for Raft to other servers; null for a server that is always the only one.</summary>
     public IRaftDialer? RaftDialer { get; init; }
 

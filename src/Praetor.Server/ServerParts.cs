@@ -15,6 +15,7 @@ using Praetor.Server.Commands;
 using Praetor.Server.Coordinates;
 using Praetor.Server.Intentions;
 using Praetor.Server.Leadership;
+using Praetor.Server.PeerStreams;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
 using Praetor.Server.Sessions;
@@ -35,6 +36,7 @@ internal sealed partial class ServerParts
     private readonly CancellationToken _leaving;
     private readonly StateStore _store = new();
     private readonly SessionRenewals _renewals = new();
+    private readonly StreamStatuses _streamStatuses = new();
     private readonly ServerDirectory _directory;
     private readonly LockDelays _lockDelays;
     private readonly CatalogLimits _catalogLimits;

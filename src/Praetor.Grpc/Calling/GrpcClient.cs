@@ -111,7 +111,7 @@ public sealed class GrpcClient(
     }
 
     /// <summary>The server's status, or one for the exception that ended the call on this side.</summary>
-    private static CallStatus StatusOf(RpcException failed) =>
+    internal static CallStatus StatusOf(RpcException failed) =>
         failed.Status.DebugException switch
         {
             null => failed.Status.ToCallStatus(),

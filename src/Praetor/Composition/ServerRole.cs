@@ -16,6 +16,7 @@ using Praetor.Foundation.Loops;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
 using Praetor.Gossip.Serf;
+using Praetor.Grpc.Calling;
 using Praetor.Grpc.Services;
 using Praetor.Grpc.Serving;
 using Praetor.Links;
@@ -216,6 +217,7 @@ internal sealed class ServerRole : IAgentRole
             BackupStore = config.Backups is { } plan ? BackupStores.Of(plan.Place) : null,
             Remote = _outgoing.Connections,
             RemoteSubscriptions = _outgoing.Grpc,
+            Peers = new PeerDialer(TimeProvider.System),
             SnapshotDialer = new SnapshotDialer(_outgoing.Dialer),
             RaftDialer = new RaftDialer(_outgoing.Dialer, pools.Lan, config.Node.Datacenter),
             Loggers = loggers,

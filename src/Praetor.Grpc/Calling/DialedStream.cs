@@ -1,0 +1,102 @@
+using Google.Protobuf;
+using Grpc.Core;
+using Praetor.Grpc.Messages;
+using Praetor.Grpc.Protos;
+using Praetor.Links;
+using Praetor.Model.PeerStreams;
+using Praetor.Model.Subscriptions;
+
+namespace Praetor.Grpc.Calling;
+
+/// <summary>The dialer's side of <c>StreamResources</c>. It owns the channel.</summary>
+internal sealed class DialedStream(PeerChannel channel) : IDialedStream
+{
+    private static readonly MessageParser<ReplicationMessage> Parser =
+        ReplicationMessage.Parser.WithDiscardUnknownFields(true);
+
+    // The generated client would keep unknown fields, which take fifty times their length in memory.
+    private static readonly Marshaller<ReplicationMessage> Messages = Marshallers.Create(
+        static message => message.ToByteArray(),
+        Parser.ParseFrom
+    );
+
+    private static readonly Method<ReplicationMessage, ReplicationMessage> StreamResources = new(
+        MethodType.DuplexStreaming,
+        "hashicorp.consul.internal.peerstream.PeerStreamService",
+        nameof(StreamResources),
+        Messages,
+        Messages
+    );
+
+    private static readonly CallStatus Closed = new(CallCode.Unavailable, "the stream is closed");
+
+    private readonly AsyncDuplexStreamingCall<ReplicationMessage, ReplicationMessage> _call =
+        channel.Invoker.AsyncDuplexStreamingCall(StreamResources, host: null, default);
+
+    public async ValueTask<PeerMessage> ReadAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (!await _call.ResponseStream.MoveNext(cancellationToken))
+            {
+                return new PeerStreamEnd(CallStatus.Ok);
+            }
+
+            var message = _call.ResponseStream.Current.ToRecord();
+
+            // The library keeps the message until the next one.
+            _call.ResponseStream.Current.ClearPayload();
+            return message;
+        }
+        catch (Exception ended) when (StatusOf(ended) is { } status)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            return new PeerStreamEnd(status);
+        }
+    }
+
+    public async ValueTask<CallStatus?> SendAsync(PeerMessage message, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await _call.RequestStream.WriteAsync(message.ToMessage(), cancellationToken);
+            return null;
+        }
+        catch (Exception ended) when (StatusOf(ended) is { } status)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            return status.Code == CallCode.Ok ? Closed : status;
+        }
+    }
+
+    public async ValueTask CompleteAsync()
+    {
+        try
+        {
+            await _call.RequestStream.CompleteAsync();
+        }
+        catch (Exception ended) when (StatusOf(ended) is not null)
+        {
+            // The call has ended already, which the reader reports.
+        }
+    }
+
+    public void Dispose()
+    {
+        _call.Dispose();
+        channel.Dispose();
+    }
+
+    /// <summary>Null for an exception that the library does not throw for a call that has ended.</summary>
+    private static CallStatus? StatusOf(Exception ended) =>
+        ended switch
+        {
+            RpcException failed => GrpcClient.StatusOf(failed),
+            InvalidProtocolBufferException or InvalidDataException => new(CallCode.Internal, ended.Message),
+            IOException or HttpRequestException or InvalidOperationException or OperationCanceledException => new(
+                CallCode.Unavailable,
+                ended.Message
+            ),
+            _ => null,
+        };
+}

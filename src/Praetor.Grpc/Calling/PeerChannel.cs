@@ -1,0 +1,126 @@
+using System.Globalization;
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Authentication;
+using Grpc.Core;
+using Grpc.Net.Client;
+using Praetor.Certificates.Connections;
+using Praetor.Certificates.Trust;
+using Praetor.Foundation.Loops;
+using Praetor.Links;
+using Praetor.Model.PeerStreams;
+
+namespace Praetor.Grpc.Calling;
+
+/// <summary>One connection to a server of a peer, which the first call opens. It shows no certificate: the peering's secrets say who calls.</summary>
+internal sealed class PeerChannel : IDisposable
+{
+    // As between servers.
+    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(10);
+
+    private readonly PeerTarget _target;
+    private readonly TimeProvider _time;
+    private readonly GrpcChannel _channel;
+
+    public PeerChannel(PeerTarget target, TimeProvider time)
+    {
+        (_target, _time) = (target, time);
+#pragma warning disable RS0030 // This handler does no handshake: its address is http, and ConnectAsync adds TLS.
+        var connections = new SocketsHttpHandler
+        {
+            UseProxy = false,
+            UseCookies = false,
+            AllowAutoRedirect = false,
+            ActivityHeadersPropagator = null,
+            // Consul's times.
+            KeepAlivePingDelay = TimeSpan.FromSeconds(30),
+            KeepAlivePingTimeout = TimeSpan.FromSeconds(10),
+            ConnectCallback = (_, cancellationToken) => DialAsync(cancellationToken),
+        };
+#pragma warning restore RS0030
+        var authority = Uri.CheckHostName(target.ServerName) == UriHostNameType.Dns ? target.ServerName : "peer";
+        _channel = GrpcChannel.ForAddress(
+            Uri.TryCreate($"http://{authority}", UriKind.Absolute, out var address) ? address : new Uri("http://peer"),
+            new GrpcChannelOptions
+            {
+                // With a client instead of a handler, the library neither opens sockets of its own nor balances.
+                HttpClient = new HttpClient(connections) { Timeout = Timeout.InfiniteTimeSpan },
+                DisposeHttpClient = true,
+                MaxReceiveMessageSize = PeerLimits.MessageBytesMax,
+                CompressionProviders = [],
+            }
+        );
+    }
+
+    public CallInvoker Invoker => _channel.CreateCallInvoker();
+
+    public Protos.PeerStreamService.PeerStreamServiceClient Client => new(_channel);
+
+    public void Dispose() => _channel.Dispose();
+
+    /// <exception cref="IOException">With the address and the reason.</exception>
+    private async ValueTask<Stream> DialAsync(CancellationToken cancellationToken)
+    {
+        using var slow = new ResettableTimeout(ConnectTimeout, _time, cancellationToken);
+        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        try
+        {
+            return await ConnectAsync(socket, slow.Token);
+        }
+        catch (Exception failed)
+            when (failed
+                    is IOException
+                        or SocketException
+                        or AuthenticationException
+                        or ArgumentException
+                        or OperationCanceledException
+            )
+        {
+            socket.Dispose();
+            cancellationToken.ThrowIfCancellationRequested();
+            var reason = failed switch
+            {
+                OperationCanceledException => "i/o timeout",
+                UntrustedPeerException untrusted => untrusted.Details,
+                _ => TlsFailure.ReasonOf(failed) ?? failed.Message,
+            };
+            throw new IOException($"dial tcp {_target.Address}: {reason}");
+        }
+    }
+
+    private async ValueTask<Stream> ConnectAsync(Socket socket, CancellationToken cancellationToken)
+    {
+        var colon = _target.Address.LastIndexOf(':');
+        if (
+            colon < 1
+            || !ushort.TryParse(_target.Address.AsSpan(colon + 1), CultureInfo.InvariantCulture, out var port)
+        )
+        {
+            throw new IOException("invalid address");
+        }
+
+        await socket.ConnectAsync(_target.Address[..colon].Trim('[', ']'), port, cancellationToken);
+        var plain = new NetworkStream(socket, ownsSocket: true);
+        if (_target.Roots.Count == 0)
+        {
+            return plain;
+        }
+
+        var trust =
+            CertificateTrust.FromPem(string.Join('\n', _target.Roots))
+            ?? throw new IOException("none of the peer's roots is a certificate");
+        var options = new TlsClient { Trust = trust }.Options(_target.ServerName);
+        options.ApplicationProtocols = [SslApplicationProtocol.Http2];
+        var secured = new SslStream(plain);
+        try
+        {
+            await secured.AuthenticateAsClientAsync(options, cancellationToken);
+            return secured;
+        }
+        catch
+        {
+            await secured.DisposeAsync();
+            throw;
+        }
+    }
+}

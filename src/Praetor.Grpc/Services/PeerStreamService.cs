@@ -1,0 +1,95 @@
+using Google.Protobuf;
+using Grpc.Core;
+using Praetor.Grpc.Messages;
+using Praetor.Grpc.Protos;
+using Praetor.Grpc.Serving;
+using Praetor.Links;
+using Praetor.Model.PeerStreams;
+using Praetor.Model.Subscriptions;
+
+namespace Praetor.Grpc.Services;
+
+/// <summary>What the servers of a peer call. They have no token: the secrets of the peering are in the messages.</summary>
+internal sealed class PeerStreamService(IPeerAcceptor acceptor)
+    : Protos.PeerStreamService.PeerStreamServiceBase,
+        IGrpcService
+{
+    public void AddTo(GrpcMethods methods)
+    {
+        methods.Accept(ExchangeSecretRequest.Parser);
+        methods.Accept(ReplicationMessage.Parser, PeerLimits.MessageBytesMax);
+        Protos.PeerStreamService.BindService(methods, this);
+    }
+
+    public override async Task StreamResources(
+        IAsyncStreamReader<ReplicationMessage> requestStream,
+        IServerStreamWriter<ReplicationMessage> responseStream,
+        ServerCallContext context
+    )
+    {
+        var stream = new AcceptedStream(requestStream, responseStream);
+        if (await acceptor.ServeAsync(stream, context.CancellationToken) is { Code: not CallCode.Ok } refusal)
+        {
+            throw new RpcException(refusal.ToStatus());
+        }
+    }
+
+    private sealed class AcceptedStream(
+        IAsyncStreamReader<ReplicationMessage> incoming,
+        IServerStreamWriter<ReplicationMessage> outgoing
+    ) : IPeerStream
+    {
+        private bool _isOpen;
+
+        public async ValueTask<PeerMessage> ReadAsync(CancellationToken cancellationToken)
+        {
+            try
+            {
+                if (!await incoming.MoveNext(cancellationToken))
+                {
+                    return new PeerStreamEnd(CallStatus.Ok);
+                }
+
+                // Anyone may send the first message, so a resource in it is not decoded.
+                _isOpen |= incoming.Current.Open is not null;
+                var message = _isOpen ? incoming.Current.ToRecord() : new UnknownPeerMessage();
+
+                // The library keeps the message until the next one.
+                incoming.Current.ClearPayload();
+                return message;
+            }
+            catch (Exception ended) when (StatusOf(ended) is { } status)
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                return new PeerStreamEnd(status);
+            }
+        }
+
+        public async ValueTask<CallStatus?> SendAsync(PeerMessage message, CancellationToken cancellationToken)
+        {
+            try
+            {
+                await outgoing.WriteAsync(message.ToMessage(), cancellationToken);
+                return null;
+            }
+            catch (Exception ended) when (StatusOf(ended) is { } status)
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                return status;
+            }
+        }
+
+        /// <summary>Null for an exception that the library does not throw for a call that has ended.</summary>
+        private static CallStatus? StatusOf(Exception ended) =>
+            ended switch
+            {
+                RpcException refused => refused.Status.ToCallStatus(),
+                InvalidProtocolBufferException => CallStatuses.Malformed.ToCallStatus(),
+                IOException or InvalidOperationException or OperationCanceledException => new(
+                    CallCode.Unavailable,
+                    "the connection was closed"
+                ),
+                _ => null,
+            };
+    }
+}

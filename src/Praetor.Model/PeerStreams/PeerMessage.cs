@@ -1,0 +1,66 @@
+using Praetor.Model.Protos;
+using Praetor.Model.Subscriptions;
+
+namespace Praetor.Model.PeerStreams;
+
+/// <summary>A message of the stream between two peers, in either direction: docs/internals/peering.md.</summary>
+public abstract record PeerMessage;
+
+/// <summary>The dialer's first message.</summary>
+public sealed record PeerOpen : PeerMessage
+{
+    /// <summary>The acceptor's ID of the peering.</summary>
+    public required string PeerId { get; init; }
+
+    public required string Secret { get; init; }
+
+    /// <summary>Where the dialer is.</summary>
+    public RemoteInfo? Remote { get; init; }
+}
+
+/// <summary>The first one of a type subscribes to it. Each later one answers a response: an ACK, or with an error a NACK.</summary>
+/// <param name="Url">The type of resource: one of <see cref="ResourceUrls"/>, if the sender is right.</param>
+public sealed record PeerRequest(string Url) : PeerMessage
+{
+    /// <summary>Only in the dialer's subscriptions.</summary>
+    public string PeerId { get; init; } = "";
+
+    /// <summary>Of the response that is answered.</summary>
+    public string Nonce { get; init; } = "";
+
+    public CallStatus? Error { get; init; }
+}
+
+/// <summary>A whole resource, which replaces the last one of its type and ID.</summary>
+public sealed record PeerResponse : PeerMessage
+{
+    /// <summary>The only operation.</summary>
+    public const int Upsert = 1;
+
+    public required string Url { get; init; }
+
+    public required string Id { get; init; }
+
+    public string Nonce { get; init; } = "";
+
+    public int Operation { get; init; } = Upsert;
+
+    /// <summary>Null if the message has none, or its type is unknown.</summary>
+    public PeerResource? Resource { get; init; }
+
+    /// <summary>The length of a received resource on the wire, in bytes.</summary>
+    public int Length { get; init; }
+}
+
+/// <summary>The sender has deleted the peering.</summary>
+public sealed record PeerTerminated : PeerMessage;
+
+/// <summary>Says that the sender is alive.</summary>
+public sealed record PeerHeartbeat : PeerMessage;
+
+/// <summary>A message of a kind that this version does not know. It is skipped, and never sent.</summary>
+public sealed record UnknownPeerMessage : PeerMessage;
+
+/// <summary>The last thing that is read from a stream; never sent.</summary>
+/// <param name="Status">Ok if the other side has closed its direction.</param>
+public sealed record PeerStreamEnd(CallStatus Status) : PeerMessage;

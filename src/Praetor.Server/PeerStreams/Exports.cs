@@ -1,0 +1,108 @@
+using Praetor.Foundation.Text;
+using Praetor.Mesh.Chains;
+using Praetor.Mesh.Entries;
+using Praetor.Mesh.Spiffe;
+using Praetor.Model.Catalog;
+using Praetor.Model.Chains;
+using Praetor.Model.ConfigEntries;
+using Praetor.State;
+using Praetor.State.Watches;
+
+namespace Praetor.Server.PeerStreams;
+
+/// <summary>
+/// The one place that says which services are exported to which peer, in one version of the state. Pure. The health of instances wakes no
+/// watch here.
+/// </summary>
+/// <param name="view">The state.</param>
+/// <param name="watch">Notes what the answers depend on.</param>
+/// <param name="datacenter">This server's, in which chains are compiled.</param>
+internal sealed class Exports(StateView view, WatchSet? watch, string datacenter)
+{
+    private const string Wildcard = "*";
+
+    // It lists the servers.
+    private const string NeverExported = "consul";
+
+    private readonly EntrySet _entries = view.EntrySet(watch).Value;
+
+    /// <summary>The index of everything that the answers depend on.</summary>
+    public ulong Index => Math.Max(view.EntrySet(null).Index, view.ServiceNamesIndex(null));
+
+    private IReadOnlyList<ExportedService> Items =>
+        field ??=
+            _entries.Find(ConfigEntryKinds.ExportedServices, ExportedServices.Default)?.As<ExportedServices>().Services
+            ?? [];
+
+    private HashSet<string> InMesh => field ??= new(view.MeshServiceNames(), NameCase.Comparer);
+
+    private HashSet<string> Routed =>
+        field ??= new(RoutingEntries.Kinds.SelectMany(_entries.OfKind).Select(static it => it.Name), NameCase.Comparer);
+
+    private IReadOnlyList<ConfigEntry> Gateways => field ??= [.. _entries.OfKind(ConfigEntryKinds.TerminatingGateway)];
+
+    /// <summary>What a peer is sent.</summary>
+    public PeerExports To(string peer)
+    {
+        var listed = Items
+            .Where(item => PeersOf(item).Contains(peer, NameCase.Comparer))
+            .Select(static item => item.Name)
+            .ToList();
+        if (listed.Count == 0)
+        {
+            return new([], []);
+        }
+
+        view.ServiceNamesIndex(watch);
+        var hasWildcard = listed.Contains(Wildcard);
+        var names = Sorted(hasWildcard ? listed.Concat(view.NamesOfKind(watch, ServiceKinds.Typical).Value) : listed);
+        var candidates = hasWildcard ? Sorted(names.Concat(Routed.Order(StringComparer.Ordinal))) : names;
+        return new(names, candidates.FindAll(IsForMesh));
+    }
+
+    /// <summary>The peers whose roots the proxies of a service trust: those of its last item, and only without one those of the wildcard.</summary>
+    public IReadOnlyList<string> PeersOf(string service) =>
+        !NameCase.Same(service, NeverExported)
+        && (
+            Items.LastOrDefault(it => NameCase.Same(it.Name, service))
+            ?? Items.LastOrDefault(static it => it.Name == Wildcard)
+        )
+            is { } item
+            ? [.. PeersOf(item).Distinct(NameCase.Comparer).Order(StringComparer.Ordinal)]
+            : [];
+
+    /// <summary>The targets of a service's chain, in the order of their IDs; none for a chain that does not compile.</summary>
+    public IEnumerable<ChainTarget> TargetsOf(string service)
+    {
+        // The trust domain is only part of names that are not used here.
+        var request = new DiscoveryChainRequest { Name = service, EvaluateInDatacenter = datacenter };
+        return ChainCompiler.TryCompile(_entries, request, SpiffeId.TrustDomainOf("any"), out var chain, out _)
+            ? (chain.Targets?.Values ?? []).OrderBy(static it => it.ID, StringComparer.Ordinal)
+            : [];
+    }
+
+    private static IEnumerable<string> PeersOf(ExportedService item) =>
+        (item.Consumers ?? []).Select(static it => it.Peer).Where(static peer => peer.Length > 0);
+
+    private static List<string> Sorted(IEnumerable<string> names) =>
+        [
+            .. names
+                .Where(static name => name != Wildcard && !NameCase.Same(name, NeverExported))
+                .Distinct(NameCase.Comparer)
+                .Order(StringComparer.Ordinal),
+        ];
+
+    private bool IsForMesh(string name) =>
+        Routed.Contains(name)
+            ? !TargetsOf(name).Any(static target => NameCase.Same(target.Service, NeverExported))
+            : InMesh.Contains(name) || Gateways.Any(gateway => view.IsLinked(gateway, name));
+}
+
+/// <summary>The services that are exported to one peer. Both lists are sorted.</summary>
+/// <param name="Names">Those whose instances it is sent, whether they exist or not.</param>
+/// <param name="MeshNames">Those that it may call through the mesh. Under a wildcard, a name that only has a routing entry is not among the others.</param>
+internal sealed record PeerExports(IReadOnlyList<string> Names, IReadOnlyList<string> MeshNames)
+{
+    /// <summary>The names of both lists, sorted.</summary>
+    public IReadOnlyList<string> All => [.. Names.Union(MeshNames, NameCase.Comparer).Order(StringComparer.Ordinal)];
+}

@@ -1,0 +1,70 @@
+using Google.Protobuf.WellKnownTypes;
+using Praetor.Model.Protos;
+
+namespace Praetor.Server.PeerStreams;
+
+/// <summary>What this server knows of the streams of peerings, by their IDs. Only a leader has streams; nothing here is stored. From any thread.</summary>
+internal sealed class StreamStatuses
+{
+    // Guards _byPeering, which has at most one entry for each peering of the state.
+    private readonly Lock _gate = new();
+    private readonly Dictionary<string, StreamFacts> _byPeering = new(StringComparer.Ordinal);
+
+    public StreamFacts Of(string peering)
+    {
+        lock (_gate)
+        {
+            return _byPeering.GetValueOrDefault(peering, StreamFacts.None);
+        }
+    }
+
+    public bool IsConnected(string peering) => Of(peering).IsConnected;
+
+    /// <summary>Sets the state that a reader is shown, and the status of the stream.</summary>
+    /// <param name="peering">The caller's own copy, which is changed and returned.</param>
+    public Peering Show(Peering peering)
+    {
+        var facts = Of(peering.Id);
+        if (peering is { DeletedAt: null, State: not PeeringState.Terminated })
+        {
+            peering.State =
+                facts.IsConnected ? PeeringState.Active
+                : facts.IsFailing ? PeeringState.Failing
+                : peering.State;
+        }
+
+        peering.StreamStatus = new StreamStatus
+        {
+            ImportedServices = { facts.Imported },
+            ExportedServices = { facts.Exported },
+            LastHeartbeat = facts.LastHeartbeat?.ToTimestamp(),
+            LastReceive = facts.LastReceive?.ToTimestamp(),
+            LastSend = facts.LastSend?.ToTimestamp(),
+            Failure = facts.Failure,
+            FailingSince = facts.FailingSince?.ToTimestamp(),
+        };
+        return peering;
+    }
+
+    /// <param name="peering">Its ID.</param>
+    /// <param name="change">Pure: it runs under the lock.</param>
+    public void Change(string peering, Func<StreamFacts, StreamFacts> change)
+    {
+        lock (_gate)
+        {
+            _byPeering[peering] = change(_byPeering.GetValueOrDefault(peering, StreamFacts.None));
+        }
+    }
+
+    /// <summary>Forgets all peerings but these.</summary>
+    public void Keep(IReadOnlySet<string> peerings)
+    {
+        lock (_gate)
+        {
+            foreach (var gone in _byPeering.Keys.Where(id => !peerings.Contains(id)).ToList())
+            {
+                _byPeering.Remove(gone);
+            }
+        }
+    }
+}
