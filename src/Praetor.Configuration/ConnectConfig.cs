@@ -14,6 +14,9 @@ public sealed record ConnectConfig
     /// <summary>Whether the mesh is on.</summary>
     public required bool Enabled { get; init; }
 
+    /// <summary>Whether this cluster may have peers.</summary>
+    public required bool IsPeeringEnabled { get; init; }
+
     /// <summary>The configuration of the certificate authority, which counts only while the servers have stored none.</summary>
     public required CAConfiguration Authority { get; init; }
 
@@ -27,6 +30,7 @@ public sealed record ConnectConfig
         new()
         {
             Enabled = read.Get(ConnectKeys.Enabled),
+            IsPeeringEnabled = read.Get(ConnectKeys.PeeringEnabled),
             Authority = AuthorityConversion.Of(read.Get(ConnectKeys.CaProvider), read.Get(ConnectKeys.CaConfig)),
             MergesServiceConfig = read.Get(ConnectKeys.EnableCentralServiceConfig),
             MeshGatewayWanFederation = read.Get(ConnectKeys.MeshGatewayWanFederation),

@@ -13,6 +13,7 @@ using Praetor.Server.Group;
 using Praetor.Server.Intentions;
 using Praetor.Server.Kv;
 using Praetor.Server.Mesh;
+using Praetor.Server.Peerings;
 using Praetor.Server.PreparedQueries;
 using Praetor.Server.Requests;
 using Praetor.Server.Sessions;
@@ -40,6 +41,7 @@ internal sealed partial class ServerParts
         AddStoreMethods(methods);
         AddDiscoveryMethods(methods);
         AddClusterMethods(methods);
+        AddPeeringMethods(methods);
         AddAclMethods(new AclMethodTable(methods, _settings), _callers);
         aclReplication.AddTo(methods);
         return new RequestPath(
@@ -120,6 +122,11 @@ internal sealed partial class ServerParts
         DowngradeHandler.AddTo(methods, _queries);
         FollowerReads.AddTo(methods);
         new UsageHandlers(_queries, _directory, _forwarding, _settings).AddTo(methods);
+    }
+
+    private void AddPeeringMethods(MethodTable methods)
+    {
+        new PeeringReadHandlers(_queries, _settings).AddTo(methods);
     }
 
     private void AddAclMethods(AclMethodTable methods, CallerRights callers)

@@ -1,6 +1,7 @@
 using Praetor.Acl.Tokens;
 using Praetor.Foundation.Backups;
 using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
@@ -30,6 +31,15 @@ public sealed record ServerSettings
 
     /// <summary>Whether the service mesh is on (<c>connect.enabled</c>). Without it intentions cannot be read or changed.</summary>
     public bool IsMeshEnabled => Authority is not null;
+
+    /// <summary>Whether this cluster may have peers (<c>peering.enabled</c>).</summary>
+    public bool IsPeeringEnabled { get; init; } = true;
+
+    /// <summary>Whether this server has a gRPC port with TLS, at which peers can reach it.</summary>
+    public bool HasGrpcTls { get; init; } = true;
+
+    /// <summary>Where this server runs, as peers are told; null if it is not configured.</summary>
+    public Locality? Locality { get; init; }
 
     /// <summary>Whether this datacenter stores tokens. Otherwise the primary one is asked for each, and there are no local tokens.</summary>
     public bool HasLocalTokens => IsPrimary || Acl.EnableTokenReplication;

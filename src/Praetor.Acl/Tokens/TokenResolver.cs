@@ -1,9 +1,8 @@
-using System.Runtime.InteropServices;
-using System.Security.Cryptography;
 using Microsoft.Extensions.Logging;
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Rules;
 using Praetor.Foundation.Loops;
+using Praetor.Foundation.Text;
 using Praetor.Model.Rpc;
 using Rights = Praetor.Acl.Authorizer.Authorizer;
 
@@ -96,7 +95,7 @@ public sealed class TokenResolver : IDisposable
     /// <summary>Steps 2 and 3; null if the token must be looked up.</summary>
     internal Rights? Cached(string secret)
     {
-        if (IsSecret(secret, AgentTokens[AgentTokenKind.AgentRecovery]))
+        if (SecretText.Matches(secret, AgentTokens[AgentTokenKind.AgentRecovery]))
         {
             return RecoveryRights;
         }
@@ -144,7 +143,7 @@ public sealed class TokenResolver : IDisposable
         // Before the view: rights may be newer than their version, never older.
         var version = _seams.State?.Version;
         var view = _seams.State is { } state ? await state.ViewAsync(cancellationToken) : null;
-        if (IsSecret(secret, view?.ServerSecret ?? ""))
+        if (SecretText.Matches(secret, view?.ServerSecret ?? ""))
         {
             return new Rights(Rights.ManageAll.Rules, "server-management-token");
         }
@@ -192,13 +191,6 @@ public sealed class TokenResolver : IDisposable
         found.Token.ExpirationTime is not null && found.Token.IsExpired(_seams.Time.GetUtcNow());
 
     private static string OrAnonymous(string secret) => secret.Length == 0 ? AnonymousToken.Secret : secret;
-
-    private static bool IsSecret(string presented, string expected) =>
-        expected.Length > 0
-        && CryptographicOperations.FixedTimeEquals(
-            MemoryMarshal.AsBytes(presented.AsSpan()),
-            MemoryMarshal.AsBytes(expected.AsSpan())
-        );
 
     private sealed record Resolved(FoundToken Found, Rights Rights, (long Epoch, ulong Index)? Version)
     {

@@ -204,7 +204,12 @@ public sealed partial class RemoteServerLink(
         }
 
         return (
-            fault == ServerFault.Unreached ? error : error with { Text = WellKnownErrors.CallPrefix + error.Text },
+            fault == ServerFault.Unreached || method.IsGrpc
+                ? error
+                : error with
+                {
+                    Text = WellKnownErrors.CallPrefix + error.Text,
+                },
             fault
         );
 

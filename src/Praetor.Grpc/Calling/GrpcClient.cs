@@ -5,7 +5,6 @@ using Grpc.Core;
 using Praetor.Grpc.Messages;
 using Praetor.Links;
 using Praetor.Model.Membership;
-using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
 using Praetor.Rpc.Pool;
@@ -22,7 +21,7 @@ public sealed class GrpcClient(
     TimeSpan keepAlive,
     TimeSpan keepAliveTimeout,
     IMeterFactory? meters = null
-) : IRemoteSubscriptions, IDisposable
+) : IRemoteServers, IRemoteSubscriptions, IDisposable
 {
     private readonly ServerChannels _channels = new(dialer, keepAlive, keepAliveTimeout, meters);
 
@@ -43,24 +42,17 @@ public sealed class GrpcClient(
         } while (it is not SubscriptionEnd);
     }
 
-    /// <summary>Has the leader give its role to another server.</summary>
-    public async ValueTask<RpcResult<EmptyReply>> TransferLeaderAsync(
+    /// <summary>Calls a method with <see cref="RpcMethod.IsGrpc"/>, and waits without a limit of its own.</summary>
+    public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
         ServerAddress server,
-        RaftPeerRequest request,
+        RpcMethod<TRequest, TReply> method,
+        TRequest request,
         CancellationToken cancellationToken
     )
     {
-        var service = new Protos.OperatorService.OperatorServiceClient(_channels.To(server));
-        using var call = service.TransferLeaderAsync(
-            new() { Id = request.ID },
-            TokenHeader.Of(request.Token),
-            cancellationToken: cancellationToken
-        );
         try
         {
-            // The reply says only that it was done, which the status says too.
-            await call;
-            return new EmptyReply();
+            return (TReply)await new MethodCalls(_channels.To(server), cancellationToken).CallAsync(method, request);
         }
         catch (RpcException failed)
         {
@@ -71,7 +63,11 @@ public sealed class GrpcClient(
                     RpcErrorKind.Unavailable,
                     WellKnownErrors.ConnectPrefix + lost.Text
                 ),
-                { Code: CallCode.Unavailable } lost => new RpcError(RpcErrorKind.NoLeader, lost.Text),
+                { Code: CallCode.Unavailable, Text: not WellKnownErrors.LeaderRateLimited } lost => new RpcError(
+                    RpcErrorKind.NoLeader,
+                    lost.Text
+                ),
+                { Code: CallCode.PermissionDenied } denied => new RpcError(RpcErrorKind.PermissionDenied, denied.Text),
                 var refused => RpcError.Of(refused.Text),
             };
         }

@@ -25,10 +25,8 @@ public static class OperatorMethods
         EmptyReply
     >("Operator.RaftRemovePeerByAddress");
 
-    /// <summary>
-    /// Gives the leadership to another server. Servers call each other by gRPC for it, as Consul's do: the name is that of Praetor.
-    /// </summary>
-    public static readonly RpcMethod<RaftPeerRequest, EmptyReply> TransferLeader = Family.Add<
+    /// <summary>Gives the leadership to another server.</summary>
+    public static readonly RpcMethod<RaftPeerRequest, EmptyReply> TransferLeader = Family.AddGrpc<
         RaftPeerRequest,
         EmptyReply
     >("Operator.TransferLeader");

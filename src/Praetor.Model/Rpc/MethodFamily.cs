@@ -14,6 +14,19 @@ internal sealed class MethodFamily
         where TRequest : IWireRecord<TRequest>
         where TReply : IWireRecord<TReply> => Add<TRequest, TReply>(name, WireCodecs.Record<TReply>());
 
+    /// <summary>Declares a method with <see cref="RpcMethod.IsGrpc"/>.</summary>
+    public RpcMethod<TRequest, TReply> AddGrpc<TRequest, TReply>(string name)
+        where TRequest : IWireRecord<TRequest>
+        where TReply : IWireRecord<TReply>
+    {
+        var method = new RpcMethod<TRequest, TReply>(name, WireCodecs.Record<TRequest>(), WireCodecs.Record<TReply>())
+        {
+            IsGrpc = true,
+        };
+        _methods.Add(method);
+        return method;
+    }
+
     /// <summary>Declares a method whose reply is a text, a number or a list.</summary>
     public RpcMethod<TRequest, TReply> Add<TRequest, TReply>(string name, WireCodec<TReply> reply)
         where TRequest : IWireRecord<TRequest> => Add(name, WireCodecs.Record<TRequest>(), reply);

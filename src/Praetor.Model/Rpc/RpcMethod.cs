@@ -14,6 +14,9 @@ public abstract class RpcMethod
     /// <summary>Whether its request has <see cref="QueryOptions"/>, and so may wait for a change.</summary>
     public bool IsRead { get; private protected init; }
 
+    /// <summary>Whether agents and servers send it to each other by gRPC, the only way in which Consul has it. Its name is then Praetor's own.</summary>
+    public bool IsGrpc { get; internal init; }
+
     /// <summary>Calls the visitor with the types of the request and the reply.</summary>
     public abstract TResult Accept<TResult>(IRpcMethodVisitor<TResult> visitor);
 

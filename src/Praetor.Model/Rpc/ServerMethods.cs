@@ -9,6 +9,7 @@ using Praetor.Model.Keyrings;
 using Praetor.Model.Kv;
 using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
+using Praetor.Model.Peerings;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Sessions;
 using Praetor.Model.Transactions;
@@ -37,6 +38,7 @@ public static class ServerMethods
         .. KeyringMethods.Family.Methods,
         .. KvMethods.Family.Methods,
         .. OperatorMethods.Family.Methods,
+        .. PeeringMethods.Family.Methods,
         .. PreparedQueryMethods.Family.Methods,
         .. SessionMethods.Family.Methods,
         .. StatusMethods.Family.Methods,

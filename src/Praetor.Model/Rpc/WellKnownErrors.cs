@@ -68,6 +68,12 @@ public static class WellKnownErrors
     /// <summary>The leader signs as many leaves as it may. Consul's agents compare this text.</summary>
     public const string SigningRateLimited = "Rate limit reached, try again later";
 
+    /// <summary>The secret of a peering token has been used or replaced, or the peering is gone.</summary>
+    public const string WrongEstablishmentSecret = "invalid peering establishment secret";
+
+    /// <summary>The server's configuration turns peering off.</summary>
+    public const string PeeringDisabled = "peering must be enabled to use this endpoint";
+
     /// <summary>Segments are asked for, which the community edition does not have.</summary>
     public const string SegmentsNotSupported = "Network segments are not supported in this version of Consul";
 

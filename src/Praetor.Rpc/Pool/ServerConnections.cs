@@ -5,28 +5,20 @@ using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Links;
 using Praetor.Model.Membership;
-using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Rpc.Port;
 
 namespace Praetor.Rpc.Pool;
 
-/// <summary>Has the leader give its role to another server. A connection that fails is an error in the result.</summary>
-public delegate ValueTask<RpcResult<EmptyReply>> LeaderTransfer(
-    ServerAddress server,
-    RaftPeerRequest request,
-    CancellationToken cancellationToken
-);
-
 /// <summary>Calls other servers, over one connection to each, and further ones while that is full. Idle connections are closed.</summary>
 /// <param name="dialer">Opens the connections.</param>
-/// <param name="transferLeader">Makes the one call that Consul's servers answer by gRPC only.</param>
+/// <param name="grpc">Makes the calls that Consul's servers answer by gRPC only.</param>
 /// <param name="callTimeout">How long an answer may take, beside the time that a blocking query waits.</param>
 /// <param name="time">For timeouts.</param>
 /// <param name="logger">Receives lines about connections that broke.</param>
 public sealed partial class ServerConnections(
     ServerDialer dialer,
-    LeaderTransfer transferLeader,
+    IRemoteServers grpc,
     TimeSpan callTimeout,
     TimeProvider time,
     ILogger<ServerConnections> logger
@@ -119,10 +111,9 @@ public sealed partial class ServerConnections(
         CancellationToken cancellationToken
     )
     {
-        if (method == (object)OperatorMethods.TransferLeader && request is RaftPeerRequest transfer)
+        if (method.IsGrpc)
         {
-            // The reply's type is that of the method.
-            return (RpcResult<TReply>)(object)await TransferLeaderAsync(server, transfer, cancellationToken);
+            return await SendByGrpcAsync(server, method, request, cancellationToken);
         }
 
         using var call = BeginCall(server, waits: request is QueryOptions { MinQueryIndex: > 0 });
@@ -171,17 +162,18 @@ public sealed partial class ServerConnections(
         }
     }
 
-    private async ValueTask<RpcResult<EmptyReply>> TransferLeaderAsync(
+    private async ValueTask<RpcResult<TReply>> SendByGrpcAsync<TRequest, TReply>(
         ServerAddress server,
-        RaftPeerRequest request,
+        RpcMethod<TRequest, TReply> method,
+        TRequest request,
         CancellationToken cancellationToken
     )
     {
-        using var slow = new CancellationTokenSource(CallTimeout, time);
+        using var slow = new CancellationTokenSource(TimeoutOf(request), time);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(slow.Token, cancellationToken);
         try
         {
-            return await transferLeader(server, request, ended.Token);
+            return await grpc.CallAsync(server, method, request, ended.Token);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {

@@ -1,4 +1,5 @@
 using System.Buffers;
+using Google.Protobuf;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Operations;
 
@@ -39,6 +40,15 @@ internal static class Command
         var writer = new MsgPackWriter(buffer);
         MsgPackCollections.WriteList(ref writer, records, static (ref to, record) => record.WriteMsgPack(ref to));
         return buffer.WrittenMemory;
+    }
+
+    /// <summary>A command that is a protobuf message.</summary>
+    public static ReadOnlyMemory<byte> EncodeMessage(MessageType type, IMessage message)
+    {
+        var command = new byte[1 + message.CalculateSize()];
+        command[0] = FirstByteOf(type);
+        message.WriteTo(command.AsSpan(1));
+        return command;
     }
 
     /// <summary>

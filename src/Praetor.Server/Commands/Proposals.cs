@@ -1,3 +1,4 @@
+using Google.Protobuf;
 using Praetor.Consensus.Driver;
 using Praetor.Consensus.Log;
 using Praetor.Foundation;
@@ -42,6 +43,13 @@ internal sealed class Proposals(RaftNode raft)
     )
         where TRecord : IWireRecord<TRecord> =>
         ProposeAsync(type, Command.EncodeList(type, records), NothingOf, cancellationToken);
+
+    /// <summary>Proposes a command of peerings, which is a protobuf message. One that has nothing to change is no error.</summary>
+    public ValueTask<RpcResult<EmptyReply>> ProposeMessageAsync(
+        MessageType type,
+        IMessage command,
+        CancellationToken cancellationToken
+    ) => ProposeAsync(type, Command.EncodeMessage(type, command), static _ => Nothing, cancellationToken);
 
     /// <summary>Proposes a command that may have a condition. Answers false if the condition did not hold.</summary>
     public ValueTask<RpcResult<bool>> ProposeConditionalAsync<TCommand>(
@@ -127,8 +135,10 @@ internal sealed class Proposals(RaftNode raft)
         CancellationToken cancellationToken
     )
     {
-        // The write of a key has no free-form field, and is the most frequent command.
-        if (type != MessageType.Kvs && StoredValues.FaultOf(command.Span[1..]) is { } fault)
+        // The write of a key has no free-form field, and is the most frequent command. Those of peerings are no msgpack.
+        var mayBeDeep =
+            type is not (MessageType.Kvs or (>= MessageType.PeeringWrite and <= MessageType.PeeringSecretsWrite));
+        if (mayBeDeep && StoredValues.FaultOf(command.Span[1..]) is { } fault)
         {
             return RpcError.Invalid(fault);
         }

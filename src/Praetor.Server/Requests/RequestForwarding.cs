@@ -57,7 +57,7 @@ internal sealed class RequestForwarding(
             { Kind: RpcErrorKind.Unavailable } or { Text: WellKnownErrors.NoLeader } => RpcError.NoLeader,
             // The connection broke. A read can be repeated, a write may have been done.
             { Kind: RpcErrorKind.NoLeader } when request is QueryOptions => RpcError.NoLeader,
-            var error => Forwarded(error),
+            var error => method.IsGrpc ? error : Forwarded(error),
         };
 
         // A follower that has lost only the server port learns of no new leader, and gossip finds no fault.

@@ -32,7 +32,7 @@ public sealed partial class StateTransaction
         }
 
         PutPeering(peering);
-        if (!IsActive(peering))
+        if (!peering.IsActive)
         {
             Schema.PeeringSecrets.Remove(_store, Keys.Of(peering.Id));
         }
@@ -48,7 +48,7 @@ public sealed partial class StateTransaction
             return WriteOutcome.Done;
         }
 
-        if (IsActive(peering))
+        if (peering.IsActive)
         {
             return WriteOutcome.Refused("cannot delete a peering without first marking for deletion");
         }
@@ -128,12 +128,12 @@ public sealed partial class StateTransaction
     {
         if (present is null)
         {
-            return IsActive(peering)
+            return peering.IsActive
                 ? WriteOutcome.Done
                 : WriteOutcome.Refused("cannot create a new peering marked for deletion");
         }
 
-        var (dialed, dials) = (present.PeerServerAddresses.Count > 0, peering.PeerServerAddresses.Count > 0);
+        var (dialed, dials) = (present.IsDialer, peering.IsDialer);
         if (dialed != dials)
         {
             return WriteOutcome.Refused(
@@ -156,8 +156,6 @@ public sealed partial class StateTransaction
             _ => WriteOutcome.Done,
         };
     }
-
-    private static bool IsActive(Peering peering) => peering is { DeletedAt: null, State: not PeeringState.Terminated };
 
     /// <summary>Sets the indexes in the message, which must be the caller's own copy, and stores it.</summary>
     private void PutPeering(Peering peering)

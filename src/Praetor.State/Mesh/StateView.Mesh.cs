@@ -56,10 +56,7 @@ public sealed partial class StateView
     /// <summary>Where the cluster of a peer runs; null if there is no such peering, or the peer has not said.</summary>
     public Indexed<Locality?> PeerLocality(WatchSet? watch, string peer)
     {
-        WatchIndex(watch, IndexTable.Peerings);
-        var peering = ListOf(Schema.Peerings.Prefix(_view, []))
-            .Select(static stored => stored.Copy())
-            .FirstOrDefault(it => NameCase.Same(it.Name, peer));
+        var peering = PeeringByName(watch, peer).Value;
         return new(
             peering?.ModifyIndex ?? 0,
             peering?.Remote?.Locality is { } place ? new Locality { Region = place.Region, Zone = place.Zone } : null

@@ -20,7 +20,7 @@ internal sealed class OutgoingCalls : IAsyncDisposable
         );
         Connections = new ServerConnections(
             Dialer,
-            Grpc.TransferLeaderAsync,
+            Grpc,
             config.Limits.RpcClientTimeout.ToTimeout(),
             TimeProvider.System,
             loggers.CreateLogger<ServerConnections>()

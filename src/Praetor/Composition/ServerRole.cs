@@ -270,6 +270,10 @@ internal sealed class ServerRole : IAgentRole
             Acl = config.Acl.Settings,
             BootstrapEntries = config.BootstrapEntries,
             Authority = config.Connect.Enabled ? config.Connect.Authority : null,
+            IsPeeringEnabled = config.Connect.IsPeeringEnabled,
+            HasGrpcTls = config.Ports.GrpcTls > 0,
+            Locality =
+                config.Node.Region.Length > 0 ? new() { Region = config.Node.Region, Zone = config.Node.Zone } : null,
             AllowsAutoEncrypt = config.AutoEncrypt.AllowTls,
             AutoConfig = AutoConfigOf(config),
             Domain = config.Node.Domain,

@@ -32,7 +32,7 @@ internal sealed class JsonCalls : IServerLink, IAsyncDisposable
         _grpc = new GrpcClient(dialer, Limit, Limit);
         _connections = new ServerConnections(
             dialer,
-            _grpc.TransferLeaderAsync,
+            _grpc,
             Limit,
             TimeProvider.System,
             NullLogger<ServerConnections>.Instance

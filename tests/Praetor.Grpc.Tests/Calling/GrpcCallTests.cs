@@ -11,8 +11,8 @@ using Praetor.Grpc.Tests.Serving;
 using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Membership;
-using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
+using Praetor.Model.Peerings;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
 using Praetor.Rpc.Pool;
@@ -131,7 +131,12 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
         _address = _address with { Address = "127.0.0.1:1" };
         var end = Assert.IsType<SubscriptionEnd>(await FirstAsync("web"));
 
-        var transfer = await _client.TransferLeaderAsync(_address, new() { ID = "b" }, _stop.Token);
+        var transfer = await _client.CallAsync(
+            _address,
+            OperatorMethods.TransferLeader,
+            new() { ID = "b" },
+            _stop.Token
+        );
 
         Assert.Equal(CallCode.Unavailable, end.Status.Code);
         Assert.Equal(RpcErrorKind.Unavailable, transfer.Error?.Kind);
@@ -140,14 +145,24 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
     [Fact]
     public async Task Leadership_is_transferred_with_the_callers_token()
     {
-        var done = await _client.TransferLeaderAsync(_address, new() { ID = "b", Token = "secret" }, _stop.Token);
-        var refused = await _client.TransferLeaderAsync(_address, new() { ID = "b" }, _stop.Token);
+        var done = await _client.CallAsync(
+            _address,
+            OperatorMethods.TransferLeader,
+            new() { ID = "b", Token = "secret" },
+            _stop.Token
+        );
+        var refused = await _client.CallAsync(
+            _address,
+            OperatorMethods.TransferLeader,
+            new() { ID = "b" },
+            _stop.Token
+        );
 
         Assert.Null(done.Error);
         Assert.Equal(RpcError.PermissionDenied, refused.Error);
     }
 
-    /// <summary>Only Consul's agents make this call, so it has no method in our client.</summary>
+    /// <summary>With the headers as Consul's agents write them.</summary>
     [Fact]
     public async Task Trust_bundles_are_a_blocking_query_with_its_options_and_its_index_in_the_headers()
     {
@@ -226,13 +241,13 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
             request is RaftPeerRequest { ID: "b", Token: "secret" }
                 ? (RpcResult<TReply>)(object)(RpcResult<EmptyReply>)new EmptyReply()
             : request
-                is DCSpecificRequest
+                is TrustBundleQuery
                 {
                     Token: "secret",
                     AllowStale: true,
                     MaxQueryTime.Nanoseconds: 600_000_000_000
                 } query
-                ? (RpcResult<TReply>)(object)RpcResult.Of(new IndexedPeeredServices { Index = query.MinQueryIndex + 1 })
+                ? (RpcResult<TReply>)(object)RpcResult.Of(new IndexedTrustBundles { Index = query.MinQueryIndex + 1 })
             : RpcError.PermissionDenied
         );
 

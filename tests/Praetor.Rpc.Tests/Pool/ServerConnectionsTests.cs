@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Foundation.Text;
+using Praetor.Links;
 using Praetor.Model.Kv;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
@@ -13,8 +14,6 @@ namespace Praetor.Rpc.Tests.Pool;
 
 public sealed class ServerConnectionsTests
 {
-    private static readonly LeaderTransfer NoTransfer = static (_, _, _) => throw new NotSupportedException();
-
     /// <summary>Bug: an agent without TLS was told "session shutdown" by servers that demand TLS, and nothing named TLS.</summary>
     [Fact]
     public async Task Server_that_closes_the_connection_without_an_answer_may_demand_TLS()
@@ -25,7 +24,7 @@ public sealed class ServerConnectionsTests
         var dialer = new ServerDialer(static () => new PortTls(), TimeProvider.System);
         await using var connections = new ServerConnections(
             dialer,
-            NoTransfer,
+            new NoGrpc(),
             TimeSpan.FromSeconds(60),
             TimeProvider.System,
             NullLogger<ServerConnections>.Instance
@@ -54,7 +53,7 @@ public sealed class ServerConnectionsTests
         var server = new ServerAddress("s1", "dc1", $"{listener.LocalEndpoint}", UsesTls: false);
         await using var connections = new ServerConnections(
             dialer,
-            NoTransfer,
+            new NoGrpc(),
             TimeSpan.FromSeconds(60),
             TimeProvider.System,
             NullLogger<ServerConnections>.Instance
@@ -97,7 +96,7 @@ public sealed class ServerConnectionsTests
         var dialer = new ServerDialer(static () => new PortTls(), TimeProvider.System);
         await using var connections = new ServerConnections(
             dialer,
-            NoTransfer,
+            new NoGrpc(),
             TimeSpan.FromSeconds(60),
             TimeProvider.System,
             NullLogger<ServerConnections>.Instance
@@ -119,5 +118,15 @@ public sealed class ServerConnectionsTests
     {
         using var connection = await listener.AcceptTcpClientAsync();
         await connection.GetStream().ReadExactlyAsync(new byte[1]);
+    }
+
+    private sealed class NoGrpc : IRemoteServers
+    {
+        public ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
+            ServerAddress server,
+            RpcMethod<TRequest, TReply> method,
+            TRequest request,
+            CancellationToken cancellationToken
+        ) => throw new NotSupportedException();
     }
 }

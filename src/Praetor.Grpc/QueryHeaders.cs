@@ -1,0 +1,88 @@
+using System.Globalization;
+using Grpc.Core;
+using Praetor.Foundation.Text;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Grpc;
+
+/// <summary>The headers in which a blocking query over gRPC has its options, and its reply the index and freshness.</summary>
+internal static class QueryHeaders
+{
+    private const string MinIndex = "min-query-index";
+    private const string WaitMax = "max-query-time";
+    private const string AllowStale = "allow-stale";
+    private const string Consistent = "require-consistent";
+    private const string Index = "index";
+    private const string KnownLeader = "knownleader";
+    private const string LastContact = "lastcontact";
+
+    /// <summary>The headers of a call: the token, and the options that are set.</summary>
+    public static Metadata Of(QueryOptions query)
+    {
+        var headers = TokenHeader.Of(query.Token);
+        (string Name, string Value)[] options =
+        [
+            (MinIndex, TextOf(query.MinQueryIndex)),
+            (WaitMax, TextOf(query.MaxQueryTime)),
+            (AllowStale, TextOf(query.AllowStale)),
+            (Consistent, TextOf(query.RequireConsistent)),
+        ];
+        foreach (var (name, value) in options.Where(static it => it.Value is not ("0" or "0s" or "false")))
+        {
+            headers.Add(name, value);
+        }
+
+        return headers;
+    }
+
+    /// <summary>The query with the token and the options of the call. An option that cannot be read is not set.</summary>
+    public static TQuery With<TQuery>(this TQuery query, ServerCallContext call)
+        where TQuery : QueryOptions
+    {
+        var headers = call.GetHttpContext().Request.Headers;
+        return query with
+        {
+            Token = call.Token(),
+            MinQueryIndex = NumberOf(headers[MinIndex]) ?? 0,
+            MaxQueryTime = DurationOf(headers[WaitMax]),
+            AllowStale = headers[AllowStale] == "true",
+            RequireConsistent = headers[Consistent] == "true",
+        };
+    }
+
+    /// <summary>The headers of a reply.</summary>
+    public static Metadata Of(QueryMeta reply) =>
+        new()
+        {
+            { Index, TextOf(reply.Index) },
+            { KnownLeader, TextOf(reply.KnownLeader) },
+            { LastContact, TextOf(reply.LastContact) },
+            { "backend", "blocking-query" },
+        };
+
+    /// <summary>
+    /// The reply with what its headers say. A follower of Consul that forwards a call drops them: the reply then keeps the index that
+    /// its message has, and comes from a leader.
+    /// </summary>
+    public static TReply With<TReply>(this TReply reply, Metadata headers)
+        where TReply : QueryMeta =>
+        reply with
+        {
+            Index = NumberOf(headers.GetValue(Index)) ?? Math.Max(reply.Index, 1),
+            KnownLeader = headers.GetValue(KnownLeader) != "false",
+            LastContact = DurationOf(headers.GetValue(LastContact)),
+        };
+
+    private static string TextOf(ulong number) => number.ToString(CultureInfo.InvariantCulture);
+
+    private static string TextOf(bool flag) => flag ? "true" : "false";
+
+    // A header is ASCII.
+    private static string TextOf(GoDuration duration) => duration.ToString().Replace('µ', 'u');
+
+    private static ulong? NumberOf(string? text) =>
+        ulong.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
+
+    private static GoDuration DurationOf(string? text) =>
+        GoDuration.TryParse(text ?? "", out var duration, out _) ? duration : GoDuration.Zero;
+}

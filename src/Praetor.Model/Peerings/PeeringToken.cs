@@ -1,0 +1,81 @@
+using System.Globalization;
+using System.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Catalog;
+using Praetor.Model.Json;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Model.Peerings;
+
+/// <summary>What one cluster gives another to establish a peering: where its servers are, how to recognize them, and a secret that works once.</summary>
+[JsonRecord(IgnoresUnknown = true)]
+public sealed partial record PeeringToken
+{
+    /// <summary>The roots of the mesh, in PEM. Without any the servers are dialed without TLS.</summary>
+    public IReadOnlyList<string>? CA { get; init; }
+
+    /// <summary>If there are any, only these are dialed, whatever the servers say later.</summary>
+    public IReadOnlyList<string>? ManualServerAddresses { get; init; }
+
+    /// <summary>The gRPC ports of the servers, or the mesh gateways.</summary>
+    public IReadOnlyList<string>? ServerAddresses { get; init; }
+
+    /// <summary>The DNS name in the certificates of the servers.</summary>
+    public string ServerName { get; init; } = "";
+
+    /// <summary>The ID of the peering in the cluster that made the token.</summary>
+    public string PeerID { get; init; } = "";
+
+    public string EstablishmentSecret { get; init; } = "";
+
+    public PeeringTokenRemote Remote { get; init; } = PeeringTokenRemote.Empty;
+
+    /// <summary>The token, or Consul's error. <see cref="Fault"/> says whether it can be used.</summary>
+    public static RpcResult<PeeringToken> Decode(string text)
+    {
+        var doing = "failed to decode token: ";
+        try
+        {
+            var json = GoBase64.Decode(Encoding.UTF8.GetBytes(text));
+            doing = "";
+            return GoJson.Decode<PeeringToken>(json);
+        }
+        catch (JsonFormatException malformed)
+        {
+            return RpcError.Invalid(doing + malformed.Message);
+        }
+    }
+
+    /// <summary>The text that an operator carries to the other cluster: its JSON in base64.</summary>
+    public string Encode() => Convert.ToBase64String(GoJson.Encode(this, GoJson.Compact));
+
+    /// <summary>Consul's error text if something is missing or no address; null otherwise. The certificates are not read.</summary>
+    public string? Fault()
+    {
+        string[] addresses = [.. ServerAddresses ?? [], .. ManualServerAddresses ?? []];
+        return addresses.Length == 0 ? "peering token server addresses value is empty"
+            : Array.Find(addresses, static it => !IsAddress(it)) is { } wrong
+                ? $"{wrong} is not a valid peering server address"
+            : CA is { Count: > 0 } && ServerName.Length == 0 ? "peering token server name value is empty"
+            : PeerID.Length == 0 ? "peering token peer ID value is empty"
+            : null;
+    }
+
+    /// <summary>Whether the text is a host and a port. An IPv6 address stands in brackets.</summary>
+    public static bool IsAddress(string text) =>
+        text.LastIndexOf(':') is > 0 and var colon
+        && ushort.TryParse(text.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var port)
+        && port > 0
+        && (text[..colon] is ['[', _, .., ']'] || !text.AsSpan(0, colon).ContainsAny(":[]"));
+}
+
+/// <summary>Where the cluster is that made a token. Unlike <see cref="PeeringRemote"/> it always has all its members.</summary>
+[JsonRecord(IgnoresUnknown = true)]
+public sealed partial record PeeringTokenRemote
+{
+    public string Partition { get; init; } = "";
+
+    public string Datacenter { get; init; } = "";
+
+    public Locality? Locality { get; init; }
+}

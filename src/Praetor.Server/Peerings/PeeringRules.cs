@@ -1,0 +1,35 @@
+using System.Buffers;
+using Praetor.Acl.Authorizer;
+using Praetor.Model.Catalog;
+using Praetor.Model.Rpc;
+using Praetor.Server.Requests;
+
+namespace Praetor.Server.Peerings;
+
+/// <summary>What the methods for peerings check first, with Consul's error texts. Pure.</summary>
+internal static class PeeringRules
+{
+    // That of a DNS label: the name is one in NAME.peer.consul.
+    private const int NameLengthMax = 63;
+
+    private static readonly SearchValues<char> NameCharacters = SearchValues.Create(
+        "-0123456789abcdefghijklmnopqrstuvwxyz"
+    );
+
+    public static RpcError Disabled { get; } = RpcError.Invalid(WellKnownErrors.PeeringDisabled);
+
+    /// <summary>Null if peering is turned on, and the caller has the right.</summary>
+    public static RpcError? FaultOfCall(ServerSettings settings, Caller caller, AclAccess access) =>
+        settings.IsPeeringEnabled ? caller.Rights.Require(AclResource.Peering, access) : Disabled;
+
+    /// <summary>Null if a peering may have this name and these pairs.</summary>
+    public static RpcError? FaultOf(string name, IReadOnlyDictionary<string, string>? meta) =>
+        name is not [not '-', ..] or [.., '-'] or { Length: > NameLengthMax }
+        || name.AsSpan().ContainsAnyExcept(NameCharacters)
+            ? RpcError.Invalid(
+                $"{name} is not a valid peer name: a valid peering name must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character"
+            )
+        : MetadataRules.FaultOfService(ServiceKinds.Typical, meta) is { } fault
+            ? RpcError.Invalid($"meta tags failed validation: {fault}")
+        : null;
+}

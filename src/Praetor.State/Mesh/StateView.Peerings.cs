@@ -1,0 +1,65 @@
+using Praetor.Foundation.Text;
+using Praetor.Model.Protos;
+using Praetor.State.Tables;
+using Praetor.State.Watches;
+
+namespace Praetor.State;
+
+// Every message that these queries return is a copy, which the caller may change.
+public sealed partial class StateView
+{
+    /// <summary>All peerings, also the inactive ones, sorted by name.</summary>
+    public Indexed<IReadOnlyList<Peering>> Peerings(WatchSet? watch)
+    {
+        WatchIndex(watch, IndexTable.Peerings);
+        var peerings = ListOf(Schema.Peerings.Prefix(_view, [])).Select(static it => it.Copy());
+        return new(
+            IndexTable.Max(_view, IndexTable.Peerings),
+            [.. peerings.OrderBy(static it => it.Name, StringComparer.Ordinal)]
+        );
+    }
+
+    /// <summary>The peering with the name, in any case. The index is that of its last change, or without it that of all peerings.</summary>
+    public Indexed<Peering?> PeeringByName(WatchSet? watch, string name)
+    {
+        var (index, all) = Peerings(watch);
+        var peering = all.FirstOrDefault(it => NameCase.Same(it.Name, name));
+        return new(peering?.ModifyIndex ?? index, peering);
+    }
+
+    /// <summary>The peering with the ID that this cluster has given it. The index is as for <see cref="PeeringByName"/>.</summary>
+    public Indexed<Peering?> PeeringById(WatchSet? watch, string id)
+    {
+        var key = Keys.Of(id);
+        watch?.AddKey(this, Schema.Peerings.Tree, key);
+        var peering = Schema.Peerings.Find(_view, key)?.Copy();
+        return new(peering?.ModifyIndex ?? IndexTable.Max(_view, IndexTable.Peerings), peering);
+    }
+
+    /// <summary>The secrets of the peering with the ID; null if it has none. They have no index.</summary>
+    public PeeringSecrets? SecretsOfPeering(WatchSet? watch, string id)
+    {
+        var key = Keys.Of(id);
+        watch?.AddKey(this, Schema.PeeringSecrets.Tree, key);
+        return Schema.PeeringSecrets.Find(_view, key)?.Copy();
+    }
+
+    /// <summary>The root certificates that a peer has sent. The index is that of their last change, or without them that of all bundles.</summary>
+    public Indexed<PeeringTrustBundle?> TrustBundle(WatchSet? watch, string peer)
+    {
+        var key = Keys.Of(peer);
+        watch?.AddKey(this, Schema.PeeringTrustBundles.Tree, key);
+        var bundle = Schema.PeeringTrustBundles.Find(_view, key)?.Copy();
+        return new(bundle?.ModifyIndex ?? IndexTable.Max(_view, IndexTable.PeeringTrustBundles), bundle);
+    }
+
+    /// <summary>The root certificates of all peers, sorted by the peer's name.</summary>
+    public Indexed<IReadOnlyList<PeeringTrustBundle>> TrustBundles(WatchSet? watch)
+    {
+        WatchIndex(watch, IndexTable.PeeringTrustBundles);
+        return new(
+            IndexTable.Max(_view, IndexTable.PeeringTrustBundles),
+            ListOf(Schema.PeeringTrustBundles.Prefix(_view, [])).ConvertAll(static it => it.Copy())
+        );
+    }
+}
