@@ -21,6 +21,33 @@ public static class StoredValues
         return FaultOf(ref reader, DepthMax);
     }
 
+    /// <summary>Counts the maps of a value that <see cref="FaultOf(ReadOnlySpan{byte})"/> accepts, and each nil in an array, which also decodes to a record.</summary>
+    public static int RecordsIn(ReadOnlySpan<byte> encoded)
+    {
+        var reader = new MsgPackReader(encoded);
+        return RecordsIn(ref reader, isItem: false);
+    }
+
+    private static int RecordsIn(ref MsgPackReader reader, bool isItem)
+    {
+        var kind = reader.NextKind;
+        if (kind is not (MsgPackKind.Map or MsgPackKind.Array))
+        {
+            reader.Skip();
+            return isItem && kind == MsgPackKind.Nil ? 1 : 0;
+        }
+
+        var isMap = kind == MsgPackKind.Map;
+        var count = isMap ? 1 : 0;
+        for (var left = isMap ? 2 * reader.EnterMap() : reader.EnterArray(); left > 0; left--)
+        {
+            count += RecordsIn(ref reader, isItem: !isMap);
+        }
+
+        reader.Leave();
+        return count;
+    }
+
     private static string? FaultOf(ref MsgPackReader reader, int levelsLeft)
     {
         var kind = reader.NextKind;

@@ -17,8 +17,7 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
     // Three bytes, `{}` and a comma, become a record of kilobytes. So few cost a millisecond, and are read for any caller.
     private const int RecordsWithoutRightsMax = 100;
 
-    // More than the largest entry has if each record has a name and an action.
-    private const int RecordsMax = 25_000;
+    
 
     private static readonly AclResource[] Written = [AclResource.Service, AclResource.Intention, AclResource.Mesh];
 
@@ -111,9 +110,9 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
-        if (records > RecordsMax)
+        if (records > ConfigEntry.RecordsMax)
         {
-            await TreeBody.RefuseAsync(exchange, $"the entry has more than {RecordsMax} objects");
+            await TreeBody.RefuseAsync(exchange, $"the entry has more than {ConfigEntry.RecordsMax} objects");
             return;
         }
 

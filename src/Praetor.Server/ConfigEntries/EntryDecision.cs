@@ -10,7 +10,10 @@ namespace Praetor.Server.ConfigEntries;
 internal static class EntryDecision
 {
     /// <summary>The entry as it is stored; null if the state has one that says the same; or why it is refused.</summary>
-    public static RpcResult<ConfigEntry?> OfWrite(ConfigEntry entry, StateView view)
+    /// <param name="entry">As the client sent it.</param>
+    /// <param name="view">The state on which it will be applied.</param>
+    /// <param name="recordsMax">See <see cref="EntryLimits.RecordsMax"/>.</param>
+    public static RpcResult<ConfigEntry?> OfWrite(ConfigEntry entry, StateView view, int recordsMax)
     {
         if (ConfigEntryKinds.FindWritable(entry.Kind) is not { } kind)
         {
@@ -21,6 +24,11 @@ internal static class EntryDecision
         if (StoredValues.FaultOf(entry.Content.Encoded) is { } unstorable)
         {
             return RpcError.Invalid(unstorable);
+        }
+
+        if (StoredValues.RecordsIn(entry.Content.Encoded) > recordsMax)
+        {
+            return RpcError.Invalid($"The entry has more than {recordsMax} records, which needs mesh:write");
         }
 
         if (entry.HasRepeatedKey())

@@ -32,6 +32,9 @@ internal sealed class EntryLimits(StateView view, Authorizer rights, string? con
         HasConsulServers: consulServer is not null
     );
 
+    /// <summary>How many records an entry may have before it is decoded: one byte of an empty record becomes kilobytes.</summary>
+    public int RecordsMax => _limits.BoundsCost ? ConfigEntry.RecordsMax : int.MaxValue;
+
     /// <summary>Why a server of Consul must not get an entry; null if it may, or if there is no such server.</summary>
     public static RpcError? FaultOfNewerFields(ConfigEntry entry, string? consulServer)
     {

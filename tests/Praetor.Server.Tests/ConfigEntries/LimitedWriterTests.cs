@@ -64,6 +64,35 @@ public sealed class LimitedWriterTests : IAsyncLifetime
 
     public ValueTask DisposeAsync() => _server.DisposeAsync();
 
+    /// <summary>Bug: 300 KB of empty records cost the leader 3 s and 600 MiB before the size was checked.</summary>
+    [Theory]
+    [InlineData(0x80)]
+    [InlineData(0xc0)]
+    public async Task Entry_of_many_empty_records_is_refused_before_it_is_decoded(byte emptyMapOrNil)
+    {
+        byte[] fields = [0x82, 0xa4, .. "Name"u8, 0xa3, .. "web"u8, 0xa6, .. "Routes"u8, 0xdc, 0xff, 0xff, .. Enumerable.Repeat(emptyMapOrNil, 0xffff)];
+        var entry = new ConfigEntry(ConfigEntryKinds.ServiceRouter, EncodedRecord.Decode(fields));
+
+        Assert.Equal("The entry has more than 25000 records, which needs mesh:write", (await _server.TryWriteAsync(entry, _web))?.Text);
+    }
+
+    /// <summary>Bug: it could, and then got a share of the traffic that other services sent to other datacenters and peers.</summary>
+    [Fact]
+    public async Task Service_cannot_register_as_a_mesh_gateway()
+    {
+        var request = new RegisterRequest
+        {
+            Node = "n",
+            Address = "10.0.0.1",
+            Service = new() { Kind = ServiceKinds.MeshGateway, Service = "web", Port = 1 },
+        };
+
+        var refused = await _server.TryAsync(CatalogMethods.Register, request with { Token = _web });
+
+        Assert.Contains("lacks permission 'mesh:write'", refused.Error?.Text, StringComparison.Ordinal);
+        await _server.CallAsync(CatalogMethods.Register, request with { Token = Root });
+    }
+
     /// <summary>Bug: an entry grew to 30 MB by single intentions, and each later one took every server two seconds.</summary>
     [Fact]
     public async Task Entry_does_not_grow_beyond_its_limit_by_concurrent_intentions()
