@@ -95,7 +95,7 @@ internal sealed partial class ServerParts
         new TopologyHandlers(_queries, _proposals, _settings).AddTo(methods);
         _authority.AddTo(methods, _queries);
         new CoordinateHandlers(_coordinates, _queries, _store, _seams.Servers).AddTo(methods);
-        new PreparedQueryHandlers(_proposals, _queries, _store, _seams.Ids).AddTo(methods);
+        new PreparedQueryHandlers(_proposals, _queries, _store, _directory, _seams.Ids).AddTo(methods);
         var failover = new QueryFailover(
             _directory,
             _forwarding,

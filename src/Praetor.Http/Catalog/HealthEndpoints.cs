@@ -96,6 +96,12 @@ internal sealed class HealthEndpoints(ApiAgent agent)
             return exchange.AnswerBadRequestAsync("Missing service name");
         }
 
+        var (peer, group) = (exchange.Query.Get("peer"), exchange.Query.Get("sameness-group"));
+        if (peer.Length > 0 && group.Length > 0)
+        {
+            return exchange.AnswerBadRequestAsync("peer-name and sameness-group are mutually exclusive");
+        }
+
         var isValid = TryReadPassing(exchange.Query, out var passing);
         var tags = exchange.Query.All("tag").ToArray();
         return Reads.ReadCatalogAsync(
@@ -105,7 +111,8 @@ internal sealed class HealthEndpoints(ApiAgent agent)
             datacenter => new ServiceSpecificRequest
             {
                 Datacenter = datacenter,
-                PeerName = exchange.Query.Get("peer"),
+                PeerName = peer,
+ SamenessGroup = group,
                 ServiceName = exchange.PathRestText(),
                 ServiceTags = tags,
                 TagFilter = tags.Length > 0,

@@ -1,4 +1,5 @@
 using Praetor.Foundation.Filters;
+using Praetor.Foundation.Text;
 using Praetor.Http.Agent;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
@@ -31,7 +32,7 @@ internal sealed class ExportedServicesEndpoints(ApiAgent agent)
             marksErrors: false
         );
 
-    private async ValueTask AnswerAsync(ApiExchange exchange, ExportedServices entry)
+    private async ValueTask AnswerAsync(ApiExchange exchange, ExportedServices stored)
     {
         if (
             !RecordFilter.TryRead<ResolvedExportedService>(
@@ -43,6 +44,12 @@ internal sealed class ExportedServicesEndpoints(ApiAgent agent)
         )
         {
             await exchange.AnswerErrorAsync(RpcError.Invalid(fault.Message));
+            return;
+        }
+
+        if (!(await WithPeersAsync(exchange, stored)).TryGet(out var entry, out var failure))
+        {
+            await exchange.AnswerErrorAsync(failure);
             return;
         }
 
@@ -73,5 +80,24 @@ internal sealed class ExportedServicesEndpoints(ApiAgent agent)
         {
             await exchange.AnswerJsonListAsync(matching);
         }
+    }
+
+    private async ValueTask<RpcResult<ExportedServices>> WithPeersAsync(ApiExchange exchange, ExportedServices stored)
+    {
+        // Servers of Consul have no groups to list.
+        if (!stored.SamenessGroups().Any())
+        {
+            return stored;
+        }
+
+        var request = new ConfigEntryQuery
+        {
+            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Token = exchange.Token,
+            Kind = ConfigEntryKinds.SamenessGroup,
+        };
+        return (await agent.Server.CallAsync(ConfigEntryMethods.List, request, exchange.Aborted)).TryGet(out var groups, out var error)
+            ? stored.WithPeersOf(name => groups.Entries?.FirstOrDefault(it => NameCase.Same(it.Name, name))?.As<SamenessGroup>())
+            : error;
     }
 }

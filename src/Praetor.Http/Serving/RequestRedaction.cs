@@ -18,6 +18,7 @@ internal sealed class RequestRedaction(bool hidesAnyToken)
     [
         "dc",
         "peer",
+        "sameness-group",
         "recurse",
         "keys",
         "cas",

@@ -10,14 +10,18 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
     // What a step from one target to the next counts beside the length of the ID, so that the size of a chain bounds the time too.
     private const int StepBytes = 64;
 
+    /// <summary>Consul's text for a resolver that names a sameness group which does not exist.</summary>
+    public static string MissingGroupText(string service) => $"sameness group missing for service {GoQuote.Quote(service)}";
+
     /// <summary>Adds the node at which requests for a target end, and returns its key.</summary>
     public string Add(TargetName asked)
     {
-        var (name, resolver) = Resolve(asked);
+        var (name, resolver, group) = Resolve(asked, group: "");
         var key = $"resolver:{name.Id}";
         if (!compilation.Nodes.ContainsKey(key))
         {
             var target = targets.Add(name, resolver);
+            var failover = FailoverOf(name, ConfiguredFor(name, resolver, group));
             compilation.Nodes[key] = compilation.Counted(
                 new ChainNode
                 {
@@ -27,9 +31,9 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
                     {
                         ConnectTimeout = target.ConnectTimeout,
                         RequestTimeout = resolver.RequestTimeout,
-                        Default = IsDefault(resolver),
+                        Default = IsDefault(resolver) && failover is null,
                         Target = target.ID,
-                        Failover = FailoverOf(name, resolver),
+                        Failover = failover,
                     },
                     LoadBalancer = resolver.LoadBalancer,
                 }
@@ -40,7 +44,12 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
     }
 
     /// <summary>Applies the entry of the target's service until the target stays the same. Returns the last target and its entry.</summary>
-    private (TargetName Name, ServiceResolver Resolver) Resolve(TargetName name)
+    /// <param name="name">The first target.</param>
+    /// <param name="group">
+    /// The sameness group of which the target is a member; empty if none. A member is not redirected to a group again, which would lead all
+    /// members to the first one. The result has the group to which a redirect has led.
+    /// </param>
+    private (TargetName Name, ServiceResolver Resolver, string Group) Resolve(TargetName name, string group)
     {
         var path = new List<string>();
         var seen = new HashSet<TargetName>();
@@ -59,7 +68,15 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
                 compilation.Fail($"detected circular resolver redirect: [{string.Join(" -> ", path)}]");
             }
 
-            if (compilation.HasFailed || Next(name, resolver) is not { } next)
+            var isMember = group.Length > 0 || name.Peer.Length > 0;
+            var redirect = isMember && resolver.Redirect is { SamenessGroup: [_, ..] } ? null : resolver.Redirect;
+            if (redirect is { SamenessGroup: [_, ..] named })
+            {
+                group = named;
+                redirect = redirect with { Peer = ClustersOf(named, name.Service).FirstOrDefault("") };
+            }
+
+            if (compilation.HasFailed || Next(name, redirect, resolver.DefaultSubset) is not { } next)
             {
                 if (!resolver.HasSubset(name.Subset))
                 {
@@ -68,7 +85,7 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
                     );
                 }
 
-                return (name, resolver);
+                return (name, resolver, group);
             }
 
             name = next;
@@ -76,9 +93,9 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
     }
 
     /// <summary>The target after the redirect, or else with the default subset; null if neither changes it.</summary>
-    private TargetName? Next(TargetName name, ServiceResolver resolver)
+    private TargetName? Next(TargetName name, ResolverRedirect? redirect, string defaultSubset)
     {
-        if (resolver.Redirect is { } redirect)
+        if (redirect is not null)
         {
             var change = new FailoverTarget
             {
@@ -93,10 +110,10 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
             }
         }
 
-        return name.Subset.Length == 0 && resolver.DefaultSubset.Length > 0
+        return name.Subset.Length == 0 && defaultSubset.Length > 0
             ? name with
             {
-                Subset = resolver.DefaultSubset,
+                Subset = defaultSubset,
             }
             : null;
     }
@@ -114,24 +131,35 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
         && resolver.ConnectTimeout == GoDuration.Zero
         && resolver.RequestTimeout == GoDuration.Zero;
 
+    /// <summary>The first member of a group to which a redirect has led fails over to the others, and a service without a resolver to the default group.</summary>
+    private ResolverFailover? ConfiguredFor(TargetName name, ServiceResolver resolver, string group) =>
+        (group.Length > 0 ? group : DefaultGroupFor(name)) is { } members
+            ? new() { SamenessGroup = members }
+            : resolver.Failover?.GetValueOrDefault(name.Subset) ?? resolver.Failover?.GetValueOrDefault("*");
+
+    /// <summary>Services outside the mesh are not exported, so no peer has them.</summary>
+    private string? DefaultGroupFor(TargetName name) =>
+        name.Peer.Length == 0
+        && compilation.Entries.ResolverOf(name.Service) is null
+        && compilation.Entries.DefaultsOf(name.Service) is null or { ExternalSni: "", Destination: null }
+            ? compilation.Entries.DefaultGroup?.Name
+            : null;
+
     /// <summary>A failover target follows redirects and default subsets, but not its own failover.</summary>
-    private ChainFailover? FailoverOf(TargetName name, ServiceResolver resolver)
+    private ChainFailover? FailoverOf(TargetName name, ResolverFailover? failover)
     {
-        if (
-            (resolver.Failover?.GetValueOrDefault(name.Subset) ?? resolver.Failover?.GetValueOrDefault("*"))
-            is not { } failover
-        )
+        if (failover is null)
         {
             return null;
         }
 
         var ids = new List<string>();
-        foreach (var change in ChangesOf(failover).TakeWhile(_ => !compilation.HasFailed))
+        foreach (var change in ChangesOf(failover, name.Service).TakeWhile(_ => !compilation.HasFailed))
         {
             compilation.Count(StepBytes);
             if (name.With(change, compilation.Own.Datacenter) is var other && other.Id != name.Id)
             {
-                var (resolved, entry) = Resolve(other);
+                var (resolved, entry, _) = Resolve(other, failover.SamenessGroup);
                 ids.Add(targets.Add(resolved, entry).ID);
             }
         }
@@ -145,14 +173,26 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
             };
     }
 
-    private static IEnumerable<FailoverTarget> ChangesOf(ResolverFailover failover)
+    private IEnumerable<FailoverTarget> ChangesOf(ResolverFailover failover, string service)
     {
         var change = new FailoverTarget { Service = failover.Service, ServiceSubset = failover.ServiceSubset };
         return failover switch
         {
             { Datacenters: { Count: > 0 } datacenters } => datacenters.Select(it => change with { Datacenter = it }),
             { Targets: { Count: > 0 } listed } => listed,
+            { SamenessGroup: [_, ..] group } => ClustersOf(group, service).Select(it => change with { Peer = it }),
             _ => [change],
         };
+    }
+
+    private IEnumerable<string> ClustersOf(string group, string service)
+    {
+        var found = compilation.Entries.GroupOf(group);
+        if (found is null)
+        {
+            compilation.Fail(MissingGroupText(service));
+        }
+
+        return found?.Clusters() ?? [];
     }
 }

@@ -57,7 +57,7 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
             or ConfigEntryKinds.ExportedServices when isDeleted => null,
             ConfigEntryKinds.ServiceIntentions => ([], [], [changed]),
             ConfigEntryKinds.IngressGateway => ([], [changed], []),
-            ConfigEntryKinds.ProxyDefaults => (
+            ConfigEntryKinds.ProxyDefaults or ConfigEntryKinds.SamenessGroup => (
                 RoutingEntries.AllIn(_after).Select(static it => it.Name),
                 [.. _after.OfKind(ConfigEntryKinds.IngressGateway)],
                 [.. _after.OfKind(ConfigEntryKinds.ServiceIntentions)]

@@ -13,6 +13,14 @@ public sealed class EntrySet(Func<string, string, ConfigEntry?> find, Func<strin
     public ProxyDefaults Proxies =>
         find(ConfigEntryKinds.ProxyDefaults, ProxyDefaults.Global)?.As<ProxyDefaults>() ?? ProxyDefaults.Empty;
 
+    /// <summary>The exports, in which each sameness group is replaced by its peers; an empty record if there is no such entry.</summary>
+    public ExportedServices Exports =>
+        find(ConfigEntryKinds.ExportedServices, ExportedServices.Default)?.As<ExportedServices>().WithPeersOf(GroupOf) ?? ExportedServices.Empty;
+
+    /// <summary>The sameness group to which services without a resolver fail over; null if there is none.</summary>
+    public SamenessGroup? DefaultGroup =>
+        list(ConfigEntryKinds.SamenessGroup).Select(static it => it.As<SamenessGroup>()).FirstOrDefault(static it => it.DefaultForFailover);
+
     public ConfigEntry? Find(string kind, string name) => find(kind, name);
 
     public IEnumerable<ConfigEntry> OfKind(string kind) => list(kind);
@@ -28,6 +36,8 @@ public sealed class EntrySet(Func<string, string, ConfigEntry?> find, Func<strin
 
     public ServiceResolver? ResolverOf(string service) =>
         find(ConfigEntryKinds.ServiceResolver, service)?.As<ServiceResolver>();
+
+    public SamenessGroup? GroupOf(string name) => find(ConfigEntryKinds.SamenessGroup, name)?.As<SamenessGroup>();
 
     /// <summary>The set in which an entry is written, or deleted if it is null. This set stays as it is.</summary>
     internal EntrySet With(string changedKind, string changedName, ConfigEntry? written) =>

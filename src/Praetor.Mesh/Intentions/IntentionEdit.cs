@@ -18,12 +18,17 @@ namespace Praetor.Mesh.Intentions;
 /// <param name="Fault">Why the change is refused, in Consul's words; null if it is not.</param>
 public readonly record struct IntentionEdit(ConfigEntry? Entry, bool IsDeleted, string? Fault)
 {
+    /// <summary>What is answered to a single intention whose source has a sameness group.</summary>
+    public const string GroupRefused = "SourceSamenessGroup field is not supported on this endpoint. Use config entries instead";
+
     public static IntentionEdit Of(EntrySet entries, string op, IntentionMutation mutation)
     {
         var source = mutation.Value ?? StoredRecord<IntentionSource>.Empty;
         var stored = entries.Find(ConfigEntryKinds.ServiceIntentions, mutation.Destination.Name);
         return op switch
         {
+            // A leader of Consul proposes such a source, and its servers refuse it here.
+            not IntentionRequest.Delete when source.Value.SamenessGroup.Length > 0 => Refused(GroupRefused),
             IntentionRequest.Create => Create(
                 stored ?? StoredSources.NewEntry(mutation.Destination.Name),
                 mutation.Destination.Name,

@@ -1,4 +1,5 @@
 using Praetor.Foundation.Wire;
+using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Mesh;
 
@@ -63,6 +64,29 @@ public static class IntentionSet
                 LegacyUpdateTime = intention.UpdatedAt,
             };
     }
+
+    /// <summary>
+    /// The intentions as they decide, in the order of <see cref="Ordered"/>: one for each member in place of one for a sameness group. A source that
+    /// names the member itself wins.
+    /// </summary>
+    /// <param name="ordered">Intentions as <see cref="Ordered"/> gives them.</param>
+    /// <param name="groupOf">Finds a group by its name.</param>
+    public static List<Intention> ForMembers(List<Intention> ordered, Func<string, SamenessGroup?> groupOf) =>
+        !ordered.Exists(static it => it.SourceSamenessGroup.Length > 0)
+            ? ordered
+            : Ordered(
+                ordered
+                    .Where(static it => it.SourceSamenessGroup.Length == 0)
+                    .Concat(
+                        from intention in ordered
+                        where intention.SourceSamenessGroup.Length > 0
+                        // This cluster can be in several groups. If they disagree, the one that denies wins.
+                        orderby intention.Action != "deny"
+                        from peer in groupOf(intention.SourceSamenessGroup)?.Clusters() ?? []
+                        select intention with { SourcePeer = peer, SourceSamenessGroup = "" }
+                    )
+                    .DistinctBy(static it => (it.DestinationName, it.SourcePeer, it.SourceName))
+            );
 
     /// <summary>By falling precedence; then by the peer of the source, its name and the destination, so that the order is total.</summary>
     public static List<Intention> Ordered(IEnumerable<Intention> intentions) =>

@@ -14,9 +14,12 @@ public static class HealthStatus
     /// <summary>It does not work; DNS leaves it out.</summary>
     public const string Critical = "critical";
 
-    /// <summary>In aggregates: someone took it out of service.</summary>
+    /// <summary>In aggregates, and in the one check of an imported instance: someone took it out of service.</summary>
     public const string Maintenance = "maintenance";
 
     /// <summary>Whether a check may be in this state.</summary>
     public static bool IsValid(string status) => status is Passing or Warning or Critical;
+
+    /// <summary>Whether a check in this state keeps traffic away from its instance.</summary>
+    public static bool IsDown(string status) => status is Critical or Maintenance;
 }

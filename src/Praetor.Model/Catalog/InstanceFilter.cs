@@ -52,9 +52,9 @@ public static class InstanceFilter
     public static bool IsPassing(CheckServiceNode instance) =>
         instance.Checks?.All(static check => check.Status == HealthStatus.Passing) ?? true;
 
-    /// <summary>Whether no check of an instance or its node is critical.</summary>
+    /// <summary>Whether no check of an instance or its node is critical, or says that its peer has it in maintenance.</summary>
     public static bool IsNotCritical(CheckServiceNode instance) =>
-        instance.Checks?.All(static check => check.Status != HealthStatus.Critical) ?? true;
+        instance.Checks?.All(static check => !HealthStatus.IsDown(check.Status)) ?? true;
 
     /// <summary>Whether metadata has all of the wanted pairs.</summary>
     public static bool HasMeta(

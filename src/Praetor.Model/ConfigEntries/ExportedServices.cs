@@ -22,6 +22,25 @@ public sealed partial record ExportedServices : ConfigEntryRecord, IConfigEntryR
 
     public IReadOnlyList<ExportedService>? Services { get; init; }
 
+    /// <summary>The entry in which each sameness group is replaced by its peers.</summary>
+    /// <param name="groupOf">Finds a group by its name; null if there is none.</param>
+    public ExportedServices WithPeersOf(Func<string, SamenessGroup?> groupOf)
+    {
+        return !SamenessGroups().Any() ? this : this with
+        {
+            Services = Services?.Select(it => it with { Consumers = [.. (it.Consumers ?? []).SelectMany(PeersOf).Distinct()] }).ToList(),
+        };
+
+        IEnumerable<ServiceConsumer> PeersOf(ServiceConsumer consumer) =>
+            consumer.SamenessGroup.Length == 0
+                ? [consumer]
+                : (groupOf(consumer.SamenessGroup)?.Clusters() ?? []).Where(static peer => peer.Length > 0).Select(static peer => new ServiceConsumer { Peer = peer });
+    }
+
+    /// <summary>The names of the groups among the consumers.</summary>
+    public IEnumerable<string> SamenessGroups() =>
+        (Services ?? []).SelectMany(static it => it.Consumers ?? []).Select(static it => it.SamenessGroup).Where(static name => name.Length > 0);
+
     /// <inheritdoc/>
     public ExportedServices Normalize() =>
         this with
@@ -103,13 +122,13 @@ public sealed partial record ServiceConsumer
     [JsonField(OmitEmpty = true, Aliases = ["peer_name", "PeerName"])]
     public string Peer { get; init; } = "";
 
-    /// <summary>Empty in the community edition.</summary>
+    /// <summary>The name of a group, for all its peers.</summary>
     [JsonField(OmitEmpty = true)]
     public string SamenessGroup { get; init; } = "";
 
     internal string? Fault() =>
         Partition.Length > 0 ? "partitions are an enterprise-only feature"
-        : SamenessGroup.Length > 0 ? "sameness-groups are an enterprise-only feature"
+        : SamenessGroup.Length > 0 && Peer.Length > 0 ? "must define at most one of Peer, Partition, or SamenessGroup"
         : Peer == "*" ? "exporting to all peers (wildcard) is not supported"
         : null;
 }

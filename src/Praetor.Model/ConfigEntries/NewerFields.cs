@@ -32,10 +32,11 @@ public static class NewerFields
             [
                 (
                     $"the kind {kind}",
-                    kind == ConfigEntryKinds.FileSystemCertificate || !ConfigEntryKinds.All.Contains(kind)
+                    kind is ConfigEntryKinds.FileSystemCertificate or ConfigEntryKinds.SamenessGroup || !ConfigEntryKinds.All.Contains(kind)
                 ),
             ],
         };
+        fields = fields.Append(("SamenessGroup", SamenessUses.In(entry).Any()));
         return [.. fields.Where(static it => it.IsSet).Select(static it => it.Name).Distinct(StringComparer.Ordinal)];
     }
 

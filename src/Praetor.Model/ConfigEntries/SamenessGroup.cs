@@ -12,6 +12,9 @@ namespace Praetor.Model.ConfigEntries;
 [ShapedRecord]
 public sealed partial record SamenessGroup : ConfigEntryRecord, IConfigEntryRecord<SamenessGroup>
 {
+    // Each member is a target of every chain that fails over to the group, and a source of each of its intentions.
+    private const int MembersMax = 64;
+
     public string Kind { get; init; } = ConfigEntryKinds.SamenessGroup;
 
     public string Name { get; init; } = "";
@@ -27,9 +30,23 @@ public sealed partial record SamenessGroup : ConfigEntryRecord, IConfigEntryReco
     /// <summary>In the order of preference.</summary>
     public IReadOnlyList<SamenessGroupMember>? Members { get; init; }
 
+    /// <summary>The names of the members' peerings in the order of preference; the empty name is this cluster.</summary>
+    public IEnumerable<string> Clusters() =>
+        (IncludeLocal ? [""] : Enumerable.Empty<string>()).Concat((Members ?? []).Select(static it => it.Peer)).Distinct(StringComparer.Ordinal);
+
+    /// <inheritdoc/>
     public SamenessGroup Normalize() => this;
 
-    public string? Fault() => "sameness-groups are an enterprise-only feature";
+    /// <inheritdoc/>
+    public string? Fault() =>
+        EntryRules.FaultOfName(Name)
+        ?? (Members is { Count: > 0 } ? null : "sameness groups must have at least one member")
+        ?? (Members?.Count > MembersMax ? $"sameness groups can have at most {MembersMax} members" : null)
+        ?? EntryRules.FaultOfFirst(Members, (member, at) => EntryRules.After($"Members[{at}]: ", member.Fault() ?? FaultOfRepeat(member, at)))
+        ?? EntryRules.FaultOfMeta(Meta);
+
+    private string? FaultOfRepeat(SamenessGroupMember member, int at) =>
+        (Members ?? []).Take(at).Contains(member) ? "is listed more than once" : null;
 }
 
 /// <summary>One cluster of a <see cref="SamenessGroup"/>. Exactly one field is set.</summary>
@@ -38,9 +55,17 @@ public sealed partial record SamenessGroup : ConfigEntryRecord, IConfigEntryReco
 [ShapedRecord]
 public sealed partial record SamenessGroupMember
 {
+    /// <summary><c>default</c> for this cluster.</summary>
     [JsonField(OmitEmpty = true)]
     public string Partition { get; init; } = "";
 
+    /// <summary>The name of a peering, which need not exist yet.</summary>
     [JsonField(OmitEmpty = true)]
     public string Peer { get; init; } = "";
+
+    internal string? Fault() =>
+        EntryRules.CountSet(Partition, Peer) != 1 ? "must have exactly one of Partition and Peer"
+        : Partition is not ("" or "default") ? "the only Partition is \"default\", this cluster"
+        : Peer.Contains('*', StringComparison.Ordinal) ? "cannot use wildcard '*' in peer" 
+        : null;
 }

@@ -1,6 +1,7 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Filters;
 using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
 using Praetor.Model.Rpc;
 using Praetor.Server.ConfigEntries;
 using Praetor.Server.Coordinates;
@@ -78,11 +79,13 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
             );
         }
 
-        // Proxies and gateways have other names than the service behind them, so filtering them does not protect that service.
-        if (
-            (request.Connect || request.Ingress)
-            && !caller.Rights.CanRead(AclResource.Service, request.ServiceName, request.PeerName)
-        )
+        if (request.SamenessGroup.Length > 0)
+        {
+            return InGroupAsync(request, caller, cancellationToken);
+        }
+
+        
+        if (!MayAsk(request, caller.Rights))
         {
             return ValueTask.FromResult<RpcResult<IndexedCheckServiceNodes>>(RpcError.PermissionDenied);
         }
@@ -95,6 +98,45 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
             cancellationToken
         );
         return central is null ? answering : central.UnlessCutOffAsync(answering);
+    }
+
+    /// <summary>Proxies and gateways have other names than the service behind them, so filtering them does not protect that service.</summary>
+    private static bool MayAsk(ServiceSpecificRequest request, Authorizer rights) =>
+        !(request.Connect || request.Ingress) || rights.CanRead(AclResource.Service, request.ServiceName, request.PeerName);
+
+    /// <summary>The answer of the first member of a sameness group that has an instance which is not critical, or else of its first member.</summary>
+    private async ValueTask<RpcResult<IndexedCheckServiceNodes>> InGroupAsync(ServiceSpecificRequest request, Caller caller, CancellationToken cancellationToken)
+    {
+        if (request.PeerName.Length > 0 || request.MergeCentralConfig)
+        {
+            return RpcError.Invalid("A sameness group cannot be combined with a peer or with merge-central-config");
+        }
+
+        var result = await queries.RunFilteredAsync<CheckServiceNode, IndexedCheckServiceNodes>(
+            request,
+            caller,
+            (view, watch, rights, filter) =>
+            {
+                var (index, group) = view.SamenessGroup(watch, request.SamenessGroup);
+                IndexedCheckServiceNodes? chosen = null;
+                var asked = (group?.Clusters() ?? []).Select(peer => request with { PeerName = peer }).Where(it => MayAsk(it, rights));
+                foreach (var found in asked.Select(it => ServiceNodes(it, central: null, view, watch, rights, filter)))
+                {
+                    // All members are read, so that the index does not fall when an earlier one recovers.
+                    index = Math.Max(index, found.Index);
+                    chosen = chosen is null || (!IsUp(chosen) && IsUp(found)) ? found : chosen;
+                }
+
+                // The largest index marks the error, which is not waited for.
+                return (chosen ?? new() { Nodes = [] }) with { Index = group is null ? ulong.MaxValue : index };
+            },
+            cancellationToken
+        );
+        return result.TryGet(out var reply, out _) && reply.Index == ulong.MaxValue
+            ? RpcError.Invalid(SamenessUses.MissingText(request.SamenessGroup))
+            : result;
+
+        static bool IsUp(IndexedCheckServiceNodes found) => found.Nodes?.Any(InstanceFilter.IsNotCritical) == true;
     }
 
     private IndexedCheckServiceNodes ServiceNodes(

@@ -72,7 +72,7 @@ internal sealed class QueryExecutionHandlers(
                 ConsistencyLevel = meta.ConsistencyLevel,
                 ResultsFilteredByAcls = found.ResultsFilteredByAcls && !caller.Rights.IsAnonymous,
             };
-            return reply.Nodes is { Count: > 0 }
+            return reply.Nodes is { Count: > 0 } || stored.Service.SamenessGroup.Length > 0
                 ? reply
                 : await failover.RunAsync(reply, stored, request, caller.Token, ExecuteForPeer, cancellationToken);
         }

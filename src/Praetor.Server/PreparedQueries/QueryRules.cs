@@ -6,7 +6,7 @@ using Praetor.Model.PreparedQueries;
 
 namespace Praetor.Server.PreparedQueries;
 
-/// <summary>Checks a prepared query before it goes into the log. The error texts are Consul's, but for the limit of targets.</summary>
+/// <summary>Checks a prepared query before it goes into the log. The error texts are Consul's, but for sameness groups and the limit of targets.</summary>
 internal static class QueryRules
 {
     /// <summary>What stands in place of a token's secret for those who may not see it.</summary>
@@ -27,7 +27,8 @@ internal static class QueryRules
 
     private static string? FaultOf(ServiceQuery service) =>
         service.Service.Length == 0 ? "Must provide a Service name to query"
-        : service.SamenessGroup.Length > 0 ? "sameness-groups are an enterprise-only feature"
+        : service is { SamenessGroup: not "", Peer: not "" } ? "SamenessGroup cannot be set with Peer"
+        : service is { SamenessGroup: not "", Failover: { NearestN: not 0 } or { Datacenters.Count: > 0 } or { Targets.Count: > 0 } } ? "SamenessGroup cannot be set with Failover"
         : service.Failover.NearestN < 0 ? $"Bad NearestN '{service.Failover.NearestN}', must be >= 0"
         : service.Failover is { Targets.Count: > 0 } and ({ NearestN: > 0 } or { Datacenters.Count: > 0 })
             ? "Targets cannot be populated with NearestN or Datacenters"

@@ -30,6 +30,10 @@ public sealed partial class StateView
         return new(ConfigEntriesIndex(), ListOf(Schema.ConfigEntries.Prefix(_view, [])));
     }
 
+    /// <summary>A sameness group; null if it does not exist.</summary>
+    public Indexed<SamenessGroup?> SamenessGroup(WatchSet? watch, string name) =>
+        new(ConfigEntriesIndex(), ConfigEntry(watch, ConfigEntryKinds.SamenessGroup, name).Value?.As<SamenessGroup>());
+
     /// <summary>The entries for the rules of the mesh. Those that a rule reads are watched.</summary>
     public Indexed<EntrySet> EntrySet(WatchSet? watch) =>
         new(

@@ -12,8 +12,13 @@ public sealed class IntentionRulesTests
     [InlineData("{name='a*'}", "Sources[0].Name: wildcard character '*' cannot be used with partial values")]
     [InlineData("{name='a' peer='*'}", "Sources[0].Peer: cannot use wildcard '*' in peer")]
     [InlineData(
-        "{name='a' sameness_group='g'}",
-        "Sources[0].SamenessGroup: Sameness groups are a Consul Enterprise feature. "
+        "{name='a' sameness_group='g' peer='p'}",
+        "Sources[0].SamenessGroup: cannot set SamenessGroup and Peer at the same time"
+    )]
+    [InlineData("{name='a' action='deny'},{name='a' sameness_group='g' action='allow'}", null)]
+    [InlineData(
+        "{name='a' sameness_group='g' action='deny'},{name='a' sameness_group='g' action='deny'}",
+        "Sources[1] defines sameness-group(\"g\") \"a\" more than once"
     )]
     [InlineData("{name='a' legacy_meta{k='v'}}", "Sources[0].LegacyMeta must be omitted")]
     [InlineData("{name='a' action='deny' legacy_id='1' legacy_create_time='2020-01-01T00:00:00Z'}", null)]

@@ -170,7 +170,7 @@ public sealed class ConfigEntryHandlersTests
 
     [Theory]
     [InlineData("bound-api-gateway", "Permission denied: only writeable by controller")]
-    [InlineData("sameness-group", "sameness-groups are an enterprise-only feature")]
+    
     [InlineData("nope", "invalid config entry kind: nope")]
     public async Task A_kind_that_cannot_be_written_is_named(string kind, string refusal)
     {

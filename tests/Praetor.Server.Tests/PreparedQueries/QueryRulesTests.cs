@@ -27,10 +27,10 @@ public sealed class QueryRulesTests
             },
             { "Must provide a Service name to query", Good with { Service = ServiceQuery.Empty } },
             {
-                "sameness-groups are an enterprise-only feature",
+                "SamenessGroup cannot be set with Peer",
                 Good with
                 {
-                    Service = Good.Service with { SamenessGroup = "x" },
+                    Service = Good.Service with { SamenessGroup = "x", Peer = "p" },
                 }
             },
             { "Bad NearestN '-1', must be >= 0", WithFailover(new QueryFailoverOptions { NearestN = -1 }) },

@@ -12,6 +12,9 @@ public static class IntentionRules
 {
     // As in Consul.
     private const int DescriptionBytesMax = 512;
+    // Each of them is an intention for every member of its group: up to 16,000 for one destination.
+    private const int GroupSourcesMax = 256;
+
     private const string ActionFault = "Action must be set to 'allow' or 'deny'";
 
     /// <summary>The first fault of a normalized entry; null if it has none.</summary>
@@ -44,7 +47,12 @@ public static class IntentionRules
 
     private static string? FaultOfSources(IReadOnlyList<IntentionSource> sources, string destination, bool hasIds)
     {
-        var seen = new HashSet<(string Peer, string Name)>();
+        if (sources.Count(static it => it.SamenessGroup.Length > 0) > GroupSourcesMax)
+        {
+            return $"At most {GroupSourcesMax} sources can have a SamenessGroup";
+        }
+
+        var seen = new HashSet<(string Peer, string Group, string Name)>();
         foreach (var (at, source) in sources.Index())
         {
             if (FaultOfSource(source, destination, hasIds) is { } fault)
@@ -65,10 +73,11 @@ public static class IntentionRules
                 }
             }
 
-            if (!seen.Add((source.Peer, source.Name)))
+            if (!seen.Add((source.Peer, source.SamenessGroup, source.Name)))
             {
-                var peer = source.Peer.Length > 0 ? $"peer({GoQuote.Quote(source.Peer)}) " : "";
-                return $"Sources[{at}] defines {peer}{GoQuote.Quote(source.Name)} more than once";
+                var place = source.Peer.Length > 0 ? $"peer({GoQuote.Quote(source.Peer)}) "
+                    : source.SamenessGroup.Length > 0 ? $"sameness-group({GoQuote.Quote(source.SamenessGroup)}) " : "";
+                return $"Sources[{at}] defines {place}{GoQuote.Quote(source.Name)} more than once";
             }
         }
 
@@ -77,7 +86,7 @@ public static class IntentionRules
 
     private static string? FaultOfSource(IntentionSource source, string destination, bool hasIds) =>
         (source.Name.Length == 0 ? "Name is required" : null)
-        ?? (source.SamenessGroup.Length > 0 ? "SamenessGroup: Sameness groups are a Consul Enterprise feature. " : null)
+        ?? (source is { SamenessGroup: not "", Peer: not "" } ? "SamenessGroup: cannot set SamenessGroup and Peer at the same time" : null)
         ?? FaultOfWildcard("Name", source.Name)
         ?? (source.Peer.Contains('*', StringComparison.Ordinal) ? "Peer: cannot use wildcard '*' in peer" : null)
         ?? FaultOfDescription(source.Description)

@@ -82,6 +82,7 @@ public sealed partial record IntentionSource
     [JsonField(OmitEmpty = true)]
     public string Peer { get; init; } = "";
 
+    /// <summary>For the service of that name in each member of the group. Excludes a peer.</summary>
     [JsonField(OmitEmpty = true)]
     public string SamenessGroup { get; init; } = "";
 

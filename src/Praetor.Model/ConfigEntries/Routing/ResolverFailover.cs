@@ -29,6 +29,7 @@ public sealed partial record ResolverFailover
     [JsonField(OmitEmpty = true)]
     public FailoverPolicy? Policy { get; init; }
 
+    /// <summary>For one target in each member of the group. Excludes subset, datacenters and targets.</summary>
     [JsonField(OmitEmpty = true)]
     public string SamenessGroup { get; init; } = "";
 }

@@ -48,14 +48,16 @@ internal static class ResolverRules
             "Redirect: ",
             FaultOfEnterprise(
                 ("Partition", redirect.Partition),
-                ("Namespace", redirect.Namespace),
-                ("SamenessGroup", redirect.SamenessGroup)
+                ("Namespace", redirect.Namespace)
             )
         )
         ?? redirect switch
         {
             _ when resolver.Failover?.Count > 0 => "Redirect and Failover cannot both be set",
-            { Service: "", ServiceSubset: "", Datacenter: "", Peer: "" } => "Redirect is empty",
+            { Service: "", ServiceSubset: "", Datacenter: "", Peer: "", SamenessGroup: "" } => "Redirect is empty",
+            { SamenessGroup: not "", ServiceSubset: not "" } => "Redirect.SamenessGroup cannot be set with Redirect.ServiceSubset",
+            { SamenessGroup: not "", Datacenter: not "" } => "Redirect.SamenessGroup cannot be set with Redirect.Datacenter",
+            { SamenessGroup: not "", Peer: not "" } => "Redirect.SamenessGroup cannot be set with Redirect.Peer",
             { Peer: not "", ServiceSubset: not "" } => "Redirect.Peer cannot be set with Redirect.ServiceSubset",
             { Peer: not "", Datacenter: not "" } => "Redirect.Peer cannot be set with Redirect.Datacenter",
             { Service: "", ServiceSubset: not "" } => "Redirect.ServiceSubset defined without Redirect.Service",
@@ -77,11 +79,11 @@ internal static class ResolverRules
         );
 
     private static string? FaultOfFields(ResolverFailover failover, string subset, ServiceResolver resolver) =>
-        FaultOfEnterprise(("Namespace", failover.Namespace), ("SamenessGroup", failover.SamenessGroup))
+        FaultOfEnterprise(("Namespace", failover.Namespace))
         ?? failover switch
         {
             _ when subset != "*" && resolver.Subsets?.ContainsKey(subset) != true => "not a valid subset subset",
-            { Service: "", ServiceSubset: "", Targets: null or [], Datacenters: null or [] } =>
+            { Service: "", ServiceSubset: "", SamenessGroup: "", Targets: null or [], Datacenters: null or [] } =>
                 "one of Service, ServiceSubset, Namespace, Targets, SamenessGroup, or Datacenters is required",
             _ when failover.Policy?.Fault() is { } policy => policy,
             _ => FaultOfOwnSubset(resolver, (failover.Service, failover.ServiceSubset), failover.Service),
@@ -90,6 +92,9 @@ internal static class ResolverRules
     private static string? FaultOfCombination(ResolverFailover failover) =>
         failover switch
         {
+            { SamenessGroup: not "", Datacenters.Count: > 0 } => "SamenessGroup cannot be set with Datacenters",
+            { SamenessGroup: not "", ServiceSubset: not "" } => "SamenessGroup cannot be set with ServiceSubset",
+            { SamenessGroup: not "", Targets.Count: > 0 } => "SamenessGroup cannot be set with Targets",
             { Targets: null or [] } => null,
             { Datacenters.Count: > 0 } => "Targets cannot be set with Datacenters",
             { ServiceSubset: not "" } => "Targets cannot be set with ServiceSubset",

@@ -1,0 +1,45 @@
+using Praetor.Foundation.Text;
+using Praetor.Mesh.Chains;
+using Praetor.Model.ConfigEntries;
+
+namespace Praetor.Mesh.Entries;
+
+/// <summary>
+/// The checks of sameness groups against each other and against the entries that name them. No entry may name a group that does not exist: an
+/// intention that denies its members would then deny nobody.
+/// </summary>
+internal static class SamenessChecks
+{
+    /// <summary>Why an entry of any kind cannot be written; null if it can.</summary>
+    public static string? FaultOfWrite(EntrySet entries, ConfigEntry entry) =>
+        entry.Kind switch
+        {
+            ConfigEntryKinds.SamenessGroup => entries
+                .OfKind(ConfigEntryKinds.SamenessGroup)
+                .Where(other => !NameCase.Same(other.Name, entry.Name))
+                .Select(other => FaultOfPair((other.As<SamenessGroup>(), entry.As<SamenessGroup>())))
+                .FirstOrDefault(static fault => fault is not null),
+            // Also for the failover of a subset that no chain uses yet.
+            ConfigEntryKinds.ServiceResolver when MissingIn(entries, entry) is not null => ChainResolvers.MissingGroupText(entry.Name),
+            _ => MissingIn(entries, entry) is { } group ? SamenessUses.MissingText(group) : null,
+        };
+
+    /// <summary>Why a group cannot be deleted; null if it can.</summary>
+    public static string? FaultOfDeletion(EntrySet entries, string group) =>
+        SamenessUses.Kinds.SelectMany(entries.OfKind).FirstOrDefault(it => SamenessUses.In(it).Contains(group, NameCase.Comparer)) is { } user
+            ? $"cannot delete sameness group {GoQuote.Quote(group)}: {user.Kind} {GoQuote.Quote(user.Name)} names it"
+            : null;
+
+    private static string? MissingIn(EntrySet entries, ConfigEntry entry) =>
+        SamenessUses.In(entry).FirstOrDefault(group => entries.GroupOf(group) is null);
+
+    private static string? FaultOfPair((SamenessGroup Stored, SamenessGroup Written) groups)
+    {
+        var (stored, written) = groups;
+        var both = $"groups {GoQuote.Quote(stored.Name)} and {GoQuote.Quote(written.Name)}";
+        return stored.Clusters().Intersect(written.Clusters(), StringComparer.Ordinal).FirstOrDefault(static it => it.Length > 0) is { } peer
+                ? $"members can only belong to a single sameness group, but cluster peer {GoQuote.Quote(peer)} is shared between {both}"
+            : stored.DefaultForFailover && written.DefaultForFailover ? $"only one sameness group can be the default for failover, but {both} are"
+            : null;
+    }
+}
