@@ -94,6 +94,17 @@ internal static class Clusters
         return cluster;
     }
 
+    /// <summary>Has the cluster speak the version of HTTP in which each request has come.</summary>
+    public static Cluster SpeakingAsCaller(this Cluster cluster)
+    {
+        var options = new HttpProtocolOptions
+        {
+            UseDownstreamProtocolConfig = new() { HttpProtocolOptions = new(), Http2ProtocolOptions = new() },
+        };
+        cluster.TypedExtensionProtocolOptions[HttpProtocolOptions.Descriptor.FullName] = Basics.Pack(options);
+        return cluster;
+    }
+
     /// <summary>Sets circuit breakers and outlier detection. What is null is Envoy's default.</summary>
     public static Cluster Limited(this Cluster cluster, UpstreamLimits? limits, PassiveHealthCheck? check)
     {

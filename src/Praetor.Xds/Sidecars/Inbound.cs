@@ -40,7 +40,8 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : R
         resources.Add(
             settings.Text("envoy_local_cluster_json") is { Length: > 0 } json
                 ? EnvoyJson.Parse<Cluster>(json)
-                : ApplicationCluster(LocalCluster, settings, Config.LocalServicePort).Speaking(protocol)
+ : settings.Flag("local_use_downstream_protocol") ? ApplicationCluster(LocalCluster, settings, Config.LocalServicePort).SpeakingAsCaller()
+ : ApplicationCluster(LocalCluster, settings, Config.LocalServicePort).Speaking(protocol)
         );
         resources.Traffic = null;
         foreach (var path in (Config.Expose.Paths ?? []).Concat(Config.Expose.Checks ? Proxy.CheckPaths : []))

@@ -1,0 +1,19 @@
+using Envoy.Extensions.Upstreams.Http.V3;
+using Xunit;
+
+namespace Praetor.Xds.Tests.Sidecars;
+
+public sealed class ApplicationProtocolTests
+{
+    [Theory]
+    [InlineData("false", HttpProtocolOptions.UpstreamProtocolOptionsOneofCase.ExplicitHttpConfig)]
+    [InlineData("true", HttpProtocolOptions.UpstreamProtocolOptionsOneofCase.UseDownstreamProtocolConfig)]
+    public void Application_is_called_in_the_protocol_of_each_request_if_the_proxy_asks_for_it(string setting, HttpProtocolOptions.UpstreamProtocolOptionsOneofCase expected)
+    {
+        var proxy = new RenderedSidecar($"'Config':{{'protocol':'http2','local_use_downstream_protocol':{setting}}}");
+
+        var options = Assert.Single(proxy.ClusterOf("local_app").TypedExtensionProtocolOptions).Value.Unpack<HttpProtocolOptions>();
+
+        Assert.Equal(expected, options.UpstreamProtocolOptionsCase);
+    }
+}
