@@ -44,7 +44,7 @@ public sealed class Registrar
         _settings = settings;
         _flush = flush;
         _checks = new CheckRegistrations(local, runner, files, settings, time);
-        _services = new ServiceRegistrations(local, runner, _checks, files, settings);
+        _services = new ServiceRegistrations(local, runner, _checks, files, settings, logger);
         _loading = new DefinitionLoading(local, _services, _checks, files);
     }
 

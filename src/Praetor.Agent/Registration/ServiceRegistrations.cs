@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using Praetor.Agent.Checks;
 using Praetor.Agent.Local;
 using Praetor.Agent.Persistence;
@@ -14,7 +15,8 @@ internal sealed class ServiceRegistrations(
     CheckRunner runner,
     CheckRegistrations checks,
     DefinitionFiles? files,
-    RegistrationSettings settings
+    RegistrationSettings settings,
+    ILogger logger
 )
 {
     /// <summary>Adds a service, and the sidecar its definition asks for.</summary>
@@ -36,6 +38,7 @@ internal sealed class ServiceRegistrations(
             return fault;
         }
 
+        MeshNames.Warn(logger, ServiceDefinitions.ServiceOf(sidecar ?? definition));
         await AddAsync(definition, source, replaceChecks, before, isSidecar: false);
         if (sidecar is not null)
         {

@@ -10,7 +10,11 @@ namespace Praetor.Proxy.Http;
 /// <summary>Sends one request along its route, in as many attempts as the route allows.</summary>
 internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient client, TimeProvider time)
 {
+    // As often as .NET's client sends a refused request without a body again.
+    private const int ResendsMax = 3;
+
     private int _retries;
+    private int _resends;
 
     // Held from the decision to retry until that retry has its answer.
     private RateLimitLease? _retry;
@@ -59,7 +63,7 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
             );
         }
 
-        Prepare();
+        Prepare(cluster);
         var hash = route.Hashes.Of(call);
         try
         {
@@ -70,14 +74,18 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
                     return LocalReply.NoHost(cluster);
                 }
 
-                var retries = _retries;
+                var (retries, resends) = (_retries, _resends);
                 var reply = await AttemptAsync(host);
-                if (_retries == retries)
+                if ((_retries, _resends) == (retries, resends))
                 {
                     return reply;
                 }
 
-                await Task.Delay(RetryRules.PauseBefore(_retries, Random.Shared), time, call.Aborted);
+                if (_retries > retries)
+                {
+                    await Task.Delay(RetryRules.PauseBefore(_retries, Random.Shared), time, call.Aborted);
+                }
+
                 Body?.Rewind();
                 call.Context.Response.Clear();
             }
@@ -106,6 +114,17 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
         return true;
     }
 
+    /// <summary>
+    /// Ends an attempt that the upstream has refused unprocessed (RFC 9113, section 8.7), as a sidecar does that drains, and says whether another
+    /// follows. That is safe for every request, so it needs no retries of the route.
+    /// </summary>
+    public bool TryResend()
+    {
+        var canResend = _resends < ResendsMax && Body?.CanRewind == true;
+        _resends += canResend ? 1 : 0;
+        return canResend;
+    }
+
     private bool TryChangeFields()
     {
         var request = call.Context.Request;
@@ -117,7 +136,7 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
         return HeaderChanges.TryApply(Split.Request, request.Headers, call);
     }
 
-    private void Prepare()
+    private void Prepare(UpstreamCluster cluster)
     {
         var request = call.Context.Request;
 
@@ -129,7 +148,7 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
 
         if (call.Context.Features.Get<IHttpRequestBodyDetectionFeature>()?.CanHaveBody == true)
         {
-            request.Body = new RequestBody(request.Body, call, route);
+            request.Body = new RequestBody(request.Body, call, route, cluster.SpeaksHttp2(HttpProtocol.IsHttp2(request.Protocol)));
         }
 
         call.StartDeadline(route.Timeout);

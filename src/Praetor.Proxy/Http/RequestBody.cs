@@ -5,16 +5,25 @@ using Praetor.Proxy.Streams;
 namespace Praetor.Proxy.Http;
 
 /// <summary>The body of a request as the attempts read it. It counts the bytes, keeps them for a retry, and has the route's time begin anew at their end.</summary>
-internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route) : AsyncStream
+/// <param name="body">From Kestrel.</param>
+/// <param name="call">Gets the count and the time.</param>
+/// <param name="route">Says whether there are retries.</param>
+/// <param name="mayBeRefused">Whether the upstream speaks HTTP/2, in which it can refuse a request that it has not processed.</param>
+internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, bool mayBeRefused) : AsyncStream
 {
     // As in Envoy. A longer body is not sent again.
-    private const int KeptLengthMax = 1 << 20;
+    private const int RetriedLengthMax = 1 << 20;
+
+    // The first window of a stream of HTTP/2: an upstream that refuses a stream grants no more.
+    private const int RefusedLengthMax = 1 << 16;
 
     // Most bodies fit. The buffer doubles when it is full.
     private const int KeptLengthFirst = 4 * 1024;
 
-    // Null without retries, and when the body has become too long.
-    private ArrayBufferWriter<byte>? _kept = route.Retries is null ? null : new(KeptLengthFirst);
+    private readonly int _keptLengthMax = route.Retries is null ? RefusedLengthMax : RetriedLengthMax;
+
+    // Null if no attempt can follow, and when the body has become too long.
+    private ArrayBufferWriter<byte>? _kept = route.Retries is null && !mayBeRefused ? null : new(KeptLengthFirst);
     private int _position;
 
     // An attempt that is dropped cancels its read. Kestrel's reader does not survive that, so the read goes on for the next attempt.
@@ -23,7 +32,7 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route) 
 
     public bool HasEnded { get; private set; }
 
-    public bool CanRewind => _kept is { WrittenCount: <= KeptLengthMax };
+    public bool CanRewind => _kept?.WrittenCount <= _keptLengthMax;
 
     /// <summary>Has the next attempt read from the beginning. The last one has ended.</summary>
     public void Rewind() => _position = 0;
@@ -38,7 +47,7 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route) 
         }
 
         if (
-            _kept is { WrittenCount: > KeptLengthMax }
+            _kept?.WrittenCount > _keptLengthMax
             && _position == _kept.WrittenCount
             && _reading is null
             && !cancellationToken.IsCancellationRequested

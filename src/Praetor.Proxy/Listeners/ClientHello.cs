@@ -1,12 +1,13 @@
 using System.Buffers.Binary;
 using System.Globalization;
+using System.Security.Authentication;
 using System.Text;
 using Praetor.Proxy.Streams;
 using Yarp.ReverseProxy.Utilities.Tls;
 
 namespace Praetor.Proxy.Listeners;
 
-/// <summary>Finds the SNI of a connection without ending its TLS.</summary>
+/// <summary>Reads the first message of a TLS client, and its SNI, without ending its TLS.</summary>
 internal static class ClientHello
 {
     // RFC 8446, section 5.1.
@@ -14,25 +15,60 @@ internal static class ClientHello
     private const byte Handshake = 22;
     private const int RecordLengthMax = 1 << 14;
 
-    /// <summary>Reads the first record, which later reads get again. The name is in lower case, and empty if the hello has none, and null without TLS.</summary>
+    // RFC 8446, section 4: the type and the length of a message.
+    private const int MessageHeadLength = 4;
+
+    // With the heads of its records. A hello with post-quantum keys has 2 KiB.
+    private const int HelloLengthMax = 2 * RecordLengthMax;
+
+    /// <summary>
+    /// Reads the records of the hello, which later reads get again; null without TLS. OpenSSL reserves the length that a hello announces, so it
+    /// gets only complete ones.
+    /// </summary>
     /// <exception cref="IOException">The client has left.</exception>
-    public static async Task<string?> PeekServerNameAsync(Connection connection, CancellationToken cancellationToken)
+    /// <exception cref="AuthenticationException">The hello is too long, or its records are malformed.</exception>
+    public static async Task<byte[]?> PeekAsync(Connection connection, CancellationToken cancellationToken)
     {
-        var bytes = new byte[HeadLength];
-        var count = await connection.Stream.ReadAtLeastAsync(bytes, 1, throwOnEndOfStream: true, cancellationToken);
-        if (bytes[0] == Handshake)
+        var (stream, bytes) = (connection.Stream, new byte[HeadLength]);
+        var count = await stream.ReadAtLeastAsync(bytes, 1, throwOnEndOfStream: true, cancellationToken);
+        if (bytes[0] != Handshake)
         {
-            await connection.Stream.ReadExactlyAsync(bytes.AsMemory(count), cancellationToken);
-            count = HeadLength + Math.Min((int)BinaryPrimitives.ReadUInt16BigEndian(bytes.AsSpan(3)), RecordLengthMax);
-            Array.Resize(ref bytes, count);
-            await connection.Stream.ReadExactlyAsync(bytes.AsMemory(HeadLength), cancellationToken);
+            connection.Unread(bytes.AsMemory(0, count));
+            return null;
         }
 
-        connection.Unread(bytes.AsMemory(0, count));
-        return bytes[0] == Handshake ? ServerNameOf(bytes) : null;
+        await stream.ReadExactlyAsync(bytes.AsMemory(count), cancellationToken);
+        await ExtendAsync(LengthOfLastRecord(bytes, MessageHeadLength));
+        var announced = BinaryPrimitives.ReadInt32BigEndian(bytes.AsSpan(HeadLength)) & 0xffffff;
+        if (announced > HelloLengthMax)
+        {
+            throw TooLong();
+        }
+
+        for (var missing = HeadLength + MessageHeadLength + announced - bytes.Length; missing > 0; )
+        {
+            await ExtendAsync(HeadLength);
+            var length = LengthOfLastRecord(bytes, 1);
+            await ExtendAsync(length);
+            missing -= length;
+        }
+
+        connection.Unread(bytes);
+        return bytes;
+
+        ValueTask ExtendAsync(int more)
+        {
+            if (bytes.Length + more > HelloLengthMax)
+            {
+                throw TooLong();
+            }
+
+            Array.Resize(ref bytes, bytes.Length + more);
+            return stream.ReadExactlyAsync(bytes.AsMemory(^more), cancellationToken);
+        }
     }
 
-    /// <summary>The same for the bytes of a record, which may be anything.</summary>
+    /// <summary>The SNI in lower case; empty if the first record, whose bytes may be anything, has none.</summary>
     public static string ServerNameOf(ReadOnlySpan<byte> record)
     {
         try
@@ -50,4 +86,11 @@ internal static class ClientHello
             return "";
         }
     }
+
+    private static int LengthOfLastRecord(byte[] bytes, int lengthMin) =>
+        bytes[^HeadLength] == Handshake && BinaryPrimitives.ReadUInt16BigEndian(bytes.AsSpan(^2)) is var length and <= RecordLengthMax && length >= lengthMin
+            ? length
+            : throw new AuthenticationException("a record of its hello is malformed");
+
+    private static AuthenticationException TooLong() => new($"its hello is longer than {HelloLengthMax} bytes");
 }

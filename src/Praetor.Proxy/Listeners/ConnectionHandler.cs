@@ -73,9 +73,10 @@ internal sealed class ConnectionHandler(
             downstream.RedirectedFrom = listener.RestoresDestination
                 ? OriginalDestination.Of(downstream.Connection.Socket)
                 : null;
-            if (listener.NeedsServerName(downstream.Destination))
+            var needsName = listener.NeedsServerName(downstream.Destination);
+            if (needsName && await ClientHello.PeekAsync(downstream.Connection, timeout.Token) is { } hello)
             {
-                downstream.ServerName = await ClientHello.PeekServerNameAsync(downstream.Connection, timeout.Token);
+                downstream.ServerName = ClientHello.ServerNameOf(hello);
             }
 
             if (listener.ChainOf(downstream.Destination, downstream.ServerName, downstream.Remote) is not { } chain)
@@ -88,6 +89,11 @@ internal sealed class ConnectionHandler(
 
             if (chain.Tls is { } tls)
             {
+                if (!needsName)
+                {
+                    await ClientHello.PeekAsync(downstream.Connection, timeout.Token);
+                }
+
                 downstream.Caller = await tls.AcceptAsync(downstream.Connection.StartTls(), timeout.Token);
             }
 

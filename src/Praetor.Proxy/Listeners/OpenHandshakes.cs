@@ -1,7 +1,7 @@
 namespace Praetor.Proxy.Listeners;
 
 /// <summary>
-/// Limits the connections of one proxy whose client is not yet known. OpenSSL reserves the length that a message announces, so 50 bytes can hold 175 KB.
+/// Limits the connections of one proxy whose client is not yet known. An unfinished hello holds up to 32 KiB; after it, OpenSSL reserves the length that a message announces, up to 175 KB.
 /// The oldest gives way to a new one: refusing the new one would let a stranger lock all callers out with idle connections. From any thread.
 /// </summary>
 internal sealed class OpenHandshakes

@@ -101,7 +101,7 @@ def hostile_vanishing_clients(t):
 
 @scenario
 def hostile_refused_streams(t):
-    "RetryOn refused-stream covers a call that the upstream has not processed, and no other."
+    "A call that the upstream has not processed is sent again, and no other; RetryOn refused-stream adds attempts."
     def backend(sock):
         read(sock, len(PREFACE))
         sock.sendall(h2_frame(4, 0, 0) + h2_frame(4, 1, 0))
@@ -113,9 +113,12 @@ def hostile_refused_streams(t):
     agent, faults = t.agent(), []
     agent.protocol("http2")
     agent.native("api", tcp=backend)
-    agent.routes("api", ({"PathPrefix": "/"}, {"RetryOn": ["refused-stream"]}))
+    agent.routes("api", ({"PathExact": "/retried"}, {"RetryOn": ["refused-stream"]}))
     port = agent.service("web", ["api"]).to("api")
     t.reaches(port, "api")
+    for path, outcome in ("/", 503), ("/retried", "api"):
+        faults.extend([lambda n: h2_frame(3, 0, n, struct.pack(">I", 7))] * 4)
+        t.equal(port.who(path, {}, "POST", b"parcel"), outcome, f"a POST to {path} that is refused four times")
     for what, outcome, fault in [("REFUSED_STREAM", "api", lambda n: h2_frame(3, 0, n, struct.pack(">I", 7))),
                                  ("GOAWAY", "api", lambda n: h2_frame(7, 0, 0, struct.pack(">II", n - 2, 0))),
                                  ("INTERNAL_ERROR", 503, lambda n: h2_frame(3, 0, n, struct.pack(">I", 2)))]:
@@ -220,16 +223,16 @@ def hostile_attack_compressed_fields(t):
 
 @scenario
 def hostile_attack_unfinished_handshakes(t):
-    "Hellos that announce 130 KB: the oldest give way, and a caller is served."
+    "Hellos that announce 30 KB and never end hold no memory: the oldest give way, and a caller is served. One of 130 KB is refused."
     resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
     api, web = guarded(t)
     before, socks = mib(api.process), []
-    for _ in range(3000):
+    for n in range(9000):
         socks.append(Target(api.public).connect())
-        socks[-1].sendall(b"\x16\x03\x01\x00\x30\x01\x01\xff\x00\x03\x03" + bytes(42))
+        socks[-1].sendall(b"\x16\x03\x01\x00\x30\x01" + (b"\x00\x75\x00" if n % 3 else b"\x01\xff\x00") + b"\x03\x03" + bytes(42))
     t.until(lambda: "too many unfinished handshakes" in t.text("api-sidecar-dc1.log"), "the log has the cause")
-    t.check(ended(socks[0], 30), "the oldest is closed")
-    t.reaches(web, "api", what="a caller is served")
+    t.check(ended(socks[0], 30) and ended(socks[1], 30), "the long one and the oldest are closed")
+    survives(t, api, web, before, 100)
     t.note("MiB", mib(api.process) - before)
 
 
