@@ -31,7 +31,7 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
 
     private IReadOnlyList<ExportedService> Items =>
         field ??=
-            _entries.Find(ConfigEntryKinds.ExportedServices, ExportedServices.Default)?.As<ExportedServices>().Services
+            _entries.Exports.Services
             ?? [];
 
     private HashSet<string> InMesh => field ??= new(view.MeshServiceNames(), NameCase.Comparer);

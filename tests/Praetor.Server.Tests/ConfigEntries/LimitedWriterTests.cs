@@ -210,7 +210,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
 
     /// <summary>Bug: a gateway named any destination, and a read with merge-central-config showed the defaults of that service.</summary>
     [Theory]
-    [InlineData("mesh-gateway")]
+    [InlineData("terminating-gateway")]
     [InlineData("Connect-Proxy")]
     public async Task Destination_needs_its_right_for_every_kind_that_gets_its_defaults(string kind)
     {
