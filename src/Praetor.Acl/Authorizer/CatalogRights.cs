@@ -68,15 +68,19 @@ public static class CatalogRights
                 service
                     is { Kind: ServiceKinds.ConnectProxy }
                         or { Kind: not ServiceKinds.Typical, Proxy.DestinationServiceName: not "" }
-                    ? rights.RequireServiceWrite(service.Proxy.DestinationServiceName) : null )
- ?? (service.Kind == ServiceKinds.MeshGateway ? rights.RequireMeshGatewayWrite() : null);
+                    ? rights.RequireServiceWrite(service.Proxy.DestinationServiceName)
+                    : null
+            )
+            ?? (service.Kind == ServiceKinds.MeshGateway ? rights.RequireMeshGatewayWrite() : null);
 
         /// <summary>
         /// Proxies and peers send the traffic of all services to whatever has the kind of a mesh gateway, so the right to one's own name is not
         /// enough. The tokens of gateways from before <c>mesh:write</c> existed may write the gateways' default name.
         /// </summary>
         private RpcError? RequireMeshGatewayWrite() =>
-            rights.Allows(AclResource.Service, AclAccess.Write, ServiceKinds.MeshGateway) ? null : rights.Require(AclResource.Mesh, AclAccess.Write);
+            rights.Allows(AclResource.Service, AclAccess.Write, ServiceKinds.MeshGateway)
+                ? null
+                : rights.Require(AclResource.Mesh, AclAccess.Write);
 
         /// <summary>For a check that is stored: it belongs to its service, or else to its node.</summary>
         public RpcError? RequireWrite(HealthCheck check) =>

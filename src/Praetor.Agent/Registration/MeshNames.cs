@@ -13,14 +13,17 @@ internal static partial class MeshNames
     /// <summary>Logs the first such name among the destination and the upstreams of a proxy.</summary>
     public static void Warn(ILogger logger, NodeService service)
     {
-        var names = (service.Proxy.Upstreams ?? []).Select(static it => it.DestinationName).Prepend(service.Proxy.DestinationServiceName);
+        var names = (service.Proxy.Upstreams ?? [])
+            .Select(static it => it.DestinationName)
+            .Prepend(service.Proxy.DestinationServiceName);
         if (names.FirstOrDefault(IsTooLong) is { } name)
         {
             LogTooLong(logger, name, service.ID, LabelBytesMax);
         }
     }
 
-    private static bool IsTooLong(string name) => name.Split('.').Any(static label => Encoding.UTF8.GetByteCount(label) > LabelBytesMax);
+    private static bool IsTooLong(string name) =>
+        name.Split('.').Any(static label => Encoding.UTF8.GetByteCount(label) > LabelBytesMax);
 
     [LoggerMessage(
         EventId = 11327,

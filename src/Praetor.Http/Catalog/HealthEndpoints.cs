@@ -112,7 +112,7 @@ internal sealed class HealthEndpoints(ApiAgent agent)
             {
                 Datacenter = datacenter,
                 PeerName = peer,
- SamenessGroup = group,
+                SamenessGroup = group,
                 ServiceName = exchange.PathRestText(),
                 ServiceTags = tags,
                 TagFilter = tags.Length > 0,

@@ -17,8 +17,6 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
     // Three bytes, `{}` and a comma, become a record of kilobytes. So few cost a millisecond, and are read for any caller.
     private const int RecordsWithoutRightsMax = 100;
 
-    
-
     private static readonly AclResource[] Written = [AclResource.Service, AclResource.Intention, AclResource.Mesh];
 
     public IEnumerable<Route> Routes =>

@@ -96,8 +96,13 @@ internal sealed class ExportedServicesEndpoints(ApiAgent agent)
             Token = exchange.Token,
             Kind = ConfigEntryKinds.SamenessGroup,
         };
-        return (await agent.Server.CallAsync(ConfigEntryMethods.List, request, exchange.Aborted)).TryGet(out var groups, out var error)
-            ? stored.WithPeersOf(name => groups.Entries?.FirstOrDefault(it => NameCase.Same(it.Name, name))?.As<SamenessGroup>())
+        return (await agent.Server.CallAsync(ConfigEntryMethods.List, request, exchange.Aborted)).TryGet(
+            out var groups,
+            out var error
+        )
+            ? stored.WithPeersOf(name =>
+                groups.Entries?.FirstOrDefault(it => NameCase.Same(it.Name, name))?.As<SamenessGroup>()
+            )
             : error;
     }
 }

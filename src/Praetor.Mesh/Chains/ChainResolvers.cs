@@ -11,7 +11,8 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
     private const int StepBytes = 64;
 
     /// <summary>Consul's text for a resolver that names a sameness group which does not exist.</summary>
-    public static string MissingGroupText(string service) => $"sameness group missing for service {GoQuote.Quote(service)}";
+    public static string MissingGroupText(string service) =>
+        $"sameness group missing for service {GoQuote.Quote(service)}";
 
     /// <summary>Adds the node at which requests for a target end, and returns its key.</summary>
     public string Add(TargetName asked)
@@ -110,12 +111,7 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
             }
         }
 
-        return name.Subset.Length == 0 && defaultSubset.Length > 0
-            ? name with
-            {
-                Subset = defaultSubset,
-            }
-            : null;
+        return name.Subset.Length == 0 && defaultSubset.Length > 0 ? name with { Subset = defaultSubset } : null;
     }
 
     private static bool IsDefault(ServiceResolver resolver) =>

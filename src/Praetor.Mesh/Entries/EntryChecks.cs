@@ -14,15 +14,21 @@ public static class EntryChecks
     /// <summary>Why an entry cannot be written into a set, in Consul's words; null if it can.</summary>
     public static string? FaultOfWrite(EntrySet entries, ConfigEntry entry, ChainLimits limits = default) =>
         FaultOfDecoded(() =>
-            FaultOfKind(entries, entry) ?? SamenessChecks.FaultOfWrite(entries, entry) ?? new ChainChecks(entries, entry, isDeleted: false, limits).Fault()
+            FaultOfKind(entries, entry)
+            ?? SamenessChecks.FaultOfWrite(entries, entry)
+            ?? new ChainChecks(entries, entry, isDeleted: false, limits).Fault()
         );
 
     /// <summary>Why a stored entry cannot be deleted from a set, in Consul's words; null if it can.</summary>
     public static string? FaultOfDeletion(EntrySet entries, ConfigEntry stored) =>
         FaultOfDecoded(() =>
             (stored.Kind == ConfigEntryKinds.JwtProvider ? FaultOfProviderInUse(entries, stored.Name) : null)
-            ?? (stored.Kind == ConfigEntryKinds.SamenessGroup ? SamenessChecks.FaultOfDeletion(entries, stored.Name) : null)
- ?? new ChainChecks(entries, stored, isDeleted: true, limits: default).Fault()
+            ?? (
+                stored.Kind == ConfigEntryKinds.SamenessGroup
+                    ? SamenessChecks.FaultOfDeletion(entries, stored.Name)
+                    : null
+            )
+            ?? new ChainChecks(entries, stored, isDeleted: true, limits: default).Fault()
         );
 
     /// <summary>The services whose chains stop a server of Consul 1.16 that compiles them.</summary>

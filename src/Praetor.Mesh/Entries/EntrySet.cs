@@ -15,11 +15,14 @@ public sealed class EntrySet(Func<string, string, ConfigEntry?> find, Func<strin
 
     /// <summary>The exports, in which each sameness group is replaced by its peers; an empty record if there is no such entry.</summary>
     public ExportedServices Exports =>
-        find(ConfigEntryKinds.ExportedServices, ExportedServices.Default)?.As<ExportedServices>().WithPeersOf(GroupOf) ?? ExportedServices.Empty;
+        find(ConfigEntryKinds.ExportedServices, ExportedServices.Default)?.As<ExportedServices>().WithPeersOf(GroupOf)
+        ?? ExportedServices.Empty;
 
     /// <summary>The sameness group to which services without a resolver fail over; null if there is none.</summary>
     public SamenessGroup? DefaultGroup =>
-        list(ConfigEntryKinds.SamenessGroup).Select(static it => it.As<SamenessGroup>()).FirstOrDefault(static it => it.DefaultForFailover);
+        list(ConfigEntryKinds.SamenessGroup)
+            .Select(static it => it.As<SamenessGroup>())
+            .FirstOrDefault(static it => it.DefaultForFailover);
 
     public ConfigEntry? Find(string kind, string name) => find(kind, name);
 

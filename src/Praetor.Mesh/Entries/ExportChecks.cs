@@ -16,7 +16,9 @@ internal sealed class ExportChecks(EntrySet entries)
             ?.As<ExportedServices>()
             .Services
             ?? []
-        where service.Consumers?.Any(static consumer => consumer.Peer.Length > 0 || consumer.SamenessGroup.Length > 0) == true
+        where
+            service.Consumers?.Any(static consumer => consumer.Peer.Length > 0 || consumer.SamenessGroup.Length > 0)
+            == true
         select service.Name,
         StringComparer.Ordinal
     );
@@ -69,7 +71,8 @@ internal sealed class ExportChecks(EntrySet entries)
         resolver switch
         {
             { Redirect.Datacenter.Length: > 0 } => "contains cross-datacenter resolver redirect",
-            { Redirect.Peer.Length: > 0 } or { Redirect.SamenessGroup.Length: > 0 } => "contains cross-peer resolver redirect",
+            { Redirect.Peer.Length: > 0 } or { Redirect.SamenessGroup.Length: > 0 } =>
+                "contains cross-peer resolver redirect",
             _ when resolver.Failover?.Values.Any(NamesDatacenter) == true => "contains cross-datacenter failover",
             _ => null,
         };

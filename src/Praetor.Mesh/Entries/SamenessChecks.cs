@@ -20,13 +20,17 @@ internal static class SamenessChecks
                 .Select(other => FaultOfPair((other.As<SamenessGroup>(), entry.As<SamenessGroup>())))
                 .FirstOrDefault(static fault => fault is not null),
             // Also for the failover of a subset that no chain uses yet.
-            ConfigEntryKinds.ServiceResolver when MissingIn(entries, entry) is not null => ChainResolvers.MissingGroupText(entry.Name),
+            ConfigEntryKinds.ServiceResolver when MissingIn(entries, entry) is not null =>
+                ChainResolvers.MissingGroupText(entry.Name),
             _ => MissingIn(entries, entry) is { } group ? SamenessUses.MissingText(group) : null,
         };
 
     /// <summary>Why a group cannot be deleted; null if it can.</summary>
     public static string? FaultOfDeletion(EntrySet entries, string group) =>
-        SamenessUses.Kinds.SelectMany(entries.OfKind).FirstOrDefault(it => SamenessUses.In(it).Contains(group, NameCase.Comparer)) is { } user
+        SamenessUses
+            .Kinds.SelectMany(entries.OfKind)
+            .FirstOrDefault(it => SamenessUses.In(it).Contains(group, NameCase.Comparer))
+            is { } user
             ? $"cannot delete sameness group {GoQuote.Quote(group)}: {user.Kind} {GoQuote.Quote(user.Name)} names it"
             : null;
 
@@ -37,9 +41,14 @@ internal static class SamenessChecks
     {
         var (stored, written) = groups;
         var both = $"groups {GoQuote.Quote(stored.Name)} and {GoQuote.Quote(written.Name)}";
-        return stored.Clusters().Intersect(written.Clusters(), StringComparer.Ordinal).FirstOrDefault(static it => it.Length > 0) is { } peer
+        return stored
+                .Clusters()
+                .Intersect(written.Clusters(), StringComparer.Ordinal)
+                .FirstOrDefault(static it => it.Length > 0)
+                is { } peer
                 ? $"members can only belong to a single sameness group, but cluster peer {GoQuote.Quote(peer)} is shared between {both}"
-            : stored.DefaultForFailover && written.DefaultForFailover ? $"only one sameness group can be the default for failover, but {both} are"
+            : stored.DefaultForFailover && written.DefaultForFailover
+                ? $"only one sameness group can be the default for failover, but {both} are"
             : null;
     }
 }

@@ -19,7 +19,8 @@ namespace Praetor.Mesh.Intentions;
 public readonly record struct IntentionEdit(ConfigEntry? Entry, bool IsDeleted, string? Fault)
 {
     /// <summary>What is answered to a single intention whose source has a sameness group.</summary>
-    public const string GroupRefused = "SourceSamenessGroup field is not supported on this endpoint. Use config entries instead";
+    public const string GroupRefused =
+        "SourceSamenessGroup field is not supported on this endpoint. Use config entries instead";
 
     public static IntentionEdit Of(EntrySet entries, string op, IntentionMutation mutation)
     {

@@ -83,7 +83,11 @@ public static class IntentionSet
                         // This cluster can be in several groups. If they disagree, the one that denies wins.
                         orderby intention.Action != "deny"
                         from peer in groupOf(intention.SourceSamenessGroup)?.Clusters() ?? []
-                        select intention with { SourcePeer = peer, SourceSamenessGroup = "" }
+                        select intention with
+                        {
+                            SourcePeer = peer,
+                            SourceSamenessGroup = "",
+                        }
                     )
                     .DistinctBy(static it => (it.DestinationName, it.SourcePeer, it.SourceName))
             );

@@ -26,20 +26,29 @@ public sealed partial record ExportedServices : ConfigEntryRecord, IConfigEntryR
     /// <param name="groupOf">Finds a group by its name; null if there is none.</param>
     public ExportedServices WithPeersOf(Func<string, SamenessGroup?> groupOf)
     {
-        return !SamenessGroups().Any() ? this : this with
-        {
-            Services = Services?.Select(it => it with { Consumers = [.. (it.Consumers ?? []).SelectMany(PeersOf).Distinct()] }).ToList(),
-        };
+        return !SamenessGroups().Any()
+            ? this
+            : this with
+            {
+                Services = Services
+                    ?.Select(it => it with { Consumers = [.. (it.Consumers ?? []).SelectMany(PeersOf).Distinct()] })
+                    .ToList(),
+            };
 
         IEnumerable<ServiceConsumer> PeersOf(ServiceConsumer consumer) =>
             consumer.SamenessGroup.Length == 0
                 ? [consumer]
-                : (groupOf(consumer.SamenessGroup)?.Clusters() ?? []).Where(static peer => peer.Length > 0).Select(static peer => new ServiceConsumer { Peer = peer });
+                : (groupOf(consumer.SamenessGroup)?.Clusters() ?? [])
+                    .Where(static peer => peer.Length > 0)
+                    .Select(static peer => new ServiceConsumer { Peer = peer });
     }
 
     /// <summary>The names of the groups among the consumers.</summary>
     public IEnumerable<string> SamenessGroups() =>
-        (Services ?? []).SelectMany(static it => it.Consumers ?? []).Select(static it => it.SamenessGroup).Where(static name => name.Length > 0);
+        (Services ?? [])
+            .SelectMany(static it => it.Consumers ?? [])
+            .Select(static it => it.SamenessGroup)
+            .Where(static name => name.Length > 0);
 
     /// <inheritdoc/>
     public ExportedServices Normalize() =>

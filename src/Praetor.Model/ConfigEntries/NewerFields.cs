@@ -32,7 +32,8 @@ public static class NewerFields
             [
                 (
                     $"the kind {kind}",
-                    kind is ConfigEntryKinds.FileSystemCertificate or ConfigEntryKinds.SamenessGroup || !ConfigEntryKinds.All.Contains(kind)
+                    kind is ConfigEntryKinds.FileSystemCertificate or ConfigEntryKinds.SamenessGroup
+                        || !ConfigEntryKinds.All.Contains(kind)
                 ),
             ],
         };

@@ -32,7 +32,9 @@ public sealed partial record SamenessGroup : ConfigEntryRecord, IConfigEntryReco
 
     /// <summary>The names of the members' peerings in the order of preference; the empty name is this cluster.</summary>
     public IEnumerable<string> Clusters() =>
-        (IncludeLocal ? [""] : Enumerable.Empty<string>()).Concat((Members ?? []).Select(static it => it.Peer)).Distinct(StringComparer.Ordinal);
+        (IncludeLocal ? [""] : Enumerable.Empty<string>())
+            .Concat((Members ?? []).Select(static it => it.Peer))
+            .Distinct(StringComparer.Ordinal);
 
     /// <inheritdoc/>
     public SamenessGroup Normalize() => this;
@@ -42,7 +44,10 @@ public sealed partial record SamenessGroup : ConfigEntryRecord, IConfigEntryReco
         EntryRules.FaultOfName(Name)
         ?? (Members is { Count: > 0 } ? null : "sameness groups must have at least one member")
         ?? (Members?.Count > MembersMax ? $"sameness groups can have at most {MembersMax} members" : null)
-        ?? EntryRules.FaultOfFirst(Members, (member, at) => EntryRules.After($"Members[{at}]: ", member.Fault() ?? FaultOfRepeat(member, at)))
+        ?? EntryRules.FaultOfFirst(
+            Members,
+            (member, at) => EntryRules.After($"Members[{at}]: ", member.Fault() ?? FaultOfRepeat(member, at))
+        )
         ?? EntryRules.FaultOfMeta(Meta);
 
     private string? FaultOfRepeat(SamenessGroupMember member, int at) =>
@@ -66,6 +71,6 @@ public sealed partial record SamenessGroupMember
     internal string? Fault() =>
         EntryRules.CountSet(Partition, Peer) != 1 ? "must have exactly one of Partition and Peer"
         : Partition is not ("" or "default") ? "the only Partition is \"default\", this cluster"
-        : Peer.Contains('*', StringComparison.Ordinal) ? "cannot use wildcard '*' in peer" 
+        : Peer.Contains('*', StringComparison.Ordinal) ? "cannot use wildcard '*' in peer"
         : null;
 }

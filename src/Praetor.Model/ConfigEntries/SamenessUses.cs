@@ -21,7 +21,9 @@ public static class SamenessUses
         var names = entry.Kind switch
         {
             ConfigEntryKinds.ExportedServices => entry.As<ExportedServices>().SamenessGroups(),
-            ConfigEntryKinds.ServiceIntentions => entry.As<ServiceIntentions>().Sources?.Select(static it => it.SamenessGroup),
+            ConfigEntryKinds.ServiceIntentions => entry
+                .As<ServiceIntentions>()
+                .Sources?.Select(static it => it.SamenessGroup),
             ConfigEntryKinds.ServiceResolver => NamedBy(entry.As<ServiceResolver>()),
             _ => null,
         };
@@ -32,5 +34,7 @@ public static class SamenessUses
     public static string MissingText(string group) => $"sameness group {GoQuote.Quote(group)} does not exist";
 
     private static IEnumerable<string> NamedBy(ServiceResolver resolver) =>
-        (resolver.Failover?.Values ?? []).Select(static it => it.SamenessGroup).Prepend(resolver.Redirect?.SamenessGroup ?? "");
+        (resolver.Failover?.Values ?? [])
+            .Select(static it => it.SamenessGroup)
+            .Prepend(resolver.Redirect?.SamenessGroup ?? "");
 }

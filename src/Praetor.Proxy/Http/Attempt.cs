@@ -64,7 +64,11 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
         }
 
         var (reply, retriable) = ReplyOf(error, failure);
-        if (!_isAnswered && reply is { Status: >= 500 } && !(retriable == AttemptFailure.Refused && forwarding.TryResend()))
+        if (
+            !_isAnswered
+            && reply is { Status: >= 500 }
+            && !(retriable == AttemptFailure.Refused && forwarding.TryResend())
+        )
         {
             host.Cluster.Report(host, hasFailed: true);
             forwarding.TryRetry(retriable is { } kind && forwarding.Route.Retries?.Covers(kind) == true);

@@ -148,7 +148,12 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
 
         if (call.Context.Features.Get<IHttpRequestBodyDetectionFeature>()?.CanHaveBody == true)
         {
-            request.Body = new RequestBody(request.Body, call, route, cluster.SpeaksHttp2(HttpProtocol.IsHttp2(request.Protocol)));
+            request.Body = new RequestBody(
+                request.Body,
+                call,
+                route,
+                cluster.SpeaksHttp2(HttpProtocol.IsHttp2(request.Protocol))
+            );
         }
 
         call.StartDeadline(route.Timeout);

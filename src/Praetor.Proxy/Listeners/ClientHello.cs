@@ -88,7 +88,9 @@ internal static class ClientHello
     }
 
     private static int LengthOfLastRecord(byte[] bytes, int lengthMin) =>
-        bytes[^HeadLength] == Handshake && BinaryPrimitives.ReadUInt16BigEndian(bytes.AsSpan(^2)) is var length and <= RecordLengthMax && length >= lengthMin
+        bytes[^HeadLength] == Handshake
+        && BinaryPrimitives.ReadUInt16BigEndian(bytes.AsSpan(^2)) is var length and <= RecordLengthMax
+        && length >= lengthMin
             ? length
             : throw new AuthenticationException("a record of its hello is malformed");
 

@@ -32,7 +32,19 @@ internal sealed class DumpHandlers(BlockingQuery queries)
             (view, watch, rights, filter) =>
             {
                 var readable = Readable(view.NodeDumps(watch, request.PeerName), rights);
-                return readable with { Dump = filter.Apply(readable.Dump ?? []) };
+                var imported = Readable(
+                    request.PeerName.Length == 0
+                        ? OfAllPeers(view, watch, peer => view.NodeDumps(watch, peer))
+                        : new(0, []),
+                    rights
+                );
+                return new IndexedNodeDump
+                {
+                    Index = Math.Max(readable.Index, imported.Index),
+                    Dump = filter.Apply(readable.Dump ?? []),
+                    ImportedDump = imported.Dump is [_, ..] ? filter.Apply(imported.Dump) : null,
+                    ResultsFilteredByAcls = readable.ResultsFilteredByAcls || imported.ResultsFilteredByAcls,
+                };
             },
             cancellationToken
         );
@@ -82,29 +94,56 @@ internal sealed class DumpHandlers(BlockingQuery queries)
             (view, watch, rights, filter) =>
             {
                 var isOwn = request.PeerName.Length == 0;
-                var (index, instances) =
-                    isOwn && request.UseServiceKind
-                        ? view.InstancesOfKind(watch, request.ServiceKind)
-                        : view.AllInstances(watch, request.PeerName);
-                var links = isOwn && !request.NodesOnly ? new GatewayLinks(view, watch).All() : new(0, []);
-                var readable = rights.Readable(instances, CatalogRights.CanRead);
-                var wanted = filter.Apply(
-                    request.UseServiceKind
-                        ? [.. readable.Where(it => it.Service?.Kind == request.ServiceKind)]
-                        : readable
+                var own =
+                    !isOwn ? new(0, [])
+                    : request.UseServiceKind ? view.InstancesOfKind(watch, request.ServiceKind)
+                    : view.AllInstances(watch);
+                var isWhole = isOwn && !request.NodesOnly;
+                var imported =
+                    isWhole ? OfAllPeers(view, watch, peer => view.AllInstances(watch, peer))
+                    : isOwn ? new(0, [])
+                    : view.AllInstances(watch, request.PeerName);
+                var links = isWhole ? new GatewayLinks(view, watch).All() : new(0, []);
+                var (ownReadable, importedReadable) = (
+                    rights.Readable(own.Value, CatalogRights.CanRead),
+                    rights.Readable(imported.Value, CatalogRights.CanRead)
                 );
                 var gateways = rights.Readable(links.Value, CanRead);
                 return new ServiceDump
                 {
-                    Index = Math.Max(index, links.Index),
-                    Nodes = isOwn ? wanted : null,
-                    ImportedNodes = isOwn ? null : wanted,
+                    Index = Math.Max(Math.Max(own.Index, imported.Index), links.Index),
+                    Nodes = isOwn ? Wanted(ownReadable) : null,
+                    ImportedNodes = isOwn && importedReadable.Count == 0 ? null : Wanted(importedReadable),
                     Gateways = gateways,
-                    ResultsFilteredByAcls = readable.Count < instances.Count || gateways.Count < links.Value.Count,
+                    ResultsFilteredByAcls =
+                        ownReadable.Count + importedReadable.Count + gateways.Count
+                        < own.Value.Count + imported.Value.Count + links.Value.Count,
                 };
+
+                IReadOnlyList<CheckServiceNode> Wanted(IReadOnlyList<CheckServiceNode> instances) =>
+                    filter.Apply(
+                        request.UseServiceKind
+                            ? [.. instances.Where(it => it.Service?.Kind == request.ServiceKind)]
+                            : instances
+                    );
             },
             cancellationToken
         );
+
+    /// <summary>What a read gives for each peering, in the order of their names.</summary>
+    private static Indexed<IReadOnlyList<T>> OfAllPeers<T>(
+        StateView view,
+        WatchSet? watch,
+        Func<string, Indexed<IReadOnlyList<T>>> read
+    )
+    {
+        var (index, peerings) = view.Peerings(watch);
+        var found = peerings.Select(it => read(it.Name)).ToList();
+        return new(
+            found.Select(static it => it.Index).Append(index).Max(),
+            [.. found.SelectMany(static it => it.Value)]
+        );
+    }
 
     private ValueTask<RpcResult<GatewayServiceDump>> GatewayServicesAsync(
         ServiceSpecificRequest request,

@@ -84,7 +84,6 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
             return InGroupAsync(request, caller, cancellationToken);
         }
 
-        
         if (!MayAsk(request, caller.Rights))
         {
             return ValueTask.FromResult<RpcResult<IndexedCheckServiceNodes>>(RpcError.PermissionDenied);
@@ -102,10 +101,15 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
 
     /// <summary>Proxies and gateways have other names than the service behind them, so filtering them does not protect that service.</summary>
     private static bool MayAsk(ServiceSpecificRequest request, Authorizer rights) =>
-        !(request.Connect || request.Ingress) || rights.CanRead(AclResource.Service, request.ServiceName, request.PeerName);
+        !(request.Connect || request.Ingress)
+        || rights.CanRead(AclResource.Service, request.ServiceName, request.PeerName);
 
     /// <summary>The answer of the first member of a sameness group that has an instance which is not critical, or else of its first member.</summary>
-    private async ValueTask<RpcResult<IndexedCheckServiceNodes>> InGroupAsync(ServiceSpecificRequest request, Caller caller, CancellationToken cancellationToken)
+    private async ValueTask<RpcResult<IndexedCheckServiceNodes>> InGroupAsync(
+        ServiceSpecificRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
     {
         if (request.PeerName.Length > 0 || request.MergeCentralConfig)
         {
@@ -119,7 +123,9 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
             {
                 var (index, group) = view.SamenessGroup(watch, request.SamenessGroup);
                 IndexedCheckServiceNodes? chosen = null;
-                var asked = (group?.Clusters() ?? []).Select(peer => request with { PeerName = peer }).Where(it => MayAsk(it, rights));
+                var asked = (group?.Clusters() ?? [])
+                    .Select(peer => request with { PeerName = peer })
+                    .Where(it => MayAsk(it, rights));
                 foreach (var found in asked.Select(it => ServiceNodes(it, central: null, view, watch, rights, filter)))
                 {
                     // All members are read, so that the index does not fall when an earlier one recovers.
@@ -128,7 +134,10 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
                 }
 
                 // The largest index marks the error, which is not waited for.
-                return (chosen ?? new() { Nodes = [] }) with { Index = group is null ? ulong.MaxValue : index };
+                return (chosen ?? new() { Nodes = [] }) with
+                {
+                    Index = group is null ? ulong.MaxValue : index,
+                };
             },
             cancellationToken
         );

@@ -30,8 +30,8 @@ internal sealed class IntentionDecision(StateView view, Authorizer rights, GoTim
         var fault =
             asked.SourcePeer.Length > 0
                 ? "SourcePeer field is not supported on this endpoint. Use config entries instead"
-                : asked.SourceSamenessGroup.Length > 0 ? IntentionEdit.GroupRefused
- : NameLength.FaultOf(("SourceName", asked.SourceName), ("DestinationName", asked.DestinationName));
+            : asked.SourceSamenessGroup.Length > 0 ? IntentionEdit.GroupRefused
+            : NameLength.FaultOf(("SourceName", asked.SourceName), ("DestinationName", asked.DestinationName));
         return op switch
         {
             _ when fault is not null => RpcError.Invalid(fault),
@@ -119,11 +119,12 @@ internal sealed class IntentionDecision(StateView view, Authorizer rights, GoTim
 
     /// <summary>Servers apply the change to the first source of the name, as Consul 1.16 does, so it must not be that of a peer or a group.</summary>
     private string? FaultOfPeer(Intention asked) =>
-        EntryOf(asked.DestinationName)?.Sources?.FirstOrDefault(it => it.Name == asked.SourceName)
-            switch
+        EntryOf(asked.DestinationName)?.Sources?.FirstOrDefault(it => it.Name == asked.SourceName) switch
         {
-            { Peer: [_, ..] peer } => $"The peer {GoQuote.Quote(peer)} has a source of the same name. Use config entries instead",
-            { SamenessGroup: [_, ..] group } => $"The sameness group {GoQuote.Quote(group)} has a source of the same name. Use config entries instead",
+            { Peer: [_, ..] peer } =>
+                $"The peer {GoQuote.Quote(peer)} has a source of the same name. Use config entries instead",
+            { SamenessGroup: [_, ..] group } =>
+                $"The sameness group {GoQuote.Quote(group)} has a source of the same name. Use config entries instead",
             _ => null,
         };
 

@@ -29,10 +29,7 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
     /// <summary>The index of everything that the answers depend on.</summary>
     public ulong Index => Math.Max(view.EntrySet(null).Index, view.ServiceNamesIndex(null));
 
-    private IReadOnlyList<ExportedService> Items =>
-        field ??=
-            _entries.Exports.Services
-            ?? [];
+    private IReadOnlyList<ExportedService> Items => field ??= _entries.Exports.Services ?? [];
 
     private HashSet<string> InMesh => field ??= new(view.MeshServiceNames(), NameCase.Comparer);
 

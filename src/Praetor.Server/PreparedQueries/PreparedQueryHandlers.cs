@@ -14,7 +14,13 @@ using Praetor.State;
 namespace Praetor.Server.PreparedQueries;
 
 /// <summary>The definitions of prepared queries: <c>PreparedQuery.Apply</c>, <c>Get</c> and <c>List</c>.</summary>
-internal sealed class PreparedQueryHandlers(Proposals proposals, BlockingQuery queries, StateStore store, ServerDirectory servers, IIdSource ids)
+internal sealed class PreparedQueryHandlers(
+    Proposals proposals,
+    BlockingQuery queries,
+    StateStore store,
+    ServerDirectory servers,
+    IIdSource ids
+)
 {
     // Hundreds of usual queries. A session's ID is no secret: every reader of a lock sees it.
     private const int BytesWithoutRightMax = 256 * 1024;
@@ -103,7 +109,9 @@ internal sealed class PreparedQueryHandlers(Proposals proposals, BlockingQuery q
         return rights.RequireWrite(query) is { } denial ? denial
             : QueryRules.FaultOf(query) is { } fault ? RpcError.Invalid($"Invalid prepared query: {fault}")
             : query.Service.SamenessGroup.Length > 0 && servers.ConsulServer(inAnyDatacenter: false) is { } consul
-                ? RpcError.Invalid($"Invalid prepared query: Consul 1.16 does not have SamenessGroup, and the server {GoQuote.Quote(consul)} runs Consul")
+                ? RpcError.Invalid(
+                    $"Invalid prepared query: Consul 1.16 does not have SamenessGroup, and the server {GoQuote.Quote(consul)} runs Consul"
+                )
             : DenialOfQuery(query, rights) is { } excess ? excess
             : GoPattern.IsTooLarge(query.Template.Regexp)
                 ? RpcError.Invalid("Invalid prepared query: the regular expression of the template is too large")

@@ -60,22 +60,51 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
     /// <param name="connect">Whether instances for mesh traffic are wanted, whatever the query says.</param>
     /// <param name="rights">What may be read.</param>
     public PreparedQueryExecuteResponse Execute(StateView view, PreparedQuery query, bool connect, Authorizer rights) =>
-        query.Service.SamenessGroup.Length > 0 ? ExecuteInGroup(view, query, connect, rights) : ExecuteInCluster(view, query, connect, rights);
+        query.Service.SamenessGroup.Length > 0
+            ? ExecuteInGroup(view, query, connect, rights)
+            : ExecuteInCluster(view, query, connect, rights);
 
     /// <summary>The answer of the first member that has instances, or else of the last. A group that does not exist has none.</summary>
-    private PreparedQueryExecuteResponse ExecuteInGroup(StateView view, PreparedQuery query, bool connect, Authorizer rights)
+    private PreparedQueryExecuteResponse ExecuteInGroup(
+        StateView view,
+        PreparedQuery query,
+        bool connect,
+        Authorizer rights
+    )
     {
-        var found = new PreparedQueryExecuteResponse { Service = query.Service.Service, Nodes = [], Dns = query.Dns, Datacenter = settings.Datacenter };
+        var found = new PreparedQueryExecuteResponse
+        {
+            Service = query.Service.Service,
+            Nodes = [],
+            Dns = query.Dns,
+            Datacenter = settings.Datacenter,
+        };
         var members = view.SamenessGroup(null, query.Service.SamenessGroup).Value?.Clusters() ?? [];
         foreach (var (failovers, peer) in members.Index().TakeWhile(_ => found.Nodes is not { Count: > 0 }))
         {
-            found = ExecuteInCluster(view, query with { Service = query.Service with { Peer = peer } }, connect, rights) with { Failovers = failovers };
+            found = ExecuteInCluster(
+                view,
+                query with
+                {
+                    Service = query.Service with { Peer = peer },
+                },
+                connect,
+                rights
+            ) with
+            {
+                Failovers = failovers,
+            };
         }
 
         return found;
     }
 
-    private PreparedQueryExecuteResponse ExecuteInCluster(StateView view, PreparedQuery query, bool connect, Authorizer rights)
+    private PreparedQueryExecuteResponse ExecuteInCluster(
+        StateView view,
+        PreparedQuery query,
+        bool connect,
+        Authorizer rights
+    )
     {
         var service = query.Service;
         var (_, instances) =

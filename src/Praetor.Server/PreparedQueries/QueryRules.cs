@@ -28,7 +28,12 @@ internal static class QueryRules
     private static string? FaultOf(ServiceQuery service) =>
         service.Service.Length == 0 ? "Must provide a Service name to query"
         : service is { SamenessGroup: not "", Peer: not "" } ? "SamenessGroup cannot be set with Peer"
-        : service is { SamenessGroup: not "", Failover: { NearestN: not 0 } or { Datacenters.Count: > 0 } or { Targets.Count: > 0 } } ? "SamenessGroup cannot be set with Failover"
+        : service
+            is {
+                SamenessGroup: not "",
+                Failover: { NearestN: not 0 } or { Datacenters.Count: > 0 } or { Targets.Count: > 0 }
+            }
+            ? "SamenessGroup cannot be set with Failover"
         : service.Failover.NearestN < 0 ? $"Bad NearestN '{service.Failover.NearestN}', must be >= 0"
         : service.Failover is { Targets.Count: > 0 } and ({ NearestN: > 0 } or { Datacenters.Count: > 0 })
             ? "Targets cannot be populated with NearestN or Datacenters"

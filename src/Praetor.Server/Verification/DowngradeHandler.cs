@@ -42,7 +42,9 @@ internal static class DowngradeHandler
                 .Select(static name =>
                     (ConfigEntryKinds.ServiceSplitter, name, "nested header changes, at which Consul stops")
                 ),
-            .. view.PreparedQueries(null).Value.Where(static it => it.Service.SamenessGroup.Length > 0).Select(static it => ("query", it.ID, "SamenessGroup")),
+            .. view.PreparedQueries(null)
+                .Value.Where(static it => it.Service.SamenessGroup.Length > 0)
+                .Select(static it => ("query", it.ID, "SamenessGroup")),
             .. view.AclTokens()
                 .Where(static it => it.TemplatedPolicies?.Count > 0)
                 .Select(static it => ("token", it.AccessorID, Templated)),

@@ -55,12 +55,26 @@ public sealed partial class StateView
 
     /// <summary>The intention with exactly this source at a destination, which is found without regard to case; null if there is none.</summary>
     public Intention? IntentionBetween(WatchSet? watch, IntentionQueryExact ends) =>
-        FindIntentions(watch, [ends.DestinationName], it => it.Name == ends.SourceName && it.Peer == ends.SourcePeer && it.SamenessGroup == ends.SourceSamenessGroup)
+        FindIntentions(
+                watch,
+                [ends.DestinationName],
+                it =>
+                    it.Name == ends.SourceName
+                    && it.Peer == ends.SourcePeer
+                    && it.SamenessGroup == ends.SourceSamenessGroup
+            )
             .FirstOrDefault();
 
     /// <summary>The intentions of destinations, which are found without regard to case, and those of the wildcard. Sameness groups are replaced by their members.</summary>
     public IReadOnlyList<Intention> IntentionsTo(WatchSet? watch, params IEnumerable<string> destinations) =>
-        ForMembers(watch, FindIntentions(watch, [.. destinations.Append(ServiceIntentions.Wildcard).Distinct(NameCase.Comparer)], static _ => true));
+        ForMembers(
+            watch,
+            FindIntentions(
+                watch,
+                [.. destinations.Append(ServiceIntentions.Wildcard).Distinct(NameCase.Comparer)],
+                static _ => true
+            )
+        );
 
     /// <summary>The intentions that apply to a calling service of this cluster. As in Consul, destinations outside the catalog are left out.</summary>
     public IReadOnlyList<Intention> IntentionsFrom(WatchSet? watch, string source) =>
@@ -83,9 +97,10 @@ public sealed partial class StateView
         WatchIndex(watch, IndexTable.Intentions);
         var sources = LocalSources.Of(_view, prefix);
         var found = IntentionSet.Ordered(
- sources[ServiceIntentions.Wildcard]
+            sources[ServiceIntentions.Wildcard]
                 .Concat(source == ServiceIntentions.Wildcard ? [] : sources[source])
-                .Select(static it => IntentionSet.Of(it.Entry, it.Source)));
+                .Select(static it => IntentionSet.Of(it.Entry, it.Source))
+        );
         return ForMembers(watch, found).FindAll(static it => it.SourcePeer.Length == 0);
     }
 

@@ -38,10 +38,10 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : R
         var resources = new ResourceSet(snapshot.Budget) { Traffic = Traffic.Inbound };
         resources.Add(listener, routes: []);
         resources.Add(
-            settings.Text("envoy_local_cluster_json") is { Length: > 0 } json
-                ? EnvoyJson.Parse<Cluster>(json)
- : settings.Flag("local_use_downstream_protocol") ? ApplicationCluster(LocalCluster, settings, Config.LocalServicePort).SpeakingAsCaller()
- : ApplicationCluster(LocalCluster, settings, Config.LocalServicePort).Speaking(protocol)
+            settings.Text("envoy_local_cluster_json") is { Length: > 0 } json ? EnvoyJson.Parse<Cluster>(json)
+            : settings.Flag("local_use_downstream_protocol")
+                ? ApplicationCluster(LocalCluster, settings, Config.LocalServicePort).SpeakingAsCaller()
+            : ApplicationCluster(LocalCluster, settings, Config.LocalServicePort).Speaking(protocol)
         );
         resources.Traffic = null;
         foreach (var path in (Config.Expose.Paths ?? []).Concat(Config.Expose.Checks ? Proxy.CheckPaths : []))

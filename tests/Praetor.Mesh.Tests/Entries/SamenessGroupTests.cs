@@ -24,9 +24,21 @@ public sealed class SamenessGroupTests
     [InlineData(LocalEastWest, null, "db@")]
     public void Chain_tries_the_members_in_their_order(string group, string? resolver, string expected)
     {
-        var entries = SetOf([Group("g", group), .. resolver is null ? [] : new[] { Entry("service-resolver", "db", resolver) }]);
+        var entries = SetOf([
+            Group("g", group),
+            .. resolver is null ? [] : new[] { Entry("service-resolver", "db", resolver) },
+        ]);
 
-        Assert.True(ChainCompiler.TryCompile(entries, new() { Name = "db", EvaluateInDatacenter = "dc1" }, "td", out var chain, out var fault), fault);
+        Assert.True(
+            ChainCompiler.TryCompile(
+                entries,
+                new() { Name = "db", EvaluateInDatacenter = "dc1" },
+                "td",
+                out var chain,
+                out var fault
+            ),
+            fault
+        );
 
         var node = chain.Nodes![chain.StartNode].Resolver!;
         var targets = (node.Failover?.Targets ?? []).Prepend(node.Target).Select(id => chain.Targets![id]);
@@ -43,24 +55,56 @@ public sealed class SamenessGroupTests
         Assert.Equal(fault, Group("g", fields).As<SamenessGroup>().Fault());
 
     [Theory]
-    [InlineData("h", "'Members':[{'Peer':'west'}]", "members can only belong to a single sameness group, but cluster peer \"west\" is shared between groups \"g\" and \"h\"")]
-    [InlineData("h", "'Members':[{'Peer':'north'}],'DefaultForFailover':true", "only one sameness group can be the default for failover, but groups \"g\" and \"h\" are")]
+    [InlineData(
+        "h",
+        "'Members':[{'Peer':'west'}]",
+        "members can only belong to a single sameness group, but cluster peer \"west\" is shared between groups \"g\" and \"h\""
+    )]
+    [InlineData(
+        "h",
+        "'Members':[{'Peer':'north'}],'DefaultForFailover':true",
+        "only one sameness group can be the default for failover, but groups \"g\" and \"h\" are"
+    )]
     [InlineData("h", "'Members':[{'Peer':'north'}],'IncludeLocal':true", null)]
     [InlineData("G", "'Members':[{'Peer':'west'}],'DefaultForFailover':true", null)]
     public void Group_is_checked_against_the_others(string name, string fields, string? fault) =>
-        Assert.Equal(fault, EntryChecks.FaultOfWrite(SetOf(Group("g", LocalEastWest + ",'DefaultForFailover':true")), Group(name, fields)));
+        Assert.Equal(
+            fault,
+            EntryChecks.FaultOfWrite(
+                SetOf(Group("g", LocalEastWest + ",'DefaultForFailover':true")),
+                Group(name, fields)
+            )
+        );
 
     [Theory]
-    [InlineData("service-resolver", "db", "'Failover':{'*':{'SamenessGroup':'g'}}", "sameness group missing for service \"db\"")]
-    [InlineData("service-intentions", "db", "'Sources':[{'Name':'a','SamenessGroup':'g','Action':'deny'}]", "sameness group \"g\" does not exist")]
-    [InlineData("exported-services", "default", "'Services':[{'Name':'db','Consumers':[{'SamenessGroup':'g'}]}]", "sameness group \"g\" does not exist")]
+    [InlineData(
+        "service-resolver",
+        "db",
+        "'Failover':{'*':{'SamenessGroup':'g'}}",
+        "sameness group missing for service \"db\""
+    )]
+    [InlineData(
+        "service-intentions",
+        "db",
+        "'Sources':[{'Name':'a','SamenessGroup':'g','Action':'deny'}]",
+        "sameness group \"g\" does not exist"
+    )]
+    [InlineData(
+        "exported-services",
+        "default",
+        "'Services':[{'Name':'db','Consumers':[{'SamenessGroup':'g'}]}]",
+        "sameness group \"g\" does not exist"
+    )]
     public void Entry_needs_the_group_that_it_names(string kind, string name, string fields, string fault)
     {
         var (group, entry) = (Group("g", LocalEastWest), Entry(kind, name, fields));
 
         Assert.Equal(fault, EntryChecks.FaultOfWrite(SetOf(), entry));
         Assert.Null(EntryChecks.FaultOfWrite(SetOf(group), entry));
-        Assert.Equal($"cannot delete sameness group \"g\": {kind} \"{name}\" names it", EntryChecks.FaultOfDeletion(SetOf(group, entry), group));
+        Assert.Equal(
+            $"cannot delete sameness group \"g\": {kind} \"{name}\" names it",
+            EntryChecks.FaultOfDeletion(SetOf(group, entry), group)
+        );
         Assert.Null(EntryChecks.FaultOfDeletion(SetOf(group), group));
         Assert.Equal(["SamenessGroup"], NewerFields.In(entry));
         Assert.Equal(["the kind sameness-group"], NewerFields.In(group));
@@ -69,7 +113,11 @@ public sealed class SamenessGroupTests
     [Fact]
     public void Export_to_a_group_is_one_to_each_of_its_peers()
     {
-        var exports = Entry("exported-services", "default", "'Services':[{'Name':'db','Consumers':[{'Peer':'west'},{'SamenessGroup':'g'}]}]");
+        var exports = Entry(
+            "exported-services",
+            "default",
+            "'Services':[{'Name':'db','Consumers':[{'Peer':'west'},{'SamenessGroup':'g'}]}]"
+        );
 
         var consumers = SetOf(Group("g", EastLocalWest), exports).Exports.Services![0].Consumers!;
 
@@ -87,9 +135,15 @@ public sealed class SamenessGroupTests
             )
             .As<ServiceIntentions>();
 
-        var deciding = IntentionSet.ForMembers(IntentionSet.Ordered(entry.Sources!.Select(it => IntentionSet.Of(entry, it))), groups.GroupOf);
+        var deciding = IntentionSet.ForMembers(
+            IntentionSet.Ordered(entry.Sources!.Select(it => IntentionSet.Of(entry, it))),
+            groups.GroupOf
+        );
 
-        Assert.Equal([" deny", "east allow", "north deny", "west deny"], deciding.Select(static it => $"{it.SourcePeer} {it.Action}"));
+        Assert.Equal(
+            [" deny", "east allow", "north deny", "west deny"],
+            deciding.Select(static it => $"{it.SourcePeer} {it.Action}")
+        );
     }
 
     private static ConfigEntry Group(string name, string fields) => Entry("sameness-group", name, fields);

@@ -170,7 +170,6 @@ public sealed class ConfigEntryHandlersTests
 
     [Theory]
     [InlineData("bound-api-gateway", "Permission denied: only writeable by controller")]
-    
     [InlineData("nope", "invalid config entry kind: nope")]
     public async Task A_kind_that_cannot_be_written_is_named(string kind, string refusal)
     {

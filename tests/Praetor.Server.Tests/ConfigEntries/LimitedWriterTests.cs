@@ -70,10 +70,26 @@ public sealed class LimitedWriterTests : IAsyncLifetime
     [InlineData(0xc0)]
     public async Task Entry_of_many_empty_records_is_refused_before_it_is_decoded(byte emptyMapOrNil)
     {
-        byte[] fields = [0x82, 0xa4, .. "Name"u8, 0xa3, .. "web"u8, 0xa6, .. "Routes"u8, 0xdc, 0xff, 0xff, .. Enumerable.Repeat(emptyMapOrNil, 0xffff)];
+        byte[] fields =
+        [
+            0x82,
+            0xa4,
+            .. "Name"u8,
+            0xa3,
+            .. "web"u8,
+            0xa6,
+            .. "Routes"u8,
+            0xdc,
+            0xff,
+            0xff,
+            .. Enumerable.Repeat(emptyMapOrNil, 0xffff),
+        ];
         var entry = new ConfigEntry(ConfigEntryKinds.ServiceRouter, EncodedRecord.Decode(fields));
 
-        Assert.Equal("The entry has more than 25000 records, which needs mesh:write", (await _server.TryWriteAsync(entry, _web))?.Text);
+        Assert.Equal(
+            "The entry has more than 25000 records, which needs mesh:write",
+            (await _server.TryWriteAsync(entry, _web))?.Text
+        );
     }
 
     /// <summary>Bug: it could, and then got a share of the traffic that other services sent to other datacenters and peers.</summary>
@@ -84,7 +100,12 @@ public sealed class LimitedWriterTests : IAsyncLifetime
         {
             Node = "n",
             Address = "10.0.0.1",
-            Service = new() { Kind = ServiceKinds.MeshGateway, Service = "web", Port = 1 },
+            Service = new()
+            {
+                Kind = ServiceKinds.MeshGateway,
+                Service = "web",
+                Port = 1,
+            },
         };
 
         var refused = await _server.TryAsync(CatalogMethods.Register, request with { Token = _web });

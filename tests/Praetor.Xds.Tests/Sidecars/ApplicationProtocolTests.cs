@@ -8,11 +8,16 @@ public sealed class ApplicationProtocolTests
     [Theory]
     [InlineData("false", HttpProtocolOptions.UpstreamProtocolOptionsOneofCase.ExplicitHttpConfig)]
     [InlineData("true", HttpProtocolOptions.UpstreamProtocolOptionsOneofCase.UseDownstreamProtocolConfig)]
-    public void Application_is_called_in_the_protocol_of_each_request_if_the_proxy_asks_for_it(string setting, HttpProtocolOptions.UpstreamProtocolOptionsOneofCase expected)
+    public void Application_is_called_in_the_protocol_of_each_request_if_the_proxy_asks_for_it(
+        string setting,
+        HttpProtocolOptions.UpstreamProtocolOptionsOneofCase expected
+    )
     {
         var proxy = new RenderedSidecar($"'Config':{{'protocol':'http2','local_use_downstream_protocol':{setting}}}");
 
-        var options = Assert.Single(proxy.ClusterOf("local_app").TypedExtensionProtocolOptions).Value.Unpack<HttpProtocolOptions>();
+        var options = Assert
+            .Single(proxy.ClusterOf("local_app").TypedExtensionProtocolOptions)
+            .Value.Unpack<HttpProtocolOptions>();
 
         Assert.Equal(expected, options.UpstreamProtocolOptionsCase);
     }

@@ -12,6 +12,7 @@ public static class IntentionRules
 {
     // As in Consul.
     private const int DescriptionBytesMax = 512;
+
     // Each of them is an intention for every member of its group: up to 16,000 for one destination.
     private const int GroupSourcesMax = 256;
 
@@ -75,8 +76,10 @@ public static class IntentionRules
 
             if (!seen.Add((source.Peer, source.SamenessGroup, source.Name)))
             {
-                var place = source.Peer.Length > 0 ? $"peer({GoQuote.Quote(source.Peer)}) "
-                    : source.SamenessGroup.Length > 0 ? $"sameness-group({GoQuote.Quote(source.SamenessGroup)}) " : "";
+                var place =
+                    source.Peer.Length > 0 ? $"peer({GoQuote.Quote(source.Peer)}) "
+                    : source.SamenessGroup.Length > 0 ? $"sameness-group({GoQuote.Quote(source.SamenessGroup)}) "
+                    : "";
                 return $"Sources[{at}] defines {place}{GoQuote.Quote(source.Name)} more than once";
             }
         }
@@ -86,7 +89,11 @@ public static class IntentionRules
 
     private static string? FaultOfSource(IntentionSource source, string destination, bool hasIds) =>
         (source.Name.Length == 0 ? "Name is required" : null)
-        ?? (source is { SamenessGroup: not "", Peer: not "" } ? "SamenessGroup: cannot set SamenessGroup and Peer at the same time" : null)
+        ?? (
+            source is { SamenessGroup: not "", Peer: not "" }
+                ? "SamenessGroup: cannot set SamenessGroup and Peer at the same time"
+                : null
+        )
         ?? FaultOfWildcard("Name", source.Name)
         ?? (source.Peer.Contains('*', StringComparison.Ordinal) ? "Peer: cannot use wildcard '*' in peer" : null)
         ?? FaultOfDescription(source.Description)

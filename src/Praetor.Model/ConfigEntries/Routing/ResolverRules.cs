@@ -44,19 +44,15 @@ internal static class ResolverRules
         );
 
     private static string? FaultOf(ResolverRedirect redirect, ServiceResolver resolver) =>
-        After(
-            "Redirect: ",
-            FaultOfEnterprise(
-                ("Partition", redirect.Partition),
-                ("Namespace", redirect.Namespace)
-            )
-        )
+        After("Redirect: ", FaultOfEnterprise(("Partition", redirect.Partition), ("Namespace", redirect.Namespace)))
         ?? redirect switch
         {
             _ when resolver.Failover?.Count > 0 => "Redirect and Failover cannot both be set",
             { Service: "", ServiceSubset: "", Datacenter: "", Peer: "", SamenessGroup: "" } => "Redirect is empty",
-            { SamenessGroup: not "", ServiceSubset: not "" } => "Redirect.SamenessGroup cannot be set with Redirect.ServiceSubset",
-            { SamenessGroup: not "", Datacenter: not "" } => "Redirect.SamenessGroup cannot be set with Redirect.Datacenter",
+            { SamenessGroup: not "", ServiceSubset: not "" } =>
+                "Redirect.SamenessGroup cannot be set with Redirect.ServiceSubset",
+            { SamenessGroup: not "", Datacenter: not "" } =>
+                "Redirect.SamenessGroup cannot be set with Redirect.Datacenter",
             { SamenessGroup: not "", Peer: not "" } => "Redirect.SamenessGroup cannot be set with Redirect.Peer",
             { Peer: not "", ServiceSubset: not "" } => "Redirect.Peer cannot be set with Redirect.ServiceSubset",
             { Peer: not "", Datacenter: not "" } => "Redirect.Peer cannot be set with Redirect.Datacenter",
