@@ -22,6 +22,9 @@ internal sealed class GivenFacts(ConfigEntry[] entries)
     /// <summary>The hosts of the instances that each query finds.</summary>
     public string[] Hosts { get; init; } = [];
 
+    /// <summary>Answers the queries about peers; null for one that finds nothing.</summary>
+    public Func<Fact, object?> Peers { get; init; } = _ => null;
+
     /// <summary>The queries that the token may not ask.</summary>
     public Func<Fact, bool> Denies { get; init; } = _ => false;
 
@@ -42,8 +45,13 @@ internal sealed class GivenFacts(ConfigEntry[] entries)
         : new FactState().Failed(fact, "refused");
 
     private object? AnswerTo(Fact query) =>
-        query switch
+        Peers(query)
+        ?? query switch
         {
+            PeerBundleQuery or CallerBundlesQuery => Array.Empty<PeerBundle>(),
+            ImportsQuery or ExportsQuery => Array.Empty<PeerService>(),
+            DialedServersQuery => Array.Empty<DialedServer>(),
+            MeshGatewayLeafQuery => new IssuedCert { CertPEM = "gateway", PrivateKeyPEM = "key" },
             RootsQuery => new TrustRoots("td.consul", "roots"),
             ServiceLeafQuery leaf => new IssuedCert
             {

@@ -27,6 +27,9 @@ internal sealed class RenderedSidecar(string fields, params ConfigEntry[] entrie
 
     public Func<InstancesQuery, Instance[]> InstancesOf { get; init; } = _ => [new() { Host = "10.0.0.1", Port = 80 }];
 
+    /// <summary>See <see cref="GivenFacts.Peers"/>.</summary>
+    public Func<Fact, object?> Peers { get; init; } = _ => null;
+
     public FactState State => field ??= StateOf(new ProxyResources(Registration()) { EnvoyVersion = EnvoyVersion });
 
     public ResourceSet Resources => Assert.IsType<ResourceSet>(State.Value);
@@ -78,6 +81,7 @@ internal sealed class RenderedSidecar(string fields, params ConfigEntry[] entrie
         fact switch
         {
             IPart => Snapshot.Render(fact, new Site("dc1", AllowsByDefault: false, []), StateOf, new()),
+            _ when Peers(fact) is { } value => new FactState { Value = value },
             InstancesQuery query => new FactState { Value = new Instances("a", "dc1", InstancesOf(query)) },
             _ => new GivenFacts(entries).StateOf(fact),
         };

@@ -137,13 +137,14 @@ public sealed class RunningAgent : IAsyncDisposable
     }
 
     /// <summary>Makes a call as recordings have it: method, path, body, token, and the status that it must get or the text to wait for.</summary>
-    public async Task PlayAsync(JsonNode call)
+    /// <returns>The body of the answer; nothing after a wait.</returns>
+    public async Task<byte[]> PlayAsync(JsonNode call)
     {
         var path = call["path"]!.ToString();
         if (call["until"] is { } text)
         {
             await UntilAsync(path, text.ToString());
-            return;
+            return [];
         }
 
         var body = call["body"] is { } json ? Encoding.UTF8.GetBytes(json.ToJsonString()) : null;
@@ -154,6 +155,8 @@ public sealed class RunningAgent : IAsyncDisposable
                 $"{path}: recorded status {recorded}, got {status} {Encoding.UTF8.GetString(answer)}"
             );
         }
+
+        return answer;
     }
 
     /// <summary>A PUT with the management token, which must succeed.</summary>

@@ -20,6 +20,9 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
     private readonly Dictionary<(string Type, string Name), JsonNode?> _recorded = [];
     private readonly Dictionary<(string Type, string Name), JsonNode?> _sent = [];
 
+    // Fields of answers that later calls repeat, such as a peering's token.
+    private readonly Dictionary<string, string> _saved = [];
+
     // The types of which the recorder has rejected the first response.
     private readonly HashSet<string> _rejected =
     [
@@ -50,6 +53,7 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
 
     private async Task PlayAsync(IReadOnlyList<RunningAgent> agents)
     {
+        MovePort(agents[0].PortOf("grpc_tls"));
         await CallAsync(recording["setup"]);
         using var call = new XdsCall(XdsCall.ChannelTo(agents[0]), recording["token"]?.ToString() ?? "");
         var envoy = new EnvoyClient(call, Node.Parser.ParseJson(recording["node"]!.ToJsonString()));
@@ -84,7 +88,15 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
                     .Select(static it => it["name"]!.ToString())
                     .ToList()
                     .IndexOf(each["agent"]?.ToString() ?? "");
-                await agents[Math.Max(agent, 0)].PlayAsync(each);
+                var filled = _saved.Aggregate(
+                    each.ToJsonString(),
+                    static (text, it) => text.Replace($"${{{it.Key}}}", it.Value, StringComparison.Ordinal)
+                );
+                var answer = await agents[Math.Max(agent, 0)].PlayAsync(JsonNode.Parse(filled)!);
+                foreach (var (key, field) in each["save"]?.AsObject() ?? [])
+                {
+                    _saved[key] = JsonNode.Parse(answer)![field!.ToString()]!.ToString();
+                }
             }
         }
     }
@@ -174,6 +186,19 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
         {
             throw new ReplayException(awaited);
         }
+    }
+
+    /// <summary>The recorded agent had the default port for gRPC with TLS, to which a mesh gateway passes the streams of peers.</summary>
+    private void MovePort(int port)
+    {
+        var addresses =
+            from response in ItemsOf(recording["responses"])
+            from resource in ItemsOf(response["resources"])
+            where resource["name"]!.ToString().Contains(".peering.", StringComparison.Ordinal)
+            from locality in ItemsOf(resource["value"]!["endpoints"])
+            from endpoint in ItemsOf(locality["lbEndpoints"])
+            select endpoint["endpoint"]!["address"]!["socketAddress"]!;
+        addresses.Where(static it => (int)it["portValue"]! == 8503).ToList().ForEach(it => it["portValue"] = port);
     }
 
     private void MarkVolatile(string pointer)

@@ -9,11 +9,11 @@ ROOT_TOKEN = "7a1f0c52-90d4-4be1-8c36-5d2e6f4a9b10"
 os.environ["PATH"] += ":/usr/sbin:/sbin"
 
 
-def scenario(function=None, needs=(), beyond=None):
+def scenario(function=None, needs=(), beyond=None, seconds=120):
     """needs: h2, root, or programs. beyond: what keeps its t.better() checks from holding on the reference:
-    "agent" (Consul 1.16.4), "proxy" (Envoy), or "nothing"."""
+    "agent" (Consul 1.16.4), "proxy" (Envoy), or "nothing". seconds: how long it may take beside its waits."""
     def add(function):
-        function.needs, function.beyond = needs, beyond
+        function.needs, function.beyond, function.seconds = needs, beyond, seconds
         SCENARIOS[function.__name__.replace("_", "-")] = function
         return function
     return add(function) if function else add
@@ -35,7 +35,7 @@ class Agent:
         if acl:
             config["acl"] = {"enabled": True, "default_policy": "deny", "tokens": {"initial_management": ROOT_TOKEN, "agent": ROOT_TOKEN}}
         if lasting:
-            config.update(server=True, bootstrap=True, data_dir=t.path(self.node), performance={"raft_multiplier": 1})
+            config = {"server": True, "bootstrap": True, "data_dir": t.path(self.node), "performance": {"raft_multiplier": 1}, **config}
         self.command = [t.options.agent, "agent", "-config-file", t.write(f"{self.node}.json", json.dumps(config))] + ["-dev"] * (not lasting)
         self.start()
 
@@ -405,7 +405,7 @@ def one(options, name):
                                    env={k: v for k, v in os.environ.items() if not k.upper().startswith("CONSUL_") and not k.upper().endswith("_PROXY")})
         RUNNING.add(process.pid)
         try:
-            code = process.wait(120 + 6 * options.wait)
+            code = process.wait(function.seconds + 6 * options.wait)
         except subprocess.TimeoutExpired:
             code = "no end"
         end_group(process.pid)

@@ -68,10 +68,7 @@ public sealed partial class LeafCache
         }
 
         if (
-            (
-                rights.Require(query.IsOfServer ? AclResource.Acl : AclResource.Service, AclAccess.Write, query.Service)
-                ?? FaultOf(query.Service)
-            ) is
+            (rights.Require(ResourceOf(query.Kind), AclAccess.Write, query.Service) ?? FaultOf(query.Service)) is
             { } fault
         )
         {
@@ -112,6 +109,14 @@ public sealed partial class LeafCache
             WakeAllLocked();
         }
     }
+
+    private static AclResource ResourceOf(LeafKind kind) =>
+        kind switch
+        {
+            LeafKind.Server => AclResource.Acl,
+            LeafKind.MeshGateway => AclResource.Mesh,
+            _ => AclResource.Service,
+        };
 
     private static RpcError? FaultOf(string service) =>
         service.Length switch

@@ -10,8 +10,8 @@ public sealed record LeafQuery
     /// <summary>The name of the service, which need not be registered.</summary>
     public required string Service { get; init; }
 
-    /// <summary>Whether the leaf is that of this datacenter's servers instead, for which the token needs <c>acl:write</c>.</summary>
-    public bool IsOfServer { get; init; }
+    /// <summary>Whose leaf it is. For another kind than a service, <see cref="Service"/> only names it in the log.</summary>
+    public LeafKind Kind { get; init; }
 
     /// <summary>DNS names beside the SPIFFE ID, as an ingress gateway needs them. A port is cut off. Each set of names has its own leaf.</summary>
     public IReadOnlyList<string> DnsNames { get; init; } = [];
@@ -37,10 +37,23 @@ public sealed record LeafQuery
         };
 
     /// <summary>Equal for queries that share a leaf.</summary>
-    internal LeafKey Key => new(Service, IsOfServer, string.Join('\n', DnsNames), string.Join('\n', Addresses));
+    internal LeafKey Key => new(Service, Kind, string.Join('\n', DnsNames), string.Join('\n', Addresses));
 
     private static string WithoutPort(string name) => name.Split(':') is [var host, _] ? host : name;
 }
 
+/// <summary>The identities for which an agent keeps leaves.</summary>
+public enum LeafKind
+{
+    /// <summary>A service; the token needs <c>service:write</c> on it.</summary>
+    Service,
+
+    /// <summary>The servers of this datacenter; the token needs <c>acl:write</c>.</summary>
+    Server,
+
+    /// <summary>The mesh gateways of this datacenter; the token needs <c>mesh:write</c>.</summary>
+    MeshGateway,
+}
+
 /// <summary>Names a leaf in the agent's cache.</summary>
-internal readonly record struct LeafKey(string Service, bool IsOfServer, string DnsNames, string Addresses);
+internal readonly record struct LeafKey(string Service, LeafKind Kind, string DnsNames, string Addresses);

@@ -53,16 +53,22 @@ internal sealed class LeafSource(
     ) =>
         SignAsync(
             () => issuer.NewKey("ec", 256),
-            query.IsOfServer
-                ? new SubjectNames
+            query.Kind switch
+            {
+                LeafKind.Server => new SubjectNames
                 {
                     Uris = [new ServerSpiffeId(roots.TrustDomain, datacenter).ToString()],
                     Dns = [$"server.{datacenter}.peering.{roots.TrustDomain}"],
-                }
-                : query.Names with
+                },
+                LeafKind.MeshGateway => new SubjectNames
+                {
+                    Uris = [new MeshGatewaySpiffeId(roots.TrustDomain, datacenter).ToString()],
+                },
+                _ => query.Names with
                 {
                     Uris = [new ServiceSpiffeId(roots.TrustDomain, datacenter, query.Service).ToString()],
                 },
+            },
             query.Token,
             roots,
             cancellationToken

@@ -54,7 +54,7 @@ internal sealed class TlsMaterials
     public Dictionary<string, CertificateTrust>? DomainsOf(CommonTlsContext context) =>
         context.ValidationContext?.CustomValidatorConfig is not { } validator ? null
         : ResourceReader.Unpack(validator.TypedConfig) is SPIFFECertValidatorConfig spiffe
-            // The first is the proxy's own, so a peer that claims the same domain cannot vouch for it.
+            // Envoy refuses a domain that is named twice, and agents send none.
             ? spiffe
                 .TrustDomains.DistinctBy(static it => it.Name)
                 .ToDictionary(static it => it.Name, it => TrustOf(it.TrustBundle))

@@ -36,7 +36,11 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
             ? null
             : intentions.Select(static it => it.DestinationName);
         var candidates = Read(areDestinations ? view.DestinationNames(watch) : view.ReachableNames(watch, named));
-        return new(_index, [.. Allowed(candidates, decidingOf)]);
+
+        // As in Consul, the virtual address of an imported service also makes the local service of that name a candidate.
+        var imported = areDestinations ? [] : Read(view.ImportedMeshNames(watch));
+        var all = candidates.Union(imported.Select(static it => it.ServiceName.Name), NameCase.Comparer);
+        return new(_index, [.. Allowed(all, decidingOf)]);
     }
 
     /// <summary>The neighbours of the service that the caller may read.</summary>

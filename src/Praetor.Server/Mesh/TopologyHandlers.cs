@@ -41,7 +41,7 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
         table.Add(TopologyMethods.ServiceTopology, AnsweredBy.UpToDateServer, TopologyAsync);
         table.Add(TopologyMethods.ListMeshGateways, AnsweredBy.UpToDateServer, MeshGatewaysAsync);
         table.Add(TopologyMethods.AssignManualVirtualIPs, AnsweredBy.Leader, AssignAsync);
-        table.Add(TopologyMethods.PeeredUpstreams, AnsweredBy.UpToDateServer, WithoutPeersAsync<IndexedPeeredServices>);
+        table.Add(TopologyMethods.PeeredUpstreams, AnsweredBy.UpToDateServer, ImportsAsync);
         table.Add(
             TopologyMethods.ExportedPeeredServices,
             AnsweredBy.UpToDateServer,
@@ -131,6 +131,24 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
                     request.ServiceKind,
                     rights
                 ),
+            cancellationToken
+        );
+
+    /// <summary>Any proxy may know them all, as it may read all imported instances.</summary>
+    private ValueTask<RpcResult<IndexedPeeredServices>> ImportsAsync(
+        DCSpecificRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    ) =>
+        queries.RunCheckedAsync(
+            request,
+            caller,
+            _ => caller.Rights.AllowsAny(AclResource.Service, AclAccess.Write) ? null : RpcError.PermissionDenied,
+            static (view, watch, _) =>
+            {
+                var (index, names) = view.ImportedMeshNames(watch);
+                return new IndexedPeeredServices { Index = index, Services = names.Count > 0 ? names : null };
+            },
             cancellationToken
         );
 

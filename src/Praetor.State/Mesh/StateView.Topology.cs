@@ -74,6 +74,24 @@ public sealed partial class StateView
         );
     }
 
+    /// <summary>The imported services that have a virtual address: those that peers export for the mesh.</summary>
+    public Indexed<IReadOnlyList<PeeredServiceName>> ImportedMeshNames(WatchSet? watch)
+    {
+        WatchIndex(watch, IndexTable.ImportedVirtualIPs);
+        var index = IndexTable.Max(_view, IndexTable.ImportedVirtualIPs);
+        return new(
+            index,
+            index == 0
+                ? []
+                :
+                [
+                    .. ListOf(Schema.VirtualIPs.Prefix(_view, []))
+                        .Select(static it => it.Service)
+                        .Where(static it => it.Peer.Length > 0),
+                ]
+        );
+    }
+
     /// <summary>All proxies and native instances of our own services. The index is that of all services.</summary>
     public Indexed<IReadOnlyList<NodeService>> MeshInstances(WatchSet? watch)
     {

@@ -1,6 +1,7 @@
 using Envoy.Config.Listener.V3;
 using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Praetor.Foundation.Text;
+using Praetor.Xds.Peers;
 using Praetor.Xds.Resources;
 using Praetor.Xds.Snapshots;
 using HttpRbac = Envoy.Extensions.Filters.Http.Rbac.V3.RBAC;
@@ -9,7 +10,7 @@ using NetworkRbac = Envoy.Extensions.Filters.Network.Rbac.V3.RBAC;
 namespace Praetor.Xds.Authorization;
 
 /// <summary>The filter that enforces the intentions of a service on whole connections.</summary>
-internal sealed record ConnectionIntentions(string Service) : Part<Filter>
+internal sealed record ConnectionIntentions(string Service, TrustedPeers Peers) : Part<Filter>
 {
     public override string Subject => $"the intentions of {GoQuote.Quote(Service)}";
 
@@ -24,7 +25,7 @@ internal sealed record ConnectionIntentions(string Service) : Part<Filter>
             return null;
         }
 
-        var rules = new RbacRules(snapshot, Subject, roots.TrustDomain, issuers: null).Of(intentions);
+        var rules = new RbacRules(snapshot, Subject, issuers: null).Of(intentions, new(roots.TrustDomain, Peers));
         snapshot.Budget.Charge(rules.CalculateSize());
         return ListenerStyle.FilterOf(
             "envoy.filters.network.rbac",
@@ -34,7 +35,7 @@ internal sealed record ConnectionIntentions(string Service) : Part<Filter>
 }
 
 /// <summary>The HTTP filters that enforce them on requests: one that verifies JSON web tokens if any is required, and RBAC.</summary>
-internal sealed record RequestIntentions(string Service) : Part<IReadOnlyList<HttpFilter>>
+internal sealed record RequestIntentions(string Service, TrustedPeers Peers) : Part<IReadOnlyList<HttpFilter>>
 {
     public override string Subject => $"the intentions of {GoQuote.Quote(Service)}";
 
@@ -51,7 +52,7 @@ internal sealed record RequestIntentions(string Service) : Part<IReadOnlyList<Ht
 
         var providers = JwtProviders.Usable(snapshot, JwtProviders.NamedBy(intentions));
         var issuers = JwtProviders.IssuersOf(providers);
-        var rules = new RbacRules(snapshot, Subject, roots.TrustDomain, issuers).Of(intentions);
+        var rules = new RbacRules(snapshot, Subject, issuers).Of(intentions, new(roots.TrustDomain, Peers));
         var rbac = ListenerStyle.HttpFilterOf(RbacRules.HttpFilterName, new HttpRbac { Rules = rules });
         HttpFilter[] filters = providers.Count > 0 ? [JwtProviders.FilterOf(providers), rbac] : [rbac];
         snapshot.Budget.Charge(filters.Sum(static filter => filter.CalculateSize()));

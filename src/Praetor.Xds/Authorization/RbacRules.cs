@@ -2,7 +2,6 @@ using System.Globalization;
 using Envoy.Config.Rbac.V3;
 using Envoy.Type.Matcher.V3;
 using Praetor.Foundation.Text;
-using Praetor.Mesh.Spiffe;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Mesh;
 using Praetor.Xds.Resources;
@@ -23,14 +22,8 @@ namespace Praetor.Xds.Authorization;
 /// </remarks>
 /// <param name="snapshot">For the default and for notes.</param>
 /// <param name="subject">Names the intentions in notes.</param>
-/// <param name="trustDomain">That of the callers.</param>
 /// <param name="issuers">The issuer of each usable JWT provider by name; null for a listener that does not see requests.</param>
-internal sealed class RbacRules(
-    Snapshot snapshot,
-    string subject,
-    string trustDomain,
-    IReadOnlyDictionary<string, string>? issuers
-)
+internal sealed class RbacRules(Snapshot snapshot, string subject, IReadOnlyDictionary<string, string>? issuers)
 {
     public const string HttpFilterName = "envoy.filters.http.rbac";
 
@@ -46,26 +39,15 @@ internal sealed class RbacRules(
     private readonly bool _allowsByDefault = snapshot.Site.AllowsByDefault;
 
     /// <param name="intentions">In the order in which they decide.</param>
-    public RBAC Of(IReadOnlyList<Intention> intentions)
+    /// <param name="callers">Recognizes their sources.</param>
+    public RBAC Of(IReadOnlyList<Intention> intentions, CallerPatterns callers)
     {
         var rules = new RBAC { Action = _allowsByDefault ? RBAC.Types.Action.Deny : RBAC.Types.Action.Allow };
         var wholly = new Policy { Permissions = { new Permission { Any = true } } };
-        var named = new List<Principal>();
         var count = 0;
-
-        // Peers are not reached, so no caller has their identity. An intention after a wildcard source never decides.
-        foreach (
-            var intention in intentions
-                .Where(static it => it.SourcePeer.Length == 0)
-                .DistinctBy(static it => it.SourceName)
-        )
+        foreach (var (intention, excluded) in Deciding(intentions, callers))
         {
-            var isWildcard = intention.SourceName == ServiceIntentions.Wildcard;
-            var identity = IdentityOf(isWildcard ? "[^/]+" : PatternOf(intention.SourceName));
-            var (whole, partial) = Translate(
-                intention,
-                isWildcard ? All([identity, .. Enumerable.Reverse(named).Select(Not)]) : identity
-            );
+            var (whole, partial) = Translate(intention, CallerOf(intention, excluded, callers));
             if (whole is not null)
             {
                 wholly.Principals.Add(whole);
@@ -79,14 +61,63 @@ internal sealed class RbacRules(
             }
 
             count += whole is null && partial is null ? 0 : 1;
-            named.Add(identity);
-            if (isWildcard)
-            {
-                break;
-            }
         }
 
         return rules;
+    }
+
+    /// <summary>
+    /// The intentions that can decide, each with the earlier ones whose sources it excludes. A wildcard covers the services of one cluster, and no
+    /// intention of that cluster decides after it. Peers with one trust domain are one cluster here, because their certificates are alike.
+    /// </summary>
+    private static IEnumerable<(Intention Intention, Intention[] Excluded)> Deciding(
+        IReadOnlyList<Intention> intentions,
+        CallerPatterns callers
+    )
+    {
+        var named = new Dictionary<string, Stack<Intention>>(StringComparer.Ordinal);
+        var covered = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var intention in intentions.DistinctBy(it => (callers.OriginOf(it), it.SourceName)))
+        {
+            if (callers.OriginOf(intention) is not { } origin || covered.Contains(origin))
+            {
+                continue;
+            }
+
+            named.TryAdd(origin, []);
+            if (intention.SourceName == ServiceIntentions.Wildcard)
+            {
+                covered.Add(origin);
+                yield return (intention, [.. named[origin]]);
+            }
+            else
+            {
+                named[origin].Push(intention);
+                yield return (intention, []);
+            }
+        }
+    }
+
+    /// <summary>
+    /// The requests of peers come from our mesh gateway, which has ended their TLS. A caller can choose its way, though: a peer's service can have
+    /// the gateway pass its connection on, and a local one can call the gateway. So a rule that denies covers both ways.
+    /// </summary>
+    private Principal CallerOf(Intention intention, Intention[] excluded, CallerPatterns callers)
+    {
+        var direct = All([callers.ByCertificate(intention), .. excluded.Select(callers.ByCertificate).Select(Not)]);
+        if (issuers is null || !callers.HasPeers || (intention.SourcePeer.Length == 0 && !_allowsByDefault))
+        {
+            return direct;
+        }
+
+        var header = All([
+            callers.ByHeader(intention, restricts: _allowsByDefault),
+            .. excluded.Select(it =>
+                Not(callers.ByHeader(it, restricts: it.Action != Allow || it.Jwt?.Providers is { Count: > 0 }))
+            ),
+        ]);
+        var forwarded = All([callers.MeshGateway(), header]);
+        return _allowsByDefault ? Some([forwarded, direct]) : forwarded;
     }
 
     /// <summary>The rules that allow the requests which meet all requirements, from any caller.</summary>
@@ -239,23 +270,6 @@ internal sealed class RbacRules(
             new Permission { Metadata = issuer },
             All([.. claims.Select(static it => new Permission { Metadata = it })]),
         ]);
-
-    /// <summary>The name as certificates have it, where a slash or a blank is escaped.</summary>
-    private static string PatternOf(string service) =>
-        Matchers.Quoted(new ServiceSpiffeId("", "", service).ToString().Split('/')[^1]);
-
-    /// <summary>The trust domain is a UUID and <c>.consul</c>, and the mesh's roots vouch for no other. Its dot is not escaped, as in Consul.</summary>
-    private Principal IdentityOf(string service) =>
-        new()
-        {
-            Authenticated = new()
-            {
-                PrincipalName = new StringMatcher
-                {
-                    SafeRegex = Matchers.Pattern($"^spiffe://{trustDomain}/ns/default/dc/[^/]+/svc/{service}$"),
-                },
-            },
-        };
 
     private static Principal Not(Principal principal) => new() { NotId = principal };
 

@@ -27,9 +27,24 @@ internal sealed record BackendPart(ChainQuery Query, UpstreamClusters Clusters) 
     /// <summary>The clusters have a bound of their own, and count here again.</summary>
     public override long BytesMax => 2 * base.BytesMax;
 
+    /// <summary>Adds the clusters of a service to a gateway's resources. Null if the gateway cannot reach the service.</summary>
+    public static Backend? Add(Snapshot snapshot, ChainQuery query, UpstreamClusters clusters, ResourceSet resources)
+    {
+        var (latest, backend) = (snapshot.Read(clusters), snapshot.Read(new BackendPart(query, clusters)));
+
+        // The latest come first, so that a service whose routes are faulty still gets a renewed leaf.
+        resources.Add(latest);
+        resources.Add(backend?.Clusters == latest ? null : backend?.Clusters);
+        return backend;
+    }
+
     protected override Backend? Render(Snapshot snapshot)
     {
-        if ((snapshot.Read(Query), snapshot.Read(Clusters)) is not ({ } chain, { } clusters))
+        if (
+            (ChainNames.Read(snapshot, Query, Clusters.IsExported), snapshot.Read(Clusters))
+            is not
+            ({ } chain, { } clusters)
+        )
         {
             return null;
         }

@@ -61,12 +61,7 @@ internal sealed class Frontend(Snapshot snapshot, ProxyRegistration proxy)
             IsOfGateway = true,
             Place = Gateway.Place,
         };
-        (var latest, backend) = (snapshot.Read(part), snapshot.Read(new BackendPart(chain, part)));
-
-        // The latest come first, so that a service whose routes are faulty still gets a renewed leaf.
-        Resources.Add(latest);
-        Resources.Add(backend?.Clusters == latest ? null : backend?.Clusters);
-        return _backends[service] = backend;
+        return _backends[service] = BackendPart.Add(snapshot, chain, part, Resources);
     }
 
     /// <summary>Listens at a port of each address. A port that cannot be rendered is closed, with a note, and leaves the others alone.</summary>

@@ -12,9 +12,6 @@ namespace Praetor.Xds.Gateways;
 /// <param name="Style">Its logs and tracing.</param>
 internal sealed record Gateway(string Name, ListenerStyle Style)
 {
-    // As in Consul.
-    private static readonly GoDuration DnsRefresh = GoDuration.FromSeconds(10);
-
     /// <summary>The setting <c>connect_timeout_ms</c>; zero for the default.</summary>
     public GoDuration ConnectTimeout { get; init; }
 
@@ -59,13 +56,8 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
         cluster.LoadAssignment.Endpoints[0].LbEndpoints[0] = endpoint;
         cluster.ConnectTimeout = Clusters.TimeoutOf(ConnectTimeout);
         cluster.OutlierDetection = new OutlierDetection();
-        if (Basics.IPOf(endpoint.Endpoint.Address.SocketAddress.Address) is null)
-        {
-            cluster.Type = IsStrictDns ? Cluster.Types.DiscoveryType.StrictDns : Cluster.Types.DiscoveryType.LogicalDns;
-            cluster.DnsRefreshRate = DnsRefresh.ToDuration();
-            cluster.DnsLookupFamily = Cluster.Types.DnsLookupFamily.V4Only;
-        }
-
-        return cluster;
+        return Basics.IPOf(endpoint.Endpoint.Address.SocketAddress.Address) is null
+            ? cluster.Resolving(endpoint, IsStrictDns)
+            : cluster;
     }
 }

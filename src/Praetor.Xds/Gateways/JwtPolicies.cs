@@ -72,7 +72,7 @@ internal sealed class JwtPolicies
     {
         if (requirements.Count > 0)
         {
-            var rules = new RbacRules(_snapshot, subject: "", trustDomain: "", _issuers).Requiring(requirements);
+            var rules = new RbacRules(_snapshot, subject: "", _issuers).Requiring(requirements);
             route.TypedPerFilterConfig[RbacRules.HttpFilterName] = Basics.Pack(
                 new HttpRbac.RBACPerRoute { Rbac = new HttpRbac.RBAC { Rules = rules } }
             );

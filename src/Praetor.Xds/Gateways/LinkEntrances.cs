@@ -11,6 +11,7 @@ using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Xds.Authorization;
+using Praetor.Xds.Peers;
 using Praetor.Xds.Resources;
 using Praetor.Xds.Sidecars;
 using Praetor.Xds.Snapshots;
@@ -65,6 +66,7 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Par
             EntriesQuery.One<ServiceResolver>(snapshot, ConfigEntryKinds.ServiceResolver, Service)
             ?? ServiceResolver.Empty;
         var protocol = ProtocolOf(snapshot, defaults);
+        var peers = TrustedPeers.Of(snapshot, new CallerBundlesQuery(Service));
         if (roots is null || mesh is null || leaf is null || intentions is null)
         {
             yield break;
@@ -109,14 +111,24 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Par
             resources.Add(cluster.Speaking(protocol));
             var chain = new FilterChain
             {
-                FilterChainMatch = new FilterChainMatch { ServerNames = { cluster.Name } },
-                Filters = { FiltersOf(snapshot, protocol, identity.Mesh, route, resources) },
-                TransportSocket = identity.Incoming(Protocols.Tcp),
+                FilterChainMatch = new FilterChainMatch
+                {
+                    ServerNames = { NamesOf(cluster.Name, snapshot.Site, peers, roots) },
+                },
+                Filters = { FiltersOf(snapshot, protocol, (identity.Mesh, peers), route, resources) },
+                TransportSocket = identity.Incoming(Protocols.Tcp, peers),
             };
             snapshot.Budget.Charge(chain.CalculateSize());
             return new Entrance(cluster.Name, chain, resources);
         }
     }
+
+    /// <summary>A mesh gateway passes the TCP connections of peers on with the SNI that they have sent, which leads to the service's own entrance.</summary>
+    private IEnumerable<string> NamesOf(string cluster, Site site, TrustedPeers peers, TrustRoots roots) =>
+        peers
+            .All.Where(_ => cluster == ServerNames.OfService(Service, site, roots))
+            .Select(it => new PeerService(Service, it.Peer).ServerNameIn(roots))
+            .Prepend(cluster);
 
     /// <summary>As a sidecar of the service would have it.</summary>
     private static string ProtocolOf(Snapshot snapshot, ServiceDefaults? defaults)
@@ -129,8 +141,15 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Par
         );
     }
 
-    private Filter[] FiltersOf(Snapshot snapshot, string protocol, MeshConfig mesh, Route route, ResourceSet resources)
+    private Filter[] FiltersOf(
+        Snapshot snapshot,
+        string protocol,
+        (MeshConfig Mesh, TrustedPeers Peers) rules,
+        Route route,
+        ResourceSet resources
+    )
     {
+        var (mesh, peers) = rules;
         var (name, statPrefix) = (
             route.Route_.Cluster,
             $"upstream.{Service}.default.default.{snapshot.Site.Datacenter}"
@@ -139,7 +158,7 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Par
         {
             return
             [
-                Known(snapshot.Read(new ConnectionIntentions(Service))),
+                Known(snapshot.Read(new ConnectionIntentions(Service, peers))),
                 Gateway.Style.Tcp(snapshot, statPrefix, name),
             ];
         }
@@ -148,7 +167,7 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Par
             snapshot,
             statPrefix,
             protocol,
-            Known(snapshot.Read(new RequestIntentions(Service)))
+            Known(snapshot.Read(new RequestIntentions(Service, peers)))
         );
         ListenerStyle.Normalize(manager, mesh);
         if (mesh.Http?.SanitizeXForwardedClientCert != true)
@@ -158,6 +177,7 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Par
 
         var routes = ChainRoutes.ForAllHosts(name, name, [route]);
         routes.ValidateClusters = true;
+        CallerPatterns.KeepHeader(manager, routes, peers);
         resources.Add(routes);
         return [Gateway.Style.WithRoutesNamed(manager, name)];
 

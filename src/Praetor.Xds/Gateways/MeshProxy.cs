@@ -4,14 +4,15 @@ using Envoy.Config.Listener.V3;
 using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Xds.Peers;
 using Praetor.Xds.Resources;
 using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Gateways;
 
 /// <summary>
-/// Puts together the resources of a mesh gateway. It does not end TLS: by the name in the handshake it passes a connection to a proxy of this
-/// datacenter, or to a gateway of another.
+/// Puts together the resources of a mesh gateway. By the name in the TLS handshake it passes a connection to a proxy of this datacenter, or to a
+/// gateway of another. It ends TLS only for the HTTP services that are exported to peers.
 /// </summary>
 internal static class MeshProxy
 {
@@ -44,9 +45,11 @@ internal static class MeshProxy
             resources.Add(snapshot.Read(new PassedService(gateway, service)));
         }
 
+        var keepalive = KeepaliveOf(new FreeSettings(proxy.Service.Proxy.Config, snapshot));
+        var peers = PeerPassages.Add(snapshot, gateway, resources, keepalive);
         foreach (var address in BindAddress.AllOf(snapshot, proxy.Service))
         {
-            resources.Add(ListenerOf(snapshot, gateway.Style, address, others), routes: []);
+            resources.Add(peers.AddTo(ListenerOf(snapshot, gateway.Style, address, others), address), peers.Routes);
         }
 
         if (proxy.Service.Meta?.GetValueOrDefault("consul-wan-federation") == "1")

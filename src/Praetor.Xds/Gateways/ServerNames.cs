@@ -9,7 +9,11 @@ namespace Praetor.Xds.Gateways;
 /// <summary>The names in TLS handshakes (SNI) by which gateways choose a filter chain or a cluster.</summary>
 internal static class ServerNames
 {
-    /// <summary>The name of a service of this datacenter, for its default subset, and then that of each subset.</summary>
+    /// <summary>The name of a service of this datacenter.</summary>
+    public static string OfService(string service, Site site, TrustRoots roots) =>
+        $"{service}.default.{site.Datacenter}.internal.{roots.TrustDomain}";
+
+    /// <summary>That name, for the service's default subset, and then that of each subset.</summary>
     public static IEnumerable<(string Name, ServiceSubset Subset)> OfService(
         string service,
         ServiceResolver resolver,
@@ -17,7 +21,7 @@ internal static class ServerNames
         TrustRoots roots
     )
     {
-        var name = $"{service}.default.{site.Datacenter}.internal.{roots.TrustDomain}";
+        var name = OfService(service, site, roots);
         yield return (name, resolver.Subsets?.GetValueOrDefault(resolver.DefaultSubset) ?? ServiceSubset.Empty);
         foreach (
             var (key, subset) in resolver.Subsets?.OrderBy(static it => it.Key, StringComparer.Ordinal).ToList() ?? []

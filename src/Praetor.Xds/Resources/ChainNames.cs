@@ -1,5 +1,6 @@
 using Praetor.Foundation.Text;
 using Praetor.Model.Chains;
+using Praetor.Xds.Peers;
 using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Resources;
@@ -7,6 +8,35 @@ namespace Praetor.Xds.Resources;
 /// <summary>Finds the steps of a chain, and the names that a proxy has for them.</summary>
 internal static class ChainNames
 {
+    /// <summary>How the names of the clusters begin by which a mesh gateway serves peers.</summary>
+    private const string ExportedPrefix = "exported~";
+
+    /// <summary>A chain in which each target has the name of its cluster. Servers name none at a peer: the name ends with the peer's trust domain.</summary>
+    /// <param name="snapshot">The facts.</param>
+    /// <param name="query">Finds the chain.</param>
+    /// <param name="isExported">Whether a mesh gateway serves the chain to peers. Its other clusters have the plain names.</param>
+    public static DiscoveryChain? Read(Snapshot snapshot, ChainQuery query, bool isExported = false)
+    {
+        var chain = snapshot.Read(query);
+        return chain?.Targets is { } targets && (isExported || targets.Values.Any(static it => it.Peer.Length > 0))
+            ? chain with
+            {
+                Targets = targets.ToDictionary(
+                    static it => it.Key,
+                    it => it.Value with { Name = NameOf(it.Value) },
+                    StringComparer.Ordinal
+                ),
+            }
+            : chain;
+
+        string NameOf(ChainTarget target) =>
+            isExported ? ExportedPrefix + (target.Peer.Length > 0 ? target.ID : target.Name)
+            : target.Peer.Length == 0 ? target.Name
+            : new PeerService(target.Service, target.Peer).ClusterIn(
+                ImportedService.BundleOf(snapshot, target.Peer)?.TrustDomain ?? "unknown"
+            );
+    }
+
     /// <exception cref="RenderException">A server has sent a chain without the node.</exception>
     public static ChainNode NodeOf(this DiscoveryChain chain, string key) =>
         chain.Nodes?.GetValueOrDefault(key) ?? throw new RenderException($"the chain has no node {GoQuote.Quote(key)}");
@@ -16,14 +46,12 @@ internal static class ChainNames
         chain.Targets?.GetValueOrDefault(id)
         ?? throw new RenderException($"the chain has no target {GoQuote.Quote(id)}");
 
-    /// <summary>The cluster at which a node ends.</summary>
-    /// <exception cref="RenderException">It is no resolver, or its target is at a peer.</exception>
+    /// <summary>The cluster at which a node ends, in a chain from <see cref="Read"/>.</summary>
+    /// <exception cref="RenderException">It is no resolver.</exception>
     public static string ClusterOf(this DiscoveryChain chain, ChainNode resolver)
     {
         var target = chain.TargetOf(resolver.Resolver?.Target ?? "");
-        return target.Peer.Length > 0 ? throw new RenderException(UpstreamTarget.NoPeering)
-            : chain.CustomizationHash.Length > 0 ? $"{chain.CustomizationHash}~{target.Name}"
-            : target.Name;
+        return chain.CustomizationHash.Length > 0 ? $"{chain.CustomizationHash}~{target.Name}" : target.Name;
     }
 
     /// <summary>The name in statistics: <c>db.default.default.dc1</c>.</summary>

@@ -18,6 +18,9 @@ internal static class Clusters
 
     private static readonly GoDuration ConnectTimeoutDefault = GoDuration.FromSeconds(5);
 
+    // As in Consul.
+    private static readonly GoDuration DnsRefresh = GoDuration.FromSeconds(10);
+
     /// <summary>A cluster whose instances come as a load assignment of its name.</summary>
     public static Cluster Discovered(string name, GoDuration connectTimeout, GoDuration fetchTimeout) =>
         new()
@@ -57,6 +60,16 @@ internal static class Clusters
             },
         };
 
+    /// <summary>A cluster without endpoints, for routes that must have one.</summary>
+    public static Cluster Empty(string name) =>
+        new()
+        {
+            Name = name,
+            Type = Cluster.Types.DiscoveryType.Static,
+            ConnectTimeout = TimeoutOf(default),
+            LoadAssignment = new ClusterLoadAssignment { ClusterName = name },
+        };
+
     /// <summary>A cluster that connects to the address which the application has called.</summary>
     public static Cluster OfOriginalDestination(string name, GoDuration connectTimeout) =>
         new()
@@ -81,6 +94,21 @@ internal static class Clusters
             ConnectTimeout = TimeoutOf(connectTimeout),
             LbPolicy = Cluster.Types.LbPolicy.ClusterProvided,
         };
+
+    /// <summary>Has the cluster look up the host name of an endpoint, and use its first address or, if strict, all.</summary>
+    public static Cluster Resolving(this Cluster cluster, LbEndpoint endpoint, bool isStrict)
+    {
+        cluster.Type = isStrict ? Cluster.Types.DiscoveryType.StrictDns : Cluster.Types.DiscoveryType.LogicalDns;
+        cluster.EdsClusterConfig = null;
+        cluster.DnsRefreshRate = DnsRefresh.ToDuration();
+        cluster.DnsLookupFamily = Cluster.Types.DnsLookupFamily.V4Only;
+        cluster.LoadAssignment = new ClusterLoadAssignment
+        {
+            ClusterName = cluster.Name,
+            Endpoints = { new LocalityLbEndpoints { LbEndpoints = { endpoint } } },
+        };
+        return cluster;
+    }
 
     /// <summary>Has the cluster speak HTTP/2 if the protocol needs it.</summary>
     public static Cluster Speaking(this Cluster cluster, string protocol)

@@ -37,7 +37,13 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
 
     public override string Subject => $"the endpoints of {GoQuote.Quote(Cluster)}";
 
-    public override string Service => (Query as MeshInstancesQuery)?.Service ?? "";
+    public override string Service =>
+        Query switch
+        {
+            MeshInstancesQuery mesh => mesh.Service,
+            ImportedInstancesQuery imported => imported.Import.Subject,
+            _ => "",
+        };
 
     public override bool IsCommon => Query.IsCommon && Gateways?.IsCommon != false;
 
@@ -53,6 +59,8 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
             snapshot.Note(
                 instances is [] && Query is MeshInstancesQuery { IsBehindGateway: true }
                     ? $"{Query.Subject}: there is none"
+                : instances is [] && Query is ImportedInstancesQuery
+                    ? $"{Query.Subject}: the peer does not export it for the mesh, or has no mesh gateway"
                 : instances is [] ? $"{Query.Subject}: there is none in the mesh"
                 : !isAnyHealthy ? $"{Query.Subject}: none is healthy"
                 : $"{Gateways?.Subject}: there is none"
@@ -71,7 +79,11 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
             }
 
             var distance = Near?.DistanceTo(instance.Place) ?? 0;
-            endpoints.Add((distance, EndpointOf(instance, Gateways is null ? IsHealthy(instance) : isAnyHealthy)));
+
+            // Between datacenters Consul ignores the health of the gateways; for peers it does not.
+            var isHealthy =
+                isAnyHealthy && (IsHealthy(instance) || (Gateways is not null && Query is not ImportedInstancesQuery));
+            endpoints.Add((distance, EndpointOf(instance, isHealthy)));
         }
 
         // Envoy wants priorities without a gap.

@@ -6,6 +6,7 @@ using Google.Protobuf;
 using Praetor.Mesh.Spiffe;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Mesh;
+using Praetor.Xds.Peers;
 using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Resources;
@@ -23,6 +24,13 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
             ? new(leaf, roots, mesh)
             : null;
 
+    /// <summary>That of a mesh gateway; null while a piece is missing. If the token may not have the leaf, the gateway goes on without it.</summary>
+    public static MeshIdentity? OfMeshGateway(Snapshot snapshot) =>
+        (snapshot.Read(new MeshGatewayLeafQuery()), snapshot.Require(new RootsQuery()), MeshOf(snapshot))
+            is ({ } leaf, { } roots, { } mesh)
+            ? new(leaf, roots, mesh)
+            : null;
+
     public static MeshConfig? MeshOf(Snapshot snapshot) =>
         snapshot.Require(EntriesQuery.Mesh) is { } entries
             ? (entries is [var entry, ..] ? entry.As<MeshConfig>() : MeshConfig.Empty)
@@ -32,16 +40,48 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
     public ServiceSpiffeId IdOf(string service, string datacenter) => new(Roots.TrustDomain, datacenter, service);
 
     /// <summary>For connections that the proxy opens. Any other certificate of the mesh than the expected one is refused.</summary>
-    public TransportSocket Outgoing(string sni, SpiffeId expected)
+    public TransportSocket Outgoing(string sni, SpiffeId expected) => Outgoing(sni, [expected.ToString()], Roots.Pem);
+
+    /// <summary>The same with other roots, and with at least one expected ID.</summary>
+    public TransportSocket Outgoing(string sni, IReadOnlyList<string> expected, string roots)
     {
         var common = Common(Mesh.Tls?.Outgoing);
-        common.ValidationContext.MatchSubjectAltNames.Add(new StringMatcher { Exact = expected.ToString() });
+        common.ValidationContext = new CertificateValidationContext
+        {
+            TrustedCa = Basics.Inline(roots),
+            MatchSubjectAltNames = { expected.Select(static it => new StringMatcher { Exact = it }) },
+        };
         return SocketOf(new UpstreamTlsContext { CommonTlsContext = common, Sni = sni });
     }
 
-    /// <summary>For connections that the proxy accepts.</summary>
-    public TransportSocket Incoming(string protocol) =>
-        Accepting(Common(Mesh.Tls?.Incoming), protocol, requiresCertificate: true);
+    /// <summary>For connections that the proxy accepts. With peers, the roots of each trust domain vouch for that domain only.</summary>
+    public TransportSocket Incoming(string protocol, TrustedPeers peers)
+    {
+        var common = Common(Mesh.Tls?.Incoming);
+        if (peers.All.Count > 0)
+        {
+            var domains = peers
+                .All.Select(static it => new TrustRoots(it.TrustDomain, it.Pem))
+                .Append(Roots)
+                .DistinctBy(static it => it.TrustDomain, StringComparer.Ordinal)
+                .OrderBy(static it => it.TrustDomain, StringComparer.Ordinal)
+                .Select(static it => new SPIFFECertValidatorConfig.Types.TrustDomain
+                {
+                    Name = it.TrustDomain,
+                    TrustBundle = Basics.Inline(it.Pem),
+                });
+            common.ValidationContext = new CertificateValidationContext
+            {
+                CustomValidatorConfig = new TypedExtensionConfig
+                {
+                    Name = "envoy.tls.cert_validator.spiffe",
+                    TypedConfig = Basics.Pack(new SPIFFECertValidatorConfig { TrustDomains = { domains } }),
+                },
+            };
+        }
+
+        return Accepting(common, protocol, requiresCertificate: true);
+    }
 
     /// <summary>For connections that a listener accepts with any certificate. It offers the protocol by ALPN.</summary>
     public static TransportSocket Accepting(CommonTlsContext common, string protocol, bool requiresCertificate)

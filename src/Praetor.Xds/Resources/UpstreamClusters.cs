@@ -2,7 +2,9 @@ using System.Globalization;
 using Envoy.Config.Cluster.V3;
 using Envoy.Config.Core.V3;
 using Praetor.Foundation.Text;
+using Praetor.Mesh.Chains;
 using Praetor.Model.Chains;
+using Praetor.Xds.Peers;
 using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Resources;
@@ -19,6 +21,9 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
     /// <summary>Whether the caller is a gateway, whose aggregate clusters have an outlier detection in Consul.</summary>
     public bool IsOfGateway { get; init; }
 
+    /// <summary>Whether the caller is a mesh gateway that serves the chain to peers. It passes TCP on with the peer's TLS, and reaches only its own datacenter.</summary>
+    public bool IsExported { get; init; }
+
     /// <summary>Where the caller runs.</summary>
     public Place Place { get; init; } = Place.Unknown;
 
@@ -30,18 +35,28 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
 
     protected override ResourceSet? Render(Snapshot snapshot)
     {
-        var identity = MeshIdentity.Of(snapshot, Caller);
-        var chain = Upstream.Chain is { } query ? snapshot.Read(query) : null;
+        var chain = Upstream.Chain is { } query ? ChainNames.Read(snapshot, query, IsExported) : null;
         var found = Upstream.Query is { } prepared ? snapshot.Read(prepared) : null;
-        if (identity is null || (chain is null && found is null))
+        var import = Upstream.Import is { } service ? snapshot.Read(new ImportedService(service)) : null;
+        var needsTls = !IsExported || Protocols.IsHttp(chain?.Protocol ?? "");
+        var identity =
+            !needsTls ? null
+            : IsExported ? MeshIdentity.OfMeshGateway(snapshot)
+            : MeshIdentity.Of(snapshot, Caller);
+        if ((needsTls && identity is null) || (chain, found, import) is (null, null, null))
         {
             return null;
         }
 
         var resources = new ResourceSet(snapshot.Budget) { Traffic = Upstream.Traffic };
-        if (Upstream.Query is { } instances && found is not null)
+        if (Upstream.Query is { } instances && found is not null && identity is not null)
         {
             AddQuery(snapshot, resources, instances, identity, found);
+        }
+
+        if (import is not null && identity is not null)
+        {
+            AddImport(snapshot, resources, import, identity);
         }
 
         foreach (var (_, node) in chain?.Nodes?.OrderBy(static it => it.Key, StringComparer.Ordinal).ToList() ?? [])
@@ -53,6 +68,33 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
         }
 
         return resources;
+    }
+
+    private void AddImport(Snapshot snapshot, ResourceSet resources, Import import, MeshIdentity identity)
+    {
+        resources.Traffic = Upstream.Traffic with { Target = import.Service.Service };
+        var cluster = UsersCluster(snapshot, applies: true);
+        if (cluster is null)
+        {
+            cluster = Clusters
+                .OfService(import.Cluster, Upstream.ConnectTimeout, FetchTimeout)
+                .Limited(Upstream.Limits, Upstream.HealthCheck)
+                .Speaking(Upstream.ProtocolOr(import.Terms.Protocol));
+            cluster.AltStatName = "";
+
+            // As in Consul. The endpoints are a few gateways, of which Envoy's default of a tenth would eject none.
+            cluster.OutlierDetection.MaxEjectionPercent = Upstream.HealthCheck?.MaxEjectionPercent ?? 100;
+        }
+
+        if (
+            cluster.Type == Cluster.Types.DiscoveryType.Eds
+            && import.Connect(snapshot, cluster, Upstream.GatewayMode) is { } assignment
+        )
+        {
+            resources.Add(assignment);
+        }
+
+        resources.Add(cluster.Secured(import.TlsOf(identity)));
     }
 
     private void AddQuery(
@@ -85,7 +127,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
         ResourceSet resources,
         DiscoveryChain chain,
         (ChainNode Node, ChainResolver Resolver) step,
-        MeshIdentity identity
+        MeshIdentity? identity
     )
     {
         var name = chain.ClusterOf(step.Node);
@@ -98,12 +140,6 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
         resources.Traffic = Upstream.Traffic with { Target = chain.TargetOf(step.Resolver.Target).Service };
         foreach (var (index, target) in ids.Select(chain.TargetOf).Index())
         {
-            if (target.Peer.Length > 0)
-            {
-                snapshot.Note($"{Subject}: a target of its failover is left out: {UpstreamTarget.NoPeering}");
-                continue;
-            }
-
             var member =
                 ids.Count > 1 ? string.Create(CultureInfo.InvariantCulture, $"{MemberPrefix}{index}~{name}") : name;
             var cluster =
@@ -113,15 +149,15 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
                     .Limited(Upstream.Limits, Upstream.HealthCheck)
                     .Balanced(step.Node.LoadBalancer)
                     .Speaking(Upstream.ProtocolOr(chain.Protocol));
-            resources.Add(cluster.Secured(TlsOf(target, identity)));
-            resources.Add(
-                AssignmentOf(cluster.Name, target, snapshot.Site) with
-                {
-                    MayBeEmpty = index > 0,
-                    Near = NearOf(snapshot, target),
-                }
-            );
-            members.Add(member);
+            if (TryAddTarget(snapshot, resources, cluster, (target, index > 0), identity))
+            {
+                members.Add(member);
+            }
+            else if (index == 0)
+            {
+                resources.Add(Clusters.Empty(member));
+                members.Add(member);
+            }
         }
 
         if (ids.Count > 1)
@@ -130,6 +166,50 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
             aggregate.OutlierDetection = IsOfGateway ? new OutlierDetection() : null;
             resources.Add(aggregate);
         }
+    }
+
+    /// <summary>Gives a cluster the TLS and the endpoints of a target. False, with a note, if the caller cannot reach the target.</summary>
+    private bool TryAddTarget(
+        Snapshot snapshot,
+        ResourceSet resources,
+        Cluster cluster,
+        (ChainTarget Target, bool IsFailover) member,
+        MeshIdentity? identity
+    )
+    {
+        var target = member.Target;
+        LoadAssignment? assignment;
+        if (IsExported && target.Datacenter != snapshot.Site.Datacenter)
+        {
+            snapshot.Note($"{Subject}: peers do not reach {GoQuote.Quote(target.ID)}, which is not in this datacenter");
+            return false;
+        }
+
+        if (target.Peer.Length == 0)
+        {
+            cluster.TransportSocket = identity is null ? null : TlsOf(target, identity);
+            assignment = AssignmentOf(cluster.Name, target, snapshot.Site) with { Near = NearOf(snapshot, target) };
+        }
+        else if (
+            identity is not null
+            && snapshot.Read(new ImportedService(new(target.Service, target.Peer))) is { } import
+        )
+        {
+            cluster.TransportSocket = import.TlsOf(identity);
+            assignment = import.Connect(snapshot, cluster, target.MeshGateway.Mode);
+        }
+        else
+        {
+            return false;
+        }
+
+        resources.Add(cluster);
+        if (assignment is not null)
+        {
+            resources.Add(assignment with { MayBeEmpty = member.IsFailover });
+        }
+
+        return true;
     }
 
     /// <summary>Null unless the target wants priorities, so that callers in all places share its load assignment.</summary>

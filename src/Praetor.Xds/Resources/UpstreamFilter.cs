@@ -1,6 +1,7 @@
 using Envoy.Config.Listener.V3;
 using Praetor.Mesh.Chains;
 using Praetor.Model.Chains;
+using Praetor.Xds.Peers;
 using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Resources;
@@ -25,10 +26,10 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
         var routes = new ResourceSet(snapshot.Budget) { Traffic = Upstream.Traffic };
         var filter = (Upstream.Chain, Upstream.Query) switch
         {
-            ({ } query, _) when snapshot.Read(query) is { } chain => OfChain(snapshot, chain, routes),
+            ({ } query, _) when ChainNames.Read(snapshot, query) is { } chain => OfChain(snapshot, chain, routes),
             (_, { } query) when snapshot.Require(new RootsQuery()) is { } roots => ToCluster(
                 snapshot,
-                Upstream.Name,
+                ("upstream", Upstream.Name),
                 Upstream.Protocol,
                 UpstreamClusters.ClusterOf(
                     query,
@@ -36,6 +37,13 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
                     roots
                 )
             ),
+            _ when Upstream.Import is { } service && snapshot.Read(new ImportedService(service)) is { } import =>
+                ToCluster(
+                    snapshot,
+                    ("upstream_peered", $"{service.Service}.default.{service.Peer}"),
+                    Upstream.ProtocolOr(import.Terms.Protocol),
+                    import.Cluster
+                ),
             _ => null,
         };
         snapshot.Budget.Charge(filter?.CalculateSize() ?? 0);
@@ -51,7 +59,12 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
         var protocol = Upstream.ProtocolOr(chain.Protocol);
         if (chain.Default || !Protocols.IsHttp(protocol))
         {
-            return ToCluster(snapshot, chain.StatName(), protocol, chain.ClusterOf(chain.NodeOf(chain.StartNode)));
+            return ToCluster(
+                snapshot,
+                ("upstream", chain.StatName()),
+                protocol,
+                chain.ClusterOf(chain.NodeOf(chain.StartNode))
+            );
         }
 
         var configuration = ChainRoutes.ForAllHosts(
@@ -64,11 +77,11 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
         return Style.WithRoutesNamed(Style.Http(snapshot, $"upstream.{chain.StatName()}", protocol, []), Upstream.Name);
     }
 
-    private Filter ToCluster(Snapshot snapshot, string statName, string protocol, string cluster) =>
+    private Filter ToCluster(Snapshot snapshot, (string Kind, string Name) stat, string protocol, string cluster) =>
         Protocols.IsHttp(protocol)
             ? ListenerStyle.WithRoutes(
-                Style.Http(snapshot, $"upstream.{statName}", protocol, []),
-                ChainRoutes.ForAllHosts(Upstream.Name, statName, [ChainRoutes.ToCluster(cluster)])
+                Style.Http(snapshot, $"{stat.Kind}.{stat.Name}", protocol, []),
+                ChainRoutes.ForAllHosts(Upstream.Name, stat.Name, [ChainRoutes.ToCluster(cluster)])
             )
-            : Style.Tcp(snapshot, $"upstream.{statName}", cluster);
+            : Style.Tcp(snapshot, $"{stat.Kind}.{stat.Name}", cluster);
 }

@@ -9,18 +9,22 @@ namespace Praetor.Xds.Resources;
 /// What an upstream's registration says about how it is called, as plain values: proxies that say the same share its resources. Where the proxy
 /// listens for it is not part of this.
 /// </summary>
-/// <param name="Name">That of its listener and routes: <c>db</c>, <c>db?dc=dc2</c>, <c>prepared_query:near</c>.</param>
+/// <param name="Name">That of its listener and routes: <c>db</c>, <c>db?dc=dc2</c>, <c>db?peer=east</c>, <c>prepared_query:near</c>.</param>
 internal sealed record UpstreamTarget(string Name)
 {
-    public const string NoPeering = "this version of Praetor does not reach the services of peers";
-
-    /// <summary>Null for a prepared query.</summary>
+    /// <summary>Null for a prepared query, and for a service of a peer.</summary>
     public ChainQuery? Chain { get; init; }
 
     /// <summary>Null for a service.</summary>
     public PreparedInstancesQuery? Query { get; init; }
 
-    /// <summary>In lower case; empty for that of the chain.</summary>
+    /// <summary>Null unless it is a service of a peer.</summary>
+    public PeerService? Import { get; init; }
+
+    /// <summary>The mode of mesh gateways for a service of a peer; a chain has its own.</summary>
+    public string GatewayMode { get; init; } = "";
+
+    /// <summary>In lower case; empty for that of the chain or the peer.</summary>
     public string Protocol { get; init; } = "";
 
     /// <summary>Zero for the default.</summary>
@@ -34,12 +38,12 @@ internal sealed record UpstreamTarget(string Name)
     public string ClusterJson { get; init; } = "";
 
     /// <summary>Extensions know it by the name of its service or query alone.</summary>
-    public Traffic Traffic => Traffic.To(Chain?.Service ?? Query?.Name ?? "");
+    public Traffic Traffic => Traffic.To(Chain?.Service ?? Query?.Name ?? Import?.Service ?? "");
 
     public string Subject => $"the upstream {GoQuote.Quote(Name)}";
 
     /// <param name="snapshot">For notes.</param>
-    /// <param name="upstream">One that is not at a peer.</param>
+    /// <param name="upstream">As it is registered.</param>
     /// <param name="gateway">The proxy's mode, which holds unless the upstream has its own.</param>
     public static UpstreamTarget Of(Snapshot snapshot, Upstream upstream, MeshGatewayConfig gateway)
     {
@@ -48,19 +52,26 @@ internal sealed record UpstreamTarget(string Name)
         var datacenter = InstancesQuery.DatacenterOf(upstream.Datacenter, snapshot.Site);
         var protocol = NameCase.Lower(settings.Text("protocol"));
         var timeout = settings.Milliseconds("connect_timeout_ms") ?? default;
-        var name =
-            $"{(isQuery ? "prepared_query:" : "")}{upstream.DestinationName}{(upstream.Datacenter.Length > 0 ? $"?dc={upstream.Datacenter}" : "")}";
-        return new UpstreamTarget(name)
+        var mode = upstream.MeshGateway.Mode.Length > 0 ? upstream.MeshGateway.Mode : gateway.Mode;
+        var isImport = !isQuery && upstream.DestinationPeer.Length > 0;
+        var place =
+            isImport ? $"?peer={upstream.DestinationPeer}"
+            : upstream.Datacenter.Length > 0 ? $"?dc={upstream.Datacenter}"
+            : "";
+        return new UpstreamTarget($"{(isQuery ? "prepared_query:" : "")}{upstream.DestinationName}{place}")
         {
-            Chain = isQuery
-                ? null
-                : new ChainQuery(upstream.DestinationName)
-                {
-                    Datacenter = datacenter,
-                    Protocol = protocol,
-                    ConnectTimeout = timeout,
-                    GatewayMode = upstream.MeshGateway.Mode.Length > 0 ? upstream.MeshGateway.Mode : gateway.Mode,
-                },
+            Chain =
+                isQuery || isImport
+                    ? null
+                    : new ChainQuery(upstream.DestinationName)
+                    {
+                        Datacenter = datacenter,
+                        Protocol = protocol,
+                        ConnectTimeout = timeout,
+                        GatewayMode = mode,
+                    },
+            Import = isImport ? new PeerService(upstream.DestinationName, upstream.DestinationPeer) : null,
+            GatewayMode = isImport ? mode : "",
             Query = isQuery ? new PreparedInstancesQuery(upstream.DestinationName, datacenter) : null,
             Protocol = protocol,
             ConnectTimeout = timeout,

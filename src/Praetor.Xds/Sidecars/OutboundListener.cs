@@ -43,7 +43,9 @@ internal sealed class OutboundListener(
         var services = snapshot.Read(new AllowedUpstreamsQuery(proxy.Identity, AreDestinations: false)) ?? [];
         var destinations = snapshot.Read(new AllowedUpstreamsQuery(proxy.Identity, AreDestinations: true)) ?? [];
         var identity = MeshIdentity.Of(snapshot, proxy.Identity);
-        AddServices(services, identity);
+        var reached = Reach(services);
+        AddImports();
+        AddServices(reached, identity);
         AddDestinations(destinations);
 
         var port = _config.TransparentProxy.OutboundListenerPort is not 0 and var set ? set : PortDefault;
@@ -75,12 +77,13 @@ internal sealed class OutboundListener(
         }
     }
 
-    private void AddServices(IReadOnlyList<string> names, MeshIdentity? identity)
+    /// <summary>Adds the clusters of services, and claims the addresses that the servers have given them.</summary>
+    private List<Reached> Reach(IReadOnlyList<string> names)
     {
         var configured = (_config.Upstreams ?? [])
             .Where(static it => it is { DestinationType: "" or "service", Datacenter: "", DestinationPeer: "" })
             .ToLookup(static it => it.DestinationName, StringComparer.Ordinal);
-        var found = new List<(DiscoveryChain Chain, RoutedFilter Filter, List<IPAddress> Addresses)>();
+        var found = new List<Reached>();
 
         // An upstream of the registration has a listener of its own.
         foreach (var name in names.Where(name => configured[name].All(static it => it.CentrallyConfigured)))
@@ -100,10 +103,53 @@ internal sealed class OutboundListener(
             if (clusters is not null && filter is not null && chain is not null)
             {
                 resources.Add(clusters);
-                found.Add((chain, filter, Claim([.. chain.AutoVirtualIPs ?? [], .. chain.ManualVirtualIPs ?? []])));
+                found.Add(new(chain, filter, Claim([.. chain.AutoVirtualIPs ?? [], .. chain.ManualVirtualIPs ?? []])));
             }
         }
 
+        return found;
+    }
+
+    /// <summary>Every imported service is an upstream: the intentions for it are the peer's.</summary>
+    private void AddImports()
+    {
+        var configured = (_config.Upstreams ?? [])
+            .Where(static it => it.DestinationType is "" or "service")
+            .ToLookup(static it => new PeerService(it.DestinationName, it.DestinationPeer));
+        foreach (var import in snapshot.Read(new ImportsQuery()) ?? [])
+        {
+            if (configured[import].Any(static it => !it.CentrallyConfigured))
+            {
+                continue;
+            }
+
+            var upstream = configured[import].Concat(configured[new("*", "")]).FirstOrDefault(Upstream.Empty) with
+            {
+                DestinationName = import.Service,
+                DestinationPeer = import.Peer,
+            };
+
+            // The peer says which protocol its service speaks.
+            var target = UpstreamTarget.Of(snapshot, upstream, _config.MeshGateway) with
+            {
+                Protocol = "",
+            };
+            var clusters = snapshot.Read(new UpstreamClusters(target, proxy.Identity, style.FetchTimeout));
+            var filter = snapshot.Read(new UpstreamFilter(target, style));
+            var claims = snapshot.Read(new ClaimedAddresses(new ImportedInstancesQuery(import)));
+            if (clusters is not null && filter is not null)
+            {
+                resources.Add(clusters);
+                if (Claim(claims?.Virtual ?? []) is { Count: > 0 } addresses)
+                {
+                    AddChain(MatchOf(addresses), filter.Filter);
+                }
+            }
+        }
+    }
+
+    private void AddServices(List<Reached> found, MeshIdentity? identity)
+    {
         foreach (var (chain, filter, addresses) in found)
         {
             foreach (
@@ -234,4 +280,7 @@ internal sealed class OutboundListener(
 
     private static string SortKeyOf(FilterChainMatch match) =>
         match.PrefixRanges.FirstOrDefault()?.AddressPrefix ?? match.ServerNames.FirstOrDefault("");
+
+    /// <summary>A service whose clusters the proxy has, with the addresses that lead to it so far.</summary>
+    private sealed record Reached(DiscoveryChain Chain, RoutedFilter Filter, List<IPAddress> Addresses);
 }

@@ -6,6 +6,7 @@ using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Praetor.Mesh.Chains;
 using Praetor.Model.ConfigEntries;
 using Praetor.Xds.Authorization;
+using Praetor.Xds.Peers;
 using Praetor.Xds.Resources;
 using Praetor.Xds.Snapshots;
 using HeaderToMetadata = Envoy.Extensions.Filters.Http.HeaderToMetadata.V3.Config;
@@ -38,6 +39,7 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
     );
 
     private readonly FreeSettings _settings = new(proxy.Service.Proxy.Config, snapshot);
+    private readonly TrustedPeers _peers = TrustedPeers.Of(snapshot, new CallerBundlesQuery(proxy.Identity));
 
     /// <summary>Null while a fact is missing.</summary>
     public Listener? At(string host)
@@ -51,7 +53,7 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
             return null;
         }
 
-        var tls = identity.Incoming(protocol);
+        var tls = identity.Incoming(protocol, _peers);
         foreach (var chain in ListenerStyle.ChainsOf(listener))
         {
             chain.TransportSocket = tls;
@@ -80,7 +82,7 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
         if (Protocols.IsHttp(protocol))
         {
             var limits = snapshot.Read(new RequestLimits(proxy.Identity)) ?? Buckets.None;
-            if (snapshot.Require(new RequestIntentions(proxy.Identity)) is not { } intentions || mesh is null)
+            if (snapshot.Require(new RequestIntentions(proxy.Identity, _peers)) is not { } intentions || mesh is null)
             {
                 return null;
             }
@@ -91,13 +93,13 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
 
             // After the intentions, so that a caller whom they deny takes no tokens from the others.
             var manager = ManagerOf([.. intentions, .. limits.Filters], mesh);
-            chain.Filters.Add(
-                ListenerStyle.WithRoutes(manager, ChainRoutes.ForAllHosts(Name, Name, limits.Before(route)))
-            );
+            var routes = ChainRoutes.ForAllHosts(Name, Name, limits.Before(route));
+            CallerPatterns.KeepHeader(manager, routes, _peers);
+            chain.Filters.Add(ListenerStyle.WithRoutes(manager, routes));
         }
         else
         {
-            if (snapshot.Require(new ConnectionIntentions(proxy.Identity)) is not { } intentions)
+            if (snapshot.Require(new ConnectionIntentions(proxy.Identity, _peers)) is not { } intentions)
             {
                 return null;
             }
@@ -144,13 +146,14 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
             var manager = filter?.TypedConfig.Unpack<HttpConnectionManager>();
             if (manager is not null && Protocols.IsHttp(protocol))
             {
-                var intentions = snapshot.Require(new RequestIntentions(proxy.Identity)) ?? [];
+                var intentions = snapshot.Require(new RequestIntentions(proxy.Identity, _peers)) ?? [];
+                CallerPatterns.KeepHeader(manager, manager.RouteConfig, _peers);
                 foreach (var filters in ListenerStyle.FilterListsOf(manager))
                 {
                     intentions.Reverse().ToList().ForEach(it => filters.Insert(0, it));
                 }
             }
-            else if (snapshot.Require(new ConnectionIntentions(proxy.Identity)) is { } intentions)
+            else if (snapshot.Require(new ConnectionIntentions(proxy.Identity, _peers)) is { } intentions)
             {
                 chain.Filters.Insert(0, intentions);
             }
@@ -182,7 +185,7 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
     private static HeaderToMetadata.Types.Rule CallerRuleOf(string key, int index) =>
         new()
         {
-            Header = "x-forwarded-client-cert",
+            Header = CallerPatterns.HeaderName,
             OnHeaderPresent = new()
             {
                 MetadataNamespace = "consul",

@@ -1,4 +1,3 @@
-using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Authorization;
@@ -23,12 +22,6 @@ internal static class Sidecar
 
         foreach (var upstream in (proxy.Upstreams ?? []).Where(static it => !it.CentrallyConfigured))
         {
-            if (upstream.DestinationPeer.Length > 0)
-            {
-                snapshot.Note($"the upstream {GoQuote.Quote(upstream.DestinationName)}: {UpstreamTarget.NoPeering}");
-                continue;
-            }
-
             Add(UpstreamListener.Of(snapshot, upstream, proxy.MeshGateway, style));
         }
 

@@ -1,6 +1,7 @@
 using Praetor.Agent.Leaves;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
+using Praetor.Model.Catalog;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 
@@ -49,6 +50,25 @@ internal sealed record ServiceLeafQuery(string Service) : Query<IssuedCert>
         {
             Service = Service,
             DnsNames = DnsNames.Split(' ', StringSplitOptions.RemoveEmptyEntries),
+            Token = asking.Token,
+            Index = asking.Index,
+        };
+        var reply = await asking.Agent.Leaves.ReadAsync(query, cancellationToken);
+        return reply.Result.TryGet(out var leaf, out var error) ? new Answer(leaf.ModifyIndex, leaf) : error;
+    }
+}
+
+/// <summary>The leaf with which the mesh gateways of this datacenter end the TLS of peers. It needs <c>mesh:write</c>.</summary>
+internal sealed record MeshGatewayLeafQuery : Query<IssuedCert>
+{
+    public override string Subject => "the leaf certificate of mesh gateways";
+
+    public override async ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken)
+    {
+        var query = new LeafQuery
+        {
+            Service = ServiceKinds.MeshGateway,
+            Kind = LeafKind.MeshGateway,
             Token = asking.Token,
             Index = asking.Index,
         };

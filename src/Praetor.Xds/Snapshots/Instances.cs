@@ -8,6 +8,9 @@ namespace Praetor.Xds.Snapshots;
 /// <param name="All">Healthy or not.</param>
 internal sealed record Instances(string Service, string Datacenter, IReadOnlyList<Instance> All)
 {
+    /// <summary>For a service of a peer that has an instance; null otherwise.</summary>
+    public PeerTerms? Terms { get; init; }
+
     public static Instances Of(string service, string datacenter, Asking asking, IEnumerable<CheckServiceNode>? found)
     {
         var isRemote = datacenter != asking.Datacenter;
@@ -19,7 +22,9 @@ internal sealed record Instances(string Service, string Datacenter, IReadOnlyLis
     }
 
     public bool Equals(Instances? other) =>
-        other is not null && (Service, Datacenter) == (other.Service, other.Datacenter) && All.SequenceEqual(other.All);
+        other is not null
+        && (Service, Datacenter, Terms) == (other.Service, other.Datacenter, other.Terms)
+        && All.SequenceEqual(other.All);
 
     public override int GetHashCode() => HashCode.Combine(Service, Datacenter, All.Count);
 }

@@ -21,7 +21,7 @@ internal sealed class ServerLeaf(LeafCache leaves, Func<string> secret)
             new LeafQuery
             {
                 Service = "consul",
-                IsOfServer = true,
+                Kind = LeafKind.Server,
                 Token = secret(),
             },
             cancellationToken

@@ -11,7 +11,7 @@ using Xunit;
 
 namespace Praetor.Xds.Tests.Authorization;
 
-/// <summary>The rules, evaluated as Envoy does, against a naive reading of intentions.</summary>
+/// <summary>The rules, evaluated as Envoy does, against a naive reading of intentions. A caller that takes an unusual way may lose rights, and gains none.</summary>
 public sealed class RbacRulesTests
 {
     private static readonly string[] Callers = ["web", "web2", "a.b", "axb", "w+"];
@@ -24,6 +24,13 @@ public sealed class RbacRulesTests
     private static readonly string[] HeaderValues = ["a", "A", "ab", "b"];
     private static readonly string[] Actions = ["allow", "deny"];
 
+    // The empty name is this cluster. The listener does not trust the last peer, so no request comes from it.
+    private static readonly string[] Peers = ["", "", "east", "west", "stranger"];
+    private static readonly CallerPatterns Patterned = new(
+        "td.consul",
+        new([new("east", "tdeast.consul", "default", ["root"]), new("west", "tdwest.consul", "", ["root"])])
+    );
+
     [Theory]
     [InlineData(true, true)]
     [InlineData(true, false)]
@@ -35,19 +42,23 @@ public sealed class RbacRulesTests
         for (var seed = 0; seed < 300; seed++)
         {
             var random = new Random(seed);
-            var intentions = Some(random, 5, () => IntentionOf(random));
+            var intentions = Some(random, 8, () => IntentionOf(random));
             var rules = new Rendering<RBAC>(snapshot =>
-                new RbacRules(snapshot, "", "td.consul", issuers).Of(intentions)
+                new RbacRules(snapshot, "", issuers).Of(intentions, Patterned)
             ).In(allowsByDefault);
             Assert.Null(EnvoyRules.FaultOf(rules, unpacks: true));
-            foreach (var request in Some(random, 60, () => RequestOf(random)))
+            foreach (var request in Some(random, 60, () => RequestOf(random, isHttp)))
             {
                 var fits = rules.Policies.Values.Any(it =>
                     it.Principals.Any(request.Fits) && it.Permissions.Any(request.Fits)
                 );
+                var (expected, allows) = (
+                    Allows(intentions, request, allowsByDefault, isHttp),
+                    fits == (rules.Action == RBAC.Types.Action.Allow)
+                );
+                var isUsual = request.IsForwarded == (isHttp && request.Peer.Length > 0) && !request.HasDnsName;
                 Assert.True(
-                    Allows(intentions, request, allowsByDefault, isHttp)
-                        == (fits == (rules.Action == RBAC.Types.Action.Allow)),
+                    isUsual ? expected == allows : expected || !allows,
                     $"seed {seed}: {request} under {rules}"
                 );
             }
@@ -56,7 +67,9 @@ public sealed class RbacRulesTests
 
     private static bool Allows(List<Intention> intentions, Request request, bool allowsByDefault, bool isHttp)
     {
-        var first = intentions.Find(it => it.SourceName == "*" || it.SourceName == request.Caller);
+        var first = intentions.Find(it =>
+            it.SourcePeer == request.Peer && (it.SourceName == "*" || it.SourceName == request.Caller)
+        );
         if (first is null)
         {
             return allowsByDefault;
@@ -122,6 +135,7 @@ public sealed class RbacRulesTests
         return new Intention
         {
             SourceName = random.Next(4) == 0 ? "*" : Pick(random, Callers),
+            SourcePeer = Pick(random, Peers),
             Action = permissions.Count > 0 ? "" : Pick(random, Actions),
             Permissions = permissions,
             Jwt = JwtOf(random),
@@ -184,10 +198,13 @@ public sealed class RbacRulesTests
                 ],
             };
 
-    private static Request RequestOf(Random random) =>
+    private static Request RequestOf(Random random, bool isHttp) =>
         new(Pick(random, Callers), Pick(random, Paths), Pick(random, Methods), Pick(random, [.. Providers, "none"]))
         {
             Role = Pick(random, Roles),
+            Peer = Pick(random, Peers[..^1]),
+            IsForwarded = isHttp && random.Next(2) == 0,
+            HasDnsName = random.Next(4) == 0,
             Headers = Some(random, 4, () => (Pick(random, HeaderNames), Pick(random, HeaderValues))),
         };
 
@@ -202,11 +219,22 @@ public sealed class RbacRulesTests
         /// <summary>The token's claim <c>user.role</c>.</summary>
         public required string Role { get; init; }
 
+        public required string Peer { get; init; }
+
+        /// <summary>Whether it comes from the mesh gateway. If not, the caller has forged the gateway's header.</summary>
+        public required bool IsForwarded { get; init; }
+
+        public required bool HasDnsName { get; init; }
+
+        private string Id => $"spiffe://td{Peer}.consul/ns/default/dc/dc1/svc/{Caller}";
+
         public required List<(string Name, string Value)> Headers { get; init; }
 
         /// <summary>Envoy joins the values of a repeated header.</summary>
         public string? HeaderOf(string name) =>
             name == ":method" ? Method
+            : name == CallerPatterns.HeaderName
+                ? $"By=x;URI={(IsForwarded ? Id : "spiffe://tdeast.consul/ns/default/dc/dc1/svc/web")}{(HasDnsName ? ";DNS=a.test" : "")},By=y"
             : Headers.FindAll(it => it.Name == name) is [_, ..] all ? string.Join(',', all.Select(it => it.Value))
             : null;
 
@@ -217,9 +245,10 @@ public sealed class RbacRulesTests
                 { OrIds: { } some } => some.Ids.Any(Fits),
                 { NotId: { } not } => !Fits(not),
                 { Metadata: { } claim } => Has(claim),
+                { Header: { } header } => Has(header),
                 _ => Matches(
                     principal.Authenticated.PrincipalName,
-                    $"spiffe://td.consul/ns/default/dc/dc1/svc/{Caller}"
+                    IsForwarded ? "spiffe://td.consul/gateway/mesh/dc/dc1" : Id
                 ),
             };
 

@@ -1,0 +1,79 @@
+using Envoy.Config.Rbac.V3;
+using Envoy.Config.Route.V3;
+using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
+using Envoy.Type.Matcher.V3;
+using Praetor.Mesh.Spiffe;
+using Praetor.Model.ConfigEntries.Intentions;
+using Praetor.Model.Mesh;
+using Praetor.Xds.Peers;
+using Praetor.Xds.Resources;
+using HeaderMode = Envoy.Extensions.Filters.Network.HttpConnectionManager.V3.HttpConnectionManager.Types.ForwardClientCertDetails;
+
+namespace Praetor.Xds.Authorization;
+
+/// <summary>Recognizes the source of an intention: by its certificate, or by the header in which one of our mesh gateways names it.</summary>
+/// <param name="trustDomain">Our own.</param>
+/// <param name="peers">Those whose services may call.</param>
+internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
+{
+    public const string HeaderName = "x-forwarded-client-cert";
+
+    public bool HasPeers => peers.All.Count > 0;
+
+    /// <summary>Lets the header reach the intentions of a listener that would drop it, if peers may call. The routes drop it instead.</summary>
+    public static void KeepHeader(HttpConnectionManager manager, RouteConfiguration? routes, TrustedPeers callers)
+    {
+        if (callers.All.Count > 0 && manager.ForwardClientCertDetails == HeaderMode.Sanitize)
+        {
+            manager.ForwardClientCertDetails = HeaderMode.ForwardOnly;
+            foreach (var host in routes?.VirtualHosts ?? [])
+            {
+                host.RequestHeadersToRemove.Add(HeaderName);
+            }
+        }
+    }
+
+    /// <summary>The trust domain and partition of a source, as a pattern; null if it is of a peer that is not trusted here, and so cannot call.</summary>
+    /// <remarks>A trust domain is a host name. Its dots are not escaped, as in Consul.</remarks>
+    public string? OriginOf(Intention intention) =>
+        intention.SourcePeer.Length == 0 ? trustDomain
+        : peers.Find(intention.SourcePeer) is not { } peer ? null
+        : peer.Partition is "" or SpiffeId.Default ? peer.TrustDomain
+        : $"{peer.TrustDomain}/ap/{Matchers.Quoted(peer.Partition)}";
+
+    /// <summary>The source has opened the connection itself.</summary>
+    public Principal ByCertificate(Intention intention) => Authenticated($"^{IdOf(intention)}$");
+
+    /// <summary>One of our mesh gateways has opened the connection. Only then is the header to be believed.</summary>
+    public Principal MeshGateway() => Authenticated($"^spiffe://{trustDomain}/gateway/mesh/dc/[^/]+$");
+
+    /// <summary>The first element of the header names the source.</summary>
+    /// <param name="intention">Has the source.</param>
+    /// <param name="restricts">
+    /// Whether a match takes rights away. Consul's pattern fails for a leaf with DNS names, which follow the URI, and any service can get such a leaf.
+    /// </param>
+    public Principal ByHeader(Intention intention, bool restricts) =>
+        new()
+        {
+            Header = new HeaderMatcher
+            {
+                Name = HeaderName,
+                StringMatch = new StringMatcher
+                {
+                    SafeRegex = Matchers.Pattern($"^[^,]+;URI={IdOf(intention)}(?:{(restricts ? "[;,]" : ",")}.*)?$"),
+                },
+            },
+        };
+
+    private string IdOf(Intention intention) =>
+        $"spiffe://{OriginOf(intention)}/ns/default/dc/[^/]+/svc/{PatternOf(intention.SourceName)}";
+
+    /// <summary>The name as certificates have it, where a slash or a blank is escaped.</summary>
+    private static string PatternOf(string service) =>
+        service == ServiceIntentions.Wildcard
+            ? "[^/]+"
+            : Matchers.Quoted(new ServiceSpiffeId("", "", service).ToString().Split('/')[^1]);
+
+    private static Principal Authenticated(string pattern) =>
+        new() { Authenticated = new() { PrincipalName = new StringMatcher { SafeRegex = Matchers.Pattern(pattern) } } };
+}

@@ -1,0 +1,93 @@
+using Envoy.Config.Listener.V3;
+using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
+using Praetor.Foundation.Text;
+using Praetor.Mesh.Chains;
+using Praetor.Xds.Gateways;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Peers;
+
+/// <summary>
+/// Makes the filter chains at which peers reach the exported services through a mesh gateway, and adds what lies behind them. TCP is passed
+/// on as it is. For HTTP the gateway ends the peer's TLS, routes each request, and names the caller to the sidecar in a header.
+/// </summary>
+internal sealed class ExportEntrances(Snapshot snapshot, Gateway gateway, ResourceSet resources)
+{
+    private TrustedPeers? _peers;
+
+    /// <summary>The route configurations that the chains ask for.</summary>
+    public List<string> Routes { get; } = [];
+
+    /// <summary>One chain for each service. A service that cannot be rendered is left out.</summary>
+    public List<FilterChain> Add(TrustRoots roots) =>
+        [
+            .. (snapshot.Read(new ExportsQuery()) ?? [])
+                .DistinctBy(it => NameCase.Lower(it.ServerNameIn(roots)))
+                .Where(static it => !it.Service.Contains('*', StringComparison.Ordinal))
+                .GroupBy(static it => it.Service, StringComparer.Ordinal)
+                .Select(it =>
+                    snapshot.Attempt(
+                        $"the exported service {GoQuote.Quote(it.Key)} is left out",
+                        () => ChainOf(it.Key, [.. it], roots)
+                    )
+                )
+                .OfType<FilterChain>(),
+        ];
+
+    private FilterChain? ChainOf(string service, List<PeerService> exports, TrustRoots roots)
+    {
+        var query = new ChainQuery(service);
+        var clusters = new UpstreamClusters(
+            new UpstreamTarget(service) { Chain = query },
+            gateway.Name,
+            gateway.Style.FetchTimeout
+        )
+        {
+            IsExported = true,
+            Place = gateway.Place,
+        };
+        if (BackendPart.Add(snapshot, query, clusters, resources) is not { } backend)
+        {
+            return null;
+        }
+
+        var chain = new FilterChain
+        {
+            FilterChainMatch = new FilterChainMatch { ServerNames = { exports.Select(it => it.ServerNameIn(roots)) } },
+        };
+        var statPrefix = $"mesh_gateway_local_peered.{backend.Chain.StatName()}";
+        if (!Protocols.IsHttp(backend.Chain.Protocol))
+        {
+            chain.Filters.Add(gateway.Style.Tcp(snapshot, statPrefix, backend.Cluster));
+            return chain;
+        }
+
+        if (MeshIdentity.OfMeshGateway(snapshot) is not { } identity)
+        {
+            return null;
+        }
+
+        // Only the peers to which this service is exported: any peer can send the SNI of another.
+        _peers ??= TrustedPeers.Of(snapshot, new CallerBundlesQuery(gateway.Name, IsOfMeshGateway: true));
+        var peers = new TrustedPeers([.. exports.Select(it => _peers.Find(it.Peer)).OfType<PeerBundle>()]);
+        chain.TransportSocket = identity.Incoming(Protocols.Tcp, peers);
+        chain.Filters.Add(RouterOf(service, backend, statPrefix));
+        snapshot.Budget.Charge(chain.CalculateSize());
+        return chain;
+    }
+
+    private Filter RouterOf(string service, Backend backend, string statPrefix)
+    {
+        var routes = ChainRoutes.ForAllHosts(service, service, backend.Routes);
+        routes.ValidateClusters = true;
+        resources.Add(routes);
+        Routes.Add(service);
+
+        // The header is replaced, because the intentions of the sidecar take its first element for the caller.
+        var manager = gateway.Style.Http(snapshot, statPrefix, backend.Chain.Protocol, []);
+        ListenerStyle.ForwardCaller(manager);
+        manager.ForwardClientCertDetails = HttpConnectionManager.Types.ForwardClientCertDetails.SanitizeSet;
+        return gateway.Style.WithRoutesNamed(manager, service);
+    }
+}

@@ -1,0 +1,154 @@
+using System.Globalization;
+using Envoy.Config.Cluster.V3;
+using Envoy.Config.Endpoint.V3;
+using Envoy.Config.Listener.V3;
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+using Praetor.Xds.Gateways;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+using EnvoyHealth = Envoy.Config.Core.V3.HealthStatus;
+
+namespace Praetor.Xds.Peers;
+
+/// <summary>
+/// With <c>PeerThroughMeshGateways</c>, has a mesh gateway pass on the streams of peerings by their SNI: those of peers to our servers, and those of
+/// our servers to peers. Their TLS is from server to server.
+/// </summary>
+internal sealed class StreamEntrances(Snapshot snapshot, Gateway gateway, ResourceSet resources)
+{
+    private readonly List<(string ServerName, string StatPrefix)> _passed = [];
+
+    /// <summary>Adds the clusters.</summary>
+    public void Add(TrustRoots roots, UpstreamConnectionOptions? keepalive)
+    {
+        if (MeshIdentity.MeshOf(snapshot)?.Peering?.PeerThroughMeshGateways != true)
+        {
+            return;
+        }
+
+        var own = $"server.{snapshot.Site.Datacenter}.peering.{roots.TrustDomain}";
+        resources.Add(new OwnServers(own));
+        resources.Add(Clusters.Discovered(own, gateway.ConnectTimeout, gateway.Style.FetchTimeout));
+        _passed.Add((own, "mesh_gateway_local_peering_server"));
+        foreach (var peer in (snapshot.Read(new DialedServersQuery()) ?? []).GroupBy(static it => it.ServerName))
+        {
+            // The name is from the peer's token, and must not take the connections of a service or of our servers.
+            if (
+                peer.Key.Split('.') is not ["server", _, "peering", _, ..]
+                || !TrustedPeers.IsHostName(peer.Key)
+                || NameCase.Lower(peer.Key).Contains($".internal.{roots.TrustDomain}", StringComparison.Ordinal)
+                || NameCase.Lower(peer.Key).Contains($".external.{roots.TrustDomain}", StringComparison.Ordinal)
+                || NameCase.Same(peer.Key, own)
+            )
+            {
+                snapshot.Note(
+                    $"the stream to {GoQuote.Quote(peer.Key)} is not passed on: that is no name of a peer's servers"
+                );
+                continue;
+            }
+
+            var cluster = ClusterOf(peer.Key, peer);
+            cluster.UpstreamConnectionOptions = keepalive;
+            resources.Add(cluster);
+            _passed.Add((peer.Key, "mesh_gateway_remote_peering_servers"));
+        }
+    }
+
+    /// <summary>The filter chains of the listener at one address.</summary>
+    public IEnumerable<FilterChain> ChainsAt(BindAddress address) =>
+        _passed.Select(it => new FilterChain
+        {
+            FilterChainMatch = new FilterChainMatch { ServerNames = { it.ServerName } },
+            Filters =
+            {
+                gateway.Style.Tcp(
+                    snapshot,
+                    $"{it.StatPrefix}.{address.Name}.{snapshot.Site.Datacenter}",
+                    it.ServerName
+                ),
+            },
+        });
+
+    /// <summary>A load assignment cannot hold a host name, so a peer that has one is reached there.</summary>
+    private Cluster ClusterOf(string name, IEnumerable<DialedServer> servers)
+    {
+        if (EndpointsOf(servers).Find(static it => !HasIP(it)) is { } named)
+        {
+            return gateway.OfEndpoint(name, named);
+        }
+
+        resources.Add(new PeerServers(name));
+        return Clusters.Discovered(name, gateway.ConnectTimeout, gateway.Style.FetchTimeout);
+    }
+
+    private static List<LbEndpoint> EndpointsOf(IEnumerable<DialedServer> servers) =>
+        [
+            .. from server in servers
+            let colon = server.Address.LastIndexOf(':')
+            let port = ushort.TryParse(server.Address.AsSpan(colon + 1), CultureInfo.InvariantCulture, out var number)
+                ? number
+                : 0
+            let host = server.Address[..Math.Max(colon, 0)].Trim('[', ']')
+            where port > 0 && (Basics.IPOf(host) is not null || TrustedPeers.IsHostName(host))
+            select EndpointAt(host, port),
+        ];
+
+    private static LbEndpoint EndpointAt(string host, int port) =>
+        new() { Endpoint = new Endpoint { Address = Basics.AddressOf(host, port) } };
+
+    private static bool HasIP(LbEndpoint endpoint) =>
+        Basics.IPOf(endpoint.Endpoint.Address.SocketAddress.Address) is not null;
+
+    /// <summary>The endpoints of a cluster of servers, which have no weights.</summary>
+    private abstract record Servers(string Cluster) : Assignment
+    {
+        public override string Subject => $"the endpoints of {GoQuote.Quote(Cluster)}";
+
+        public override string Service => "";
+
+        protected abstract IEnumerable<LbEndpoint>? Find(Snapshot snapshot);
+
+        protected override XdsResource? Render(Snapshot snapshot)
+        {
+            var found = Find(snapshot)?.Where(HasIP).ToList();
+            if (found is [])
+            {
+                snapshot.Note($"{Subject}: there is none");
+            }
+
+            var assignment = new ClusterLoadAssignment
+            {
+                ClusterName = Cluster,
+                Endpoints = { new LocalityLbEndpoints { LbEndpoints = { found ?? [] } } },
+            };
+            return XdsResource.Of(ResourceType.Assignment, Cluster, assignment, snapshot.Budget) with
+            {
+                IsPlaceholder = found is null,
+            };
+        }
+    }
+
+    /// <summary>A failed server is marked, so that a peer does not spend an attempt on it.</summary>
+    private sealed record OwnServers(string Cluster) : Servers(Cluster)
+    {
+        protected override IEnumerable<LbEndpoint>? Find(Snapshot snapshot) =>
+            snapshot
+                .Read(new PeeringPortsQuery())
+                ?.All.Select(static it =>
+                {
+                    var endpoint = EndpointAt(it.Host, it.Port);
+                    endpoint.HealthStatus =
+                        it.Health == HealthStatus.Critical ? EnvoyHealth.Unhealthy : EnvoyHealth.Unknown;
+                    return endpoint;
+                });
+    }
+
+    private sealed record PeerServers(string Cluster) : Servers(Cluster)
+    {
+        protected override IEnumerable<LbEndpoint>? Find(Snapshot snapshot) =>
+            snapshot.Read(new DialedServersQuery()) is { } all
+                ? EndpointsOf(all.Where(it => it.ServerName == Cluster))
+                : null;
+    }
+}

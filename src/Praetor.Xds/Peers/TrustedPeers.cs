@@ -1,0 +1,64 @@
+using Praetor.Foundation.Text;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Peers;
+
+/// <summary>The peers whose services a listener accepts. It is compared by value, so that the listener's roots and its intentions are made from the same.</summary>
+/// <remarks>
+/// A peer chooses its trust domain, and could choose another's. One with our own domain is left out. Peers with one domain, as the datacenters
+/// of a federation have, are trusted with the roots that all of them have sent; so none of them can vouch for the services of another.
+/// </remarks>
+/// <param name="All">By the name of the peer.</param>
+internal sealed record TrustedPeers(IReadOnlyList<PeerBundle> All)
+{
+    public static TrustedPeers None { get; } = new([]);
+
+    /// <summary>None if the servers refuse the query.</summary>
+    public static TrustedPeers Of(Snapshot snapshot, CallerBundlesQuery query)
+    {
+        if (snapshot.Read(query) is not { Count: > 0 } bundles || snapshot.Require(new RootsQuery()) is not { } own)
+        {
+            return None;
+        }
+
+        var byDomain = bundles.ToLookup(static it => it.TrustDomain, NameCase.Comparer);
+        var trusted = new List<PeerBundle>();
+        foreach (var bundle in bundles)
+        {
+            string[] roots =
+            [
+                .. bundle.Roots.Where(root =>
+                    byDomain[bundle.TrustDomain].All(it => it.Roots.Contains(root, StringComparer.Ordinal))
+                ),
+            ];
+            var fault =
+                !IsUsable(bundle) ? "it has sent no roots, or no valid trust domain"
+                : NameCase.Same(bundle.TrustDomain, own.TrustDomain) ? "it has the trust domain of this cluster"
+                : roots.Length == 0 ? "another peer has its trust domain, and other roots"
+                : null;
+            if (fault is null)
+            {
+                trusted.Add(bundle with { Roots = roots });
+            }
+            else
+            {
+                snapshot.Note($"the roots of the peer {GoQuote.Quote(bundle.Peer)} are not trusted: {fault}");
+            }
+        }
+
+        return new(trusted);
+    }
+
+    /// <summary>The trust domain becomes a part of patterns and of the names of clusters.</summary>
+    public static bool IsUsable(PeerBundle bundle) => bundle.Roots.Count > 0 && IsHostName(bundle.TrustDomain);
+
+    public static bool IsHostName(string name) =>
+        name.Length is > 0 and <= 255
+        && name.All(static it => char.IsAsciiLetterOrDigit(it) || it is '.' or '-' or '_');
+
+    public PeerBundle? Find(string peer) => All.FirstOrDefault(it => NameCase.Same(it.Peer, peer));
+
+    public bool Equals(TrustedPeers? other) => other is not null && All.SequenceEqual(other.All);
+
+    public override int GetHashCode() => All.Count;
+}

@@ -1,0 +1,182 @@
+using Envoy.Config.Cluster.V3;
+using Envoy.Config.Listener.V3;
+using Envoy.Extensions.TransportSockets.Tls.V3;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Xds.Snapshots;
+using Praetor.Xds.Tests.Gateways;
+using Xunit;
+
+namespace Praetor.Xds.Tests.Peers;
+
+/// <summary>What no recording shows: peers that claim what is not theirs, peers that are missing, and host names.</summary>
+public sealed class UntrustedPeerTests
+{
+    private const string EastName = "db.default.default.us.external.east.consul";
+    private const string EastId = "spiffe://east.consul/ns/default/dc/dc1/svc/db";
+
+    private static readonly PeerBundle East = new("east", "east.consul", "", ["east\n"]);
+    private static readonly PeerBundle West = new("west", "west.consul", "", ["west\n"]);
+
+    private static readonly ConfigEntry Redirect = RenderedGateway.Entry<ServiceResolver>(
+        ConfigEntryKinds.ServiceResolver,
+        "{'Name':'b','Redirect':{'Service':'db','Peer':'east'}}"
+    );
+
+    [Theory]
+    [InlineData("west.consul", "west\n", "east.consul=east west.consul=west")]
+    [InlineData("td.consul", "west\n", "east.consul=east")]
+    [InlineData(".*", "west\n", "east.consul=east")]
+    [InlineData("east.consul", "west\n", "")]
+    [InlineData("east.consul", "east\n", "east.consul=east")]
+    public void Peer_vouches_only_for_a_trust_domain_of_its_own(string domain, string root, string trusted)
+    {
+        PeerBundle[] bundles = [East, new("west", domain, "", [.. new[] { "west\n", root }.Distinct()])];
+        var sidecar = new RenderedSidecar("'Mode':''") { Peers = it => it is CallerBundlesQuery ? bundles : null };
+
+        Assert.Equal(trusted, PeersTrustedBy(sidecar.ListenerOf("public_listener").FilterChains[0]));
+    }
+
+    [Fact]
+    public void Gateway_accepts_for_an_HTTP_service_only_the_peers_to_which_it_is_exported()
+    {
+        var gateway = MeshGateway(
+            it =>
+                it switch
+                {
+                    ExportsQuery => (PeerService[])[new("a", "east"), new("b", "east"), new("b", "west")],
+                    CallerBundlesQuery => (PeerBundle[])[East, West],
+                    _ => null,
+                },
+            RenderedGateway.AllHttp
+        );
+
+        Assert.Equal(
+            ["east.consul=east", "east.consul=east west.consul=west"],
+            gateway.Listeners[0].FilterChains.Take(2).Select(PeersTrustedBy)
+        );
+    }
+
+    [Fact]
+    public void Gateway_without_its_leaf_leaves_out_only_the_exported_HTTP_services()
+    {
+        var http = RenderedGateway.Entry<ServiceDefaults>(
+            ConfigEntryKinds.ServiceDefaults,
+            "{'Name':'a','Protocol':'http'}"
+        );
+        var facts = new GivenFacts([http])
+        {
+            Peers = it => it is ExportsQuery ? (PeerService[])[new("a", "east"), new("b", "east")] : null,
+            Denies = it => it is MeshGatewayLeafQuery,
+        };
+        var gateway = new RenderedGateway(ServiceKinds.MeshGateway, facts);
+
+        Assert.Equal(["b.default.default.east.external.td.consul", "*.dc2.internal.td.consul"], NamesOf(gateway));
+        Assert.Contains("the leaf certificate of mesh gateways", gateway.Notes, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Peer_cannot_lead_callers_to_a_local_service()
+    {
+        const string Local = "a.default.dc1.internal.td.consul";
+        var peers = Importing("10.0.0.9", new(Local, ["spiffe://td.consul/ns/default/dc/dc1/svc/a"], ""));
+
+        var tls = TlsOf(new RenderedSidecar("'Mode':''", Redirect) { Peers = peers }.ClusterOf("db.default.east"));
+
+        Assert.Equal("", tls.Sni);
+        Assert.Equal(
+            "spiffe://east.consul",
+            Assert.Single(tls.CommonTlsContext.ValidationContext.MatchSubjectAltNames).Exact
+        );
+        Assert.DoesNotContain(MeshGateway(peers).Clusters, it => it.Name == Local);
+    }
+
+    [Fact]
+    public void Gateway_of_a_peer_is_reached_by_its_host_name()
+    {
+        var peers = Importing("gateway.east.test", new(EastName, [EastId], ""));
+        var atSidecar = new RenderedSidecar("'Mode':''", Redirect) { Peers = peers }.ClusterOf("db.default.east");
+
+        Assert.Equal(
+            (EastName, "east\n"),
+            (TlsOf(atSidecar).Sni, TlsOf(atSidecar).CommonTlsContext.ValidationContext.TrustedCa.InlineString)
+        );
+        Assert.All(
+            [atSidecar, MeshGateway(peers).Clusters.Single(it => it.Name == EastName)],
+            it => Assert.Equal("gateway.east.test", HostOf(it))
+        );
+    }
+
+    [Fact]
+    public void Redirect_to_a_missing_peer_leads_to_a_cluster_without_endpoints()
+    {
+        var sidecar = new RenderedSidecar("'Mode':''", Redirect);
+
+        Assert.Empty(sidecar.ClusterOf("db.default.east").LoadAssignment.Endpoints);
+        Assert.Contains(sidecar.State.Notes, it => it.Contains("has sent no usable roots", StringComparison.Ordinal));
+        Assert.False(sidecar.State.IsPartial);
+    }
+
+    [Fact]
+    public void Gateway_passes_streams_only_to_names_of_other_servers()
+    {
+        DialedServer[] servers =
+        [
+            new("a.default.dc1.internal.td.consul", "10.0.0.9:1"),
+            new("server.dc1.peering.east.consul", "gateway.east.test:443"),
+            new("server.dc1.peering.td.consul", "10.0.0.9:1"),
+            new("server.dc1.peering.west.consul", "[2001:db8::1]:443"),
+        ];
+        var gateway = MeshGateway(
+            it => it is DialedServersQuery ? servers : null,
+            RenderedGateway.Entry<MeshConfig>(ConfigEntryKinds.Mesh, "{'Peering':{'PeerThroughMeshGateways':true}}")
+        );
+
+        Assert.Equal(
+            ["*.dc2.internal.td.consul", servers[2].ServerName, servers[1].ServerName, servers[3].ServerName],
+            NamesOf(gateway)
+        );
+        Assert.Equal("gateway.east.test", HostOf(gateway.Clusters.Single(it => it.Name == servers[1].ServerName)));
+    }
+
+    private static Func<Fact, object?> Importing(string host, PeerTerms terms) =>
+        query =>
+            query switch
+            {
+                ImportsQuery => (PeerService[])[new("db", "east")],
+                PeerBundleQuery => (PeerBundle[])[East],
+                ImportedInstancesQuery => new Instances("db", "", [new() { Host = host, Port = 443 }])
+                {
+                    Terms = terms,
+                },
+                _ => null,
+            };
+
+    private static RenderedGateway MeshGateway(Func<Fact, object?> peers, params ConfigEntry[] entries) =>
+        new(ServiceKinds.MeshGateway, new GivenFacts(entries) { Peers = peers });
+
+    private static IEnumerable<string> NamesOf(RenderedGateway gateway) =>
+        gateway.Listeners[0].FilterChains.SelectMany(it => it.FilterChainMatch?.ServerNames ?? []);
+
+    private static UpstreamTlsContext TlsOf(Cluster cluster) =>
+        cluster.TransportSocket.TypedConfig.Unpack<UpstreamTlsContext>();
+
+    private static string HostOf(Cluster cluster)
+    {
+        Assert.Equal(Cluster.Types.DiscoveryType.LogicalDns, cluster.Type);
+        return cluster.LoadAssignment.Endpoints[0].LbEndpoints[0].Endpoint.Address.SocketAddress.Address;
+    }
+
+    /// <summary>The trust domains with their roots, but for the own domain with the own roots.</summary>
+    private static string PeersTrustedBy(FilterChain chain) =>
+        string.Join(
+            ' ',
+            RenderedGateway
+                .TlsOf(chain)
+                .ValidationContext.CustomValidatorConfig?.TypedConfig.Unpack<SPIFFECertValidatorConfig>()
+                .TrustDomains.Select(it => $"{it.Name}={it.TrustBundle.InlineString.Trim()}")
+                .Where(it => it != "td.consul=roots")
+                ?? []
+        );
+}
