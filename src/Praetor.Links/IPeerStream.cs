@@ -13,7 +13,7 @@ public interface IPeerStream
     ValueTask<PeerMessage> ReadAsync(CancellationToken cancellationToken);
 
     /// <summary>Sends a message, and waits while the other side does not read.</summary>
-    /// <returns>Null if it was sent; else why the stream takes no more messages.</returns>
+    /// <returns>Null if it was sent; else <see cref="PeerLimits.TooLong"/>, or why the stream takes no more messages.</returns>
     ValueTask<CallStatus?> SendAsync(PeerMessage message, CancellationToken cancellationToken);
 }
 

@@ -104,6 +104,9 @@ public sealed partial class PraetorServer : IAsyncDisposable
     /// <summary>Answers the clients that have no agent.</summary>
     public IDataplaneCalls Dataplanes { get; }
 
+    /// <summary>Takes the streams of peers.</summary>
+    public IPeerAcceptor PeerAcceptor => _parts.PeerAcceptor;
+
     /// <summary>This server's Raft state.</summary>
     public RaftView Raft => _raft.View;
 

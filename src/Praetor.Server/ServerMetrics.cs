@@ -7,6 +7,7 @@ using Praetor.Server.Backups;
 using Praetor.Server.Commands;
 using Praetor.Server.Group;
 using Praetor.Server.Leadership;
+using Praetor.Server.PeerStreams;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
 using Praetor.Server.Verification;
@@ -84,6 +85,9 @@ internal sealed class ServerMetrics : IDisposable
         BackupMetrics.Observe(_meter, store, _time);
         _ = new GroupMetrics(_meter, raft, lan, autopilot, _datacenter);
     }
+
+    /// <summary>Reports the streams of peerings.</summary>
+    public void Observe(StreamParts streams, RaftNode raft) => StreamMetrics.Observe(_meter, streams, raft);
 
     public void Dispose() => _meter.Dispose();
 }

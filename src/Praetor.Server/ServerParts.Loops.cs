@@ -11,6 +11,7 @@ using Praetor.Server.Gossip;
 using Praetor.Server.Group;
 using Praetor.Server.Kv;
 using Praetor.Server.Leadership;
+using Praetor.Server.PeerStreams;
 using Praetor.Server.Sessions;
 using Praetor.Server.Snapshots;
 using Praetor.Server.Verification;
@@ -20,6 +21,20 @@ namespace Praetor.Server;
 // The server's loops.
 internal sealed partial class ServerParts
 {
+    public StreamAcceptor PeerAcceptor => field ??= new(Streams);
+
+    private StreamParts Streams =>
+        field ??= new()
+        {
+            Store = _store,
+            Proposals = _proposals,
+            Statuses = _streamStatuses,
+            Settings = _settings,
+            Certificates = _seams.Certificates,
+            Time = _seams.Time,
+            Logger = Logger<StreamSession>(),
+        };
+
     public AclReplication CreateAclReplication()
     {
         var primary = new PrimaryLink(_forwarding, _settings);
@@ -88,7 +103,23 @@ internal sealed partial class ServerParts
         );
         new LogVerifier(Raft, _store, _directory, _settings, _seams, new(Metrics.CreateVerifier)).AddTo(tasks);
         new LeaderBackups(snapshots, _proposals, _store, _settings, _seams, Logger<LeaderBackups>()).AddTo(tasks);
+        AddPeerStreams(tasks);
         return new LeaderLoop(Raft, tasks, metrics, _seams.Time, Logger<LeaderLoop>());
+    }
+
+    private void AddPeerStreams(LeaderTasks tasks)
+    {
+        if (!_settings.IsPeeringEnabled)
+        {
+            return;
+        }
+
+        PeerAcceptor.AddTo(tasks);
+        Metrics.Observe(Streams, Raft);
+        if (_seams.Peers is { } peers)
+        {
+            new StreamDialing(Streams, peers, _jitter).AddTo(tasks);
+        }
     }
 
     private SessionExpiry CreateSessionExpiry() =>

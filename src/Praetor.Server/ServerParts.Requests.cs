@@ -14,6 +14,7 @@ using Praetor.Server.Intentions;
 using Praetor.Server.Kv;
 using Praetor.Server.Mesh;
 using Praetor.Server.Peerings;
+using Praetor.Server.PeerStreams;
 using Praetor.Server.PreparedQueries;
 using Praetor.Server.Requests;
 using Praetor.Server.Sessions;
@@ -93,6 +94,7 @@ internal sealed partial class ServerParts
         new OverviewHandlers(_store, _seams.Time).AddTo(methods);
         new DiscoveryChainHandlers(_queries, _settings).AddTo(methods);
         new TopologyHandlers(_queries, _proposals, _settings).AddTo(methods);
+        new ExportHandlers(_queries, _settings).AddTo(methods);
         _authority.AddTo(methods, _queries);
         new CoordinateHandlers(_coordinates, _queries, _store, _seams.Servers).AddTo(methods);
         new PreparedQueryHandlers(_proposals, _queries, _store, _directory, _seams.Ids).AddTo(methods);

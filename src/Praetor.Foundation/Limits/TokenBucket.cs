@@ -17,7 +17,9 @@ public sealed class TokenBucket(double perSecond, int burst, TimeProvider time)
     public bool TryTake() => TryReserve(TimeSpan.Zero) is not null;
 
     /// <summary>How long the event must wait; it then counts. Null if that is longer than the given time.</summary>
-    public TimeSpan? TryReserve(TimeSpan waitMax)
+    /// <param name="waitMax">The longest wait that the caller accepts.</param>
+    /// <param name="count">As how many events it counts; may be more than the burst.</param>
+    public TimeSpan? TryReserve(TimeSpan waitMax, int count = 1)
     {
         if (!_isLimited)
         {
@@ -29,13 +31,13 @@ public sealed class TokenBucket(double perSecond, int burst, TimeProvider time)
             var now = time.GetTimestamp();
             _tokens = Math.Min(burst, _tokens + (time.GetElapsedTime(_filled, now).TotalSeconds * perSecond));
             _filled = now;
-            var seconds = _tokens >= 1 ? 0 : (1 - _tokens) / perSecond;
+            var seconds = _tokens >= count ? 0 : (count - _tokens) / perSecond;
             if (seconds > waitMax.TotalSeconds)
             {
                 return null;
             }
 
-            _tokens--;
+            _tokens -= count;
             return TimeSpan.FromSeconds(seconds);
         }
     }

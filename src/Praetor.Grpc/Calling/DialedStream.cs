@@ -59,7 +59,12 @@ internal sealed class DialedStream(PeerChannel channel) : IDialedStream
     {
         try
         {
-            await _call.RequestStream.WriteAsync(message.ToMessage(), cancellationToken);
+            if (message.ToMessage() is var encoded && encoded.CalculateSize() > PeerLimits.MessageBytesMax)
+            {
+                return PeerLimits.TooLong;
+            }
+
+            await _call.RequestStream.WriteAsync(encoded, cancellationToken);
             return null;
         }
         catch (Exception ended) when (StatusOf(ended) is { } status)

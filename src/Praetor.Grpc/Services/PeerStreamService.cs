@@ -4,13 +4,15 @@ using Praetor.Grpc.Messages;
 using Praetor.Grpc.Protos;
 using Praetor.Grpc.Serving;
 using Praetor.Links;
+using Praetor.Model.Peerings;
 using Praetor.Model.PeerStreams;
+using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
 
 namespace Praetor.Grpc.Services;
 
 /// <summary>What the servers of a peer call. They have no token: the secrets of the peering are in the messages.</summary>
-internal sealed class PeerStreamService(IPeerAcceptor acceptor)
+internal sealed class PeerStreamService(IServerLink link, IPeerAcceptor acceptor)
     : Protos.PeerStreamService.PeerStreamServiceBase,
         IGrpcService
 {
@@ -19,6 +21,28 @@ internal sealed class PeerStreamService(IPeerAcceptor acceptor)
         methods.Accept(ExchangeSecretRequest.Parser);
         methods.Accept(ReplicationMessage.Parser, PeerLimits.MessageBytesMax);
         Protos.PeerStreamService.BindService(methods, this);
+    }
+
+    public override async Task<ExchangeSecretResponse> ExchangeSecret(
+        ExchangeSecretRequest request,
+        ServerCallContext context
+    )
+    {
+        var call = new ExchangeSecretCall
+        {
+            PeerID = request.PeerId,
+            EstablishmentSecret = request.EstablishmentSecret,
+        };
+        return (await link.CallAsync(PeeringMethods.ExchangeSecret, call, context.CancellationToken)).TryGet(
+            out var reply,
+            out var error
+        )
+            ? new() { StreamSecret = reply.StreamSecret }
+            : throw new RpcException(
+                error.Kind == RpcErrorKind.PermissionDenied
+                    ? new Status(StatusCode.PermissionDenied, error.Text)
+                    : PeeringsService.StatusOf(error)
+            );
     }
 
     public override async Task StreamResources(
@@ -69,7 +93,12 @@ internal sealed class PeerStreamService(IPeerAcceptor acceptor)
         {
             try
             {
-                await outgoing.WriteAsync(message.ToMessage(), cancellationToken);
+                if (message.ToMessage() is var encoded && encoded.CalculateSize() > PeerLimits.MessageBytesMax)
+                {
+                    return PeerLimits.TooLong;
+                }
+
+                await outgoing.WriteAsync(encoded, cancellationToken);
                 return null;
             }
             catch (Exception ended) when (StatusOf(ended) is { } status)

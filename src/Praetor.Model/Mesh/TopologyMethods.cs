@@ -59,4 +59,10 @@ public static class TopologyMethods
         DCSpecificRequest,
         IndexedExportedServices
     >("Internal.ExportedPeeredServices");
+
+    /// <summary>The services that are exported to the peer that the request names.</summary>
+    public static readonly RpcMethod<ServiceDumpRequest, IndexedServiceList> ExportedServicesForPeer = Family.Add<
+        ServiceDumpRequest,
+        IndexedServiceList
+    >("Internal.ExportedServicesForPeer");
 }

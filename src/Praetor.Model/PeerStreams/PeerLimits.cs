@@ -1,3 +1,5 @@
+using Praetor.Model.Subscriptions;
+
 namespace Praetor.Model.PeerStreams;
 
 /// <summary>What one peer may send, and make this cluster store. docs/internals/peering.md says what happens at each limit.</summary>
@@ -15,7 +17,7 @@ public static class PeerLimits
     /// <summary>Consul merges the checks of an instance into one.</summary>
     public const int ChecksOfInstanceMax = 8;
 
-    /// <summary>The names in the list of exported services, and the names that are imported: fifty times those of a large estate.</summary>
+    /// <summary>The names in the list of exported services, and the virtual addresses of a peer: fifty times those of a large estate.</summary>
     public const int NamesMax = 50_000;
 
     /// <summary>A root stays in the bundle for some days after a rotation; this is far more than any cluster has at once.</summary>
@@ -23,4 +25,13 @@ public static class PeerLimits
 
     /// <summary>The servers or the mesh gateways of one datacenter.</summary>
     public const int AddressesMax = 1024;
+
+    /// <summary>What a dialer says of its place: a datacenter, a partition, a region and a zone.</summary>
+    public const int RemoteBytesMax = 1024;
+
+    /// <summary>All instances of a peer, each with its node, as a snapshot encodes them: about 150,000 of the usual size.</summary>
+    public const long StoredBytesMax = 256 * 1024 * 1024;
+
+    /// <summary>The result of sending a message above <see cref="MessageBytesMax"/>. Nothing was sent, and the stream goes on.</summary>
+    public static CallStatus TooLong { get; } = new(CallCode.ResourceExhausted, "the message is too long for a peer");
 }

@@ -20,11 +20,6 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
     // As in Consul.
     private const int ManualAddressesMax = 8;
 
-    // An empty answer would make a proxy of Consul's agent drop the peers. After an error the agent keeps what it has, and asks again.
-    private static readonly RpcError NoPeering = RpcError.Invalid(
-        "this cluster has peerings, which this server cannot serve"
-    );
-
     public void AddTo(MethodTable table)
     {
         table.Add(
@@ -42,11 +37,6 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
         table.Add(TopologyMethods.ListMeshGateways, AnsweredBy.UpToDateServer, MeshGatewaysAsync);
         table.Add(TopologyMethods.AssignManualVirtualIPs, AnsweredBy.Leader, AssignAsync);
         table.Add(TopologyMethods.PeeredUpstreams, AnsweredBy.UpToDateServer, ImportsAsync);
-        table.Add(
-            TopologyMethods.ExportedPeeredServices,
-            AnsweredBy.UpToDateServer,
-            WithoutPeersAsync<IndexedExportedServices>
-        );
     }
 
     private ValueTask<RpcResult<IndexedServiceList>> UpstreamsAsync(
@@ -212,22 +202,4 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
             ? RpcError.Invalid($"\"{address}\" is not a valid IPv4 address")
         : address?.ToString() != text ? RpcError.Invalid("\"<nil>\" is not a valid IPv4 address")
         : null;
-
-    /// <summary>The empty answer of a cluster without peers, for the proxies and mesh gateways that Consul's agents serve.</summary>
-    private ValueTask<RpcResult<TReply>> WithoutPeersAsync<TReply>(
-        DCSpecificRequest request,
-        Caller caller,
-        CancellationToken cancellationToken
-    )
-        where TReply : QueryMeta, new() =>
-        queries.RunCheckedAsync(
-            request,
-            caller,
-            view =>
-                !caller.Rights.AllowsAny(AclResource.Service, AclAccess.Write) ? RpcError.PermissionDenied
-                : view.HasPeerings(null).Value ? NoPeering
-                : null,
-            static (view, watch, _) => new TReply { Index = view.HasPeerings(watch).Index },
-            cancellationToken
-        );
 }

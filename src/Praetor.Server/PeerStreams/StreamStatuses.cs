@@ -47,12 +47,15 @@ internal sealed class StreamStatuses
     }
 
     /// <param name="peering">Its ID.</param>
-    /// <param name="change">Pure: it runs under the lock.</param>
-    public void Change(string peering, Func<StreamFacts, StreamFacts> change)
+    /// <param name="change">Runs under the lock, and must only compute. Null changes nothing.</param>
+    public void Change(string peering, Func<StreamFacts, StreamFacts?> change)
     {
         lock (_gate)
         {
-            _byPeering[peering] = change(_byPeering.GetValueOrDefault(peering, StreamFacts.None));
+            if (change(_byPeering.GetValueOrDefault(peering, StreamFacts.None)) is { } changed)
+            {
+                _byPeering[peering] = changed;
+            }
         }
     }
 

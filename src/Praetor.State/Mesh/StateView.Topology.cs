@@ -114,11 +114,4 @@ public sealed partial class StateView
             ListOf(Schema.FederationStates.Prefix(_view, [])).ConvertAll(static it => it.Value)
         );
     }
-
-    /// <summary>Whether a leader of Consul has stored a peering.</summary>
-    public Indexed<bool> HasPeerings(WatchSet? watch)
-    {
-        WatchIndex(watch, IndexTable.Peerings);
-        return new(IndexTable.Max(_view, IndexTable.Peerings), Schema.Peerings.Count(_view) > 0);
-    }
 }

@@ -85,10 +85,11 @@ internal static class Instances
         return checks;
     }
 
-    public static int CountOf(TableCursor<HealthCheck> checks)
+    public static int CountOf<T>(TableCursor<T> records)
+        where T : class
     {
         var count = 0;
-        while (checks.MoveNext())
+        while (records.MoveNext())
         {
             count++;
         }

@@ -100,11 +100,9 @@ internal sealed class ServerRole : IAgentRole
         _grpcCalls = calls with { Source = "grpc" };
         var shares = new StreamShares(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
         _grpcServer = new GrpcServer(
-            ServerPortServices.Of(
-                _grpcCalls,
-                _server.Dataplanes,
-                config.Performance.ServesStreams ? _server.Subscriptions : null
-            ),
+            ServerPortServices
+                .Of(_grpcCalls, _server.Dataplanes, config.Performance.ServesStreams ? _server.Subscriptions : null)
+                .Append(ExternalServices.OfPeers(_grpcCalls, _server.PeerAcceptor)),
             shares,
             TimeProvider.System,
             loggers,
@@ -124,7 +122,10 @@ internal sealed class ServerRole : IAgentRole
     public ISnapshotLink Snapshots => _server.Snapshots;
 
     /// <summary>What a server adds to the services of the gRPC ports.</summary>
-    public IEnumerable<IGrpcService> DataplaneServices => ExternalServices.OfServer(_grpcCalls, _server.Dataplanes);
+    public IEnumerable<IGrpcService> DataplaneServices =>
+        ExternalServices
+            .OfServer(_grpcCalls, _server.Dataplanes)
+            .Append(ExternalServices.OfPeers(_grpcCalls, _server.PeerAcceptor));
 
     /// <inheritdoc cref="PraetorServer.ManagementSecret"/>
     public string ManagementSecret => _server.ManagementSecret;

@@ -1,0 +1,194 @@
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Catalog;
+using Praetor.Model.PeerStreams;
+using Praetor.Model.Protos;
+using Praetor.Server.Peerings;
+using Praetor.State;
+using Praetor.State.Watches;
+
+namespace Praetor.Server.PeerStreams;
+
+/// <summary>
+/// The responses that one stream owes its peer. Each resource has a watch of its own; when that wakes, the resource becomes due, and is read when
+/// its turn comes. So a peer that reads slowly gets the newest content and builds no queue. Owned by the loop that writes the stream.
+/// </summary>
+/// <param name="peer">This cluster's name for the peer.</param>
+/// <param name="datacenter">This server's.</param>
+/// <param name="post">Has the owner's loop run an action; called from any thread.</param>
+internal sealed class ExportFeed(string peer, string datacenter, Action<Action> post) : IDisposable
+{
+    private readonly Subject _list = new(ResourceUrls.Names, "exported-service-list");
+    private readonly Subject _roots = new(ResourceUrls.Roots, "roots");
+    private readonly Subject _addresses = new(ResourceUrls.Addresses, "server-addrs");
+    private readonly SortedDictionary<string, Subject> _services = new(StringComparer.Ordinal);
+    private readonly Queue<Subject> _due = [];
+    private ExportPlan? _plan;
+
+    /// <summary>Begins to send a type of resource. As in Consul, the list comes with the services.</summary>
+    public void Subscribe(string url) =>
+        MakeDue(
+            url switch
+            {
+                ResourceUrls.Instances => _list,
+                ResourceUrls.Roots => _roots,
+                ResourceUrls.Addresses => _addresses,
+                _ => null,
+            }
+        );
+
+    /// <summary>The next resource that differs from what was last sent under its ID; null if none is due.</summary>
+    public PeerResponse? Next(StateView view)
+    {
+        // Not left to the plan's watch, which wakes later: no instance may be read under an export that has ended.
+        if (_due.Count > 0 && _plan?.HoldsIn(view) == false && ResponseOf(_list, view) is { } list)
+        {
+            return list;
+        }
+
+        while (_due.TryDequeue(out var subject))
+        {
+            subject.IsDue = false;
+            if (ResponseOf(subject, view) is { } response)
+            {
+                return response;
+            }
+        }
+
+        return null;
+    }
+
+    public void Dispose()
+    {
+        foreach (var subject in _services.Values.Concat([_list, _roots, _addresses]))
+        {
+            subject.Watch?.Dispose();
+        }
+    }
+
+    private void MakeDue(Subject? subject)
+    {
+        if (subject is { IsDue: false })
+        {
+            subject.IsDue = true;
+            _due.Enqueue(subject);
+        }
+    }
+
+    private PeerResponse? ResponseOf(Subject subject, StateView view)
+    {
+        subject.Watch?.Dispose();
+        var watch = subject.Watch = new WatchSet();
+        PeerResource? resource =
+            subject == _list ? Replan(view, watch)
+            : subject == _roots ? RootsOf(view, watch)
+            : subject == _addresses ? AddressesOf(view, watch)
+            : InstancesOf(subject, view, watch);
+        watch.Changed.GetAwaiter().OnCompleted(() => post(() => MakeDue(subject.Watch == watch ? subject : null)));
+        if (resource is null || AreSame(subject.Sent, resource))
+        {
+            return null;
+        }
+
+        subject.Sent = resource;
+        return new PeerResponse
+        {
+            Url = subject.Url,
+            Id = subject.Id,
+            Resource = resource,
+        };
+    }
+
+    private NamesResource Replan(StateView view, WatchSet watch)
+    {
+        var (before, plan) = (_plan, _plan = new ExportPlan(view, watch, peer, datacenter));
+        var list = new NamesResource(plan.Names);
+        var isSent = !AreSame(_list.Sent, list);
+        foreach (var subject in _services.Values)
+        {
+            // The importer removes what the list does not keep, also the proxies of a name that is exported for the mesh only.
+            if (isSent && !ExportedInstances.IsKeptBy(plan.Listed, subject.Id))
+            {
+                subject.Sent = null;
+            }
+
+            MakeDue(subject.Sent is null || ExportedInstances.DestinationOf(subject.Id) is not null ? subject : null);
+        }
+
+        // An earlier stream may have sent proxies for a name that is no longer in the mesh. The list would keep them.
+        var earlier = before is null ? plan.Names.Select(static name => name + ExportedInstances.ProxySuffix) : [];
+        foreach (var id in plan.Names.Concat(plan.ProxyIds).Concat(earlier))
+        {
+            if (!_services.ContainsKey(NameCase.Lower(id)))
+            {
+                MakeDue(_services[NameCase.Lower(id)] = new Subject(ResourceUrls.Instances, id));
+            }
+        }
+
+        return list;
+    }
+
+    /// <summary>A resource that is no longer exported is forgotten, and sent empty unless the list has removed it.</summary>
+    private InstancesResource? InstancesOf(Subject subject, StateView view, WatchSet watch)
+    {
+        if (_plan?.InstancesOf(subject.Id, view, watch) is { } instances)
+        {
+            return new(instances);
+        }
+
+        _services.Remove(NameCase.Lower(subject.Id));
+        var isStored = subject.Sent is not null || ExportedInstances.IsKeptBy(_plan!.Listed, subject.Id); // A plan has made the subject.
+        return isStored ? new([]) : null;
+    }
+
+    private static RootsResource? RootsOf(StateView view, WatchSet watch) =>
+        view.CARoots(watch) is { Roots: { Count: > 0 } roots, TrustDomain: { Length: > 0 } domain }
+            ? new(
+                new PeeringTrustBundle
+                {
+                    TrustDomain = domain,
+                    RootPems = { roots.Select(static root => root.RootCert.TrimEnd('\n') + "\n") },
+                }
+            )
+            : null;
+
+    /// <summary>Never an empty list, with which the dialer could not come back.</summary>
+    private static AddressesResource? AddressesOf(StateView view, WatchSet watch)
+    {
+        var addresses = PeerAddresses.AreThroughGateways(view, watch)
+            ? PeerAddresses.OfGateways(view, watch)
+            : [.. PeerAddresses.OfServers(view, watch).Select(static it => it.Address)];
+        return addresses.Count > 0 ? new(addresses) : null;
+    }
+
+    private static bool AreSame(PeerResource? sent, PeerResource present) =>
+        (sent, present) switch
+        {
+            (InstancesResource a, InstancesResource b) => ContentEquality.Lists(a.Instances, b.Instances, AreSame),
+            (NamesResource a, NamesResource b) => a.Names.SequenceEqual(b.Names, StringComparer.Ordinal),
+            (AddressesResource a, AddressesResource b) => a.Addresses.SequenceEqual(
+                b.Addresses,
+                StringComparer.Ordinal
+            ),
+            _ => sent == present,
+        };
+
+    /// <summary>An instance that was registered under another name meanwhile is sent again: that name's resource has replaced it at the peer.</summary>
+    private static bool AreSame(CheckServiceNode sent, CheckServiceNode present) =>
+        sent.SameContent(present) && sent.Service?.ModifyIndex == present.Service?.ModifyIndex;
+
+    private sealed class Subject(string url, string id)
+    {
+        public string Url => url;
+
+        public string Id => id;
+
+        public bool IsDue { get; set; }
+
+        /// <summary>Of the last reading.</summary>
+        public WatchSet? Watch { get; set; }
+
+        /// <summary>What the peer has; null if it has nothing, or that is not known.</summary>
+        public PeerResource? Sent { get; set; }
+    }
+}

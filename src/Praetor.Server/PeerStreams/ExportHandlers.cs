@@ -1,0 +1,93 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Catalog;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+using Praetor.Server.Queries;
+using Praetor.Server.Requests;
+using Praetor.State;
+using Praetor.State.Watches;
+
+namespace Praetor.Server.PeerStreams;
+
+/// <summary>The methods that list what is exported to peers. A caller sees the services that it may read, and with <c>mesh:write</c> all.</summary>
+internal sealed class ExportHandlers(BlockingQuery queries, ServerSettings settings)
+{
+    public void AddTo(MethodTable table)
+    {
+        table.Add(
+            TopologyMethods.ExportedPeeredServices,
+            AnsweredBy.UpToDateServer,
+            (request, caller, ended) =>
+                queries.RunCheckedAsync(
+                    request,
+                    caller,
+                    // For mesh gateways, whose tokens may write their own service.
+                    _ =>
+                        caller.Rights.AllowsAny(AclResource.Service, AclAccess.Write)
+                            ? null
+                            : RpcError.PermissionDenied,
+                    ByPeer,
+                    ended
+                )
+        );
+        table.Add(
+            TopologyMethods.ExportedServicesForPeer,
+            AnsweredBy.UpToDateServer,
+            (request, caller, ended) =>
+                queries.RunCheckedAsync(
+                    request,
+                    caller,
+                    _ => request.PeerName.Length == 0 ? RpcError.Invalid("must provide PeerName") : null,
+                    (view, watch, rights) => OfPeer(view, watch, rights, request.PeerName),
+                    ended
+                )
+        );
+    }
+
+    private IndexedExportedServices ByPeer(StateView view, WatchSet? watch, Authorizer rights)
+    {
+        var (exports, (index, peerings)) = (new Exports(view, watch, settings.Datacenter), view.Peerings(watch));
+        var lists = (
+            from peering in peerings
+            where peering.IsActive
+            let all = exports.To(peering.Name).All
+            select (peering.Name, all.Count, Readable: Readable(all, rights))
+        ).ToList();
+        return new IndexedExportedServices
+        {
+            Index = Math.Max(index, exports.Index),
+            Services = WireMap.From(
+                from it in lists
+                where it.Readable.Count > 0
+                select KeyValuePair.Create<string, IReadOnlyList<ServiceName>?>(it.Name, it.Readable)
+            ),
+            ResultsFilteredByAcls = lists.Exists(static it => it.Readable.Count < it.Count),
+        };
+    }
+
+    private IndexedServiceList OfPeer(StateView view, WatchSet? watch, Authorizer rights, string peer)
+    {
+        var (exports, (index, peering)) = (
+            new Exports(view, watch, settings.Datacenter),
+            view.PeeringByName(watch, peer)
+        );
+        var all = peering is { IsActive: true } ? exports.To(peer).All : [];
+        var readable = Readable(all, rights);
+        return new IndexedServiceList
+        {
+            Index = Math.Max(index, exports.Index),
+            Services = readable.Count > 0 ? readable : null,
+            ResultsFilteredByAcls = readable.Count < all.Count,
+        };
+    }
+
+    private static List<ServiceName> Readable(IReadOnlyList<string> names, Authorizer rights)
+    {
+        var seesAll = rights.Require(AclResource.Mesh, AclAccess.Write) is null;
+        return
+        [
+            .. from name in names where seesAll || rights.CanReadService(name) select new ServiceName { Name = name },
+        ];
+    }
+}

@@ -1,0 +1,78 @@
+using Praetor.Foundation.Text;
+using Praetor.Mesh.Chains;
+using Praetor.Mesh.Spiffe;
+using Praetor.Model.Catalog;
+using Praetor.State;
+using Praetor.State.Watches;
+
+namespace Praetor.Server.PeerStreams;
+
+/// <summary>Which resources of services one peer is sent, and all that their made-up proxies are made of, in one version of the state. Pure.</summary>
+internal sealed class ExportPlan
+{
+    private readonly Dictionary<string, (string Service, PeeringServiceMeta Identity)> _proxies = new(
+        NameCase.Comparer
+    );
+
+    private readonly IReadOnlyList<CheckServiceNode> _gateways = [];
+    private readonly (long Epoch, ulong Index) _entriesVersion;
+
+    /// <param name="view">The state.</param>
+    /// <param name="watch">Notes what the plan depends on, which the instances of the exported services are not.</param>
+    /// <param name="peer">This cluster's name for the peer.</param>
+    /// <param name="datacenter">This server's.</param>
+    public ExportPlan(StateView view, WatchSet? watch, string peer, string datacenter)
+    {
+        var exports = new Exports(view, watch, datacenter);
+        var (names, meshNames) = exports.To(peer);
+        (Names, Listed, _entriesVersion) = (names, names.ToHashSet(NameCase.Comparer), EntriesVersionOf(view));
+        if (meshNames.Count == 0 || view.ClusterId(watch).Value is not { } cluster)
+        {
+            return;
+        }
+
+        _gateways = view.InstancesOfKind(watch, ServiceKinds.MeshGateway).Value;
+        var domain = SpiffeId.TrustDomainOf(cluster);
+        foreach (var name in meshNames)
+        {
+            var protocol = Protocols.Of(view.EntrySet(watch).Value, name);
+            // Without HTTP the gateway does not end TLS, so the caller sees the certificate of the chain's target.
+            var targets = Protocols.IsHttp(protocol) ? [] : exports.TargetsOf(name).Select(static it => it.Service);
+            var identity = new PeeringServiceMeta
+            {
+                Sni = [$"{name}.{SpiffeId.Default}.{SpiffeId.Default}.{peer}.external.{domain}"],
+                SpiffeID =
+                [
+                    IdOf(name),
+                    new MeshGatewaySpiffeId(domain, datacenter).ToString(),
+                    .. targets.Where(it => it != name).Distinct(StringComparer.Ordinal).Select(IdOf),
+                ],
+                Protocol = protocol,
+            };
+            _proxies[name + ExportedInstances.ProxySuffix] = (name, identity);
+            ProxyIds.Add(name + ExportedInstances.ProxySuffix);
+        }
+
+        string IdOf(string service) => new ServiceSpiffeId(domain, datacenter, service).ToString();
+    }
+
+    /// <summary>The list of exported services, sorted.</summary>
+    public IReadOnlyList<string> Names { get; }
+
+    /// <summary>The same, in any case.</summary>
+    public IReadOnlySet<string> Listed { get; }
+
+    /// <summary>The IDs of the resources with proxies.</summary>
+    public List<string> ProxyIds { get; } = [];
+
+    /// <summary>False if a configuration entry has changed since, which may have ended an export.</summary>
+    public bool HoldsIn(StateView view) => EntriesVersionOf(view) == _entriesVersion;
+
+    /// <summary>The content of a resource; null if it is not exported.</summary>
+    public IReadOnlyList<CheckServiceNode>? InstancesOf(string id, StateView view, WatchSet? watch) =>
+        _proxies.TryGetValue(id, out var proxy) ? ExportedInstances.ProxiesOf(proxy.Service, proxy.Identity, _gateways)
+        : Listed.Contains(id) ? ExportedInstances.Of(view.CheckServiceNodes(watch, id).Value)
+        : null;
+
+    private static (long, ulong) EntriesVersionOf(StateView view) => (view.Version.Epoch, view.EntrySet(null).Index);
+}

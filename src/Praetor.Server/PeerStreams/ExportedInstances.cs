@@ -1,0 +1,113 @@
+using System.Globalization;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Catalog;
+using Praetor.Model.Proxies;
+
+namespace Praetor.Server.PeerStreams;
+
+/// <summary>What a peer is told of instances: no proxies, no checks but their sum, and nothing of the local mesh. Pure.</summary>
+internal static class ExportedInstances
+{
+    /// <summary>After the name of a service, it names the resource with the service's proxies.</summary>
+    public const string ProxySuffix = "-sidecar-proxy";
+
+    private const string VirtualAddressTag = "consul-virtual";
+    private const string OverallCheck = "overall-check";
+
+    /// <summary>The instances of a service as they are exported.</summary>
+    public static List<CheckServiceNode> Of(IReadOnlyList<CheckServiceNode> instances) =>
+        [
+            .. from instance in instances
+            let service = instance.Service
+            where service is { Kind: ServiceKinds.Typical } && DestinationOf(service.Service) is null
+            select Joined(
+                instance,
+                WithoutVirtualAddress(service) with
+                {
+                    Proxy = ConnectProxyConfig.Empty,
+                    Connect = ServiceConnect.Empty,
+                }
+            ),
+        ];
+
+    /// <summary>A proxy for each mesh gateway: traffic from a peer always passes one, so the service's own proxies stay hidden.</summary>
+    public static List<CheckServiceNode> ProxiesOf(
+        string service,
+        PeeringServiceMeta identity,
+        IReadOnlyList<CheckServiceNode> gateways
+    ) =>
+        [
+            .. from it in gateways.Index()
+            let gateway = it.Item.Service ?? NodeService.Empty
+            let number = string.Create(CultureInfo.InvariantCulture, $"-instance-{it.Index}")
+            select Joined(
+                it.Item,
+                new NodeService
+                {
+                    Kind = ServiceKinds.ConnectProxy,
+                    ID = service + ProxySuffix + number,
+                    Service = service + ProxySuffix,
+                    Address = gateway.Address,
+                    TaggedAddresses = gateway.TaggedAddresses,
+                    Port = gateway.Port,
+                    SocketPath = gateway.SocketPath,
+                    Weights = gateway.Weights,
+                    Proxy = new() { DestinationServiceName = service, DestinationServiceID = service + number },
+                    Connect = new() { PeerMeta = identity },
+                }
+            ),
+        ];
+
+    /// <summary>The service whose proxies a name stands for; null for any other name.</summary>
+    public static string? DestinationOf(string name) =>
+        name.EndsWith(ProxySuffix, StringComparison.Ordinal) ? name[..^ProxySuffix.Length] : null;
+
+    /// <summary>Whether an importer keeps a name when it gets this list.</summary>
+    /// <param name="listed">Compares by <see cref="NameCase"/>.</param>
+    /// <param name="name">Of a service, or of its proxies.</param>
+    public static bool IsKeptBy(IReadOnlySet<string> listed, string name) =>
+        listed.Contains(name) || (DestinationOf(name) is { } service && listed.Contains(service));
+
+    /// <summary>Each cluster gives out its own virtual addresses.</summary>
+    public static NodeService WithoutVirtualAddress(NodeService service) =>
+        service.TaggedAddresses is { } all && (all.Count == 0 || all.ContainsKey(VirtualAddressTag))
+            ? service with
+            {
+                TaggedAddresses = all.Where(static it => it.Key != VirtualAddressTag).ToList() is { Count: > 0 } others
+                    ? WireMap.From(others)
+                    : null,
+            }
+            : service;
+
+    private static CheckServiceNode Joined(CheckServiceNode origin, NodeService service) =>
+        new()
+        {
+            Node = origin.Node,
+            Service = service,
+            Checks = origin.Checks is { Count: > 0 } checks
+                ?
+                [
+                    new HealthCheck
+                    {
+                        Node = origin.Node?.Name ?? "",
+                        CheckID = $"{service.ID}:{OverallCheck}",
+                        Name = OverallCheck,
+                        Status = StatusOf(checks),
+                        ServiceID = service.ID,
+                        ServiceName = service.Service,
+                    },
+                ]
+                : null,
+        };
+
+    private static string StatusOf(IReadOnlyList<HealthCheck> checks) =>
+        checks.Any(IsMaintenance) ? HealthStatus.Maintenance
+        : checks.Any(static it => it.Status == HealthStatus.Critical) ? HealthStatus.Critical
+        : checks.Any(static it => it.Status == HealthStatus.Warning) ? HealthStatus.Warning
+        : HealthStatus.Passing;
+
+    private static bool IsMaintenance(HealthCheck check) =>
+        check.CheckID == "_node_maintenance"
+        || check.CheckID.StartsWith("_service_maintenance:", StringComparison.Ordinal);
+}

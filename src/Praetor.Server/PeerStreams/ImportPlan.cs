@@ -1,0 +1,109 @@
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+using Praetor.Model.Rpc;
+using Praetor.State;
+
+namespace Praetor.Server.PeerStreams;
+
+/// <summary>
+/// The log entries that make the imported instances of one name equal to those that the peer has sent; none if they are. They are Consul's
+/// ordinary registrations and deregistrations, so that any server of a group applies them. Pure.
+/// </summary>
+internal sealed class ImportPlan
+{
+    private readonly StateView _view;
+    private readonly string _peer;
+
+    public ImportPlan(StateView view, string peer, string name, IReadOnlyList<ImportedInstance> wanted)
+    {
+        (_view, _peer) = (view, peer);
+        var stale = new SortedDictionary<string, CheckServiceNode>(StringComparer.Ordinal);
+        foreach (var instance in view.CheckServiceNodes(null, name, peer).Value)
+        {
+            stale[KeyOf(instance.Node, instance.Service)] = instance;
+        }
+
+        // Additions come first, so that a service whose instances are all replaced is never seen without any.
+        var nodes = new HashSet<string>(NameCase.Comparer);
+        foreach (var instance in wanted)
+        {
+            stale.Remove(KeyOf(instance.Node, instance.Service), out var stored);
+            Ensure(instance, stored, isFirstOnNode: nodes.Add(instance.Node.Name));
+        }
+
+        Remove(stale.Values, nodes);
+    }
+
+    /// <summary>Each is a <see cref="RegisterRequest"/> or a <see cref="DeregisterRequest"/>; they are applied in this order.</summary>
+    public List<WriteRequest> Entries { get; } = [];
+
+    /// <summary>How many stored instances the entries touch beside their own: a change of a node visits all that are on it.</summary>
+    public int Visits { get; private set; }
+
+    private static string KeyOf(Node? node, NodeService? service) =>
+        NameCase.Lower($"{node?.Name.Length}:{node?.Name}{service?.ID}");
+
+    private void Ensure(ImportedInstance wanted, CheckServiceNode? stored, bool isFirstOnNode)
+    {
+        var (node, service, checks) = wanted;
+        if (stored is null && _view.FindService(node.Name, service.ID, _peer) is not null)
+        {
+            // It has had another name, whose checks must not stay.
+            Entries.Add(Removal(node.Name) with { ServiceID = service.ID });
+        }
+
+        var storedChecks = stored?.Checks ?? [];
+        foreach (var gone in storedChecks.Where(it => !checks.Any(check => NameCase.Same(check.CheckID, it.CheckID))))
+        {
+            Entries.Add(Removal(node.Name) with { CheckID = gone.CheckID });
+        }
+
+        var isNodeChanged = isFirstOnNode && !IsStored(node);
+        var isServiceChanged =
+            stored?.Service is not { } present
+            || !ExportedInstances.WithoutVirtualAddress(present).SameContent(service);
+        var changedChecks = checks.Where(check => !storedChecks.Any(check.SameContent)).ToList();
+        Visits += isNodeChanged ? _view.ServiceCountOn(node.Name, _peer) : 0;
+        if (isNodeChanged || isServiceChanged || changedChecks.Count > 0)
+        {
+            Entries.Add(
+                new RegisterRequest
+                {
+                    Datacenter = node.Datacenter,
+                    ID = node.ID,
+                    Node = node.Name,
+                    Address = node.Address,
+                    TaggedAddresses = node.TaggedAddresses,
+                    NodeMeta = node.Meta,
+                    Locality = node.Locality,
+                    PeerName = _peer,
+                    // Also when it is unchanged: a node that comes with the ID of another one has lost its instances.
+                    Service = service,
+                    Checks = checks.Count > 0 ? checks : null,
+                }
+            );
+        }
+    }
+
+    private bool IsStored(Node node) => node.SameContent(_view.FindNode(node with { ID = "" }));
+
+    /// <summary>A node goes with its last instance, in one entry: a new leader would not know of a node that was left empty.</summary>
+    private void Remove(IEnumerable<CheckServiceNode> stale, HashSet<string> keptNodes)
+    {
+        foreach (var onNode in stale.GroupBy(static it => it.Node?.Name ?? "", NameCase.Comparer))
+        {
+            var (node, count) = (onNode.Key ?? "", onNode.Count());
+            if (!keptNodes.Contains(node) && _view.ServiceCountOn(node, _peer, countMax: count + 1) == count)
+            {
+                Entries.Add(Removal(node));
+                Visits += count;
+            }
+            else
+            {
+                Entries.AddRange(onNode.Select(it => Removal(node) with { ServiceID = it.Service?.ID ?? "" }));
+            }
+        }
+    }
+
+    private DeregisterRequest Removal(string node) => new() { Node = node, PeerName = _peer };
+}

@@ -1,0 +1,78 @@
+using Praetor.Foundation.Wire;
+using Praetor.Model.Catalog;
+using Praetor.Model.PeerStreams;
+using Praetor.State;
+
+namespace Praetor.Server.PeerStreams;
+
+/// <summary>
+/// Limits what one peer makes the state hold. It measures the state itself, so that a peer gains nothing by a new stream. At the limit a peer may
+/// still change health and remove instances. Pure.
+/// </summary>
+/// <param name="peer">This cluster's name for the peer.</param>
+/// <param name="weightMax">In the unit of <see cref="PeerLimits.StoredBytesMax"/>.</param>
+internal sealed class ImportQuota(string peer, long weightMax = PeerLimits.StoredBytesMax)
+{
+    // What a tag or a pair of a map takes in memory beside its text.
+    private const int ElementBytes = 32;
+
+    // Measuring reads all of the peer's instances, so it is repeated only after writes of a sixteenth of the limit.
+    private readonly long _unmeasuredMax = weightMax / 16;
+    private long? _measured;
+    private long _unmeasured;
+
+    /// <summary>Why the instances of a name must not replace the stored ones; null if they may, and then they count.</summary>
+    public string? Admit(StateView view, string name, IReadOnlyList<ImportedInstance> wanted)
+    {
+        var stored = view.CheckServiceNodes(null, name, peer).Value;
+        var (before, after) = (stored.Sum(WeightOf), wanted.Sum(static it => WeightOf(it.Node, it.Service, it.Checks)));
+        if (after > before)
+        {
+            if (_measured is null || _unmeasured > _unmeasuredMax)
+            {
+                (_measured, _unmeasured) = (view.AllInstances(null, peer).Value.Sum(WeightOf), 0);
+            }
+
+            if (_measured + _unmeasured + after - before > weightMax + _unmeasuredMax)
+            {
+                return $"the peer's instances would take more than {weightMax} bytes";
+            }
+        }
+
+        // A virtual address outlives the proxies that it was given for.
+        if (
+            wanted
+                is [{ Service: { Kind: ServiceKinds.ConnectProxy, Proxy.DestinationServiceName: var destination } }, ..]
+            && view.VirtualIPOf(destination, peer).Length == 0
+            && view.VirtualIPCountOf(peer) >= PeerLimits.NamesMax
+        )
+        {
+            return $"the peer has used {PeerLimits.NamesMax} virtual addresses";
+        }
+
+        _unmeasured += Math.Abs(after - before);
+        return null;
+    }
+
+    private static long WeightOf(CheckServiceNode instance) =>
+        WeightOf(
+            instance.Node ?? Node.Empty,
+            ExportedInstances.WithoutVirtualAddress(instance.Service ?? NodeService.Empty),
+            instance.Checks ?? []
+        );
+
+    /// <summary>Neither indexes nor the status of a check count, so that a change of health weighs nothing.</summary>
+    private static long WeightOf(Node node, NodeService service, IReadOnlyList<HealthCheck> checks) =>
+        WireRecords.LengthOf(node with { CreateIndex = 0, ModifyIndex = 0 })
+        + WireRecords.LengthOf(service with { CreateIndex = 0, ModifyIndex = 0 })
+        + checks.Sum(static it => WireRecords.LengthOf(it with { Status = "", CreateIndex = 0, ModifyIndex = 0 }))
+        + ElementBytes * ElementsOf(node, service);
+
+    private static long ElementsOf(Node node, NodeService service) =>
+        (node.Meta?.Count ?? 0)
+        + (node.TaggedAddresses?.Count ?? 0)
+        + (service.Tags?.Count ?? 0)
+        + (service.TaggedAddresses?.Count ?? 0)
+        + (service.Connect.PeerMeta?.Sni?.Count ?? 0)
+        + (service.Connect.PeerMeta?.SpiffeID?.Count ?? 0);
+}

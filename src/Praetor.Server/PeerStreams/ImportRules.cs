@@ -1,0 +1,195 @@
+using System.Buffers;
+using System.Globalization;
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+using Praetor.Model.PeerStreams;
+using Praetor.Model.Protos;
+using Praetor.Model.Proxies;
+using Praetor.Server.Catalog;
+using Praetor.State;
+
+namespace Praetor.Server.PeerStreams;
+
+/// <summary>Checks what a peer has sent, and rewrites it so that it is under the peer's name and means nothing else here. Pure.</summary>
+internal static class ImportRules
+{
+    private const int HostLengthMax = 253;
+    private const int WeightMax = 65_535;
+
+    // An exporter appends to the ID of the service, which may have the greatest length of a name already.
+    private const int CheckIdLengthMax = 2048;
+
+    private static readonly SearchValues<char> HostCharacters = SearchValues.Create(
+        "-.0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ_abcdefghijklmnopqrstuvwxyz"
+    );
+
+    /// <summary>Why the instances of the resource with this name are refused; null if they may be imported.</summary>
+    public static string? FaultOf(string name, IReadOnlyList<CheckServiceNode> instances)
+    {
+        var ids = new HashSet<(string Node, string Kind, string Id)>();
+        var nodesById = new Dictionary<string, string>(NameCase.Comparer);
+        foreach (var instance in instances)
+        {
+            if (instance is not { Node: { Name.Length: > 0 } node, Service: { ID.Length: > 0 } service })
+            {
+                return "an instance has no node name or no service ID";
+            }
+
+            var (onNode, checks) = (NameCase.Lower(node.Name), instance.Checks ?? []);
+            var fault =
+                FaultOfNode(node)
+                ?? FaultOfService(name, service)
+                ?? checks.Select(check => FaultOfCheck(check, service)).FirstOrDefault(static it => it is not null)
+                ?? (
+                    ids.Add((onNode, "service", NameCase.Lower(service.ID)))
+                    && checks.All(check => ids.Add((onNode, "check", NameCase.Lower(check.CheckID))))
+                    && (node.ID.Length == 0 || nodesById.TryAdd(node.ID, onNode) || nodesById[node.ID] == onNode)
+                        ? null
+                        : "two nodes, instances or checks have the same ID"
+                );
+            if (fault is not null)
+            {
+                return fault;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Instances without a fault as the catalog will have them, but for indexes and virtual addresses.</summary>
+    public static List<ImportedInstance> Rewritten(string peer, IReadOnlyList<CheckServiceNode> instances)
+    {
+        // A node that differed between its instances would be rewritten for each, with all that is on it.
+        var nodes = new Dictionary<string, Node>(NameCase.Comparer);
+        List<ImportedInstance> rewritten = [];
+        foreach (var instance in instances)
+        {
+            var (sent, service) = (instance.Node ?? Node.Empty, Rewritten(peer, instance.Service ?? NodeService.Empty));
+            if (!nodes.TryGetValue(sent.Name, out var node))
+            {
+                node = nodes[sent.Name] = sent with
+                {
+                    PeerName = peer,
+                    Partition = "",
+                    CreateIndex = 0,
+                    ModifyIndex = 0,
+                };
+            }
+
+            rewritten.Add(new(node, service, [.. (instance.Checks ?? []).Select(it => Rewritten(it, node, service))]));
+        }
+
+        return rewritten;
+    }
+
+    /// <summary>Why a bundle is refused, apart from the content of its certificates; null if it may be stored.</summary>
+    public static string? FaultOf(PeeringTrustBundle bundle, StateView view) =>
+        !IsHost(bundle.TrustDomain) ? "the trust domain is no host name"
+        : bundle.ExportedPartition.Length > 0 && !IsHost(bundle.ExportedPartition) ? "the partition is no name"
+        // Without roots a dialer would use no TLS.
+        : bundle.RootPems.Count is 0 or > PeerLimits.RootsMax ? $"a bundle needs 1 to {PeerLimits.RootsMax} roots"
+        : RootsOfOwner(bundle, view) is { } owned && bundle.RootPems.Any(root => !owned.Contains(root.Trim()))
+            ? "the trust domain is that of this cluster or of another peer, and the roots are not"
+        : null;
+
+    /// <summary>Why the addresses of an acceptor are refused; null if they may be stored.</summary>
+    public static string? FaultOfAddresses(IReadOnlyList<string> addresses) =>
+        addresses.Count == 0 ? "the list of addresses is empty"
+        : addresses.All(IsAddress) ? null
+        : "an address is not host:port";
+
+    private static string? FaultOfNode(Node node) =>
+        NameLength.FaultOf(("Node name", node.Name), ("Node address", node.Address))
+        ?? (node.ID.Length == 0 || Guid.TryParseExact(node.ID, "D", out _) ? null : "a node ID is no UUID");
+
+    private static string? FaultOfService(string name, NodeService service) =>
+        NameLength.FaultOf(("Service name", name), ("Service ID", service.ID), ("Service address", service.Address))
+        ?? (name.Length > 0 && NameCase.Same(service.Service, name) ? null : "an instance is of another service")
+        ?? MetadataRules.FaultOfService(service.Kind, service.Meta)
+        ?? service.Kind switch
+        {
+            ServiceKinds.Typical => null,
+            ServiceKinds.ConnectProxy
+                when ExportedInstances.DestinationOf(name) is { Length: > 0 } destination
+                    && NameCase.Same(destination, service.Proxy.DestinationServiceName) => null,
+            _ => "an instance is neither an ordinary one nor a proxy of the service that the resource names",
+        };
+
+    private static string? FaultOfCheck(HealthCheck check, NodeService service) =>
+        check.CheckID.Length == 0 ? "a check has no ID"
+        : !NameCase.Same(check.ServiceID, service.ID) ? "a check is not of its instance"
+        : !HealthStatus.IsValid(check.Status) && check.Status != HealthStatus.Maintenance
+            ? "a check has an unknown status"
+        : check.CheckID.Length > CheckIdLengthMax ? "the ID of a check is too long"
+        : null;
+
+    private static NodeService Rewritten(string peer, NodeService service) =>
+        ExportedInstances.WithoutVirtualAddress(service) with
+        {
+            PeerName = peer,
+            Weights = service.Weights is { Passing: >= 1 and <= WeightMax, Warning: >= 0 and <= WeightMax }
+                ? service.Weights
+                : new() { Passing = 1, Warning = 1 },
+            Proxy =
+                service.Kind == ServiceKinds.Typical
+                    ? ConnectProxyConfig.Empty
+                    : new()
+                    {
+                        DestinationServiceName = service.Proxy.DestinationServiceName,
+                        DestinationServiceID = service.Proxy.DestinationServiceID,
+                    },
+            Connect =
+                service.Kind == ServiceKinds.Typical
+                    ? ServiceConnect.Empty
+                    : new() { PeerMeta = service.Connect.PeerMeta },
+            LocallyRegisteredAsSidecar = false,
+            CreateIndex = 0,
+            ModifyIndex = 0,
+        };
+
+    private static HealthCheck Rewritten(HealthCheck check, Node node, NodeService service) =>
+        new()
+        {
+            Node = node.Name,
+            CheckID = check.CheckID,
+            Name = check.Name,
+            Status = check.Status,
+            ServiceID = service.ID,
+            ServiceName = service.Service,
+            ServiceTags = service.Tags,
+            PeerName = service.PeerName,
+        };
+
+    /// <summary>
+    /// Proxies trust the roots of a bundle for all identities of its trust domain. So a domain belongs to this cluster, or to the peer that has had
+    /// it longest, and other peerings with that mesh may only repeat the owner's roots. Null if the sender is the owner.
+    /// </summary>
+    private static HashSet<string>? RootsOfOwner(PeeringTrustBundle bundle, StateView view)
+    {
+        if (view.CARoots(null) is var own && NameCase.Same(own.TrustDomain, bundle.TrustDomain))
+        {
+            return [.. (own.Roots ?? []).Select(static root => root.RootCert.Trim())];
+        }
+
+        var owner = view.TrustBundles(null)
+            .Value.Where(it => NameCase.Same(it.TrustDomain, bundle.TrustDomain))
+            .MinBy(static it => it.CreateIndex);
+        var stored = view.TrustBundle(null, bundle.PeerName).Value;
+        return owner is null || NameCase.Same(owner.PeerName, bundle.PeerName) ? null
+            // A bundle keeps its first index, so an older peer that changed its domain would become the owner.
+            : stored is not null && !NameCase.Same(stored.TrustDomain, bundle.TrustDomain) ? []
+            : [.. owner.RootPems.Select(static root => root.Trim())];
+    }
+
+    private static bool IsHost(string text) =>
+        text.Length is > 0 and <= HostLengthMax && !text.AsSpan().ContainsAnyExcept(HostCharacters);
+
+    private static bool IsAddress(string address) =>
+        address.LastIndexOf(':') is > 0 and var colon
+        && ushort.TryParse(address.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var port)
+        && port > 0
+        && IsHost(address[..colon].Trim('[', ']').Replace(':', '.').Replace('%', '.'));
+}
+
+/// <summary>An instance that has passed <see cref="ImportRules"/>.</summary>
+internal sealed record ImportedInstance(Node Node, NodeService Service, IReadOnlyList<HealthCheck> Checks);

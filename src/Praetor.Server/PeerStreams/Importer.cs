@@ -1,0 +1,207 @@
+using System.Security.Cryptography;
+using Praetor.Foundation.Limits;
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+using Praetor.Model.Operations;
+using Praetor.Model.PeerStreams;
+using Praetor.Model.Protos;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Server.PeerStreams;
+
+/// <summary>Writes what one stream receives to the log, a resource at a time, and only what differs from the state.</summary>
+/// <param name="peering">As it was when the stream began.</param>
+/// <param name="pace">Of the peering; see <see cref="NewPace"/>.</param>
+/// <param name="parts">The server.</param>
+internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts parts)
+{
+    // Proposed together, so that they share a write to the disk. Other writes wait for at most so many.
+    private const int BatchMax = 64;
+
+    // A change of a peering or of its roots wakes the queries of many proxies, so ten a second are the most.
+    private const int RecordCost = 1000;
+
+    private static readonly RpcError Inactive = new(RpcErrorKind.NoLeader, "the peering has ended");
+
+    private readonly ImportQuota _quota = new(peering.Name);
+
+    /// <summary>
+    /// A message, a KiB of it, a log entry and an instance that an entry visits each count as one. The burst is for the first import of 20,000
+    /// instances; the lasting rate takes about a third of the loop that applies the log. A peer above it is read more slowly.
+    /// </summary>
+    public static TokenBucket NewPace(TimeProvider time) => new(perSecond: 10_000, burst: 50_000, time);
+
+    /// <summary>Waits until the peer may cause so much work.</summary>
+    public Task PaceAsync(int cost, CancellationToken cancellationToken) =>
+        pace.TryReserve(TimeSpan.MaxValue, cost) is { Ticks: > 0 } pause
+            ? Task.Delay(pause, parts.Time, cancellationToken)
+            : Task.CompletedTask;
+
+    /// <returns>
+    /// Null if the state has it now. <see cref="RpcErrorKind.NoLeader"/> if it could not be written at this moment, and the stream must begin again;
+    /// any other error refuses the resource.
+    /// </returns>
+    public async ValueTask<RpcError?> ImportAsync(PeerResponse response, CancellationToken cancellationToken) =>
+        response.Resource switch
+        {
+            InstancesResource it => await ImportAsync(response.Id, it.Instances, cancellationToken),
+            NamesResource it => await RemoveUnlistedAsync(it.Names, cancellationToken),
+            RootsResource it => await ImportAsync(it.Bundle, cancellationToken),
+            AddressesResource it => await ImportAddressesAsync(it.Addresses, cancellationToken),
+            var other => RpcError.Invalid((other as MalformedResource)?.Fault ?? "unknown resource"),
+        };
+
+    private async ValueTask<RpcError?> ImportAsync(
+        string name,
+        IReadOnlyList<CheckServiceNode> instances,
+        CancellationToken cancellationToken
+    )
+    {
+        if (ImportRules.FaultOf(name, instances) is { } fault)
+        {
+            return RpcError.Invalid(fault);
+        }
+
+        // Comparing costs for what is stored too, whatever the message has.
+        var stored = parts.Store.View().CheckServiceNodes(null, name, peering.Name).Value.Count;
+        await PaceAsync((instances.Count + stored) / 8, cancellationToken);
+
+        var (view, wanted) = (parts.Store.View(), ImportRules.Rewritten(peering.Name, instances));
+        var plan = new ImportPlan(view, peering.Name, name, wanted);
+        return plan.Entries.Count == 0 ? null
+            : _quota.Admit(view, name, wanted) is { } excess ? RpcError.Invalid(excess)
+            : await ProposeAsync(plan, cancellationToken);
+    }
+
+    private async ValueTask<RpcError?> RemoveUnlistedAsync(
+        IReadOnlyList<string> names,
+        CancellationToken cancellationToken
+    )
+    {
+        var (listed, stored) = (names.ToHashSet(NameCase.Comparer), parts.Store.View().NamesOfPeer(peering.Name));
+        await PaceAsync(stored.Count / 64, cancellationToken);
+        foreach (var name in stored.Where(it => !ExportedInstances.IsKeptBy(listed, it)))
+        {
+            if (await ImportAsync(name, (IReadOnlyList<CheckServiceNode>)[], cancellationToken) is { } error)
+            {
+                return error;
+            }
+        }
+
+        return null;
+    }
+
+    private async ValueTask<RpcError?> ProposeAsync(ImportPlan plan, CancellationToken cancellationToken)
+    {
+        await PaceAsync(plan.Visits, cancellationToken);
+        foreach (var batch in plan.Entries.Chunk(BatchMax))
+        {
+            await PaceAsync(batch.Length, cancellationToken);
+            if (cancellationToken.IsCancellationRequested || Stored() is null)
+            {
+                return Inactive;
+            }
+
+            var results = await Task.WhenAll([.. batch.Select(ProposeAsync)]);
+            if (results.OfType<RpcError>().MinBy(static it => it.Kind != RpcErrorKind.NoLeader) is { } error)
+            {
+                return error;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Without a token: the leader removes the imports of a deleted peering when its stream has ended, and no entry may follow.</summary>
+    private async Task<RpcError?> ProposeAsync(WriteRequest entry) =>
+        (
+            entry is RegisterRequest registration
+                ? await parts.Proposals.ProposeAsync(MessageType.Register, registration, CancellationToken.None)
+                : await parts.Proposals.ProposeAsync(
+                    MessageType.Deregister,
+                    (DeregisterRequest)entry,
+                    CancellationToken.None
+                )
+        ).Error;
+
+    private async ValueTask<RpcError?> ImportAsync(PeeringTrustBundle sent, CancellationToken cancellationToken)
+    {
+        await PaceAsync(RecordCost, cancellationToken);
+        var bundle = new PeeringTrustBundle
+        {
+            PeerName = peering.Name,
+            TrustDomain = sent.TrustDomain,
+            RootPems = { sent.RootPems },
+            ExportedPartition = sent.ExportedPartition,
+        };
+        var view = parts.Store.View();
+        if ((ImportRules.FaultOf(bundle, view) ?? FaultOfRoots(bundle)) is { } fault)
+        {
+            return RpcError.Invalid(fault);
+        }
+
+        var stored = view.TrustBundle(null, peering.Name).Value;
+        stored?.CreateIndex = 0;
+        stored?.ModifyIndex = 0;
+        return Stored() is not { } record ? Inactive
+            : bundle.Equals(stored) && record.PeerCaPems.Equals(bundle.RootPems) ? null
+            : await parts.WriteAsync(
+                MessageType.PeeringTrustBundleWrite,
+                new PeeringTrustBundleWriteRequest { Bundle = bundle }
+            );
+    }
+
+    /// <summary>Envoy refuses a whole listener for one root that it cannot read.</summary>
+    private string? FaultOfRoots(PeeringTrustBundle bundle)
+    {
+        try
+        {
+            foreach (var root in bundle.RootPems)
+            {
+                if (root.AsSpan().Count("-----BEGIN") > 1)
+                {
+                    return "a root has several blocks of PEM";
+                }
+
+                parts.Certificates.FactsOf(root);
+            }
+
+            return null;
+        }
+        catch (CryptographicException damaged)
+        {
+            return $"a root is no certificate: {damaged.Message}";
+        }
+    }
+
+    private async ValueTask<RpcError?> ImportAddressesAsync(
+        IReadOnlyList<string> addresses,
+        CancellationToken cancellationToken
+    )
+    {
+        await PaceAsync(RecordCost, cancellationToken);
+        if (Stored() is not { } record)
+        {
+            return Inactive;
+        }
+
+        if ((record.IsDialer ? ImportRules.FaultOfAddresses(addresses) : "only a dialer takes addresses") is { } fault)
+        {
+            return RpcError.Invalid(fault);
+        }
+
+        if (record.PeerServerAddresses.SequenceEqual(addresses, StringComparer.Ordinal))
+        {
+            return null;
+        }
+
+        record.PeerServerAddresses.Clear();
+        record.PeerServerAddresses.AddRange(addresses);
+        record.State = PeeringState.Undefined;
+        return await parts.WriteAsync(MessageType.PeeringWrite, new PeeringWriteRequest { Peering = record });
+    }
+
+    /// <summary>A copy of the peering as it is now; null if it is no longer active.</summary>
+    private Peering? Stored() =>
+        parts.Store.View().PeeringById(null, peering.Id).Value is { IsActive: true } stored ? stored : null;
+}

@@ -1,0 +1,225 @@
+using System.Runtime.InteropServices;
+using Praetor.Foundation.Limits;
+using Praetor.Foundation.Logging;
+using Praetor.Foundation.Text;
+using Praetor.Links;
+using Praetor.Model.Operations;
+using Praetor.Model.PeerStreams;
+using Praetor.Model.Protos;
+using Praetor.Model.Subscriptions;
+using Praetor.Server.Leadership;
+using Praetor.State.Watches;
+
+namespace Praetor.Server.PeerStreams;
+
+/// <summary>Takes the streams of dialers while this server leads, at most one for each peering. The texts of refusals are Consul's.</summary>
+internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
+{
+    // A dialer that has closed its stream may open the next before this side has noticed. It waits for up to three seconds.
+    private const int LooksMax = 60;
+
+    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(50);
+
+    private static readonly CallStatus Follower = new(
+        CallCode.FailedPrecondition,
+        "cannot establish a peering stream on a follower node"
+    );
+
+    private readonly RateLimitedLog _refusals = new(parts.Time, TimeSpan.FromMinutes(1), burst: 10);
+
+    // Guards the fields below. There is at most one slot for each peering of the state.
+    private readonly Lock _gate = new();
+    private readonly Dictionary<string, Slot> _slots = new(StringComparer.Ordinal);
+    private CancellationToken _term = new(canceled: true);
+
+    public void AddTo(LeaderTasks tasks) => tasks.Add("peering-acceptor", RunAsync);
+
+    public async Task<CallStatus> ServeAsync(IPeerStream stream, CancellationToken cancellationToken)
+    {
+        CancellationToken term;
+        lock (_gate)
+        {
+            term = _term;
+        }
+
+        if (term.IsCancellationRequested)
+        {
+            return parts.Settings.IsPeeringEnabled
+                ? Follower
+                : Follower with
+                {
+                    Text = "peering must be enabled to use this endpoint",
+                };
+        }
+
+        return await stream.ReadAsync(cancellationToken) switch
+        {
+            PeerStreamEnd end => StreamOutcome.OfPeer(end.Status).Status,
+            PeerOpen { PeerId: "" } => Invalid("initial subscription request must specify a PeerID"),
+            PeerOpen open when parts.Store.View().PeeringById(null, open.PeerId).Value is { } peering =>
+                await OpenAsync(peering, open, stream, term),
+            PeerOpen open => Invalid(
+                $"initial subscription for unknown PeerID: {StreamOutcome.Printable(open.PeerId)}"
+            ),
+            _ => Invalid("first message when initiating a peering must be: Open"),
+        };
+    }
+
+    /// <summary>Marks the term, and forgets the peerings that are gone.</summary>
+    private async Task RunAsync(CancellationToken term)
+    {
+        try
+        {
+            while (!term.IsCancellationRequested)
+            {
+                using var watch = new WatchSet();
+                Keep(
+                    parts
+                        .Store.View()
+                        .Peerings(watch)
+                        .Value.Select(static it => it.Id)
+                        .ToHashSet(StringComparer.Ordinal),
+                    term
+                );
+                await watch.WaitAsync(term);
+            }
+        }
+        finally
+        {
+            Keep([], term);
+        }
+    }
+
+    private void Keep(HashSet<string> peerings, CancellationToken term)
+    {
+        parts.Statuses.Keep(peerings);
+        lock (_gate)
+        {
+            _term = term;
+            foreach (var gone in _slots.Keys.Where(id => !peerings.Contains(id)).ToList())
+            {
+                _slots.Remove(gone);
+            }
+        }
+    }
+
+    private async Task<CallStatus> OpenAsync(Peering peering, PeerOpen open, IPeerStream stream, CancellationToken term)
+    {
+        if (peering.State == PeeringState.Deleting)
+        {
+            await stream.SendAsync(new PeerTerminated(), CancellationToken.None);
+        }
+
+        var secrets = parts.Store.View().SecretsOfPeering(null, peering.Id)?.Stream;
+        if (RefusalOf(peering, secrets, open) is { } refusal)
+        {
+            NoteRefusal(peering, refusal, term);
+            return refusal;
+        }
+
+        var isNewSecret = SecretText.Matches(open.Secret, secrets?.Pending);
+        if (isNewSecret && await PromoteAsync(peering, open) is { } failed)
+        {
+            return new(CallCode.Unavailable, $"failed to persist peering secret: {failed}");
+        }
+
+        var slot = SlotOf(peering.Id);
+        var session = new StreamSession(peering, stream, slot.Pace, parts, term);
+        if (!await TryEnterAsync(slot, session, isNewSecret))
+        {
+            var id = GoQuote.Quote(peering.Id);
+            return new(
+                CallCode.Unknown,
+                $"failed to register stream: there is an active stream for the given PeerID {id}"
+            );
+        }
+
+        var outcome = await session.RunAsync(open: null);
+        parts.NoteEnd(peering, outcome, term);
+        Volatile.Write(ref slot.Session, null);
+        return outcome.Status;
+    }
+
+    private static CallStatus? RefusalOf(Peering peering, StreamSecrets? secrets, PeerOpen open) =>
+        !peering.IsActive ? new(CallCode.Aborted, $"peering is marked as deleted: {peering.Id}")
+        : secrets is null ? new(CallCode.Internal, "unable to authorize connection, peering must be re-established")
+        : !SecretText.Matches(open.Secret, secrets.Active) && !SecretText.Matches(open.Secret, secrets.Pending)
+            ? new(CallCode.PermissionDenied, "invalid peering stream secret")
+        : peering.IsDialer ? Invalid("expected PeerID to be empty; the wrong end of peering is being dialed")
+        : null;
+
+    /// <summary>Anyone who knows the ID can cause a refusal, so it does not change the state that is shown.</summary>
+    private void NoteRefusal(Peering peering, CallStatus refusal, CancellationToken term)
+    {
+        var reason = $"a dialer was refused: {refusal.Text}";
+        parts.Note(
+            peering,
+            (facts, now) => facts.IsConnected || !peering.IsActive ? facts : facts.Ended(reason, isError: false, now),
+            term
+        );
+        if (_refusals.IsDue(out _))
+        {
+            parts.Logger.LogDialerRefused(peering.Name, refusal.Text);
+        }
+    }
+
+    /// <returns>Null, or why it was not written.</returns>
+    private async ValueTask<string?> PromoteAsync(Peering peering, PeerOpen open)
+    {
+        var request = new PeeringWriteRequest
+        {
+            Peering = new Peering(peering)
+            {
+                State = PeeringState.Undefined,
+                Remote = open.Remote?.CalculateSize() <= PeerLimits.RemoteBytesMax ? open.Remote : null,
+            },
+            SecretsRequest = new()
+            {
+                PeerId = peering.Id,
+                PromotePending = new() { ActiveStreamSecret = open.Secret },
+            },
+        };
+        return (await parts.WriteAsync(MessageType.PeeringWrite, request))?.Text;
+    }
+
+    private Slot SlotOf(string peering)
+    {
+        lock (_gate)
+        {
+            return CollectionsMarshal.GetValueRefOrAddDefault(_slots, peering, out _) ??= new Slot(
+                Importer.NewPace(parts.Time)
+            );
+        }
+    }
+
+    /// <summary>A stream whose secret was replaced, or whose dialer has missed a heartbeat, gives way to the new one.</summary>
+    private async ValueTask<bool> TryEnterAsync(Slot slot, StreamSession session, bool isNewSecret)
+    {
+        for (var looks = 0; Interlocked.CompareExchange(ref slot.Session, session, null) is { } present; looks++)
+        {
+            if (looks == LooksMax)
+            {
+                return false;
+            }
+
+            if (isNewSecret || present.IsSilent)
+            {
+                present.End(StreamOutcome.Of(CallCode.Aborted, "the dialer has opened another stream"));
+            }
+
+            await Task.Delay(LookInterval, parts.Time, CancellationToken.None);
+        }
+
+        return true;
+    }
+
+    private static CallStatus Invalid(string text) => new(CallCode.InvalidArgument, text);
+
+    private sealed class Slot(TokenBucket pace)
+    {
+        /// <summary>Null while the peering has no stream. Changed by atomic operations.</summary>
+        public StreamSession? Session;
+
+        public TokenBucket Pace => pace;
+    }
+}

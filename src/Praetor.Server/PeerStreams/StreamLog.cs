@@ -1,0 +1,52 @@
+using Microsoft.Extensions.Logging;
+
+namespace Praetor.Server.PeerStreams;
+
+/// <summary>What the streams of peerings log. A text that a peer has chosen has passed <see cref="StreamOutcome.Printable"/>.</summary>
+internal static partial class StreamLog
+{
+    [LoggerMessage(
+        EventId = 5960,
+        Level = LogLevel.Information,
+        Message = "the stream of a peering is open: peer={Peer}"
+    )]
+    public static partial void LogConnected(this ILogger logger, string peer);
+
+    [LoggerMessage(
+        EventId = 5961,
+        Level = LogLevel.Error,
+        Message = "Unexpected exception in the stream of a peering; this is a bug, please report it: peer={Peer}"
+    )]
+    public static partial void LogUnexpected(this ILogger logger, string peer, Exception unexpected);
+
+    [LoggerMessage(
+        EventId = 5962,
+        Level = LogLevel.Error,
+        Message = "a resource is too long for the stream and was not sent, so the peer keeps what it had; split the service or export fewer: peer={Peer} resource={Resource} bytes_max={BytesMax}"
+    )]
+    public static partial void LogTooLong(this ILogger logger, string peer, string resource, int bytesMax);
+
+    [LoggerMessage(
+        EventId = 5963,
+        Level = LogLevel.Warning,
+        Message = "refused a resource that a peer has sent, and keeps what it had: peer={Peer} error={Error}"
+    )]
+    public static partial void LogRefused(this ILogger logger, string peer, string error);
+
+    [LoggerMessage(
+        EventId = 5964,
+        Level = LogLevel.Warning,
+        Message = "a peer has refused an exported resource; it is sent again when it changes: peer={Peer} error={Error}"
+    )]
+    public static partial void LogRefusedByPeer(this ILogger logger, string peer, string error);
+
+    [LoggerMessage(
+        EventId = 5965,
+        Level = LogLevel.Warning,
+        Message = "refused the stream of a peering; if the dialer is the peer, establish the peering with a new token: peer={Peer} error={Error}"
+    )]
+    public static partial void LogDialerRefused(this ILogger logger, string peer, string error);
+
+    [LoggerMessage(EventId = 5966, Message = "a peering has no stream: peer={Peer} reason={Reason}")]
+    public static partial void LogEnded(this ILogger logger, LogLevel level, string peer, string reason);
+}

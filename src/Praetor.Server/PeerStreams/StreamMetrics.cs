@@ -1,0 +1,44 @@
+using System.Diagnostics.Metrics;
+using Praetor.Consensus.Driver;
+using Praetor.State;
+
+namespace Praetor.Server.PeerStreams;
+
+/// <summary>Reports the stream of each active peering, on the leader.</summary>
+internal static class StreamMetrics
+{
+    public static void Observe(Meter meter, StreamParts parts, RaftNode raft)
+    {
+        Add(
+            "peering.healthy",
+            "1 unless the stream of the peering was never open, or has been down or has had only refusals for two minutes",
+            facts => facts.IsHealthyAt(parts.Time.GetUtcNow()) ? 1 : 0
+        );
+        Add(
+            "peering.exported_services",
+            "Names of services that are exported to the peer",
+            static facts => facts.Exported.Count
+        );
+
+        void Add(string name, string description, Func<StreamFacts, long> value) =>
+            meter.CreateObservableGauge(
+                name,
+                () => raft.View.IsLeader ? Measure(parts.Store.View(), parts.Statuses, value) : [],
+                unit: null,
+                description
+            );
+    }
+
+    private static IEnumerable<Measurement<long>> Measure(
+        StateView view,
+        StreamStatuses statuses,
+        Func<StreamFacts, long> value
+    ) =>
+        from peering in view.Peerings(null).Value
+        where peering.IsActive
+        select new Measurement<long>(
+            value(statuses.Of(peering.Id)),
+            KeyValuePair.Create<string, object?>("peer_name", peering.Name),
+            KeyValuePair.Create<string, object?>("peer_id", peering.Id)
+        );
+}

@@ -1,0 +1,47 @@
+using Praetor.Model.Subscriptions;
+
+namespace Praetor.Server.PeerStreams;
+
+/// <summary>Why a stream has ended.</summary>
+/// <param name="Status">What an acceptor ends the call with. Ok only if the peering itself has ended.</param>
+internal sealed record StreamOutcome(CallStatus Status)
+{
+    // A peer chooses texts that are logged and shown.
+    private const int TextLengthMax = 700;
+
+    /// <summary>The peering was deleted here, which the peer is told.</summary>
+    public static StreamOutcome Deleted { get; } = new(new CallStatus(CallCode.Ok, "the peering was deleted"));
+
+    public static StreamOutcome Terminated { get; } =
+        new(new CallStatus(CallCode.Ok, "the peer has ended the peering"));
+
+    public static StreamOutcome NotLeader { get; } =
+        Of(CallCode.FailedPrecondition, "node is not a leader anymore; cannot continue streaming");
+
+    public bool IsError => Status.Code != CallCode.Ok;
+
+    /// <summary>The address that was dialed; empty for an acceptor.</summary>
+    public string Address { get; init; } = "";
+
+    /// <summary>Whether the peer has taken part in the stream.</summary>
+    public bool WasConnected { get; init; }
+
+    /// <summary>Whether the peering is shown as failing. As in Consul, that of a dialer is not before it has reached a server.</summary>
+    public bool IsFailing => IsError && (WasConnected || Status.Code != CallCode.Unavailable);
+
+    /// <summary>For the log and for <c>peering read</c>.</summary>
+    public string Reason =>
+        Printable(Status.Text.Contains(Address, StringComparison.Ordinal) ? Status.Text : $"{Address}: {Status.Text}");
+
+    public static StreamOutcome Of(CallCode code, string text) => new(new CallStatus(code, text));
+
+    /// <summary>The stream has ended on the other side, or on the way.</summary>
+    public static StreamOutcome OfPeer(CallStatus status) =>
+        status.Code == CallCode.Ok ? Of(CallCode.Unknown, "stream ended unexpectedly") : new(status);
+
+    /// <summary>A text that a peer may have chosen, made fit for one line.</summary>
+    public static string Printable(string text) =>
+        string.Concat(
+            text.Take(TextLengthMax).Select(static it => char.IsControl(it) || char.IsSurrogate(it) ? '?' : it)
+        );
+}

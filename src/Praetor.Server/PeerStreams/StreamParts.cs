@@ -1,0 +1,58 @@
+using Google.Protobuf;
+using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Signing;
+using Praetor.Model.Operations;
+using Praetor.Model.Protos;
+using Praetor.Model.Rpc;
+using Praetor.Server.Commands;
+using Praetor.State;
+
+namespace Praetor.Server.PeerStreams;
+
+/// <summary>What the streams of peerings use of their server, in either role.</summary>
+internal sealed record StreamParts
+{
+    public required StateStore Store { get; init; }
+
+    public required Proposals Proposals { get; init; }
+
+    public required StreamStatuses Statuses { get; init; }
+
+    public required ServerSettings Settings { get; init; }
+
+    /// <summary>Reads the roots that a peer sends.</summary>
+    public required ICertificateIssuer Certificates { get; init; }
+
+    public required TimeProvider Time { get; init; }
+
+    public required ILogger Logger { get; init; }
+
+    /// <summary>Proposes a change of a peering, and waits for its outcome also if the stream ends meanwhile.</summary>
+    public async ValueTask<RpcError?> WriteAsync(MessageType type, IMessage request) =>
+        (await Proposals.ProposeMessageAsync(type, request, CancellationToken.None)).Error;
+
+    /// <summary>Changes the status of a peering's stream, unless the term has ended: a follower shows the stored state.</summary>
+    /// <param name="peering">Whose status.</param>
+    /// <param name="change">Gets the status and the time.</param>
+    /// <param name="term">The leader's term in which the stream began.</param>
+    public void Note(Peering peering, Func<StreamFacts, DateTimeOffset, StreamFacts> change, CancellationToken term)
+    {
+        var now = Time.GetUtcNow();
+        Statuses.Change(peering.Id, facts => term.IsCancellationRequested ? null : change(facts, now));
+    }
+
+    /// <summary>Shows and logs that a stream has ended, or could not be opened.</summary>
+    /// <param name="peering">Whose stream.</param>
+    /// <param name="outcome">Why.</param>
+    /// <param name="term">The leader's term in which the stream began.</param>
+    public void NoteEnd(Peering peering, StreamOutcome outcome, CancellationToken term)
+    {
+        Note(
+            peering,
+            (facts, now) => outcome.IsError ? facts.Ended(outcome.Reason, outcome.IsFailing, now) : StreamFacts.None,
+            term
+        );
+        var level = outcome.IsError && !term.IsCancellationRequested ? LogLevel.Warning : LogLevel.Information;
+        Logger.LogEnded(level, peering.Name, outcome.Reason);
+    }
+}

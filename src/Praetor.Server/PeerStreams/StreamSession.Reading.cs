@@ -1,0 +1,179 @@
+using System.Globalization;
+using Praetor.Foundation.Logging;
+using Praetor.Foundation.Text;
+using Praetor.Model.Operations;
+using Praetor.Model.PeerStreams;
+using Praetor.Model.Protos;
+using Praetor.Model.Rpc;
+using Praetor.Model.Subscriptions;
+
+namespace Praetor.Server.PeerStreams;
+
+// What the session does with the peer's messages. The texts of refusals are Consul's.
+internal sealed partial class StreamSession
+{
+    // An answer repeats both, and waits in memory. Consul's have 8 and at most 76 characters.
+    private const int EchoLengthMax = 128;
+
+    // A new stream makes this server read all that it exports.
+    private const int OpeningCost = 5000;
+
+    private readonly HashSet<string> _subscribed = new(StringComparer.Ordinal);
+
+    // Refused roots are tried again with each heartbeat: the peering that owns their trust domain may just be late with a rotation.
+    private PeerResponse? _refusedRoots;
+
+    private RateLimitedLog Refusals => field ??= new(_parts.Time, TimeSpan.FromMinutes(1), burst: 10);
+
+    private async Task ReadAsync(CancellationToken cancellationToken)
+    {
+        await _importer.PaceAsync(WasConnected ? OpeningCost : 0, cancellationToken);
+        while (await _stream.ReadAsync(cancellationToken) is var message)
+        {
+            if (message is PeerStreamEnd end)
+            {
+                // A peer that was told of the deletion may close the stream before this side has seen its own record.
+                End(OutcomeInState(null) ?? StreamOutcome.OfPeer(end.Status));
+                return;
+            }
+
+            await _importer.PaceAsync(1 + (((message as PeerResponse)?.Length ?? 0) / 1024), cancellationToken);
+            if (!IsOver && await HandleAsync(message, cancellationToken) is { } outcome)
+            {
+                End(outcome);
+            }
+        }
+    }
+
+    /// <returns>Null unless the message ends the session.</returns>
+    private async ValueTask<StreamOutcome?> HandleAsync(PeerMessage message, CancellationToken cancellationToken)
+    {
+        if (!WasConnected)
+        {
+            NoteConnected();
+        }
+
+        switch (message)
+        {
+            case PeerRequest request:
+                return _subscribed.Contains(request.Url) ? NoteAnswer(request) : Subscribe(request);
+            case PeerResponse { Nonce.Length: > EchoLengthMax } or PeerResponse { Url.Length: > EchoLengthMax }:
+                return StreamOutcome.Of(CallCode.InvalidArgument, "the nonce or the type of a response is too long");
+            case PeerResponse response:
+                return await AnswerAsync(response, cancellationToken);
+            case PeerHeartbeat:
+                Volatile.Write(ref _lastHeartbeat, _parts.Time.GetTimestamp());
+                Note(static (facts, now) => facts with { LastHeartbeat = now, LastReceive = now });
+                await RetryRootsAsync(cancellationToken);
+                return null;
+            case PeerTerminated when OutcomeInState(null) is null:
+                var ending = new PeeringTerminateByIDRequest { Id = _peering.Id };
+                return await _parts.WriteAsync(MessageType.PeeringTerminateByID, ending) is { } failed
+                    ? StreamOutcome.Of(CallCode.Unavailable, failed.Text)
+                    : StreamOutcome.Terminated;
+            default:
+                return null;
+        }
+    }
+
+    private StreamOutcome? Subscribe(PeerRequest request)
+    {
+        const string Initial = "initial subscription requests for a resource type must";
+        var fault =
+            !ResourceUrls.IsKnown(request.Url)
+                ? $"subscription request to unknown resource URL: {StreamOutcome.Printable(request.Url)}"
+            : _peering.IsDialer && request.PeerId.Length > 0 && request.PeerId != _peering.PeerId
+                ? $"{Initial} have consistent PeerID values: got={Quoted(request.PeerId)} expected={Quoted(_peering.PeerId)}"
+            : request.Nonce.Length > 0 ? $"{Initial} not contain a nonce"
+            : request.Error is not null ? "initial subscription request for a resource type must not contain an error"
+            : null;
+        if (fault is not null)
+        {
+            return StreamOutcome.Of(CallCode.InvalidArgument, fault);
+        }
+
+        _subscribed.Add(request.Url);
+        // An acceptor has no use for the addresses of the dialer's servers.
+        if (!_peering.IsDialer || request.Url != ResourceUrls.Addresses)
+        {
+            Post(new(null, feed => feed.Subscribe(request.Url)));
+        }
+
+        return null;
+    }
+
+    private StreamOutcome? NoteAnswer(PeerRequest answer)
+    {
+        Note((facts, now) => facts with { RefusedSince = answer.Error is null ? null : facts.RefusedSince ?? now });
+        if (answer.Error is { } error && Refusals.IsDue(out _))
+        {
+            _parts.Logger.LogRefusedByPeer(_peering.Name, StreamOutcome.Printable(error.Text));
+        }
+
+        return null;
+    }
+
+    private async ValueTask<StreamOutcome?> AnswerAsync(PeerResponse response, CancellationToken cancellationToken)
+    {
+        var refusal = FaultOf(response) is { } fault ? new CallStatus(CallCode.InvalidArgument, fault) : null;
+        if (refusal is null && await _importer.ImportAsync(response, cancellationToken) is { } error)
+        {
+            if (error.Kind == RpcErrorKind.NoLeader)
+            {
+                // A peer sends nothing again after a NACK, but everything on a new stream.
+                return OutcomeInState(null) ?? StreamOutcome.Of(CallCode.Unavailable, error.Text);
+            }
+
+            var text = $"upsert error, ResourceURL: {Quoted(response.Url)}, ResourceID: {Quoted(response.Id)}: ";
+            refusal = new(CallCode.Internal, StreamOutcome.Printable(text + error.Text));
+        }
+
+        if (response.Resource is RootsResource)
+        {
+            _refusedRoots = refusal?.Code == CallCode.Internal ? response : null;
+        }
+
+        NoteReceived(response, refusal);
+        Post(new(new PeerRequest(response.Url) { Nonce = response.Nonce, Error = refusal }, null));
+        return null;
+    }
+
+    private async ValueTask RetryRootsAsync(CancellationToken cancellationToken)
+    {
+        if (_refusedRoots is { } roots && await _importer.ImportAsync(roots, cancellationToken) is null)
+        {
+            _refusedRoots = null;
+            NoteReceived(roots, refusal: null);
+        }
+    }
+
+    private static string? FaultOf(PeerResponse response) =>
+        !ResourceUrls.IsKnown(response.Url) ? $"received response for unknown resource type {Quoted(response.Url)}"
+        : response.Nonce.Length == 0
+            ? StreamOutcome.Printable($"received response without a nonce for: {response.Url}:{response.Id}")
+        : response.Operation == 0 ? "unsupported operation: \"OPERATION_UNSPECIFIED\""
+        : response.Operation != PeerResponse.Upsert
+            ? string.Create(CultureInfo.InvariantCulture, $"unsupported operation: {response.Operation}")
+        : response.Resource is null ? "received upsert response with no content"
+        : null;
+
+    private void NoteReceived(PeerResponse response, CallStatus? refusal)
+    {
+        var names = refusal is null ? (response.Resource as NamesResource)?.Names : null;
+        Note(
+            (facts, now) =>
+                facts with
+                {
+                    LastReceive = now,
+                    RefusingSince = refusal is null ? null : facts.RefusingSince ?? now,
+                    Imported = names ?? facts.Imported,
+                }
+        );
+        if (refusal is not null && Refusals.IsDue(out _))
+        {
+            _parts.Logger.LogRefused(_peering.Name, refusal.Text);
+        }
+    }
+
+    private static string Quoted(string text) => GoQuote.Quote(StreamOutcome.Printable(text));
+}

@@ -1,0 +1,286 @@
+using System.Globalization;
+using System.Threading.Channels;
+using Praetor.Foundation.Limits;
+using Praetor.Foundation.Loops;
+using Praetor.Links;
+using Praetor.Model.PeerStreams;
+using Praetor.Model.Protos;
+using Praetor.Model.Subscriptions;
+using Praetor.State.Watches;
+
+namespace Praetor.Server.PeerStreams;
+
+/// <summary>
+/// One stream of a peering, the same in both roles. Three loops run until one of them ends the session: the writer sends answers,
+/// heartbeats and what <see cref="ExportFeed"/> has due; the reader imports (StreamSession.Reading.cs); the third watches the peering's record.
+/// The reader never waits for the writer: two peers that both did would stop each other when their buffers are full.
+/// </summary>
+internal sealed partial class StreamSession
+{
+    // The peer's first import may have two resources for each name before it reads an answer. Then the session ends.
+    private const int UnsentMax = 4 * PeerLimits.NamesMax;
+
+    // So many answers are sent between two resources.
+    private const int AnswersAtOnce = 256;
+
+    // Consul's times.
+    private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan HeartbeatTimeout = TimeSpan.FromMinutes(2);
+
+    // For the last message of a session that has ended, to a peer that may not read.
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
+
+    private readonly Peering _peering;
+    private readonly IPeerStream _stream;
+    private readonly StreamParts _parts;
+    private readonly Importer _importer;
+    private readonly CancellationToken _term;
+    private readonly long _epoch;
+    private readonly Channel<Work> _outbox = Channel.CreateUnbounded<Work>();
+    private readonly Channel<bool> _changes = Channel.CreateBounded<bool>(1);
+    private StreamOutcome? _outcome;
+    private long _lastHeartbeat;
+
+    // Why a message could not be sent. It ends the session only at the next heartbeat: the reader usually learns a better reason before, and what
+    // the peer has sent last may be Terminated.
+    private CallStatus? _unsendable;
+
+    /// <param name="peering">As it is stored.</param>
+    /// <param name="stream">The caller closes it afterwards.</param>
+    /// <param name="pace">Of the peering, over all its streams.</param>
+    /// <param name="parts">The server.</param>
+    /// <param name="term">Cancelled when this server no longer leads.</param>
+    public StreamSession(
+        Peering peering,
+        IPeerStream stream,
+        TokenBucket pace,
+        StreamParts parts,
+        CancellationToken term
+    )
+    {
+        (_peering, _stream, _parts, _term) = (peering, stream, parts, term);
+        (_epoch, _lastHeartbeat) = (parts.Store.View().Version.Epoch, parts.Time.GetTimestamp());
+        _importer = new Importer(peering, pace, parts);
+    }
+
+    /// <summary>Whether the peer has taken part: a dialer does not know before the acceptor's first message.</summary>
+    private bool WasConnected { get; set; }
+
+    /// <summary>Whether a heartbeat is overdue. From any thread.</summary>
+    public bool IsSilent => Silence > HeartbeatInterval + Grace;
+
+    private TimeSpan Silence => _parts.Time.GetElapsedTime(Volatile.Read(ref _lastHeartbeat));
+
+    private bool IsOver => Volatile.Read(ref _outcome) is not null;
+
+    /// <summary>Runs the session. When it returns, nothing that the session has proposed is pending.</summary>
+    /// <param name="open">What a dialer sends first; null for an acceptor, which has read it.</param>
+    public async Task<StreamOutcome> RunAsync(PeerOpen? open)
+    {
+        using var grace = new ResettableTimeout(Timeout.InfiniteTimeSpan, _parts.Time, _term);
+        using var reading = CancellationTokenSource.CreateLinkedTokenSource(grace.Token);
+        using var lost = _term.Register(() => End(StreamOutcome.NotLeader));
+        using var heartbeats = _parts.Time.CreateTimer(_ => Beat(), null, HeartbeatInterval, HeartbeatInterval);
+        using var feed = new ExportFeed(
+            _peering.Name,
+            _parts.Settings.Datacenter,
+            change => Post(new(null, _ => change()))
+        );
+        if (!_peering.IsDialer)
+        {
+            NoteConnected();
+        }
+
+        var writer = GuardAsync(() => WriteAsync(open, feed, grace.Token));
+        var reader = GuardAsync(() => ReadAsync(reading.Token));
+        var outcome = await WatchAsync();
+
+        grace.Restart(Grace);
+        await writer;
+        // A dialer that cancels its call may lose its last message, so it waits until the acceptor has closed the stream.
+        if (outcome == StreamOutcome.Deleted && _stream is IDialedStream dialed)
+        {
+            await dialed.CompleteAsync();
+        }
+        else
+        {
+            reading.Cancel();
+        }
+
+        await reader;
+        return outcome with { WasConnected = WasConnected };
+    }
+
+    /// <summary>Ends the session, unless it has ended for another reason. From any thread; does not wait.</summary>
+    public void End(StreamOutcome outcome)
+    {
+        Interlocked.CompareExchange(ref _outcome, outcome, null);
+        _outbox.Writer.TryComplete();
+        _changes.Writer.TryComplete();
+    }
+
+    private async Task<StreamOutcome> WatchAsync()
+    {
+        while (true)
+        {
+            using var watch = new WatchSet();
+            if (OutcomeInState(watch) is { } ended)
+            {
+                End(ended);
+            }
+
+            if (Volatile.Read(ref _outcome) is { } outcome)
+            {
+                return outcome;
+            }
+
+            watch.Changed.GetAwaiter().OnCompleted(() => _changes.Writer.TryWrite(true));
+            await _changes.Reader.WaitToReadAsync(CancellationToken.None);
+            _changes.Reader.TryRead(out _);
+        }
+    }
+
+    private StreamOutcome? OutcomeInState(WatchSet? watch)
+    {
+        var view = _parts.Store.View();
+        return view.PeeringById(watch, _peering.Id).Value switch
+        {
+            // The imports are those of the snapshot now, and the peer sends everything again only on a new stream.
+            _ when view.Version.Epoch != _epoch => StreamOutcome.Of(CallCode.Aborted, "a snapshot was restored"),
+            { State: PeeringState.Terminated } => StreamOutcome.Terminated,
+            null or { IsActive: false } => StreamOutcome.Deleted,
+            { PeerId: var id } when id != _peering.PeerId => StreamOutcome.Of(
+                CallCode.Aborted,
+                "the peering was established with another token"
+            ),
+            _ => null,
+        };
+    }
+
+    private async Task WriteAsync(PeerOpen? open, ExportFeed feed, CancellationToken cancellationToken)
+    {
+        if (open is not null)
+        {
+            await SendAsync(open, cancellationToken);
+        }
+
+        // Also if the session has ended already: Consul's refusals come after these.
+        string[] urls = [ResourceUrls.Instances, ResourceUrls.Names, ResourceUrls.Roots, ResourceUrls.Addresses];
+        foreach (var url in _peering.IsDialer ? urls : urls[..^1])
+        {
+            await SendAsync(new PeerRequest(url) { PeerId = _peering.PeerId }, cancellationToken);
+        }
+
+        for (var nonce = 1U; !IsOver && _unsendable is null; )
+        {
+            await SendPostedAsync(feed, cancellationToken);
+            if (!IsOver && feed.Next(_parts.Store.View()) is { } response)
+            {
+                await SendAsync(
+                    response with
+                    {
+                        Nonce = nonce++.ToString("x8", CultureInfo.InvariantCulture),
+                    },
+                    cancellationToken
+                );
+                NoteSent(response);
+            }
+            else
+            {
+                await _outbox.Reader.WaitToReadAsync(cancellationToken);
+            }
+        }
+
+        if (_outcome == StreamOutcome.Deleted)
+        {
+            await SendAsync(new PeerTerminated(), cancellationToken);
+        }
+    }
+
+    private async ValueTask SendPostedAsync(ExportFeed feed, CancellationToken cancellationToken)
+    {
+        for (var count = 0; count < AnswersAtOnce && !IsOver && _outbox.Reader.TryRead(out var work); count++)
+        {
+            work.Change?.Invoke(feed);
+            if (work.Message is { } message)
+            {
+                await SendAsync(message, cancellationToken);
+            }
+        }
+    }
+
+    private async ValueTask SendAsync(PeerMessage message, CancellationToken cancellationToken)
+    {
+        var failure = _unsendable ?? await _stream.SendAsync(message, cancellationToken);
+        if (failure == PeerLimits.TooLong && message is PeerResponse response)
+        {
+            _parts.Logger.LogTooLong(_peering.Name, response.Id, PeerLimits.MessageBytesMax);
+        }
+        else
+        {
+            Volatile.Write(ref _unsendable, failure);
+        }
+    }
+
+    private void Post(Work work)
+    {
+        if (_outbox.Writer.TryWrite(work) && _outbox.Reader.Count > UnsentMax)
+        {
+            End(StreamOutcome.Of(CallCode.ResourceExhausted, "the peer sends and does not read"));
+        }
+    }
+
+    private void Beat()
+    {
+        var fault =
+            Volatile.Read(ref _unsendable)
+            ?? (WasConnected ? null : new CallStatus(CallCode.Unavailable, "the server does not answer"))
+            ?? (Silence < HeartbeatTimeout ? null : new CallStatus(CallCode.Unknown, "heartbeat timeout"));
+        if (fault is not null)
+        {
+            End(new StreamOutcome(fault));
+        }
+
+        Post(new(new PeerHeartbeat(), null));
+    }
+
+    /// <summary>The boundary of a connection: nothing that a peer causes may end the process.</summary>
+    private async Task GuardAsync(Func<Task> loop)
+    {
+        try
+        {
+            await loop();
+        }
+        catch (OperationCanceledException)
+        {
+            End(StreamOutcome.NotLeader);
+        }
+        catch (Exception unexpected)
+        {
+            _parts.Logger.LogUnexpected(_peering.Name, unexpected);
+            End(StreamOutcome.Of(CallCode.Internal, "unexpected exception; see the log of the leader"));
+        }
+    }
+
+    private void NoteConnected()
+    {
+        WasConnected = true;
+        Note(static (facts, _) => facts.Connected());
+        _parts.Logger.LogConnected(_peering.Name);
+    }
+
+    private void NoteSent(PeerResponse response) =>
+        Note(
+            (facts, now) =>
+                facts with
+                {
+                    LastSend = now,
+                    Exported = (response.Resource as NamesResource)?.Names ?? facts.Exported,
+                }
+        );
+
+    private void Note(Func<StreamFacts, DateTimeOffset, StreamFacts> change) => _parts.Note(_peering, change, _term);
+
+    /// <summary>What the writer is asked for: a message to send, or a change of its feed.</summary>
+    private readonly record struct Work(PeerMessage? Message, Action<ExportFeed>? Change);
+}

@@ -1,0 +1,31 @@
+using Praetor.Foundation.Text;
+using Praetor.State.Tables;
+
+namespace Praetor.State;
+
+// What the stream of a peering compares with the resources that it receives.
+public sealed partial class StateView
+{
+    /// <summary>The names of all services that are imported from a peer, those of proxies among them.</summary>
+    public IReadOnlyList<string> NamesOfPeer(string peer) =>
+        [
+            .. ListOf(Schema.KindNames.Prefix(_view, Keys.Of(peer)))
+                .Select(static it => it.Name)
+                .Distinct(NameCase.Comparer),
+        ];
+
+    /// <summary>How many instances an imported node has. It stops counting at the given number.</summary>
+    public int ServiceCountOn(string node, string peer, int countMax = int.MaxValue)
+    {
+        var (services, count) = (Schema.Services.Prefix(_view, Keys.Of(peer, node)), 0);
+        while (count < countMax && services.MoveNext())
+        {
+            count++;
+        }
+
+        return count;
+    }
+
+    /// <summary>How many services of a peer have a virtual address.</summary>
+    public int VirtualIPCountOf(string peer) => Instances.CountOf(Schema.VirtualIPs.Prefix(_view, Keys.Of(peer)));
+}
