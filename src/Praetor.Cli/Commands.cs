@@ -10,6 +10,7 @@ using Praetor.Cli.Kv;
 using Praetor.Cli.Locks;
 using Praetor.Cli.Login;
 using Praetor.Cli.Operators;
+using Praetor.Cli.Peerings;
 using Praetor.Cli.Running;
 using Praetor.Cli.Services;
 using Praetor.Cli.Snapshots;
@@ -39,6 +40,7 @@ public static class Commands
             .. IntentionCommands.All(Group),
             .. KvCommands.All(Group),
             .. OperatorCommands.All(Group),
+            .. PeeringCommands.All(Group),
             .. ServicesCommands.All(Group),
             .. SnapshotCommands.All(Group),
             .. TlsCommands.All(Group),

@@ -11,6 +11,7 @@ using Praetor.Client.Intentions;
 using Praetor.Client.Kv;
 using Praetor.Client.Login;
 using Praetor.Client.Operators;
+using Praetor.Client.Peerings;
 using Praetor.Client.Sessions;
 using Praetor.Client.Snapshots;
 using Praetor.Client.Status;
@@ -35,6 +36,7 @@ public sealed class ApiClient : IDisposable
         Tls = settings.Tls;
         Acl = new AclApi(_transport);
         Intentions = new IntentionApi(_transport);
+        Peerings = new PeeringApi(_transport);
         Kv = new KvApi(_transport);
         Catalog = new CatalogApi(_transport);
         ConfigEntries = new ConfigEntryApi(_transport);
@@ -74,6 +76,9 @@ public sealed class ApiClient : IDisposable
 
     /// <summary>Which services may call which.</summary>
     public IntentionApi Intentions { get; }
+
+    /// <summary>The peerings with other clusters.</summary>
+    public PeeringApi Peerings { get; }
 
     /// <summary>The agent itself, its services and its members.</summary>
     public AgentApi Agent { get; }

@@ -11,6 +11,7 @@ using Praetor.Server.Gossip;
 using Praetor.Server.Group;
 using Praetor.Server.Kv;
 using Praetor.Server.Leadership;
+using Praetor.Server.Peerings;
 using Praetor.Server.PeerStreams;
 using Praetor.Server.Sessions;
 using Praetor.Server.Snapshots;
@@ -101,6 +102,7 @@ internal sealed partial class ServerParts
         new ApiGatewayController(_store, _proposals, _settings, _seams.Time, Logger<ApiGatewayController>()).AddTo(
             tasks
         );
+        new PeeringRemoval(_store, _proposals, _streamStatuses, _seams.Time, Logger<PeeringRemoval>()).AddTo(tasks);
         new LogVerifier(Raft, _store, _directory, _settings, _seams, new(Metrics.CreateVerifier)).AddTo(tasks);
         new LeaderBackups(snapshots, _proposals, _store, _settings, _seams, Logger<LeaderBackups>()).AddTo(tasks);
         AddPeerStreams(tasks);

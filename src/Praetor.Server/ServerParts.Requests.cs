@@ -128,7 +128,10 @@ internal sealed partial class ServerParts
 
     private void AddPeeringMethods(MethodTable methods)
     {
-        new PeeringReadHandlers(_queries, _settings).AddTo(methods);
+        new PeeringReadHandlers(_queries, _streamStatuses, _settings).AddTo(methods);
+        new PeeringWriteHandlers(_store, _proposals, _settings, _seams.Ids, _seams.Time).AddTo(methods);
+        new PeeringTokenHandlers(_store, _proposals, _settings, _seams.Ids).AddTo(methods);
+        new EstablishHandler(_store, _proposals, _streamStatuses, _settings, _seams).AddTo(methods);
     }
 
     private void AddAclMethods(AclMethodTable methods, CallerRights callers)

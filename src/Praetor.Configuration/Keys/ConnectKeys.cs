@@ -45,10 +45,11 @@ internal static class ConnectKeys
         .Internal();
 
     public static readonly ConfigKey<bool> PeeringEnabled = Keys.Bool(
-        "peering.enabled",
-        true,
-        "Whether clusters can peer."
-    );
+            "peering.enabled",
+            true,
+            "Whether this cluster may have peers. It counts on servers."
+        )
+        .HasEffect();
 
     public static readonly ConfigKey<bool> TestAllowPeerRegistrations = Keys.Bool(
             "peering.test_allow_peer_registrations",

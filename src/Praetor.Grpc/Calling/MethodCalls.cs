@@ -48,6 +48,7 @@ internal sealed class MethodCalls(ChannelBase channel, CancellationToken ended)
             PeeringQuery it when method == PeeringMethods.List => ListAsync(it),
             PeeringQuery it => ReadTrustBundleAsync(it),
             TrustBundleQuery it => ListTrustBundlesAsync(it),
+            ExchangeSecretCall it => ExchangeSecretAsync(it),
             _ => throw new InvariantException($"{method} has no gRPC call."),
         };
 
@@ -98,6 +99,15 @@ internal sealed class MethodCalls(ChannelBase channel, CancellationToken ended)
                 OptionsOf(query)
             ),
             static it => new IndexedTrustBundles { Index = it.Index, Bundles = [.. it.Bundles.Select(TrustBundle.Of)] }
+        );
+
+    private Task<object> ExchangeSecretAsync(ExchangeSecretCall request) =>
+        ReplyAsync(
+            new PeerStreamService.PeerStreamServiceClient(channel).ExchangeSecretAsync(
+                new() { PeerId = request.PeerID, EstablishmentSecret = request.EstablishmentSecret },
+                cancellationToken: ended
+            ),
+            static it => new ExchangedSecret { StreamSecret = it.StreamSecret }
         );
 
     private CallOptions OptionsOf(IServerRequest request) =>

@@ -117,15 +117,15 @@ internal sealed class PeeringsService(IServerLink link) : PeeringService.Peering
         return new() { Index = reply.Index, Bundle = reply.Bundle?.ToMessage() };
     }
 
-    /// <summary>Consul's status for an error of these methods. A missing right has no code of its own there.</summary>
+    /// <summary>Consul's status for an error of these methods. Only a refused secret has the code for a denial there; a missing right is known by its text.</summary>
     public static Status StatusOf(RpcError error) =>
         new(
             error switch
             {
                 { Text: WellKnownErrors.LeaderRateLimited } => StatusCode.Unavailable,
                 { Kind: RpcErrorKind.RateLimited } => StatusCode.ResourceExhausted,
-                { Kind: RpcErrorKind.PermissionDenied }
-                    when error.Text.EndsWith(WellKnownErrors.WrongEstablishmentSecret, StringComparison.Ordinal) =>
+                { Text: WellKnownErrors.PeeringDisabled } => StatusCode.FailedPrecondition,
+                { Kind: RpcErrorKind.PermissionDenied } when RpcError.Of(error.Text).Kind != error.Kind =>
                     StatusCode.PermissionDenied,
                 _ => StatusCode.Unknown,
             },
@@ -141,7 +141,7 @@ internal sealed class PeeringsService(IServerLink link) : PeeringService.Peering
     {
         if (partition is not ("" or "default"))
         {
-            throw new RpcException(new(StatusCode.InvalidArgument, "Partitions are a Consul Enterprise feature"));
+            throw new RpcException(new(StatusCode.InvalidArgument, WellKnownErrors.PartitionsNotSupported));
         }
 
         if (!(await link.CallAsync(method, request, context.CancellationToken)).TryGet(out var reply, out var error))

@@ -11,6 +11,7 @@ using Praetor.Http.Intentions;
 using Praetor.Http.Kv;
 using Praetor.Http.Mesh;
 using Praetor.Http.Operations;
+using Praetor.Http.Peerings;
 using Praetor.Http.PreparedQueries;
 using Praetor.Http.Profiles;
 using Praetor.Http.Requests;
@@ -62,6 +63,7 @@ public static class HttpApi
             new HealthEndpoints(agent).Routes,
             new ConfigEntryEndpoints(settings, agent).Routes,
             new ExportedServicesEndpoints(agent).Routes,
+            new PeeringEndpoints(agent).Routes,
             new CoordinateEndpoints(settings, agent).Routes,
             new AgentServiceEndpoints(settings, agent).Routes,
             new AgentCheckEndpoints(settings, agent).Routes,

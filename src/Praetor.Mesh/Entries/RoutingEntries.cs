@@ -1,3 +1,4 @@
+using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
 
@@ -27,6 +28,28 @@ public static class RoutingEntries
             _ => null,
         };
         return (names ?? []).Where(static name => name.Length > 0);
+    }
+
+    /// <summary>The service, and those whose entries lead to it. No chain is compiled: that would cost a query the time of all of them.</summary>
+    public static IReadOnlySet<string> ServicesLeadingTo(EntrySet entries, string service)
+    {
+        var naming = (
+            from entry in AllIn(entries)
+            let source = (entry.Name, IsFirstStep: entry.Kind == ConfigEntryKinds.ServiceRouter)
+            from target in ServicesNamedBy(entry)
+            select (target, source)
+        ).ToLookup(static it => it.target, static it => it.source, NameCase.Comparer);
+        var reached = new HashSet<string>([service], NameCase.Comparer);
+        List<string> followed = [service];
+        for (var at = 0; at < followed.Count; at++)
+        {
+            followed.AddRange(
+                naming[followed[at]].Where(static it => !it.IsFirstStep).Select(static it => it.Name).Where(reached.Add)
+            );
+        }
+
+        reached.UnionWith(followed.SelectMany(name => naming[name]).Select(static it => it.Name));
+        return reached;
     }
 
     internal static IEnumerable<ConfigEntry> AllIn(EntrySet entries) => Kinds.SelectMany(entries.OfKind);

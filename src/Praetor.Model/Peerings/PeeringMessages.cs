@@ -62,6 +62,8 @@ public static class PeeringMessages
             LastHeartbeat = TimestampOf(status.LastHeartbeat),
             LastReceive = TimestampOf(status.LastReceive),
             LastSend = TimestampOf(status.LastSend),
+            FailingSince = TimestampOf(status.FailingSince),
+            Failure = status.Failure,
         };
         return message;
     }
@@ -90,6 +92,8 @@ public static class PeeringMessages
             LastHeartbeat = TimeOf(message.LastHeartbeat),
             LastReceive = TimeOf(message.LastReceive),
             LastSend = TimeOf(message.LastSend),
+            FailingSince = TimeOf(message.FailingSince),
+            Failure = message.Failure,
         };
 
     private static string[]? ListOf(IReadOnlyCollection<string> texts) => texts.Count == 0 ? null : [.. texts];

@@ -59,7 +59,7 @@ public static class PeeringMethods
     >("Peering.TrustBundleListByService");
 
     /// <summary>Called by the other cluster: gives the secret of the stream for that of the token.</summary>
-    public static readonly RpcMethod<ExchangeSecretCall, ExchangedSecret> ExchangeSecret = Family.Add<
+    public static readonly RpcMethod<ExchangeSecretCall, ExchangedSecret> ExchangeSecret = Family.AddGrpc<
         ExchangeSecretCall,
         ExchangedSecret
     >("Peering.ExchangeSecret");

@@ -30,6 +30,10 @@ public sealed partial record PeeringToken
 
     public PeeringTokenRemote Remote { get; init; } = PeeringTokenRemote.Empty;
 
+    /// <summary>The <see cref="ServerName"/> of a datacenter.</summary>
+    public static string ServerNameOf(string datacenter, string trustDomain) =>
+        $"server.{datacenter}.peering.{trustDomain}";
+
     /// <summary>The token, or Consul's error. <see cref="Fault"/> says whether it can be used.</summary>
     public static RpcResult<PeeringToken> Decode(string text)
     {
@@ -54,12 +58,17 @@ public sealed partial record PeeringToken
     {
         string[] addresses = [.. ServerAddresses ?? [], .. ManualServerAddresses ?? []];
         return addresses.Length == 0 ? "peering token server addresses value is empty"
-            : Array.Find(addresses, static it => !IsAddress(it)) is { } wrong
-                ? $"{wrong} is not a valid peering server address"
+            : FaultOf(addresses) is { } wrong ? wrong
             : CA is { Count: > 0 } && ServerName.Length == 0 ? "peering token server name value is empty"
             : PeerID.Length == 0 ? "peering token peer ID value is empty"
             : null;
     }
+
+    /// <summary>Consul's error text for the first address that is not a host and a port; null if all are.</summary>
+    public static string? FaultOf(IEnumerable<string> addresses) =>
+        addresses.FirstOrDefault(static it => !IsAddress(it)) is { } wrong
+            ? $"{wrong} is not a valid peering server address"
+            : null;
 
     /// <summary>Whether the text is a host and a port. An IPv6 address stands in brackets.</summary>
     public static bool IsAddress(string text) =>

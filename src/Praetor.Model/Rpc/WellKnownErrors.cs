@@ -74,6 +74,9 @@ public static class WellKnownErrors
     /// <summary>The server's configuration turns peering off.</summary>
     public const string PeeringDisabled = "peering must be enabled to use this endpoint";
 
+    /// <summary>A request about peerings names a partition, which the community edition does not have.</summary>
+    public const string PartitionsNotSupported = "Partitions are a Consul Enterprise feature";
+
     /// <summary>Segments are asked for, which the community edition does not have.</summary>
     public const string SegmentsNotSupported = "Network segments are not supported in this version of Consul";
 

@@ -63,7 +63,7 @@ public sealed class TlsProfile
     public static bool IsOfMesh(SslStream connection) => connection is not AcceptedStream { IsOfMesh: false };
 
     /// <summary>The same rules with a certificate in the place of that of a file.</summary>
-    public TlsProfile Showing(OwnCertificate certificate)
+    private TlsProfile Showing(OwnCertificate certificate)
     {
         var other = (TlsProfile)MemberwiseClone();
         other._ofFile = certificate;
@@ -94,6 +94,35 @@ public sealed class TlsProfile
             }
         );
         await CompleteAsync(tls, tls.AuthenticateAsServerAsync(options, cancellationToken), () => fault);
+        return tls;
+    }
+
+    /// <summary>Does the server's side of a handshake in which the name that the client asks for (SNI) decides.</summary>
+    /// <param name="connection">Owned by the result, and closed if the handshake fails.</param>
+    /// <param name="protocol">What the client may choose by ALPN.</param>
+    /// <param name="choose">Gives the certificate to show for a name, and whether the client must show one.</param>
+    /// <param name="cancellationToken">Ends the handshake.</param>
+    /// <exception cref="IOException">The handshake failed.</exception>
+    public async ValueTask<SslStream> AcceptByNameAsync(
+        Stream connection,
+        SslApplicationProtocol protocol,
+        Func<string, ValueTask<(OwnCertificate Certificate, bool VerifiesClient)>> choose,
+        CancellationToken cancellationToken
+    )
+    {
+        string? fault = null;
+        var tls = new SslStream(connection);
+        var handshake = tls.AuthenticateAsServerAsync(
+            async (_, hello, _, _) =>
+            {
+                var (certificate, verifiesClient) = await choose(hello.ServerName);
+                return Showing(certificate)
+                    .ServerOptions([protocol], reason => fault = reason, verifiesClient, () => _mesh.ClientTrust());
+            },
+            state: null,
+            cancellationToken
+        );
+        await CompleteAsync(tls, handshake, () => fault);
         return tls;
     }
 

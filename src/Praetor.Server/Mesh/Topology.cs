@@ -50,7 +50,7 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
     {
         var mesh = Read(view.MeshInstances(watch)).ToLookup(static it => it.ProxiedName, NameCase.Comparer);
         var pairs = Pairs(mesh.SelectMany(static it => it));
-        var targeting = ChainsTargeting();
+        var targeting = RoutingEntries.ServicesLeadingTo(_entries, service);
         var toUpstream = IntentionSet.DecidingAmong(
             view.AllIntentionsFrom(watch, service),
             static it => it.DestinationName
@@ -127,28 +127,6 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
             from name in bound.Services?.Keys ?? []
             select (bound.Name, name),
         ];
-
-    /// <summary>The service, and those whose entries lead to it. No chain is compiled: that would cost a query the time of all of them.</summary>
-    private HashSet<string> ChainsTargeting()
-    {
-        var naming = (
-            from entry in RoutingEntries.Kinds.SelectMany(_entries.OfKind)
-            let source = (entry.Name, IsFirstStep: entry.Kind == ConfigEntryKinds.ServiceRouter)
-            from target in RoutingEntries.ServicesNamedBy(entry)
-            select (target, source)
-        ).ToLookup(static it => it.target, static it => it.source, NameCase.Comparer);
-        var reached = new HashSet<string>([service], NameCase.Comparer);
-        List<string> followed = [service];
-        for (var at = 0; at < followed.Count; at++)
-        {
-            followed.AddRange(
-                naming[followed[at]].Where(static it => !it.IsFirstStep).Select(static it => it.Name).Where(reached.Add)
-            );
-        }
-
-        reached.UnionWith(followed.SelectMany(name => naming[name]).Select(static it => it.Name));
-        return reached;
-    }
 
     private Side SideOf(
         IEnumerable<string> declared,

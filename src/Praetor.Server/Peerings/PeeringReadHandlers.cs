@@ -1,14 +1,20 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Text;
+using Praetor.Mesh.Entries;
 using Praetor.Model.Catalog;
 using Praetor.Model.Peerings;
+using Praetor.Model.Protos;
 using Praetor.Model.Rpc;
+using Praetor.Server.PeerStreams;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
+using Praetor.State;
+using Praetor.State.Watches;
 
 namespace Praetor.Server.Peerings;
 
 /// <summary>Answers the reads of peerings and of their trust bundles.</summary>
-internal sealed class PeeringReadHandlers(BlockingQuery queries, ServerSettings settings)
+internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses streams, ServerSettings settings)
 {
     public void AddTo(MethodTable table)
     {
@@ -31,7 +37,7 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, ServerSettings 
             (view, watch, _) =>
             {
                 var (index, peering) = view.PeeringByName(watch, request.Name);
-                return new IndexedPeering { Index = index, Peering = peering?.ToRecord() };
+                return new IndexedPeering { Index = index, Peering = peering is null ? null : Shown(peering) };
             },
             cancellationToken
         );
@@ -48,10 +54,12 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, ServerSettings 
             (view, watch, _) =>
             {
                 var (index, peerings) = view.Peerings(watch);
-                return new IndexedPeerings { Index = index, Peerings = [.. peerings.Select(it => it.ToRecord())] };
+                return new IndexedPeerings { Index = index, Peerings = [.. peerings.Select(Shown)] };
             },
             cancellationToken
         );
+
+    private PeeringDetails Shown(Peering peering) => streams.Show(peering).ToRecord();
 
     private ValueTask<RpcResult<IndexedTrustBundle>> ReadBundleAsync(
         PeeringQuery request,
@@ -77,7 +85,6 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, ServerSettings 
             cancellationToken
         );
 
-    /// <summary>Answers also where peering is turned off, with no bundle: every proxy asks, and waits for the answer before it serves.</summary>
     private ValueTask<RpcResult<IndexedTrustBundles>> ListBundlesAsync(
         TrustBundleQuery request,
         Caller caller,
@@ -86,18 +93,40 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, ServerSettings 
         queries.RunCheckedAsync(
             request,
             caller,
-            _ => caller.Rights.Require(AclResource.Service, AclAccess.Write, request.ServiceName) ?? FaultOf(request),
-            (view, watch, _) =>
-            {
-                var (index, bundles) = view.TrustBundles(watch);
-                return new IndexedTrustBundles
-                {
-                    Index = index,
-                    Bundles = request.Kind == ServiceKinds.MeshGateway ? [.. bundles.Select(TrustBundle.Of)] : [],
-                };
-            },
+            _ =>
+                !settings.IsPeeringEnabled
+                    ? PeeringRules.Disabled
+                    : caller.Rights.Require(AclResource.Service, AclAccess.Write, request.ServiceName)
+                        ?? FaultOf(request),
+            (view, watch, _) => BundlesOf(view, watch, request),
             cancellationToken
         );
+
+    /// <summary>A sidecar trusts the peers to which its service is exported, or a service whose chain leads to it. A mesh gateway trusts all.</summary>
+    private IndexedTrustBundles BundlesOf(StateView view, WatchSet? watch, TrustBundleQuery request)
+    {
+        var (peeringsIndex, peerings) = view.Peerings(watch);
+        var (bundlesIndex, bundles) = view.TrustBundles(watch);
+        var index = Math.Max(peeringsIndex, bundlesIndex);
+        var peers = peerings.Where(static it => it.IsActive).Select(static it => it.Name).ToHashSet(NameCase.Comparer);
+
+        // Without peers, a change of entries does not concern the queries of all proxies.
+        if (request.Kind != ServiceKinds.MeshGateway && peerings.Count > 0)
+        {
+            var (entriesIndex, entries) = view.EntrySet(watch);
+            var exports = new Exports(view, watch, settings.Datacenter);
+            peers.IntersectWith(
+                RoutingEntries.ServicesLeadingTo(entries, request.ServiceName).SelectMany(exports.PeersOf)
+            );
+            index = Math.Max(index, entriesIndex);
+        }
+
+        return new()
+        {
+            Index = index,
+            Bundles = [.. bundles.Where(it => peers.Contains(it.PeerName)).Select(TrustBundle.Of)],
+        };
+    }
 
     private static RpcError? FaultOf(TrustBundleQuery request) =>
         request.Kind == ServiceKinds.MeshGateway || request.ServiceName.Length > 0 ? null

@@ -1,12 +1,15 @@
 using System.Buffers;
 using Praetor.Acl.Authorizer;
 using Praetor.Model.Catalog;
+using Praetor.Model.Peerings;
 using Praetor.Model.Rpc;
+using Praetor.Server.Commands;
 using Praetor.Server.Requests;
+using Praetor.State;
 
 namespace Praetor.Server.Peerings;
 
-/// <summary>What the methods for peerings check first, with Consul's error texts. Pure.</summary>
+/// <summary>What the methods for peerings check first, with Consul's error texts.</summary>
 internal static class PeeringRules
 {
     // That of a DNS label: the name is one in NAME.peer.consul.
@@ -21,6 +24,14 @@ internal static class PeeringRules
     /// <summary>Null if peering is turned on, and the caller has the right.</summary>
     public static RpcError? FaultOfCall(ServerSettings settings, Caller caller, AclAccess access) =>
         settings.IsPeeringEnabled ? caller.Rights.Require(AclResource.Peering, access) : Disabled;
+
+    /// <summary>The same for a write, which is decided on the state: a new leader holds it until it has applied its log.</summary>
+    public static RpcError? FaultOfWrite(ServerSettings settings, Caller caller, Proposals proposals) =>
+        FaultOfCall(settings, caller, AclAccess.Write) ?? (proposals.HasNewestState ? null : RpcError.NoLeader);
+
+    /// <summary>The name in the certificates that the servers of this datacenter show to peers.</summary>
+    public static string ServerName(StateView view, ServerSettings settings) =>
+        PeeringToken.ServerNameOf(settings.Datacenter, view.CARoots(null).TrustDomain);
 
     /// <summary>Null if a peering may have this name and these pairs.</summary>
     public static RpcError? FaultOf(string name, IReadOnlyDictionary<string, string>? meta) =>

@@ -1,13 +1,16 @@
+using System.Diagnostics.Metrics;
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using Microsoft.Extensions.Logging;
 using Praetor.Agent;
+using Praetor.Certificates.Connections;
 using Praetor.Configuration;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Grpc.Services;
 using Praetor.Grpc.Serving;
+using Praetor.Model.Peerings;
 using Praetor.Platform.Tls;
 using Praetor.Rpc.Port;
 using Praetor.Xds;
@@ -23,7 +26,9 @@ internal sealed class GrpcPorts : IDisposable
     private readonly AddressesConfig _addresses;
     private readonly AgentCertificates _certificates;
     private readonly ServerLeaf? _serverLeaf;
+    private readonly string? _peeringPrefix;
     private readonly GrpcServer _server;
+    private readonly GrpcServer _peerServer;
     private readonly PortListener _plain;
     private readonly PortListener _secured;
 
@@ -50,16 +55,13 @@ internal sealed class GrpcPorts : IDisposable
                 Loggers = loggers,
             }
         );
-        _server = new GrpcServer(
-            Services(server, dns),
-            new StreamShares(memory),
-            TimeProvider.System,
-            loggers,
-            agent.Telemetry
-        )
-        {
-            IdleTimeout = HandshakeTimeout,
-        };
+        _peeringPrefix =
+            server is not null && agent.Config.Connect is { Enabled: true, IsPeeringEnabled: true }
+                ? PeeringToken.ServerNameOf(agent.Config.Node.Datacenter, trustDomain: "")
+                : null;
+        var shares = new StreamShares(memory);
+        _server = ServerOf(Services(server, dns), shares, loggers, agent.Telemetry);
+        _peerServer = ServerOf(server is null ? [] : [server.PeerService], shares, loggers, meters: null);
         (_plain, _secured) = (ListenerOf(_addresses.Grpc, loggers), ListenerOf(_addresses.GrpcTls, loggers));
         Apply(agent.Config);
     }
@@ -97,7 +99,15 @@ internal sealed class GrpcPorts : IDisposable
         _plain.Dispose();
         _secured.Dispose();
         _server.Dispose();
+        _peerServer.Dispose();
     }
+
+    private static GrpcServer ServerOf(
+        IEnumerable<IGrpcService> services,
+        StreamShares shares,
+        ILoggerFactory loggers,
+        IMeterFactory? meters
+    ) => new(services, shares, TimeProvider.System, loggers, meters) { IdleTimeout = HandshakeTimeout };
 
     /// <summary>One line for each service. Enumerated for the first connection.</summary>
     private IEnumerable<IGrpcService> Services(ServerRole? server, DnsRelay dns)
@@ -112,37 +122,52 @@ internal sealed class GrpcPorts : IDisposable
 
     private async Task ServeSecuredAsync(NetworkStream connection, IPAddress client, CancellationToken stopping)
     {
-        await using var secured = await AcceptAsync(connection.Socket, client, stopping);
-        await _server.ServeAsync(secured, client, stopping);
+        var profile = _certificates.Current.Grpc;
+        await using var secured = await AcceptAsync(profile, connection.Socket, client, stopping);
+
+        // Anyone can ask for the name of peers, so it must not open xDS or DNS to a client without the certificate that the rules demand.
+        var isUnverified = profile.Settings.VerifiesIncoming && IsForPeers(secured.TargetHostName);
+        await (isUnverified ? _peerServer : _server).ServeAsync(secured, client, stopping);
     }
 
-    private async ValueTask<SslStream> AcceptAsync(Socket socket, IPAddress client, CancellationToken stopping)
+    private async ValueTask<SslStream> AcceptAsync(
+        TlsProfile profile,
+        Socket socket,
+        IPAddress client,
+        CancellationToken stopping
+    )
     {
         using var deadline = new ResettableTimeout(HandshakeTimeout, TimeProvider.System, stopping);
-        var profile = _certificates.Current.Grpc;
-        if (profile.Certificate is null)
-        {
-            // A client that only tests whether the port is open must not make the server sign a leaf.
-            if (await socket.ReceiveAsync(new byte[1], SocketFlags.Peek, deadline.Token) == 0)
-            {
-                throw new OperationCanceledException();
-            }
-
-            profile = profile.Showing(
-                await (_serverLeaf ?? throw new IOException("tls.grpc has no cert_file and key_file")).ReadAsync(
-                    deadline.Token
-                )
-            );
-        }
-
         using var turns = new HandshakeTurns(client);
-        var secured = await profile.AcceptAsync(
+        var secured = await profile.AcceptByNameAsync(
             new HandshakeStream(socket, turns),
-            [SslApplicationProtocol.Http2],
+            SslApplicationProtocol.Http2,
+            async name =>
+                IsForPeers(name)
+                    ? (await LeafAsync(turns, deadline.Token), false)
+                    : (
+                        profile.Certificate ?? await LeafAsync(turns, deadline.Token),
+                        profile.Settings.VerifiesIncoming
+                    ),
             deadline.Token
         );
         turns.Succeed();
         return secured;
+    }
+
+    /// <summary>The trust domain at the end of the name is the client's to check.</summary>
+    private bool IsForPeers(string name) =>
+        _peeringPrefix is not null && name.StartsWith(_peeringPrefix, StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>The leader may have to sign the leaf first, which must not delay other handshakes.</summary>
+    private async ValueTask<OwnCertificate> LeafAsync(HandshakeTurns turns, CancellationToken deadline)
+    {
+        turns.Pause();
+        var leaf = await (_serverLeaf ?? throw new IOException("tls.grpc has no cert_file and key_file")).ReadAsync(
+            deadline
+        );
+        await turns.ResumeAsync(bytesArrived: 0, deadline);
+        return leaf;
     }
 
     private static PortListener ListenerOf(IReadOnlyList<ListenAddress> addresses, ILoggerFactory loggers) =>

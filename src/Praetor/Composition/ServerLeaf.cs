@@ -5,7 +5,7 @@ using Praetor.Model.Mesh;
 namespace Praetor.Composition;
 
 /// <summary>
-/// The certificate that a server shows on its gRPC port with TLS if none is configured: a leaf of the mesh's authority, as in Consul. It is signed
+/// The certificate that a server shows on its gRPC port with TLS to peers, and to all if none is configured: a leaf of the mesh's authority, as in Consul. It is signed
 /// for the first handshake, and renewed by the one that finds it due. From any thread.
 /// </summary>
 /// <param name="leaves">Keeps the leaf.</param>
@@ -28,9 +28,7 @@ internal sealed class ServerLeaf(LeafCache leaves, Func<string> secret)
         );
         if (!reply.Result.TryGet(out var leaf, out var error))
         {
-            throw new IOException(
-                $"tls.grpc has no cert_file, and the mesh's authority gives no certificate: {error.Text}"
-            );
+            throw new IOException($"the mesh's authority gives no certificate for the gRPC port: {error.Text}");
         }
 
         var loaded =

@@ -102,7 +102,7 @@ internal sealed class ServerRole : IAgentRole
         _grpcServer = new GrpcServer(
             ServerPortServices
                 .Of(_grpcCalls, _server.Dataplanes, config.Performance.ServesStreams ? _server.Subscriptions : null)
-                .Append(ExternalServices.OfPeers(_grpcCalls, _server.PeerAcceptor)),
+                .Append(PeerService),
             shares,
             TimeProvider.System,
             loggers,
@@ -123,9 +123,10 @@ internal sealed class ServerRole : IAgentRole
 
     /// <summary>What a server adds to the services of the gRPC ports.</summary>
     public IEnumerable<IGrpcService> DataplaneServices =>
-        ExternalServices
-            .OfServer(_grpcCalls, _server.Dataplanes)
-            .Append(ExternalServices.OfPeers(_grpcCalls, _server.PeerAcceptor));
+        ExternalServices.OfServer(_grpcCalls, _server.Dataplanes).Append(PeerService);
+
+    /// <summary>The one among them that the servers of peers call.</summary>
+    public IGrpcService PeerService => ExternalServices.OfPeers(_grpcCalls, _server.PeerAcceptor);
 
     /// <inheritdoc cref="PraetorServer.ManagementSecret"/>
     public string ManagementSecret => _server.ManagementSecret;

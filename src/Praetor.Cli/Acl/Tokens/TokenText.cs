@@ -1,5 +1,5 @@
 using Praetor.Cli.Acl.Grants;
-using Praetor.Foundation.Wire;
+using Praetor.Cli.Output;
 using Praetor.Model.Acl;
 
 namespace Praetor.Cli.Acl.Tokens;
@@ -17,11 +17,7 @@ internal static class TokenText
             .Add("Description", token.Description)
             .Add("Local", token.Local ? "true" : "false")
             .AddAny("Auth Method", token.AuthMethod.Length == 0 ? "" : $"{token.AuthMethod} (Namespace: )")
-            .Add("Create Time", TextOf(token.CreateTime))
-            .AddAny("Expiration Time", token.ExpirationTime is { IsZero: false } end ? TextOf(end) : "")
+            .Add("Create Time", TimeText.Of(token.CreateTime))
+            .AddAny("Expiration Time", token.ExpirationTime is { IsZero: false } end ? TimeText.Of(end) : "")
             .AddMeta(showsMeta, token, token.Hash);
-
-    /// <summary>As Go prints a time in UTC.</summary>
-    private static string TextOf(GoTime time) =>
-        (time with { OffsetMinutes = GoTime.Utc }).ToString().Replace('T', ' ').TrimEnd('Z') + " +0000 UTC";
 }

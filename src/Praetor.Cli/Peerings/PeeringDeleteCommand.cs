@@ -1,0 +1,25 @@
+using Praetor.Client;
+using Praetor.Foundation.Flags;
+
+namespace Praetor.Cli.Peerings;
+
+/// <summary>Deletes a peering: <c>peering delete</c>.</summary>
+internal sealed class PeeringDeleteCommand : PeeringCommand
+{
+    private readonly GoFlag<string> _name;
+
+    public PeeringDeleteCommand() => _name = AddName();
+
+    protected override string Usage => "consul peering delete [options] -name NAME";
+
+    protected override string Description =>
+        "Deletes a peering. The servers tell the peer if they can, and then remove all that was imported from it.";
+
+    protected override string Failure => $"Error deleting peering for {_name.Value}";
+
+    protected override async Task<string> AnswerAsync(ApiClient client, CancellationToken cancellationToken)
+    {
+        await client.Peerings.DeleteAsync(_name.Value, cancellationToken);
+        return $"Successfully submitted peering connection, {_name.Value}, for deletion";
+    }
+}

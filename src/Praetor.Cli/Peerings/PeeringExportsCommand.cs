@@ -1,0 +1,36 @@
+using System.Text.Json;
+using Praetor.Cli.Running;
+using Praetor.Client;
+using Praetor.Foundation.Flags;
+using Praetor.Model.Json;
+
+namespace Praetor.Cli.Peerings;
+
+/// <summary>Lists what a peer is sent: <c>peering exported-services</c>.</summary>
+internal sealed class PeeringExportsCommand : PeeringCommand
+{
+    private readonly GoFlag<string> _name;
+
+    public PeeringExportsCommand()
+    {
+        _name = AddName();
+        AddFormat();
+    }
+
+    protected override string Usage => "consul peering exported-services [options] -name NAME";
+
+    protected override string Description => "Lists the services that were last sent to a peer as exported.";
+
+    protected override string Failure => "Error reading peering";
+
+    protected override async Task<string> AnswerAsync(ApiClient client, CancellationToken cancellationToken)
+    {
+        var peering =
+            await client.Peerings.ReadAsync(_name.Value, Reading, cancellationToken)
+            ?? throw new CommandException($"No peering with name {_name.Value} found.");
+        var names = peering.StreamStatus.ExportedServices ?? [];
+        return WritesJson ? $"[{string.Join(',', names.Select(Quoted))}]" : string.Join('\n', names);
+    }
+
+    private static string Quoted(string name) => $"\"{JsonEncodedText.Encode(name, GoJson.Encoder)}\"";
+}

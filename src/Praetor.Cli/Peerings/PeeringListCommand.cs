@@ -1,0 +1,25 @@
+using Praetor.Client;
+using Praetor.Model.Json;
+
+namespace Praetor.Cli.Peerings;
+
+/// <summary>Lists the peerings: <c>peering list</c>.</summary>
+internal sealed class PeeringListCommand : PeeringCommand
+{
+    public PeeringListCommand() => AddFormat();
+
+    protected override string Usage => "consul peering list [options]";
+
+    protected override string Description =>
+        "Lists the peerings of this cluster, with their states and how many services they import and export.";
+
+    protected override string Failure => "Error listing peerings";
+
+    protected override async Task<string> AnswerAsync(ApiClient client, CancellationToken cancellationToken)
+    {
+        var peerings = await client.Peerings.ListAsync(Reading, cancellationToken);
+        return WritesJson ? TextOf(GoJson.EncodeList(peerings, GoJson.Compact))
+            : peerings.Count == 0 ? "There are no peering connections."
+            : PeeringText.TableOf(peerings);
+    }
+}

@@ -1,0 +1,32 @@
+using Praetor.Cli.Running;
+using Praetor.Client;
+using Praetor.Foundation.Flags;
+using Praetor.Model.Json;
+
+namespace Praetor.Cli.Peerings;
+
+/// <summary>Shows a peering: <c>peering read</c>.</summary>
+internal sealed class PeeringReadCommand : PeeringCommand
+{
+    private readonly GoFlag<string> _name;
+
+    public PeeringReadCommand()
+    {
+        _name = AddName();
+        AddFormat();
+    }
+
+    protected override string Usage => "consul peering read [options] -name NAME";
+
+    protected override string Description => "Shows a peering. For one that is failing it says since when and why.";
+
+    protected override string Failure => "Error reading peering";
+
+    protected override async Task<string> AnswerAsync(ApiClient client, CancellationToken cancellationToken)
+    {
+        var peering =
+            await client.Peerings.ReadAsync(_name.Value, Reading, cancellationToken)
+            ?? throw new CommandException($"No peering with name {_name.Value} found.");
+        return WritesJson ? TextOf(GoJson.Encode(peering, GoJson.Compact)) : PeeringText.Of(peering);
+    }
+}

@@ -1,0 +1,72 @@
+using System.Globalization;
+using Praetor.Cli.Output;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Peerings;
+
+namespace Praetor.Cli.Peerings;
+
+/// <summary>Peerings as the commands print them, without the last line end.</summary>
+internal static class PeeringText
+{
+    public static string TableOf(IEnumerable<PeeringDetails> peerings) =>
+        Columns.Of([
+            ["Name", "State", "Imported Svcs", "Exported Svcs", "Meta"],
+            .. peerings.Select(RowOf),
+        ])[..^1];
+
+    /// <summary>Consul's lines, and for a failing stream two of our own.</summary>
+    public static string Of(PeeringDetails peering)
+    {
+        var status = peering.StreamStatus;
+        string?[] lines =
+        [
+            $"Name:         {peering.Name}",
+            $"ID:           {peering.ID}",
+            $"State:        {peering.State}",
+            status.FailingSince is null ? null : $"Failing Since: {TextOf(status.FailingSince)}",
+            status.Failure.Length == 0 ? null : $"Failure:      {Printable(status.Failure)}",
+            peering.DeletedAt is null ? null : $"DeletedAt:    {TextOf(peering.DeletedAt)}",
+            peering.Meta is { Count: > 0 } ? $"Meta:{Indented(PairsOf(peering))}" : null,
+            "",
+            $"Peer ID:               {peering.PeerID}",
+            $"Peer Server Name:      {peering.PeerServerName}",
+            $"Peer CA Pems:          {CountOf(peering.PeerCAPems)}",
+            peering.PeerServerAddresses is { Count: > 0 } all ? $"Peer Server Addresses:{Indented(all)}" : "",
+            $"Imported Services: {CountOf(status.ImportedServices)}",
+            $"Exported Services: {CountOf(status.ExportedServices)}",
+            "",
+            $"Last Heartbeat:    {TextOf(status.LastHeartbeat)}",
+            $"Last Send:         {TextOf(status.LastSend)}",
+            $"Last Receive:      {TextOf(status.LastReceive)}",
+            "",
+            string.Create(CultureInfo.InvariantCulture, $"Create Index: {peering.CreateIndex}"),
+            string.Create(CultureInfo.InvariantCulture, $"Modify Index: {peering.ModifyIndex}"),
+            "",
+        ];
+        return string.Join('\n', lines.OfType<string>());
+    }
+
+    private static string[] RowOf(PeeringDetails it) =>
+        [
+            it.Name,
+            it.State,
+            CountOf(it.StreamStatus.ImportedServices),
+            CountOf(it.StreamStatus.ExportedServices),
+            string.Join(',', PairsOf(it)),
+        ];
+
+    private static IEnumerable<string> PairsOf(PeeringDetails peering) =>
+        peering.Meta?.Select(static pair => $"{pair.Key}={pair.Value}") ?? [];
+
+    private static string Indented(IEnumerable<string> lines) =>
+        string.Concat(lines.Select(static line => $"\n    {Printable(line)}"));
+
+    /// <summary>A peer chooses its addresses and the texts of its errors, and must not control the terminal with them.</summary>
+    private static string Printable(string text) =>
+        string.Concat(text.Select(static it => char.IsControl(it) ? ' ' : it));
+
+    private static string CountOf(IReadOnlyList<string>? list) =>
+        (list?.Count ?? 0).ToString(CultureInfo.InvariantCulture);
+
+    private static string TextOf(GoTime? time) => time is { } it ? TimeText.Of(it) : "<nil>";
+}

@@ -1,0 +1,147 @@
+using Microsoft.AspNetCore.Http;
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Requests;
+using Praetor.Http.Routing;
+using Praetor.Model.Json;
+using Praetor.Model.Peerings;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Http.Peerings;
+
+/// <summary>Peerings: <c>/v1/peering/</c> and <c>/v1/peerings</c>. As in Consul, <c>?dc=</c> is ignored.</summary>
+internal sealed class PeeringEndpoints(ApiAgent agent)
+{
+    public IEnumerable<Route> Routes =>
+        [
+            new Route("/v1/peering/token", ["POST"], WithBody(GenerateTokenAsync)),
+            new Route("/v1/peering/establish", ["POST"], WithBody(EstablishAsync)),
+            new Route("/v1/peering/", ["GET", "DELETE"], OneAsync),
+            new Route("/v1/peerings", ["GET"], ListAsync),
+        ];
+
+    private async ValueTask GenerateTokenAsync(ApiExchange exchange, PeeringParameters body)
+    {
+        if (body.PeerName.Length == 0)
+        {
+            await exchange.AnswerBadRequestAsync(
+                "PeerName is required in the payload when generating a new peering token."
+            );
+            return;
+        }
+
+        var request = new PeeringTokenRequest
+        {
+            Token = exchange.Token,
+            PeerName = body.PeerName,
+            Meta = body.Meta,
+            ServerExternalAddresses = body.ServerExternalAddresses,
+        };
+        var result = await agent.Server.CallAsync(PeeringMethods.GenerateToken, request, exchange.Aborted);
+        await result.Match(reply => exchange.AnswerJsonAsync(reply), exchange.AnswerErrorAsync);
+    }
+
+    private async ValueTask EstablishAsync(ApiExchange exchange, PeeringParameters body)
+    {
+        if (body.PeerName.Length == 0 || body.PeeringToken.Length == 0)
+        {
+            var missing = body.PeerName.Length == 0 ? "PeerName" : "PeeringToken";
+            await exchange.AnswerBadRequestAsync($"{missing} is required in the payload when establishing a peering.");
+            return;
+        }
+
+        var request = new EstablishPeeringRequest
+        {
+            Token = exchange.Token,
+            PeerName = body.PeerName,
+            PeeringToken = body.PeeringToken,
+            Meta = body.Meta,
+        };
+        var result = await agent.Server.CallAsync(PeeringMethods.Establish, request, exchange.Aborted);
+
+        // An object without members.
+        await result.Match(_ => exchange.AnswerJsonAsync(PeeringParameters.Empty), exchange.AnswerErrorAsync);
+    }
+
+    private ValueTask OneAsync(ApiExchange exchange) =>
+        exchange.PathRest.IsEmpty ? exchange.AnswerBadRequestAsync("Must specify a name to fetch.")
+        : exchange.Method == "GET" ? ReadAsync(exchange, exchange.PathRestText())
+        : DeleteAsync(exchange, exchange.PathRestText());
+
+    private ValueTask ReadAsync(ApiExchange exchange, string name) =>
+        Reads.ReadAsync(
+            exchange,
+            agent,
+            PeeringMethods.Read,
+            _ => new PeeringQuery { Name = name },
+            static (headers, reply) =>
+            {
+                if (reply is IndexedPeering { Peering: not null })
+                {
+                    MetaHeaders.Set(headers, reply);
+                }
+            },
+            (it, reply) =>
+                reply.Peering is { } peering
+                    ? it.AnswerJsonAsync(peering)
+                    : it.AnswerTextAsync(StatusCodes.Status404NotFound, $"Peering not found for {GoQuote.Quote(name)}"),
+            marksErrors: false
+        );
+
+    private async ValueTask DeleteAsync(ApiExchange exchange, string name)
+    {
+        var request = new PeeringChange
+        {
+            Token = exchange.Token,
+            Peering = new() { Name = name },
+        };
+        var result = await agent.Server.CallAsync(PeeringMethods.Delete, request, exchange.Aborted);
+        await result.Match(_ => exchange.AnswerAsync(StatusCodes.Status200OK), exchange.AnswerErrorAsync);
+    }
+
+    private ValueTask ListAsync(ApiExchange exchange) =>
+        Reads.ReadAsync(
+            exchange,
+            agent,
+            PeeringMethods.List,
+            static _ => PeeringQuery.Empty,
+            MetaHeaders.Set,
+            static (it, reply) => it.AnswerJsonListAsync(reply.Peerings ?? []),
+            marksErrors: false
+        );
+
+    private ApiHandler WithBody(Func<ApiExchange, PeeringParameters, ValueTask> answer) =>
+        LargeBodies.Guard(agent, exchange => DecodeAsync(exchange, answer), AclAccess.Write, AclResource.Peering);
+
+    private static async ValueTask DecodeAsync(
+        ApiExchange exchange,
+        Func<ApiExchange, PeeringParameters, ValueTask> answer
+    )
+    {
+        var body = await exchange.ReadBodyAsync(PeeringMethods.RequestLengthMax);
+        if (body.Bytes is null)
+        {
+            await exchange.AnswerTooLargeAsync(body, PeeringMethods.RequestLengthMax);
+            return;
+        }
+
+        PeeringParameters parameters;
+        try
+        {
+            parameters = GoJson.Decode<PeeringParameters>(body.Bytes);
+        }
+        catch (JsonFormatException malformed)
+        {
+            await exchange.AnswerBadRequestAsync($"Body decoding failed: {malformed.Message}");
+            return;
+        }
+
+        await (
+            parameters.Partition is "" or "default"
+                ? answer(exchange, parameters)
+                : exchange.AnswerErrorAsync(RpcError.Invalid(WellKnownErrors.PartitionsNotSupported))
+        );
+    }
+}

@@ -1,0 +1,138 @@
+using System.Security.Cryptography;
+using Praetor.Foundation.Text;
+using Praetor.Model.Peerings;
+using Praetor.Model.Protos;
+using Praetor.Model.Rpc;
+using Praetor.Server.Commands;
+using Praetor.Server.PeerStreams;
+using Praetor.Server.Requests;
+using Praetor.State;
+
+namespace Praetor.Server.Peerings;
+
+/// <summary>The dialer's side of establishing a peering.</summary>
+/// <remarks>
+/// 1. The token is checked.
+/// 2. The record is written with the token's values: mesh gateways learn from it where to pass the call. It stays if the rest fails.
+/// 3. The acceptor exchanges the token's secret for that of the stream (<see cref="SecretExchange"/>).
+/// 4. The record is written again with that secret, and the leader opens the stream.
+/// </remarks>
+internal sealed class EstablishHandler(
+    StateStore store,
+    Proposals proposals,
+    StreamStatuses streams,
+    ServerSettings settings,
+    ServerSeams seams
+)
+{
+    public void AddTo(MethodTable table) => table.Add(PeeringMethods.Establish, AnsweredBy.Leader, EstablishAsync);
+
+    private async ValueTask<RpcResult<EmptyReply>> EstablishAsync(
+        EstablishPeeringRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        // 1.
+        var present = store.View().PeeringByName(null, request.PeerName).Value;
+        if (!TokenOf(request, caller, present).TryGet(out var token, out var fault))
+        {
+            return fault;
+        }
+
+        // 2. A peering that works knows the peer better than a token, which may be old or used, and is not touched until the exchange is done.
+        var peering = RecordOf(request, token, present?.Id ?? seams.Ids.NewUuid());
+        if (present is { IsActive: true } && present.PeerId == token.PeerID && streams.IsConnected(present.Id))
+        {
+            peering = peering with
+            {
+                PeerCAPems = present.PeerCaPems,
+                PeerServerAddresses = present.PeerServerAddresses,
+            };
+        }
+        else if ((await proposals.WritePeeringAsync(peering.ToStored(), null, cancellationToken)).Error is { } error)
+        {
+            return error;
+        }
+
+        // 3. Without the request's token from here on: a secret that was exchanged and is not stored is lost.
+        var exchange = new SecretExchange(seams.Peers, peering.ToStored(), token.EstablishmentSecret, seams.Time);
+        var gateways = PeerAddresses.OfLocalGateways(store.View(), null);
+        if (!(await exchange.RunAsync(gateways)).TryGet(out var secret, out var refusal))
+        {
+            return refusal;
+        }
+
+        // 4.
+        var established = peering.ToStored();
+        established.State = PeeringState.Establishing;
+        var secrets = new SecretsWriteRequest
+        {
+            PeerId = peering.ID,
+            Establish = new() { ActiveStreamSecret = secret },
+        };
+        var written = await proposals.WritePeeringAsync(established, secrets, CancellationToken.None);
+
+        // Not the error of a missing leader, after which the request would be repeated with a token that is now used.
+        return written.Error is { } lost
+            ? RpcError.Invalid($"the token was accepted, but the result was not stored; generate a new token: {lost}")
+            : written;
+    }
+
+    private RpcResult<PeeringToken> TokenOf(EstablishPeeringRequest request, Caller caller, Peering? present)
+    {
+        var refusal =
+            PeeringRules.FaultOfWrite(settings, caller, proposals)
+            ?? PeeringRules.FaultOf(request.PeerName, request.Meta);
+        if (refusal is not null || !PeeringToken.Decode(request.PeeringToken).TryGet(out var token, out refusal))
+        {
+            return refusal;
+        }
+
+        var fault =
+            (token.CA ?? []).Select(FaultOfRoot).FirstOrDefault(static it => it is not null)
+            ?? token.Fault()
+            ?? (
+                token.ServerName == PeeringRules.ServerName(store.View(), settings)
+                    ? $"cannot create a peering within the same cluster {GoQuote.Quote(token.ServerName)}. Refer to the `exported-services` documentation if you want to export between partitions without peering"
+                : present is { IsDialer: false }
+                    ? $"cannot create peering with name: {GoQuote.Quote(request.PeerName)}; there is an existing peering expecting to be dialed"
+                : null
+            );
+        return fault is null ? token : RpcError.Invalid(fault);
+    }
+
+    private string? FaultOfRoot(string root)
+    {
+        try
+        {
+            seams.Certificates.FactsOf(root);
+            return null;
+        }
+        catch (CryptographicException unusable)
+        {
+            return $"peering token invalid CA: {unusable.Message}";
+        }
+    }
+
+    private static PeeringDetails RecordOf(EstablishPeeringRequest request, PeeringToken token, string id) =>
+        new()
+        {
+            ID = id,
+            Name = request.PeerName,
+            Meta = request.Meta,
+            State = nameof(PeeringState.Pending),
+            PeerID = token.PeerID,
+            PeerCAPems = token.CA,
+            PeerServerName = token.ServerName,
+            // It is these addresses that make the record a dialer's.
+            PeerServerAddresses = token.ServerAddresses is { Count: > 0 } named ? named : token.ManualServerAddresses,
+            ManualServerAddresses = token.ManualServerAddresses,
+            Remote = new()
+            {
+                Partition = token.Remote.Partition,
+                Datacenter = token.Remote.Datacenter,
+                Locality = token.Remote.Locality,
+            },
+        };
+}

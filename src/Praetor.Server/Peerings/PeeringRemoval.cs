@@ -1,0 +1,125 @@
+using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Logging;
+using Praetor.Foundation.Loops;
+using Praetor.Links;
+using Praetor.Model.Catalog;
+using Praetor.Model.Operations;
+using Praetor.Model.Protos;
+using Praetor.Model.Rpc;
+using Praetor.Model.Transactions;
+using Praetor.Server.Commands;
+using Praetor.Server.Leadership;
+using Praetor.Server.PeerStreams;
+using Praetor.State;
+using Praetor.State.Watches;
+
+namespace Praetor.Server.Peerings;
+
+/// <summary>
+/// The leader's task that removes what an inactive peering leaves: the imported nodes, then the trust bundle, and then the record if it was
+/// deleted here. Each round proposes one log entry. It keeps nothing between rounds, so the next leader continues wherever this one stops.
+/// </summary>
+internal sealed partial class PeeringRemoval(
+    StateStore store,
+    Proposals proposals,
+    StreamStatuses streams,
+    TimeProvider time,
+    ILogger<PeeringRemoval> logger
+)
+{
+    // With their instances and checks, a few milliseconds of the loop that applies the log.
+    private const int NodesPerEntry = 128;
+
+    // As in Consul: the removal of a large peer leaves the log to other writers.
+    private static readonly QueryRate Rate = new(PerSecond: 10, BurstMax: 5);
+    private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(50), TimeSpan.FromSeconds(5));
+
+    private static readonly RpcError StreamIsOpen = new(RpcErrorKind.Unavailable, "the stream has not ended yet");
+
+    private readonly RateLimitedLog _failures = new(time, TimeSpan.FromMinutes(1));
+
+    // Stands for the index of a query: the follower pauses for a second after an answer with the same one.
+    private ulong _rounds;
+
+    public void AddTo(LeaderTasks tasks)
+    {
+        var follower = new QueryFollower(Retries, jitter: null, time) { Rate = static () => Rate };
+        tasks.Add("peering-removal", term => follower.RunAsync((_, ended) => RoundAsync(ended), term));
+    }
+
+    private async ValueTask<RpcResult<ulong>> RoundAsync(CancellationToken term)
+    {
+        using var watch = new WatchSet();
+        var view = store.View();
+        var left = view.Peerings(watch).Value.Where(it => !it.IsActive && HasRemains(view, watch, it)).ToList();
+        if (left.Count == 0)
+        {
+            await watch.WaitAsync(term);
+            return ++_rounds;
+        }
+
+        // A stream that is still open may have a registration in flight, which would come after the removal.
+        if (left.Find(it => !streams.IsConnected(it.Id)) is not { } peering)
+        {
+            return StreamIsOpen;
+        }
+
+        if (await RemoveNextAsync(peering, term) is not { } error)
+        {
+            return ++_rounds;
+        }
+
+        if (error.Kind != RpcErrorKind.NoLeader && _failures.IsDue(out _))
+        {
+            LogFailed(logger, peering.Name, error.Text);
+        }
+
+        return error;
+    }
+
+    private static bool HasRemains(StateView view, WatchSet watch, Peering peering) =>
+        peering.DeletedAt is not null
+        || view.TrustBundle(watch, peering.Name).Value is not null
+        || view.Nodes(watch, peering.Name).Value.Count > 0;
+
+    /// <summary>Reads the state again: it is complete only now that the stream is known to have ended.</summary>
+    private async ValueTask<RpcError?> RemoveNextAsync(Peering peering, CancellationToken term)
+    {
+        var (view, name) = (store.View(), peering.Name);
+
+        // Without a name these would be the cluster's own nodes.
+        if (name.Length > 0 && view.Nodes(null, name).Value is { Count: > 0 } nodes)
+        {
+            var removal = new TxnRequest { Ops = [.. nodes.Take(NodesPerEntry).Select(RemovalOf)] };
+            return (await proposals.ProposeTxnAsync(removal, term)).Error;
+        }
+
+        if (view.TrustBundle(null, name).Value is not null)
+        {
+            var bundle = new PeeringTrustBundleDeleteRequest { Name = name };
+            return (await proposals.ProposeMessageAsync(MessageType.PeeringTrustBundleDelete, bundle, term)).Error;
+        }
+
+        var record = new PeeringDeleteRequest { Name = name };
+        return peering.DeletedAt is null
+            ? null
+            : (await proposals.ProposeMessageAsync(MessageType.PeeringDelete, record, term)).Error;
+    }
+
+    private static TxnOp RemovalOf(Node node) =>
+        new()
+        {
+            Node = new()
+            {
+                Verb = TxnVerb.Delete,
+                Node = new() { Name = node.Name, PeerName = node.PeerName },
+            },
+        };
+
+    [LoggerMessage(
+        EventId = 5925,
+        Level = LogLevel.Warning,
+        Message = "could not remove what was imported from a deleted peering, will retry: peer={Peer} error={Error}"
+    )]
+    private static partial void LogFailed(ILogger logger, string peer, string error);
+}

@@ -1,0 +1,140 @@
+using Praetor.Foundation.Ids;
+using Praetor.Foundation.Text;
+using Praetor.Model.Operations;
+using Praetor.Model.Peerings;
+using Praetor.Model.Protos;
+using Praetor.Model.Rpc;
+using Praetor.Server.Commands;
+using Praetor.Server.Requests;
+using Praetor.State;
+
+namespace Praetor.Server.Peerings;
+
+/// <summary>The acceptor's side of establishing a peering: it makes a token, and exchanges the token's secret for that of the stream, once.</summary>
+internal sealed class PeeringTokenHandlers(
+    StateStore store,
+    Proposals proposals,
+    ServerSettings settings,
+    IIdSource ids
+)
+{
+    // The same for a peering that does not exist: a caller without the secret learns nothing.
+    private static readonly RpcError WrongSecret = new(
+        RpcErrorKind.PermissionDenied,
+        WellKnownErrors.WrongEstablishmentSecret
+    );
+
+    public void AddTo(MethodTable table)
+    {
+        table.Add(PeeringMethods.GenerateToken, AnsweredBy.Leader, GenerateAsync);
+        table.Add(PeeringMethods.ExchangeSecret, AnsweredBy.Leader, ExchangeAsync, resolvesToken: false);
+    }
+
+    private async ValueTask<RpcResult<PeeringTokenReply>> GenerateAsync(
+        PeeringTokenRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        var view = store.View();
+        if ((PeeringRules.FaultOfWrite(settings, caller, proposals) ?? FaultOf(request, view)) is { } fault)
+        {
+            return fault;
+        }
+
+        // A further token keeps the record, and with it a stream that is open.
+        var peering =
+            view.PeeringByName(null, request.PeerName).Value
+            ?? new PeeringDetails
+            {
+                ID = ids.NewUuid(),
+                Name = request.PeerName,
+                Meta = request.Meta,
+            }.ToStored();
+        peering.State = PeeringState.Pending;
+        var secret = ids.NewUuid();
+        var offer = new SecretsWriteRequest
+        {
+            PeerId = peering.Id,
+            GenerateToken = new() { EstablishmentSecret = secret },
+        };
+        if ((await proposals.WritePeeringAsync(peering, offer, cancellationToken)).Error is { } error)
+        {
+            // Another request has created the peering meanwhile.
+            return store.View().PeeringByName(null, peering.Name).Value is { } other && other.Id != peering.Id
+                ? await GenerateAsync(request, caller, cancellationToken)
+                : error;
+        }
+
+        return PeerAddresses.ForToken(view).TryGet(out var addresses, out var unreachable)
+            ? new PeeringTokenReply { PeeringToken = TokenOf(request, view, offer, addresses).Encode() }
+            : unreachable;
+    }
+
+    private RpcError? FaultOf(PeeringTokenRequest request, StateView view)
+    {
+        var fault =
+            !settings.IsMeshEnabled
+                ? "connect.enabled must be set to true in the server's configuration when generating peering tokens"
+            : !settings.HasGrpcTls ? "TLS for gRPC must be enabled when generating peering tokens"
+            : view.CARoots(null).ActiveRootID.Length == 0 ? WellKnownErrors.CANotInitialized
+            : view.PeeringByName(null, request.PeerName).Value is { IsDialer: true }
+                ? $"cannot create peering with name: {GoQuote.Quote(request.PeerName)}; there is already an established peering"
+            : PeeringToken.FaultOf(request.ServerExternalAddresses ?? []);
+        return PeeringRules.FaultOf(request.PeerName, request.Meta) ?? (fault is null ? null : RpcError.Invalid(fault));
+    }
+
+    private PeeringToken TokenOf(
+        PeeringTokenRequest request,
+        StateView view,
+        SecretsWriteRequest offer,
+        IReadOnlyList<string> addresses
+    ) =>
+        new()
+        {
+            CA = [.. (view.CARoots(null).Roots ?? []).Select(static root => root.RootCert.TrimEnd('\n') + '\n')],
+            ManualServerAddresses = request.ServerExternalAddresses is { Count: > 0 } manual ? manual : null,
+            ServerAddresses = addresses,
+            ServerName = PeeringRules.ServerName(view, settings),
+            PeerID = offer.PeerId,
+            EstablishmentSecret = offer.GenerateToken.EstablishmentSecret,
+            Remote = new() { Datacenter = settings.Datacenter, Locality = settings.Locality },
+        };
+
+    /// <summary>The state compares the secret again when it applies the entry, so of two callers with the same token only one succeeds.</summary>
+    private async ValueTask<RpcResult<ExchangedSecret>> ExchangeAsync(
+        ExchangeSecretCall request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!settings.IsPeeringEnabled || !proposals.HasNewestState)
+        {
+            return settings.IsPeeringEnabled ? RpcError.NoLeader : PeeringRules.Disabled;
+        }
+
+        var view = store.View();
+        var offered = view.SecretsOfPeering(null, request.PeerID)?.Establishment?.Secret;
+        if (
+            !SecretText.Matches(request.EstablishmentSecret, offered)
+            || view.PeeringById(null, request.PeerID).Value is not { IsActive: true } peering
+        )
+        {
+            return WrongSecret;
+        }
+
+        var secret = ids.NewUuid();
+        var exchange = new SecretsWriteRequest
+        {
+            PeerId = peering.Id,
+            ExchangeSecret = new() { EstablishmentSecret = request.EstablishmentSecret, PendingStreamSecret = secret },
+        };
+        var result = await proposals.ProposeMessageAsync(MessageType.PeeringSecretsWrite, exchange, cancellationToken);
+        return result.Error switch
+        {
+            null => new ExchangedSecret { StreamSecret = secret },
+            { Kind: RpcErrorKind.Invalid } => WrongSecret,
+            var error => error,
+        };
+    }
+}

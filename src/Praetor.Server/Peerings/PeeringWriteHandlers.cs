@@ -1,0 +1,93 @@
+using Google.Protobuf.WellKnownTypes;
+using Praetor.Foundation.Ids;
+using Praetor.Model.Operations;
+using Praetor.Model.Peerings;
+using Praetor.Model.Protos;
+using Praetor.Model.Rpc;
+using Praetor.Server.Commands;
+using Praetor.Server.Requests;
+using Praetor.State;
+
+namespace Praetor.Server.Peerings;
+
+/// <summary>Replaces the record of a peering, and marks one for deletion, which <see cref="PeeringRemoval"/> then carries out.</summary>
+internal sealed class PeeringWriteHandlers(
+    StateStore store,
+    Proposals proposals,
+    ServerSettings settings,
+    IIdSource ids,
+    TimeProvider time
+)
+{
+    public void AddTo(MethodTable table)
+    {
+        table.Add(PeeringMethods.Write, AnsweredBy.Leader, WriteAsync);
+        table.Add(PeeringMethods.Delete, AnsweredBy.Leader, DeleteAsync);
+    }
+
+    private async ValueTask<RpcResult<EmptyReply>> WriteAsync(
+        PeeringChange request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        var peering = request.Peering;
+        if ((FaultOfWrite(caller) ?? PeeringRules.FaultOf(peering.Name, peering.Meta)) is { } fault)
+        {
+            return fault;
+        }
+
+        var id = store.View().PeeringByName(null, peering.Name).Value?.Id ?? ids.NewUuid();
+        return await proposals.WritePeeringAsync((peering with { ID = id }).ToStored(), null, cancellationToken);
+    }
+
+    private async ValueTask<RpcResult<EmptyReply>> DeleteAsync(
+        PeeringChange request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        if (FaultOfWrite(caller) is { } fault)
+        {
+            return fault;
+        }
+
+        if (store.View().PeeringByName(null, request.Peering.Name).Value is not { DeletedAt: null } present)
+        {
+            return new EmptyReply();
+        }
+
+        // The addresses stay because the state refuses a write that turns a dialer into an acceptor.
+        var marked = new Peering
+        {
+            Id = present.Id,
+            Name = present.Name,
+            State = PeeringState.Deleting,
+            DeletedAt = time.GetUtcNow().ToTimestamp(),
+            PeerServerAddresses = { present.PeerServerAddresses },
+            ManualServerAddresses = { present.ManualServerAddresses },
+        };
+        return await proposals.WritePeeringAsync(marked, null, cancellationToken);
+    }
+
+    private RpcError? FaultOfWrite(Caller caller) => PeeringRules.FaultOfWrite(settings, caller, proposals);
+}
+
+/// <summary>The log entry that every change of a peering's record is.</summary>
+internal static class PeeringProposals
+{
+    /// <summary>Writes the record, and in the same entry what happens to its secrets, if anything does.</summary>
+    public static async ValueTask<RpcResult<EmptyReply>> WritePeeringAsync(
+        this Proposals proposals,
+        Peering peering,
+        SecretsWriteRequest? secrets,
+        CancellationToken cancellationToken
+    )
+    {
+        var write = new PeeringWriteRequest { Peering = peering, SecretsRequest = secrets };
+        var result = await proposals.ProposeMessageAsync(MessageType.PeeringWrite, write, cancellationToken);
+        return result.Error is { Kind: RpcErrorKind.Invalid } refused
+            ? RpcError.Invalid($"failed to write peering: {refused.Text}")
+            : result;
+    }
+}

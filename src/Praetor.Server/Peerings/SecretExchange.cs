@@ -1,0 +1,92 @@
+using Praetor.Foundation.Text;
+using Praetor.Links;
+using Praetor.Model.Protos;
+using Praetor.Model.Rpc;
+using Praetor.Model.Subscriptions;
+
+namespace Praetor.Server.Peerings;
+
+/// <summary>Presents the secret of one token at the addresses of the acceptor in turn, until one of them accepts or refuses it.</summary>
+/// <param name="dialer">Null in a server that dials no peers.</param>
+/// <param name="peering">The dialer's record.</param>
+/// <param name="secret">From the token.</param>
+/// <param name="time">For the pauses and limits.</param>
+internal sealed class SecretExchange(IPeerDialer? dialer, Peering peering, string secret, TimeProvider time)
+{
+    // Consul's times. The first is what gateways get to learn of the new record.
+    private static readonly TimeSpan GatewayDelay = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(150);
+    private static readonly TimeSpan RepeatFor = TimeSpan.FromSeconds(3);
+
+    // An attempt that is cancelled may have used up the token, so it gets longer than a slow acceptor needs. An address that drops all
+    // packets takes that long, and must not keep the next ones from being tried. In all, a call ends within an agent's 60 s.
+    private static readonly TimeSpan AttemptMax = TimeSpan.FromSeconds(8);
+    private static readonly TimeSpan FirstAttemptsFor = TimeSpan.FromSeconds(18);
+
+    // The text of an error is the peer's choice.
+    private const int ReasonLengthMax = 1024;
+
+    // The last failure at each address.
+    private readonly OrderedDictionary<string, string> _failures = new(StringComparer.Ordinal);
+
+    /// <summary>The secret for the stream, or what went wrong at each address.</summary>
+    /// <param name="gateways">The local mesh gateways, which are tried first.</param>
+    public async ValueTask<RpcResult<string>> RunAsync(IReadOnlyList<string> gateways)
+    {
+        if (dialer is null)
+        {
+            return PeeringRules.Disabled;
+        }
+
+        if (gateways.Count > 0)
+        {
+            await Task.Delay(GatewayDelay, time, CancellationToken.None);
+        }
+
+        return await TryAsync(dialer, gateways)
+            ?? await TryAsync(dialer, PeerAddresses.OfPeer(peering))
+            ?? RpcError.Invalid(MultiError.Format([.. _failures.Values]));
+    }
+
+    /// <summary>Null if no address has given an answer that counts.</summary>
+    private async ValueTask<RpcResult<string>?> TryAsync(IPeerDialer peers, IReadOnlyList<string> addresses)
+    {
+        var began = time.GetTimestamp();
+        for (var attempt = 0; addresses.Count > 0 && MayBegin(attempt); attempt++)
+        {
+            var address = addresses[attempt % addresses.Count];
+            var result = await CallDeadline.RunAsync(
+                ended => CallAsync(peers, address, ended),
+                AttemptMax,
+                time,
+                CancellationToken.None
+            );
+            if (result.Error is not { Kind: RpcErrorKind.Unavailable } failure)
+            {
+                return result;
+            }
+
+            _failures[address] =
+                $"failed to exchange peering secret through address {GoQuote.Quote(address)}: {failure}";
+            await Task.Delay(Pause, time, CancellationToken.None);
+        }
+
+        return default(RpcResult<string>?);
+
+        bool MayBegin(int attempt) =>
+            time.GetElapsedTime(began) < (attempt < addresses.Count ? FirstAttemptsFor : RepeatFor);
+    }
+
+    private async ValueTask<RpcResult<string>> CallAsync(IPeerDialer peers, string address, CancellationToken ended)
+    {
+        var target = PeerTarget.Of(peering, address);
+        var (given, status) = await peers.ExchangeSecretAsync(target, peering.PeerId, secret, ended);
+        var reason = status.Text[..Math.Min(status.Text.Length, ReasonLengthMax)];
+
+        // Servers of Consul can store only a UUID.
+        return given is not null && Guid.TryParseExact(given, "D", out _) ? given
+            : status.Code == CallCode.PermissionDenied
+                ? new RpcError(RpcErrorKind.PermissionDenied, $"a new peering token must be generated: {reason}")
+            : new RpcError(RpcErrorKind.Unavailable, given is null ? reason : "the secret in the answer is no UUID");
+    }
+}
