@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """proxy_soak.py BINARY PLOT.svg [MINUTES]: two sidecars under steady traffic for an hour, in a network namespace of their own.
 
-Instances come and go, the root is rotated ten times, and the agent, which is the leader, is killed five times. Prints the outcomes of all requests and
+Instances come and go, the root is rotated ten times, and the leader of three servers and the proxies' client agent are each killed five times. Prints the outcomes of all requests and
 connections, and plots the memory and the descriptors of both proxies. The exit code is 1 if anything failed.
 """
 import argparse, collections, contextlib, io, itertools, os, shutil, sys, tempfile, time
@@ -52,7 +52,11 @@ def write_plot():
 try:
     with contextlib.redirect_stdout(io.StringIO()):
         t.sh("ip", "-batch", "-", input="link set lo up\naddr add 10.77.0.254/16 dev lo\n")
-        agent = t.agent(lasting=True)
+        servers = [t.agent(lasting=True, node_name="s0", performance={})]
+        joining = {"lasting": True, "bootstrap": False, "retry_join": [servers[0].ip], "performance": {}}
+        servers += [t.agent(node_name=f"s{n}", **joining) for n in (1, 2)]
+        agent = t.agent(server=False, **joining)
+        t.until(lambda: len(agent.api("GET", "/v1/status/peers")) == 3, "all servers vote")
         agent.config("service-defaults", "api", Protocol="http")
         api, extra, store = agent.service("api"), agent.service("api", id="extra"), agent.service("store", tcp=traffic.echo)
         web = agent.service("web", ["api", "store"])
@@ -73,7 +77,13 @@ try:
                 outcomes["rotations"] += 1
             if step % 24 == 12:
                 t.end(agent.process), agent.start()
-                outcomes["restarts"] += 1
+                outcomes["restarts of the agent"] += 1
+            if step % 24 == 19:
+                leader = next(it for it in servers if agent.api("GET", "/v1/status/leader") == f"{it.ip}:8300")
+                t.end(leader.process)
+                t.until(lambda: agent.api("GET", "/v1/status/leader") not in ("", f"{leader.ip}:8300"), "another server leads")
+                leader.start()
+                outcomes["changes of the leader"] += 1
             outcomes["echoes on one connection" if traffic.echoes(held) else "FAILED echo"] += 1
             api.backend.requests.clear(), extra.backend.requests.clear()
             sample("web", web.process), sample("api", api.process), t.alive()
