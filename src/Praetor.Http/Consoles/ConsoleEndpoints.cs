@@ -6,6 +6,7 @@ using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Model.Catalog;
 using Praetor.Model.Membership;
+using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Consoles;
@@ -20,6 +21,7 @@ internal sealed class ConsoleEndpoints(ApiAgent agent)
             new Route("/v1/internal/ui/nodes", ["GET"], NodesAsync),
             new Route("/v1/internal/ui/node/", ["GET"], NodeAsync),
             new Route("/v1/internal/ui/services", ["GET"], ServicesAsync),
+            new Route("/v1/internal/ui/exported-services", ["GET"], ExportedServicesAsync),
             new Route("/v1/internal/ui/gateway-services-nodes/", ["GET"], GatewayServicesAsync),
             new Route("/v1/internal/ui/catalog-overview", ["GET"], OverviewAsync),
         ];
@@ -117,6 +119,24 @@ internal sealed class ConsoleEndpoints(ApiAgent agent)
                 it.AnswerJsonListAsync(
                     ServiceSummaries.Of(reply),
                     static (json, service) => service.Write(json, withConnections: true)
+                )
+        );
+
+    private ValueTask ExportedServicesAsync(ApiExchange exchange) =>
+        ReadAsync(
+            exchange,
+            TopologyMethods.ExportedServicesForPeer,
+            datacenter => new ServiceDumpRequest { Datacenter = datacenter, PeerName = exchange.Query.Get("peer") },
+            (it, reply) =>
+                it.AnswerJsonListAsync(
+                    reply.Services ?? [],
+                    (json, service) =>
+                        new ServiceSummary
+                        {
+                            Name = service.Name,
+                            Peer = "",
+                            Datacenter = ReadOptions.DatacenterOf(it.Query, agent.Datacenter),
+                        }.Write(json, withConnections: true)
                 )
         );
 
