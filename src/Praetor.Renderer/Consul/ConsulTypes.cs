@@ -147,7 +147,7 @@ internal static class ConsulTypes
                         "dependency.PeeringStreamStatus",
                         [
                             .. Fields(GoType.StringList, "ImportedServices ExportedServices"),
-                            .. Fields(GoType.Any, "LastHeartbeat LastReceive LastSend"),
+                            .. Fields(OptionalTime, "LastHeartbeat LastReceive LastSend"),
                         ]
                     )
                 ),

@@ -17,6 +17,9 @@ internal static class JsonRecords
     /// <summary>A duration as Go's text, which is <c>0s</c> where there is none.</summary>
     public static readonly GoType Duration = GoType.String.Named("api.ReadableDuration");
 
+    /// <summary>A time, or a nil pointer where there is none.</summary>
+    public static readonly GoType OptionalTime = Struct("*time.Time");
+
     public static readonly GoType StringMap = GoType.MapOf(GoType.String, GoType.String);
 
     /// <summary>The order of Go's strings, by bytes.</summary>
@@ -140,8 +143,7 @@ internal static class JsonRecords
             _ when type == TimeValues.TimeType => TimeValues.Of(json.IsAbsent() ? default : json.GetDateTimeOffset()),
             GoKind.Struct => Record(type, json),
             _ when json.IsAbsent() => type.Zero,
-            // The only field of any type is a pointer to a time.
-            GoKind.Any => Build(TimeValues.TimeType, json),
+            _ when type == OptionalTime => Build(TimeValues.TimeType, json),
             GoKind.Pointer => Record(type, json),
             GoKind.List => ReadList(type, json.Items()),
             GoKind.Map when type == GoType.AnyMap => JsonValues.Parse(
