@@ -166,7 +166,7 @@ stage_mutants() {
 }
 
 stage_hunts() {
-  for hunt in "disk --seeds 10000" "raft --seeds 1000" "restore --seeds 1000" "catch-up --seeds 100" "members --seeds 2000" "gossip-fuzz --count 1000000"; do
+  for hunt in "disk --seeds 10000" "raft --seeds 1000" "restore --seeds 1000" "catch-up --seeds 100" "peering --seeds 100" "members --seeds 2000" "gossip-fuzz --count 1000000"; do
     echo "= $hunt"
     # shellcheck disable=SC2086
     check dotnet run -c Release --project tests/Praetor.Simulation -- --scenario $hunt

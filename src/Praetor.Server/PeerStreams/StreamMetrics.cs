@@ -20,7 +20,7 @@ internal static class StreamMetrics
             static facts => facts.Exported.Count
         );
 
-        void Add(string name, string description, Func<StreamFacts, long> value) =>
+        void Add(string name, string description, Func<StreamFacts, double> value) =>
             meter.CreateObservableGauge(
                 name,
                 () => raft.View.IsLeader ? Measure(parts.Store.View(), parts.Statuses, value) : [],
@@ -29,14 +29,14 @@ internal static class StreamMetrics
             );
     }
 
-    private static IEnumerable<Measurement<long>> Measure(
+    private static IEnumerable<Measurement<double>> Measure(
         StateView view,
         StreamStatuses statuses,
-        Func<StreamFacts, long> value
+        Func<StreamFacts, double> value
     ) =>
         from peering in view.Peerings(null).Value
         where peering.IsActive
-        select new Measurement<long>(
+        select new Measurement<double>(
             value(statuses.Of(peering.Id)),
             KeyValuePair.Create<string, object?>("peer_name", peering.Name),
             KeyValuePair.Create<string, object?>("peer_id", peering.Id)

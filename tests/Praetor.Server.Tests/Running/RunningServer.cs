@@ -1,3 +1,4 @@
+using System.Diagnostics.Metrics;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Acl.Tokens;
@@ -48,7 +49,8 @@ internal sealed class RunningServer : IAsyncDisposable
         IDisk? disk = null,
         ILoggerFactory? loggers = null,
         IRemoteServers? remote = null,
-        SimWorld? world = null
+        SimWorld? world = null,
+        Func<ServerSeams, ServerSeams>? changed = null
     )
     {
         var time = world ?? TimeProvider.System;
@@ -64,23 +66,25 @@ internal sealed class RunningServer : IAsyncDisposable
                     new RaftServer(Id, "127.0.0.1:8300", Suffrage.Voter),
                 ]),
             },
-            new ServerSeams
-            {
-                Disk = disk ?? new MemoryDisk(),
-                Lan = Lan,
-                Wan = wan,
-                Time = time,
-                Random = new Random(1),
-                Ids = world is null ? new RandomIdSource() : new SeededIdSource(world.Random),
-                Threads = world is null ? new DedicatedThreads() : new SimLoops(world),
-                Servers = servers,
-                Remote = remote ?? new UnreachableServers(),
-                Web = Web,
-                Certificates = new X509Issuer(),
-                RemoteSubscriptions = new UnreachableServers(),
-                SnapshotDialer = new UnreachableServers(),
-                Loggers = loggers ?? NullLoggerFactory.Instance,
-            }
+            (changed ?? (static it => it))(
+                new ServerSeams
+                {
+                    Disk = disk ?? new MemoryDisk(),
+                    Lan = Lan,
+                    Wan = wan,
+                    Time = time,
+                    Random = new Random(1),
+                    Ids = world is null ? new RandomIdSource() : new SeededIdSource(world.Random),
+                    Threads = world is null ? new DedicatedThreads() : new SimLoops(world),
+                    Servers = servers,
+                    Remote = remote ?? new UnreachableServers(),
+                    Web = Web,
+                    Certificates = new X509Issuer(),
+                    RemoteSubscriptions = new UnreachableServers(),
+                    SnapshotDialer = new UnreachableServers(),
+                    Loggers = loggers ?? NullLoggerFactory.Instance,
+                }
+            )
         );
     }
 
@@ -136,6 +140,29 @@ internal sealed class RunningServer : IAsyncDisposable
         return server;
     }
 
+    /// <summary>Starts one in a simulated world that can peer.</summary>
+    public static async Task<RunningServer> StartAsync(
+        SimWorld world,
+        ServerSettings settings,
+        IPeerDialer peers,
+        ILoggerFactory loggers,
+        IMeterFactory meters
+    )
+    {
+        var tags = Tags(settings.Datacenter);
+        tags["grpc_tls_port"] = "8503";
+        var server = new RunningServer(
+            settings,
+            static () => [],
+            LonePool.Of("alpha", tags, world),
+            loggers: loggers,
+            world: world,
+            changed: it => it with { Peers = peers, Meters = meters }
+        );
+        await server.StartAsync();
+        return server;
+    }
+
     /// <summary>Starts one in pools of a test's making, which it owns.</summary>
     /// <param name="lan">The pool of its datacenter.</param>
     /// <param name="wan">The pool between datacenters.</param>
@@ -175,6 +202,8 @@ internal sealed class RunningServer : IAsyncDisposable
 
     /// <summary>Answers those who follow a service.</summary>
     public ISubscriptions Subscriptions => _server.Subscriptions;
+
+    public IPeerAcceptor PeerAcceptor => _server.PeerAcceptor;
 
     /// <summary>Saves and restores its state.</summary>
     public ISnapshotLink Snapshots => _server.Snapshots;

@@ -52,7 +52,9 @@ internal sealed class ServerSlot(ServerWorld world, int number)
             ["port"] = ServerPort.ToString(CultureInfo.InvariantCulture),
             ["expect"] = ServerWorld.Count.ToString(CultureInfo.InvariantCulture),
             ["build"] = Build,
-        };
+        }
+            .Concat(world.IsFederated ? [] : [new("grpc_tls_port", "8503")])
+            .ToDictionary();
 
     public async Task StartAsync()
     {

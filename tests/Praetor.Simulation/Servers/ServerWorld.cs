@@ -29,6 +29,9 @@ internal sealed class ServerWorld
     /// <summary>Changes the settings of each server that starts.</summary>
     public Func<ServerSettings, ServerSettings> Configure { get; init; } = static settings => settings;
 
+    /// <summary>Whether the datacenters join in a WAN pool. Otherwise they are clusters that can peer.</summary>
+    public bool IsFederated { get; init; } = true;
+
     /// <summary>Where the servers create their instruments; null if no test reads them.</summary>
     public Measurements? Measurements { get; init; }
 

@@ -43,7 +43,7 @@ internal sealed class SimulatedServer
         _port = world.Pools.Network.Bind(slot.Address);
         _member = world.Pools.Start(slot.Number, Tagged);
         _wan =
-            world.Slots.Count > ServerWorld.Count
+            world.Slots.Count > ServerWorld.Count && world.IsFederated
                 ? world.Pools.Start(slot.Number, Tagged, port: ServerSlot.WanPort)
                 : null;
         _server = new PraetorServer(
@@ -78,6 +78,7 @@ internal sealed class SimulatedServer
                 Remote = new SimulatedCalls(world, this),
                 RaftDialer = new SimulatedDialer(_port, world),
                 SnapshotDialer = new SimulatedDialer(_port, world),
+                Peers = new SimulatedPeers(world, this),
                 Web = world.Web,
                 Certificates = world.Issuer,
                 RemoteSubscriptions = new SimulatedDialer(_port, world),

@@ -36,7 +36,7 @@ internal sealed class StateComparer(ServerWorld world)
         await using (saved)
         {
             var index = saved.Reply.Index;
-            var hash = HashOf(slot, index);
+            var hash = Convert.ToHexString(SHA256.HashData(FileOf(slot, index, "state.bin")));
             if (!_states.TryAdd((slot.Datacenter, index), (hash, slot.Name)))
             {
                 var (other, name) = _states[(slot.Datacenter, index)];
@@ -73,15 +73,15 @@ internal sealed class StateComparer(ServerWorld world)
             }
         );
 
-    /// <summary>Hashes the snapshot on the disk. Its archive is not written: compression would leave the simulated world's thread.</summary>
-    private static string HashOf(ServerSlot slot, ulong index)
+    /// <summary>A file of the snapshot on the disk. Its archive is not written: that would leave the simulated world's thread.</summary>
+    public static byte[] FileOf(ServerSlot slot, ulong index, string file)
     {
         var snapshot = slot
             .Disk.List(SnapshotsFolder)
             .First(name => name.Contains($"-{index}-", StringComparison.Ordinal));
-        using var file = slot.Disk.OpenRead($"{SnapshotsFolder}/{snapshot}/state.bin");
-        var state = new byte[file.Length];
-        file.ReadAt(0, state);
-        return Convert.ToHexString(SHA256.HashData(state));
+        using var opened = slot.Disk.OpenRead($"{SnapshotsFolder}/{snapshot}/{file}");
+        var bytes = new byte[opened.Length];
+        opened.ReadAt(0, bytes);
+        return bytes;
     }
 }

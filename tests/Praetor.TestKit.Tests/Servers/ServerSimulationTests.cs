@@ -14,6 +14,10 @@ public sealed class ServerSimulationTests
     public void Mesh_of_two_datacenters_breaks_no_property_in_simulated_runs() =>
         Parallel.For(1, Effort.IsFull ? 41 : 3, static seed => MeshScenario.Run(seed));
 
+    [Fact]
+    public void Peered_clusters_break_no_property_in_simulated_runs() =>
+        Parallel.For(1, Effort.IsFull ? 21 : 2, static seed => PeeringScenario.Run(seed));
+
     [Theory]
     [InlineData(1)]
     [InlineData(2)]

@@ -1,0 +1,165 @@
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Mesh;
+using Praetor.Model.PeerStreams;
+using Praetor.Server.Tests.Running;
+using Xunit;
+
+namespace Praetor.Server.Tests.PeerStreams;
+
+public sealed class ExportTests
+{
+    private const string Cluster = "11111111-2222-3333-4444-555555555555";
+
+    private static readonly NodeService Gateway = new()
+    {
+        Kind = ServiceKinds.MeshGateway,
+        Service = "gw",
+        Port = 443,
+    };
+
+    [Fact]
+    public void Peer_sees_neither_the_servers_nor_what_is_exported_to_others_nor_what_was_imported() =>
+        PlayedPeer.Run(static async peer =>
+        {
+            await peer.Server.RegisterAsync("n1", "web");
+            await peer.Server.RegisterAsync("n1", "db");
+            await peer.ConnectAsync();
+            await peer.OfferAsync("api", new InstancesResource([ImportPlanTests.Instance("m1", "api")]));
+
+            await ExportAsync(peer, ("web", "B"), ("db", "c"), ("Consul", "b"), ("api", "b"));
+
+            Assert.Equal(["api", "web"], (await peer.PeeringAsync()).StreamStatus.ExportedServices);
+            Assert.Equal(
+                ["web"],
+                peer.Received.OfType<PeerResponse>()
+                    .Where(static it => it.Resource is InstancesResource { Instances.Count: > 0 })
+                    .Select(static it => it.Id)
+            );
+        });
+
+    [Fact]
+    public void Change_that_a_peer_cannot_see_is_not_sent_and_maintenance_is_a_status() =>
+        PlayedPeer.Run(static async peer =>
+        {
+            await peer.Server.RegisterAsync("n1", "web");
+            await peer.ConnectAsync();
+            await ExportAsync(peer, ("*", "b"));
+            var count = peer.Received.Count;
+
+            await CheckAsync(
+                new()
+                {
+                    CheckID = "disk",
+                    Status = HealthStatus.Passing,
+                    Output = "private",
+                }
+            );
+            Assert.Equal(count, peer.Received.Count);
+            await CheckAsync(new() { CheckID = "_node_maintenance", Status = HealthStatus.Critical });
+
+            Assert.Equal(HealthStatus.Maintenance, Assert.Single(Assert.Single(Last(peer, "web")).Checks ?? []).Status);
+
+            async Task CheckAsync(HealthCheck check)
+            {
+                await peer.Server.CallAsync(
+                    CatalogMethods.Register,
+                    new()
+                    {
+                        Node = "n1",
+                        SkipNodeUpdate = true,
+                        Check = check,
+                    }
+                );
+                await peer.PassAsync();
+            }
+        });
+
+    [Fact]
+    public void Proxy_of_a_TCP_chain_names_its_targets_and_none_leads_to_the_servers() =>
+        PlayedPeer.Run(
+            static async peer =>
+            {
+                await peer.Server.AddAsync(Gateway);
+                await peer.Server.WriteAsync(ConfigEntryKinds.ServiceResolver, "alias", "'Redirect':{'Service':'web'}");
+                await peer.Server.WriteAsync(
+                    ConfigEntryKinds.ServiceResolver,
+                    "sly",
+                    "'Redirect':{'Service':'consul'}"
+                );
+                await peer.ConnectAsync();
+
+                await ExportAsync(peer, ("*", "b"));
+
+                Assert.Equal(
+                    ["ns/default/dc/dc1/svc/alias", "gateway/mesh/dc/dc1", "ns/default/dc/dc1/svc/web"],
+                    Assert
+                        .Single(Last(peer, "alias-sidecar-proxy"))
+                        .Service?.Connect.PeerMeta?.SpiffeID?.Select(static it => it.Split(".consul/")[1])
+                );
+                Assert.Empty(Last(peer, "sly-sidecar-proxy"));
+                var all = await peer.Server.CallAsync(TopologyMethods.ExportedPeeredServices, new());
+                Assert.Equal(["alias"], all.Services?["b"]?.Select(static it => it.Name));
+                var one = await peer.Server.CallAsync(
+                    TopologyMethods.ExportedServicesForPeer,
+                    new() { PeerName = "b" }
+                );
+                Assert.Equal(["alias"], one.Services?.Select(static it => it.Name));
+            },
+            cluster: Cluster
+        );
+
+    /// <summary>An importer removes them with each list, which does not name them.</summary>
+    [Fact]
+    public void Proxies_of_a_name_that_is_exported_for_the_mesh_only_follow_each_list() =>
+        PlayedPeer.Run(static async peer =>
+        {
+            await peer.Server.AddAsync(Gateway);
+            await peer.Server.WriteAsync(ConfigEntryKinds.ServiceResolver, "alias");
+            await peer.ConnectAsync();
+            await ExportAsync(peer, ("*", "b"));
+
+            await peer.Server.RegisterAsync("n1", "web");
+            await peer.PassAsync();
+
+            Assert.Contains(
+                "alias-sidecar-proxy",
+                peer.Received.OfType<PeerResponse>()
+                    .Reverse()
+                    .TakeWhile(static it => it.Url != ResourceUrls.Names)
+                    .Select(static it => it.Id)
+            );
+        });
+
+    [Fact]
+    public void New_stream_empties_the_proxies_that_an_earlier_one_may_have_left() =>
+        PlayedPeer.Run(static async peer =>
+        {
+            await ExportAsync(peer, ("web", "b"));
+
+            await peer.ConnectAsync();
+
+            Assert.Contains(
+                peer.Received,
+                static it =>
+                    it is PeerResponse { Id: "web-sidecar-proxy", Resource: InstancesResource { Instances: [] } }
+            );
+        });
+
+    private static IReadOnlyList<CheckServiceNode> Last(PlayedPeer peer, string id) =>
+        (
+            peer.Received.OfType<PeerResponse>().LastOrDefault(it => it.Id == id)?.Resource as InstancesResource
+        )?.Instances
+        ?? [];
+
+    private static async Task ExportAsync(PlayedPeer peer, params (string Service, string Peer)[] exports)
+    {
+        var items = exports.Select(static it => $"{{'Name':'{it.Service}','Consumers':[{{'Peer':'{it.Peer}'}}]}}");
+        await peer.Server.WriteAsync(
+            ConfigEntryKinds.ExportedServices,
+            "default",
+            $"'Services':[{string.Join(',', items)}]"
+        );
+        await peer.PassAsync();
+    }
+}

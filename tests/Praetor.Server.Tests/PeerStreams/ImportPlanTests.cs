@@ -1,0 +1,120 @@
+using Praetor.Foundation.Wire;
+using Praetor.Model.Catalog;
+using Praetor.Server.PeerStreams;
+using Praetor.State;
+using Xunit;
+
+namespace Praetor.Server.Tests.PeerStreams;
+
+public sealed class ImportPlanTests
+{
+    private readonly StateStore _store = new();
+
+    [Fact]
+    public void Change_of_health_is_one_entry_and_no_change_is_none()
+    {
+        Assert.Equal(2, Import("web", Instance("n1", "web"), Instance("n2", "web")));
+        Assert.Equal(0, Import("web", Instance("n2", "web"), Instance("n1", "web")));
+        Assert.Equal(1, Import("web", Instance("n1", "web"), Instance("n2", "web", status: HealthStatus.Critical)));
+    }
+
+    [Fact]
+    public void Node_goes_with_its_last_instance()
+    {
+        Import("web", Instance("n1", "web"), Instance("n2", "web"));
+        Import("db", Instance("n1", "db"));
+
+        Import("web");
+
+        Assert.Equal(["n1"], _store.View().Nodes(null, "b").Value.Select(static it => it.Name));
+        Assert.Equal(["db"], _store.View().NamesOfPeer("b"));
+    }
+
+    [Fact]
+    public void Instance_that_gets_another_name_loses_the_check_of_the_old_one()
+    {
+        Import("web", Instance("n1", "web", id: "x"));
+
+        Import("db", Instance("n1", "db", id: "x") with { Checks = null });
+
+        Assert.Empty(_store.View().NodeChecks(null, "n1", "b").Value);
+        Assert.Equal(["db"], _store.View().NamesOfPeer("b"));
+    }
+
+    [Fact]
+    public void Peer_at_its_quota_may_change_health_and_make_room_but_not_grow_also_on_a_new_stream()
+    {
+        const int WeightMax = 64 * 1024;
+        var (quota, count) = (new ImportQuota("b", WeightMax), 0);
+        for (; Admits(quota, $"s{count}") && count < 1000; count++)
+        {
+            Import($"s{count}", Instance("n1", $"s{count}"));
+        }
+
+        Assert.InRange(count, 20, 80);
+        Assert.False(Admits(quota = new ImportQuota("b", WeightMax), $"s{count}"));
+        Assert.True(Admits(quota, "s0", HealthStatus.Critical));
+        for (var gone = 0; gone < 10; gone++)
+        {
+            Assert.Null(quota.Admit(_store.View(), $"s{gone}", []));
+            Import($"s{gone}");
+        }
+
+        Assert.True(Admits(quota, $"s{count}"));
+    }
+
+    internal static CheckServiceNode Instance(
+        string node,
+        string name,
+        string? id = null,
+        string status = HealthStatus.Passing
+    ) =>
+        new()
+        {
+            Node = new() { Name = node, Address = "10.0.0.1" },
+            Service = new() { ID = id ?? name, Service = name },
+            Checks =
+            [
+                new()
+                {
+                    CheckID = $"{id ?? name}:overall-check",
+                    ServiceID = id ?? name,
+                    Status = status,
+                },
+            ],
+        };
+
+    /// <summary>As the log does, through the encoding.</summary>
+    internal static void Apply(StateStore store, ImportPlan plan)
+    {
+        foreach (var entry in plan.Entries)
+        {
+            using var transaction = store.Begin((ulong)store.View().Version.Number + 1);
+            if (entry is RegisterRequest registration)
+            {
+                Assert.False(
+                    transaction
+                        .EnsureRegistration(WireRecords.Decode<RegisterRequest>(WireRecords.Encode(registration)))
+                        .IsRefused
+                );
+            }
+            else
+            {
+                transaction.Deregister((DeregisterRequest)entry);
+            }
+
+            transaction.Commit();
+        }
+    }
+
+    private bool Admits(ImportQuota quota, string name, string status = HealthStatus.Passing) =>
+        quota.Admit(_store.View(), name, ImportRules.Rewritten("b", [Instance("n1", name, status: status)])) is null;
+
+    /// <returns>How many entries it took.</returns>
+    private int Import(string name, params CheckServiceNode[] instances)
+    {
+        var plan = new ImportPlan(_store.View(), "b", name, ImportRules.Rewritten("b", instances));
+        Apply(_store, plan);
+        return plan.Entries.Count;
+    }
+}

@@ -1,0 +1,99 @@
+using Praetor.Model.PeerStreams;
+using Praetor.Model.Subscriptions;
+using Xunit;
+
+namespace Praetor.Server.Tests.PeerStreams;
+
+/// <summary>How streams begin and end, and what an operator is told.</summary>
+public sealed class StreamLifeTests
+{
+    private static readonly PeerOpen Open = new()
+    {
+        PeerId = "01c5e79c-c3c4-690c-9643-b024d3ed33c8",
+        Secret = "aefa71c7-8e37-f1ea-a7eb-10a9e6a9877e",
+    };
+
+    [Fact]
+    public void Stream_without_heartbeats_ends_after_two_minutes_and_is_unhealthy_two_minutes_later() =>
+        PlayedPeer.Run(static async peer =>
+        {
+            await peer.ConnectAsync();
+            await peer.PassAsync(seconds: 100);
+            await peer.SendAsync(new PeerHeartbeat());
+            await peer.PassAsync(seconds: 119);
+            Assert.Null(peer.End);
+
+            await peer.PassAsync(seconds: 16);
+
+            var peering = await peer.PeeringAsync();
+            Assert.Equal(("FAILING", "heartbeat timeout"), (peering.State, peering.StreamStatus.Failure));
+            Assert.Equal([1], peer.Meters.Gauges("peering.healthy"));
+            await peer.PassAsync(seconds: 121);
+            Assert.Equal([0], peer.Meters.Gauges("peering.healthy"));
+        });
+
+    [Fact]
+    public void Second_stream_is_refused_unless_the_first_is_silent_or_its_secret_is_replaced() =>
+        PlayedPeer.Run(static async peer =>
+        {
+            await peer.ConnectAsync();
+            var first = peer.Opening;
+
+            Assert.Equal(CallCode.Unknown, await EndOfAsync(first));
+            await peer.PassAsync(seconds: 15);
+            Assert.Null(await EndOfAsync(first));
+            var replaced = peer.Received;
+            await peer.BeAcceptedAsync();
+            Assert.Null(await EndOfAsync(peer.Opening));
+            Assert.IsType<PeerStreamEnd>(replaced[^1]);
+            Assert.Equal(CallCode.PermissionDenied, await EndOfAsync(first));
+            Assert.Equal("ACTIVE", (await peer.PeeringAsync()).State);
+
+            async Task<CallCode?> EndOfAsync(PeerOpen open)
+            {
+                await peer.DialAsync(open);
+                await peer.PassAsync(seconds: 4);
+                return peer.End?.Code;
+            }
+        });
+
+    [Fact]
+    public void Dialer_finds_the_leader_in_one_round() =>
+        PlayedPeer.Run(static async peer =>
+        {
+            peer.Refusal = static address => address == "c:1" ? null : new(CallCode.FailedPrecondition, "a follower");
+
+            await peer.BeDialedAsync("a", Open, "a:1", "b:1", "c:1");
+            await peer.PassAsync(seconds: 0.2);
+            await peer.SendAsync(new PeerRequest(ResourceUrls.Roots));
+
+            Assert.Equal(["a:1", "b:1", "c:1"], peer.Dialed);
+            Assert.Equal("ACTIVE", (await peer.PeeringAsync()).State);
+        });
+
+    [Fact]
+    public void Dialer_says_since_when_and_at_which_address_it_fails_and_tries_less_and_less_often() =>
+        PlayedPeer.Run(static async peer =>
+        {
+            peer.Refusal = static address => new(CallCode.Unavailable, $"dial tcp {address}: connection refused");
+            await peer.BeDialedAsync("a", Open, "a:1", "b:1");
+            await peer.PassAsync(seconds: 1);
+            var unreached = await peer.PeeringAsync();
+
+            peer.Refusal = static address =>
+                address == "a:1"
+                    ? new(CallCode.PermissionDenied, "wrong\nsecret")
+                    : new(CallCode.FailedPrecondition, "a follower");
+            await peer.PassAsync(seconds: 60);
+
+            var refused = await peer.PeeringAsync();
+            Assert.Equal(
+                ("ESTABLISHING", "dial tcp a:1: connection refused"),
+                (unreached.State, unreached.StreamStatus.Failure)
+            );
+            Assert.Equal(("FAILING", "a:1: wrong?secret"), (refused.State, refused.StreamStatus.Failure));
+            Assert.NotNull(refused.StreamStatus.FailingSince);
+            Assert.Equal(unreached.StreamStatus.FailingSince, refused.StreamStatus.FailingSince);
+            Assert.InRange(peer.Dialed.Count, 2 * 7, 2 * 11);
+        });
+}

@@ -1,0 +1,204 @@
+using Google.Protobuf;
+using Google.Protobuf.WellKnownTypes;
+using Praetor.Grpc.Messages;
+using Praetor.Model.Catalog;
+using Praetor.Model.Mesh;
+using Praetor.Model.PeerStreams;
+using Praetor.Model.Protos;
+using Praetor.Model.Subscriptions;
+using Xunit;
+using static Praetor.Server.Tests.PeerStreams.ImportPlanTests;
+
+namespace Praetor.Server.Tests.PeerStreams;
+
+/// <summary>What a peer that has a valid secret cannot do.</summary>
+public sealed class UntrustedPeerTests
+{
+    private static readonly CheckServiceNode Web = Instance("n1", "web");
+    private static readonly NodeService Service = Web.Service!; // Instance makes one.
+
+    private static readonly PeeringTrustBundle Bundle = RecordedStream
+        .MessagesOf(RecordedStream.Calls[1])
+        .Select(static it => (it.Message as PeerResponse)?.Resource)
+        .OfType<RootsResource>()
+        .First()
+        .Bundle;
+
+    [Fact]
+    public void Peer_writes_under_its_own_name_whatever_it_claims() =>
+        PlayedPeer.Run(static async peer =>
+        {
+            await peer.Server.RegisterAsync("n1", "web");
+            await peer.ConnectAsync();
+            var claimed = Web with
+            {
+                Node = new()
+                {
+                    Name = "n1",
+                    Address = "6.6.6.6",
+                    PeerName = "c",
+                },
+                Service = Service with
+                {
+                    PeerName = "c",
+                    Connect = new() { Native = true, PeerMeta = new() },
+                },
+            };
+
+            Assert.Null(await peer.OfferAsync("web", new InstancesResource([claimed])));
+            Assert.Null(await peer.OfferAsync("roots", new RootsResource(new(Bundle) { PeerName = "c" })));
+
+            Assert.Equal("10.0.0.1", Assert.Single(await peer.InstancesAsync("web", from: "")).Node?.Address);
+            Assert.Empty(await peer.InstancesAsync("web", from: "c"));
+            Assert.False(Assert.Single(await peer.InstancesAsync("web")).Service?.Connect.Native);
+            Assert.Equal(Bundle.RootPems, (await peer.PeeringAsync()).PeerCAPems);
+        });
+
+    [Fact]
+    public void Invalid_instances_are_refused_with_a_logged_reason_and_the_stream_goes_on() =>
+        PlayedPeer.Run(static async peer =>
+        {
+            await peer.ConnectAsync();
+            (string Fault, CheckServiceNode[] Instances)[] cases =
+            [
+                ("no node name", [Web with { Node = null }]),
+                ("no service ID", [Web with { Service = Service with { ID = "" } }]),
+                ("a check has no ID", [Web with { Checks = [new() { ServiceID = "web" }] }]),
+                ("not of its instance", [Web with { Checks = [new() { CheckID = "serfHealth" }] }]),
+                ("unknown status", [Instance("n1", "web", status: "fine")]),
+                ("of another service", [Instance("n1", "db")]),
+                ("the same ID", [Web, Instance("N1", "web")]),
+                (
+                    "no UUID",
+                    [
+                        Web with
+                        {
+                            Node = new() { Name = "n1", ID = "x" },
+                        },
+                    ]
+                ),
+                ("longer than 1024", [Instance(new string('n', 1025), "web")]),
+                (
+                    "neither an ordinary",
+                    [Web with { Service = Service with { Kind = ServiceKinds.TerminatingGateway } }]
+                ),
+                ("neither an ordinary", [Web with { Service = Service with { Kind = ServiceKinds.ConnectProxy } }]),
+                ("more than 8 checks", [Web with { Checks = [.. Enumerable.Repeat(HealthCheck.Empty, 9)] }]),
+                ("an instance is longer", [Web with { Service = Service with { Tags = [new string('t', 300_000)] } }]),
+            ];
+
+            foreach (var (fault, instances) in cases)
+            {
+                Assert.Contains(
+                    fault,
+                    await peer.OfferAsync("web", new InstancesResource(instances)),
+                    StringComparison.Ordinal
+                );
+            }
+
+            Assert.Empty(await peer.InstancesAsync("web"));
+            Assert.Contains(peer.Log.Lines, static it => it.Text.Contains("no node name", StringComparison.Ordinal));
+            Assert.Null(await peer.OfferAsync("web", new InstancesResource([Web])));
+        });
+
+    [Fact]
+    public void Roots_are_refused_that_would_turn_off_TLS_break_proxies_or_pose_as_this_mesh() =>
+        PlayedPeer.Run(static async peer =>
+        {
+            await peer.ConnectAsync();
+            var own = (await peer.Server.CallAsync(CAMethods.Roots, new())).TrustDomain;
+            PeeringTrustBundle[] bundles =
+            [
+                new() { TrustDomain = "far.consul" },
+                new() { TrustDomain = "far.consul", RootPems = { "no certificate" } },
+                new(Bundle) { TrustDomain = ".*|far" },
+                new(Bundle) { TrustDomain = own },
+            ];
+
+            foreach (var bundle in bundles)
+            {
+                Assert.NotNull(await peer.OfferAsync("roots", new RootsResource(bundle)));
+            }
+
+            Assert.NotNull(await peer.OfferAsync("server-addrs", new AddressesResource(["10.0.0.1:1"])));
+            Assert.Empty((await peer.PeeringAsync()).PeerCAPems ?? []);
+        });
+
+    [Fact]
+    public void Peer_may_repeat_the_roots_of_another_peer_but_add_none_to_its_trust_domain() =>
+        PlayedPeer.Run(static async peer =>
+        {
+            await peer.ConnectAsync();
+            await peer.OfferAsync("roots", new RootsResource(Bundle));
+            var other = (await peer.Server.CallAsync(CAMethods.Roots, new())).Roots![0].RootCert; // The server has one.
+            await peer.BeDialedAsync("c", peer.Opening, "10.0.0.1:1");
+
+            Assert.Null(await peer.OfferAsync("roots", new RootsResource(Bundle)));
+            Assert.NotNull(await peer.OfferAsync("roots", new RootsResource(new(Bundle) { RootPems = { other } })));
+        });
+
+    [Fact]
+    public void Flood_of_changes_is_read_at_the_lasting_rate() =>
+        PlayedPeer.Run(static async peer =>
+        {
+            await peer.ConnectAsync();
+            var began = peer.Now;
+
+            await peer.SendAsync(
+                Enumerable.Repeat(
+                    new PeerResponse
+                    {
+                        Url = ResourceUrls.Roots,
+                        Id = "roots",
+                        Nonce = "1",
+                        Resource = new RootsResource(Bundle),
+                    },
+                    200
+                )
+            );
+
+            Assert.InRange((peer.Now - began).TotalSeconds, 10, 20);
+        });
+
+    [Fact]
+    public void Response_whose_answer_would_be_long_ends_the_stream_with_a_logged_reason() =>
+        PlayedPeer.Run(static async peer =>
+        {
+            await peer.ConnectAsync();
+
+            await peer.SendAsync(
+                new PeerResponse
+                {
+                    Url = ResourceUrls.Names,
+                    Id = "",
+                    Nonce = new string('n', 1000),
+                }
+            );
+
+            Assert.Equal(CallCode.InvalidArgument, peer.End?.Code);
+            Assert.Contains(
+                peer.Log.Lines,
+                static it => it.Text.Contains("response is too long", StringComparison.Ordinal)
+            );
+        });
+
+    [Theory]
+    [InlineData(ResourceUrls.Instances)]
+    [InlineData(ResourceUrls.Names)]
+    [InlineData(ResourceUrls.Roots)]
+    [InlineData(ResourceUrls.Addresses)]
+    public void Longest_resource_of_empty_elements_is_refused_before_it_takes_much_memory(string url)
+    {
+        var bytes = new byte[PeerLimits.MessageBytesMax];
+        for (var at = 0; at < bytes.Length; at += 2)
+        {
+            bytes[at] = 0x0a;
+        }
+
+        var resource = new Any { TypeUrl = url, Value = ByteString.CopyFrom(bytes) };
+        var before = GC.GetAllocatedBytesForCurrentThread();
+
+        Assert.IsType<MalformedResource>(PeerResources.Decode(url, resource));
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 4L * bytes.Length);
+    }
+}
