@@ -28,6 +28,12 @@ public sealed record JoinConfig
     /// <summary>Attempts to join other datacenters before the agent gives up and ends; 0 for no end.</summary>
     public required int RetryMaxWan { get; init; }
 
+    /// <summary>Mesh gateways of the primary datacenter, through which a secondary one joins it.</summary>
+    public required IReadOnlyList<string> PrimaryGateways { get; init; }
+
+    /// <summary>Longest pause between attempts to join through mesh gateways.</summary>
+    public required GoDuration PrimaryGatewaysInterval { get; init; }
+
     /// <summary>How long a failed member is remembered; 0 for 72h.</summary>
     public required GoDuration ReconnectTimeout { get; init; }
 
@@ -46,6 +52,8 @@ public sealed record JoinConfig
             RetryJoinWan = read.Get(JoinKeys.RetryJoinWan),
             RetryIntervalWan = read.Get(JoinKeys.RetryIntervalWan),
             RetryMaxWan = read.Get(JoinKeys.RetryMaxWan),
+            PrimaryGateways = read.Get(JoinKeys.PrimaryGateways),
+            PrimaryGatewaysInterval = read.Get(JoinKeys.PrimaryGatewaysInterval),
             ReconnectTimeout = read.Get(JoinKeys.ReconnectTimeout),
             ReconnectTimeoutWan = read.Get(JoinKeys.ReconnectTimeoutWan),
             RejoinAfterLeave = read.Get(JoinKeys.RejoinAfterLeave),

@@ -20,6 +20,7 @@ using Praetor.Model.Membership;
 using Praetor.Server.AutoConfig;
 using Praetor.Server.ConfigEntries;
 using Praetor.Server.Coordinates;
+using Praetor.Server.Federation;
 using Praetor.Server.Group;
 using Praetor.Server.Leadership;
 using Praetor.Server.Requests;
@@ -106,6 +107,9 @@ public sealed partial class PraetorServer : IAsyncDisposable
 
     /// <summary>Takes the streams of peers.</summary>
     public IPeerAcceptor PeerAcceptor => _parts.PeerAcceptor;
+
+    /// <summary>Chooses the mesh gateways that lead to other datacenters.</summary>
+    public GatewayLocator Gateways => _parts.Gateways;
 
     /// <summary>This server's Raft state.</summary>
     public RaftView Raft => _raft.View;
@@ -200,7 +204,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     [LoggerMessage(
         EventId = 5061,
         Level = LogLevel.Warning,
-        Message = "A server of Consul is in this datacenter. Calls for peering and for the federation through mesh gateways that reach this Praetor server fail and are not forwarded; a cluster that uses them cannot move yet: server={Server}"
+        Message = "A server of Consul is in this datacenter. Calls for peering that reach this Praetor server fail and are not forwarded; a cluster that uses them cannot move yet: server={Server}"
     )]
     private static partial void LogConsulJoined(ILogger logger, string server);
 }

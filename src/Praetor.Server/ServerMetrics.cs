@@ -36,6 +36,7 @@ internal sealed class ServerMetrics : IDisposable
         Commands = new CommandMetrics(_meter, datacenter, time);
         Leadership = new LeaderMetrics(_meter, time);
         Replication = new ReplicationMetrics(_meter, ("config-entries", "configuration entries"));
+        FederationReplication = new ReplicationMetrics(_meter, ("federation-state", "federation states"));
         PolicyReplication = new ReplicationMetrics(_meter, ("acl-policies", "ACL policies"));
         RoleReplication = new ReplicationMetrics(_meter, ("acl-roles", "ACL roles"));
         TokenReplication = new ReplicationMetrics(_meter, ("acl-tokens", "ACL tokens"));
@@ -61,6 +62,8 @@ internal sealed class ServerMetrics : IDisposable
 
     /// <summary>The configuration entries that the leader copies from the primary datacenter.</summary>
     public ReplicationMetrics Replication { get; }
+
+    public ReplicationMetrics FederationReplication { get; }
 
     public ReplicationMetrics PolicyReplication { get; }
 

@@ -99,6 +99,7 @@ internal sealed partial class ServerParts
         group.AddTo(tasks);
         aclReplication.AddTo(tasks);
         CreateEntryReplication().AddTo(tasks);
+        AddFederationTasks(tasks);
         new ApiGatewayController(_store, _proposals, _settings, _seams.Time, Logger<ApiGatewayController>()).AddTo(
             tasks
         );

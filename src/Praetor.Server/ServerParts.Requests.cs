@@ -43,6 +43,7 @@ internal sealed partial class ServerParts
         AddDiscoveryMethods(methods);
         AddClusterMethods(methods);
         AddPeeringMethods(methods);
+        AddFederationMethods(methods);
         AddAclMethods(new AclMethodTable(methods, _settings), _callers);
         aclReplication.AddTo(methods);
         return new RequestPath(

@@ -62,7 +62,7 @@ internal sealed partial class ServerParts
     public ServerParts(ServerSettings settings, RaftOptions raftOptions, ServerSeams seams, CancellationToken leaving)
     {
         (_settings, _seams, _local, _leaving) = (settings, seams, raftOptions.LocalId, leaving);
-        _directory = new ServerDirectory(seams.Lan, seams.Wan, settings.Datacenter);
+        _directory = new ServerDirectory(seams.Lan, seams.Wan, settings.Datacenter, settings.FederatesThroughGateways);
         _lockDelays = new LockDelays(seams.Time);
         _catalogLimits = new CatalogLimits(_store);
         _invalidations = new InvalidationLog(seams.Time, Logger<InvalidationLog>());
@@ -94,6 +94,7 @@ internal sealed partial class ServerParts
             : default(RpcResult<IntroTokens>?);
         _progress = new ProgressReader(Raft, _local, _directory, seams.Remote, settings, seams.Time);
         _autopilot = CreateAutopilot();
+        Gateways = CreateGatewayLocator();
         LeaderTasks = new LeaderTasks(seams.Threads, seams.Time);
         Metrics.Observe(_store, Raft, seams.Lan, _autopilot, _authority);
     }

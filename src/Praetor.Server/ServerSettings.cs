@@ -26,6 +26,9 @@ public sealed record ServerSettings
     /// <summary>Whether this datacenter is the primary one.</summary>
     public bool IsPrimary => PrimaryDatacenter.Length == 0 || PrimaryDatacenter == Datacenter;
 
+    /// <summary>Whether the servers of other datacenters are reached only through mesh gateways.</summary>
+    public bool FederatesThroughGateways { get; init; }
+
     /// <summary>Access control; off by default.</summary>
     public AclSettings Acl { get; init; } = new();
 

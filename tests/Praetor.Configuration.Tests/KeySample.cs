@@ -65,6 +65,8 @@ internal sealed record KeySample(string Path, string Type, string Note)
         ["addresses.grpc_tls"] = """{"ports": {"grpc_tls": 8503}}""",
         ["auto_encrypt.allow_tls"] = """{"server": true}""",
         ["tls.grpc.use_auto_cert"] = """{"auto_encrypt": {"tls": true}, "tls": {"defaults": {"ca_file": "ca.pem"}}}""",
+        ["connect.enable_mesh_gateway_wan_federation"] = """{"server": true}""",
+        ["primary_gateways"] = """{"server": true, "primary_datacenter": "other"}""",
         ["bootstrap"] = """{"server": true}""",
         ["bootstrap_expect"] = """{"server": true}""",
         ["raft_logstore.verification.interval"] = """{"raft_logstore": {"verification": {"enabled": true}}}""",

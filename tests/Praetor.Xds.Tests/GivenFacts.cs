@@ -65,6 +65,11 @@ internal sealed class GivenFacts(ConfigEntry[] entries)
             ),
             AllowedUpstreamsQuery or ServiceNamesQuery => (string[])["a", "b"],
             DatacentersQuery => (string[])["dc1", "dc2"],
+            FederatedDatacentersQuery => (string[])["dc1", "dc3"],
+            ServerNodesQuery => Array.ConvertAll(
+                ["s1", "s*"],
+                static it => (it, new Instance { Host = "10.0.0.1", Port = 8300 })
+            ),
             GatewayLinksQuery => Links,
             InstancesQuery => new Instances("a", "dc1", [.. Hosts.Select(it => new Instance { Host = it, Port = 80 })]),
             ChainQuery chain => ChainOf(chain),

@@ -44,6 +44,13 @@ public sealed class RunningAgent : IAsyncDisposable
             }
         }
 
+        if (_config["connect"]?["enable_mesh_gateway_wan_federation"] is not null)
+        {
+            // The recorded endpoints have this port.
+            _config["ports"]!["server"] = 8300;
+            WriteServerCertificate(binary);
+        }
+
         File.WriteAllText(Path.Combine(_folder, "agent.json"), _config.ToJsonString());
         string[] arguments =
         [
@@ -179,6 +186,22 @@ public sealed class RunningAgent : IAsyncDisposable
         Process.Dispose();
         _http.Dispose();
         Directory.Delete(_folder, recursive: true);
+    }
+
+    /// <summary>The files that the recorded configuration names.</summary>
+    private void WriteServerCertificate(string binary)
+    {
+        foreach (var arguments in (string[])["tls ca create", $"tls cert create -server -node {_config["node_name"]}"])
+        {
+            using var command = Process.Start(
+                new ProcessStartInfo(binary, arguments) { WorkingDirectory = _folder, RedirectStandardOutput = true }
+            )!;
+            command.WaitForExit();
+        }
+
+        File.Move(Path.Combine(_folder, "consul-agent-ca.pem"), Path.Combine(_folder, "rpc-ca.pem"));
+        File.Move(Path.Combine(_folder, "dc1-server-consul-0.pem"), Path.Combine(_folder, "rpc-cert.pem"));
+        File.Move(Path.Combine(_folder, "dc1-server-consul-0-key.pem"), Path.Combine(_folder, "rpc-key.pem"));
     }
 
     private void Keep(object sender, DataReceivedEventArgs line)

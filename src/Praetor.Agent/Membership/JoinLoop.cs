@@ -24,16 +24,13 @@ public sealed partial class JoinLoop(
     ILogger<JoinLoop> logger
 )
 {
-    /// <summary>What stands in entries that name a provider and no address.</summary>
-    private const string Discovery = "provider=";
-
     /// <summary>Retries until an address answers, the attempts are used up, or the agent stops.</summary>
     /// <returns>False if the attempts are used up; true if the pool is joined, or there is no address to join.</returns>
     public async Task<bool> RunAsync(CancellationToken stopping)
     {
         for (var attempt = 1; settings.Addresses.Count > 0; attempt++)
         {
-            var addresses = await AddressesAsync(stopping);
+            var addresses = await JoinEntries.ResolveAsync(settings.Addresses, label, discover, logger, stopping);
             LogJoining(logger, label, string.Join(", ", addresses));
             var result = await pool.JoinAsync(addresses, ignoresOldEvents: true, stopping);
             if (result.Joined > 0)
@@ -55,33 +52,6 @@ public sealed partial class JoinLoop(
         return true;
     }
 
-    /// <summary>All addresses to try now: machines come and go, so providers are asked before each attempt.</summary>
-    private async Task<string[]> AddressesAsync(CancellationToken stopping)
-    {
-        var addresses = new List<string>();
-        foreach (var entry in settings.Addresses)
-        {
-            if (!entry.Contains(Discovery, StringComparison.Ordinal))
-            {
-                addresses.Add(entry);
-                continue;
-            }
-
-            try
-            {
-                var found = await discover(entry, stopping);
-                LogDiscovered(logger, label, string.Join(", ", found));
-                addresses.AddRange(found);
-            }
-            catch (IOException failure)
-            {
-                LogNotDiscovered(logger, label, failure.Message);
-            }
-        }
-
-        return [.. addresses];
-    }
-
     [LoggerMessage(EventId = 11601, Level = LogLevel.Information, Message = "({Pool}) joining: addresses={Addresses}")]
     private static partial void LogJoining(ILogger logger, string pool, string addresses);
 
@@ -98,20 +68,6 @@ public sealed partial class JoinLoop(
         Message = "Join {Pool} failed, will retry: error={Errors} retry_interval={Pause}"
     )]
     private static partial void LogNotJoined(ILogger logger, string pool, string errors, GoDuration pause);
-
-    [LoggerMessage(
-        EventId = 11604,
-        Level = LogLevel.Error,
-        Message = "Cannot discover addresses: cluster={Pool} error={Fault}"
-    )]
-    private static partial void LogNotDiscovered(ILogger logger, string pool, string fault);
-
-    [LoggerMessage(
-        EventId = 11605,
-        Level = LogLevel.Information,
-        Message = "Discovered servers: cluster={Pool} servers={Addresses}"
-    )]
-    private static partial void LogDiscovered(ILogger logger, string pool, string addresses);
 }
 
 /// <summary>The addresses to join, and how often to retry.</summary>

@@ -66,14 +66,20 @@ public sealed class CertificateTrust
 
     /// <summary>The URIs among a certificate's alternative names, as they are written. It says nothing about who has signed it.</summary>
     /// <returns>None if the certificate is malformed.</returns>
-    public static IReadOnlyList<string> UrisOf(X509Certificate2 certificate)
+    public static IReadOnlyList<string> UrisOf(X509Certificate2 certificate) => NamesOf(certificate, NameKind.Uri);
+
+    /// <summary>The same for the DNS names of a connection's peer; none if it has shown no certificate.</summary>
+    public static IReadOnlyList<string> DnsNamesOf(SslStream connection) =>
+        connection.RemoteCertificate is X509Certificate2 certificate ? NamesOf(certificate, NameKind.Dns) : [];
+
+    private static IReadOnlyList<string> NamesOf(X509Certificate2 certificate, NameKind kind)
     {
         try
         {
             var names = certificate
                 .Extensions.OfType<X509SubjectAlternativeNameExtension>()
                 .SelectMany(static it => GeneralName.Decode(it.RawData));
-            return [.. names.Where(static it => it.Kind == NameKind.Uri).Select(static it => it.Text)];
+            return [.. names.Where(it => it.Kind == kind).Select(static it => it.Text)];
         }
         catch (CryptographicException)
         {

@@ -165,14 +165,11 @@ internal static class ConfigBuild
         };
     }
 
-    /// <summary>Handing out certificates and federation through gateways both need the mesh.</summary>
+    /// <summary>Handing out certificates needs the mesh.</summary>
     private static ConnectConfig Connect(ConfigReader read)
     {
         var connect = ConnectConfig.Read(read);
-        return connect with
-        {
-            Enabled = connect.Enabled || read.Get(AutoEncryptKeys.AllowTls) || connect.MeshGatewayWanFederation,
-        };
+        return connect with { Enabled = connect.Enabled || read.Get(AutoEncryptKeys.AllowTls) };
     }
 
     private static LoggingConfig Logging(ConfigReader read)

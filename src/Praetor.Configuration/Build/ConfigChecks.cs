@@ -13,6 +13,7 @@ internal static partial class ConfigChecks
         [
             .. Identity(config),
             .. Mode(config),
+            .. FederationChecks.All(config),
             .. ListenChecks.All(config),
             .. ProtocolChecks.All(config),
             .. Security(config),

@@ -65,7 +65,7 @@ internal static class ConfigWarnings
 
         if (config.Node.Server && config.Connect.Enabled && config.Raw.Has(ConnectKeys.Enabled))
         {
-            yield return "parts of the service mesh do not work yet: a cluster that uses federation through mesh gateways, AWS Lambda or peering cannot move to Praetor";
+            yield return "parts of the service mesh do not work yet: a cluster that uses AWS Lambda or peering cannot move to Praetor";
         }
 
         if (

@@ -35,7 +35,8 @@ internal static class ConnectKeys
             false,
             "Reach other datacenters through mesh gateways."
         )
-        .ServerOnly();
+        .ServerOnly()
+        .HasEffect();
 
     public static readonly ConfigKey<GoDuration> TestCaLeafRootChangeSpread = Keys.Duration(
             "connect.test_ca_leaf_root_change_spread",

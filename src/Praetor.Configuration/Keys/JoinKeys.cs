@@ -61,18 +61,20 @@ internal static class JoinKeys
 
     public static readonly ConfigKey<IReadOnlyList<string>> PrimaryGateways = Keys.List(
             "primary_gateways",
-            "Mesh gateways of the primary datacenter."
+            "Mesh gateways of the primary datacenter, as host:port or a provider; the default port is 8443."
         )
         .Flag("primary-gateway")
         .Template()
-        .ServerOnly();
+        .ServerOnly()
+        .HasEffect();
 
     public static readonly ConfigKey<GoDuration> PrimaryGatewaysInterval = Keys.Duration(
             "primary_gateways_interval",
             "30s",
-            "Pause between attempts to reach the primary gateways."
+            "Longest pause between attempts to join through mesh gateways."
         )
-        .ServerOnly();
+        .ServerOnly()
+        .HasEffect();
 
     public static readonly ConfigKey<GoDuration> ReconnectTimeout = Keys.Duration(
             "reconnect_timeout",

@@ -1,9 +1,11 @@
+using System.Net;
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Storage;
 using Praetor.Gossip.Serf;
+using Praetor.Gossip.Tunnels;
 using Praetor.Gossip.Wire;
 
 namespace Praetor.Gossip.Pool;
@@ -19,6 +21,7 @@ public sealed class GossipPool : IAsyncDisposable
     private readonly PoolInbox _inbox = new();
     private readonly PoolMetrics _metrics;
     private readonly PacketLoop _packets;
+    private readonly PoolPaths _paths;
     private readonly PoolStreams _streams;
     private readonly SnapshotLoop? _snapshot;
     private readonly PoolLoop _loop;
@@ -45,8 +48,9 @@ public sealed class GossipPool : IAsyncDisposable
         _rejoin = new Rejoin(this, options, file?.State, seams, logger);
         _snapshot = file is null ? null : new SnapshotLoop(options.Pool, file, _metrics, seams.Time, logger);
         _packets = new PacketLoop(options, seams, _inbox, _metrics, logger);
-        _streams = new PoolStreams(options, seams, _inbox, _metrics, logger);
-        _loop = new PoolLoop(options, seams, _inbox, _streams, _snapshot, file?.State, _metrics, logger);
+        _paths = new PoolPaths(options.Pool, seams, logger);
+        _streams = new PoolStreams(options, seams, _paths, _inbox, _metrics, logger);
+        _loop = new PoolLoop(options, seams, _inbox, _streams, _paths, _snapshot, file?.State, _metrics, logger);
         _metrics.Observe(this);
     }
 
@@ -65,6 +69,18 @@ public sealed class GossipPool : IAsyncDisposable
     /// </summary>
     public ChannelReader<SerfEvent> Events => _loop.Events;
 
+    /// <summary>Has the pool reach some members through tunnels instead of at their addresses. Before <see cref="Run"/>.</summary>
+    public void UseTunnels(IPoolTunnels tunnels) => _paths.Use(tunnels);
+
+    /// <summary>Takes the packets that another member sends through a tunnel, until that ends. The caller has authenticated the member.</summary>
+    /// <exception cref="IOException">The tunnel broke, or its bytes are no packets.</exception>
+    public Task ServePacketsAsync(Stream tunnel, IPAddress from, CancellationToken stopping) =>
+        _packets.ServeAsync(tunnel, new IPEndPoint(from, 0), stopping);
+
+    /// <summary>Answers a stream that another member has opened through a tunnel. The caller has authenticated the member.</summary>
+    public Task ServeStreamAsync(Stream tunnel, IPAddress from, CancellationToken stopping) =>
+        _streams.ServeAsync(new TunnelConnection(tunnel, new IPEndPoint(from, 0)), stopping);
+
     /// <summary>
     /// Starts the loops; they run until stopping. Call <see cref="LeaveAsync"/> before stopping, or the other members see a
     /// failure.
@@ -76,6 +92,11 @@ public sealed class GossipPool : IAsyncDisposable
         background.Run($"gossip {_options.Pool} streams", _streams.AcceptAsync, stopping);
         background.Run($"gossip {_options.Pool} dials", _streams.DialAsync, stopping);
         background.Run($"gossip {_options.Pool} rejoin", _rejoin.RunAsync, stopping);
+        if (_paths.Packets is { } tunnels)
+        {
+            background.Run($"gossip {_options.Pool} tunnels", tunnels.RunAsync, stopping);
+        }
+
         if (_snapshot is not null)
         {
             background.Run($"gossip {_options.Pool} snapshot", _snapshot.RunAsync, stopping);
@@ -110,7 +131,7 @@ public sealed class GossipPool : IAsyncDisposable
             foreach (var address in found)
             {
                 var error = await AskAsync<string?>(
-                    done => new PoolInput.Join(address, ignoresOldEvents, done),
+                    done => new PoolInput.Join(address, JoinAddress.NodeOf(text), ignoresOldEvents, done),
                     cancellationToken
                 );
                 if (error is null)

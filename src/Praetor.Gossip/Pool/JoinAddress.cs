@@ -28,7 +28,6 @@ internal static class JoinAddress
         CancellationToken cancellationToken
     )
     {
-        // The node's name is for TLS, which is not used here.
         var (host, port) = Split(text[(text.IndexOf('/', StringComparison.Ordinal) + 1)..], defaultPort);
         if (host.Length == 0)
         {
@@ -43,6 +42,9 @@ internal static class JoinAddress
         var found = await names.ResolveAsync(host, cancellationToken);
         return [.. found.Take(AddressesMax).Select(it => new GossipAddress(it, port).Plain())];
     }
+
+    /// <summary>The node's name before the slash; empty if there is none.</summary>
+    public static string NodeOf(string text) => text[..Math.Max(0, text.IndexOf('/', StringComparison.Ordinal))];
 
     private static (string Host, ushort Port) Split(string text, int defaultPort)
     {

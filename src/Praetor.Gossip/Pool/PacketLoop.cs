@@ -1,6 +1,9 @@
+using System.Net;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Logging;
+using Praetor.Foundation.Loops;
 using Praetor.Gossip.Swim;
+using Praetor.Gossip.Tunnels;
 using Praetor.Gossip.Wire;
 
 namespace Praetor.Gossip.Pool;
@@ -34,26 +37,41 @@ internal sealed partial class PacketLoop(
                 continue;
             }
 
-            try
+            Take(_codec, buffer.AsSpan(0, packet.Length), packet.From);
+        }
+    }
+
+    /// <summary>Takes the packets of one tunnel until it ends or is idle. Beside <see cref="RunAsync"/> and other tunnels.</summary>
+    /// <exception cref="IOException">The tunnel broke, or its bytes are no packets.</exception>
+    public async Task ServeAsync(Stream tunnel, IPEndPoint from, CancellationToken stopping)
+    {
+        var codec = new PacketCodec(options.Layers, seams.Entropy);
+        using var idle = new ResettableTimeout(PacketFrames.IdleMax, seams.Time, stopping);
+        while (await PacketFrames.ReadAsync(tunnel, idle.Token) is { } packet)
+        {
+            idle.Restart(PacketFrames.IdleMax);
+            metrics.PacketReceived(packet.Length);
+            Take(codec, packet, from);
+        }
+    }
+
+    private void Take(PacketCodec codec, ReadOnlySpan<byte> packet, IPEndPoint from)
+    {
+        try
+        {
+            var messages = codec.Open(packet);
+            metrics.MessagesReceived(messages);
+            if (!inbox.TryAdd(new PoolInput.Swim(new SwimInput.PacketReceived(GossipAddress.Of(from), messages))))
             {
-                var messages = _codec.Open(buffer.AsSpan(0, packet.Length));
-                metrics.MessagesReceived(messages);
-                if (
-                    !inbox.TryAdd(
-                        new PoolInput.Swim(new SwimInput.PacketReceived(GossipAddress.Of(packet.From), messages))
-                    )
-                )
-                {
-                    Drop();
-                }
+                Drop();
             }
-            catch (GossipFormatException refused)
+        }
+        catch (GossipFormatException refused)
+        {
+            metrics.Refused(refused.Fault);
+            if (_refused.IsDue(out var before))
             {
-                metrics.Refused(refused.Fault);
-                if (_refused.IsDue(out var before))
-                {
-                    LogPacketRefused(logger, options.Pool, packet.From, refused.Message, before);
-                }
+                LogPacketRefused(logger, options.Pool, from, refused.Message, before);
             }
         }
     }
@@ -75,7 +93,7 @@ internal sealed partial class PacketLoop(
     private static partial void LogPacketRefused(
         ILogger logger,
         string pool,
-        System.Net.IPEndPoint from,
+        IPEndPoint from,
         string reason,
         long before
     );

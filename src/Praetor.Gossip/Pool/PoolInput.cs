@@ -38,8 +38,12 @@ internal abstract record PoolInput
     }
 
     /// <summary>Joins one address. Completes with an error text, or null.</summary>
-    internal sealed record Join(GossipAddress Address, bool IgnoresOldEvents, TaskCompletionSource<string?> Done)
-        : PoolInput
+    internal sealed record Join(
+        GossipAddress Address,
+        string Node,
+        bool IgnoresOldEvents,
+        TaskCompletionSource<string?> Done
+    ) : PoolInput
     {
         public override void Cancel() => Done.TrySetCanceled();
     }

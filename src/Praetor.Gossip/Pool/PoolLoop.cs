@@ -27,6 +27,7 @@ internal sealed partial class PoolLoop
     private readonly PoolSeams _seams;
     private readonly PoolInbox _inbox;
     private readonly PoolStreams _streams;
+    private readonly PoolPaths _paths;
     private readonly SnapshotLoop? _snapshot;
     private readonly PoolMetrics _metrics;
     private readonly ILogger _logger;
@@ -51,13 +52,14 @@ internal sealed partial class PoolLoop
         PoolSeams seams,
         PoolInbox inbox,
         PoolStreams streams,
+        PoolPaths paths,
         SnapshotLoop? snapshot,
         SnapshotState? remembered,
         PoolMetrics metrics,
         ILogger logger
     )
     {
-        (_options, _seams, _inbox, _streams) = (options, seams, inbox, streams);
+        (_options, _seams, _inbox, _streams, _paths) = (options, seams, inbox, streams, paths);
         (_snapshot, _metrics, _logger) = (snapshot, metrics, logger);
         _started = seams.Time.GetTimestamp();
         _packets = new PacketCodec(options.Layers, seams.Entropy);
@@ -145,7 +147,10 @@ internal sealed partial class PoolLoop
                 break;
             case PoolInput.Join join:
                 _waiting.Add(++_lastNumber, join.Done);
-                await StepAsync(new SerfInput.Join(_lastNumber, join.Address, join.IgnoresOldEvents), stopping);
+                await StepAsync(
+                    new SerfInput.Join(_lastNumber, join.Address, join.IgnoresOldEvents) { Node = join.Node },
+                    stopping
+                );
                 break;
             case PoolInput.Leave leave:
                 _waiting.Add(leave.Done);
@@ -206,7 +211,7 @@ internal sealed partial class PoolLoop
         foreach (var packet in _effects.Swim.Packets)
         {
             var bytes = _packets.Seal(packet.Messages, packet.WithChecksum);
-            if (_seams.Transport.TrySend(bytes, packet.To.ToEndPoint()))
+            if (_paths.TrySend(bytes, packet.To, packet.Node))
             {
                 _metrics.PacketSent(bytes.Length);
                 foreach (var message in packet.Messages)

@@ -16,6 +16,7 @@ namespace Praetor.Gossip.Pool;
 internal sealed partial class PoolStreams(
     PoolOptions options,
     PoolSeams seams,
+    PoolPaths paths,
     PoolInbox inbox,
     PoolMetrics metrics,
     ILogger logger
@@ -82,6 +83,19 @@ internal sealed partial class PoolStreams(
         {
             await Task.WhenAll(open);
         }
+    }
+
+    /// <summary>Answers a stream that came through a tunnel. Its address is that of the tunnel's last hop, and so need not be an allowed one.</summary>
+    public Task ServeAsync(ITransportConnection stream, CancellationToken stopping)
+    {
+        if (!TryTakePlace(stream.RemoteAddress.Address))
+        {
+            metrics.StreamRefused();
+            return Task.CompletedTask;
+        }
+
+        metrics.StreamAccepted();
+        return AnswerAsync(stream, stopping);
     }
 
     /// <summary>Runs the streams of <see cref="Open"/> until stopping, so that they do not delay the thread of the pool's loop.</summary>
@@ -273,7 +287,7 @@ internal sealed partial class PoolStreams(
         var doing = $"dial tcp {request.To}";
         try
         {
-            await using var stream = await seams.Transport.DialAsync(request.To.ToEndPoint(), ended.Token);
+            await using var stream = await paths.DialAsync(request.To, request.Node, ended.Token);
             doing = $"write tcp {request.To}";
             await SendAsync(stream, codec, request.Message, isAnswer: false, ended.Token);
             doing = $"read tcp {request.To}";

@@ -12,13 +12,21 @@ internal sealed partial class Rejoin(
     ILogger logger
 )
 {
-    private readonly string[] _addresses = AddressesOf(remembered, options.Member.Name, seams.Random);
+    private readonly (string Name, string Address)[] _addresses = AddressesOf(
+        remembered,
+        options.Member.Name,
+        seams.Random
+    );
 
     public async Task RunAsync(CancellationToken stopping)
     {
-        foreach (var address in _addresses)
+        foreach (var (name, address) in _addresses)
         {
-            var result = await pool.JoinAsync([address], ignoresOldEvents: true, stopping);
+            var result = await pool.JoinAsync(
+                [name.Contains('/', StringComparison.Ordinal) ? address : $"{name}/{address}"],
+                ignoresOldEvents: true,
+                stopping
+            );
             if (result.Joined > 0)
             {
                 LogRejoined(logger, options.Pool, address);
@@ -35,16 +43,18 @@ internal sealed partial class Rejoin(
     /// <summary>
     /// Read at the start: later the snapshot changes, and only the core's loop may use the random number generator.
     /// </summary>
-    private static string[] AddressesOf(SnapshotState? remembered, string self, Random random)
+    private static (string Name, string Address)[] AddressesOf(SnapshotState? remembered, string self, Random random)
     {
         if (remembered is null)
         {
             return [];
         }
 
-        string[] addresses =
+        (string, string)[] addresses =
         [
-            .. remembered.Members.Where(member => member.Key != self).Select(static member => member.Value.ToString()),
+            .. remembered
+                .Members.Where(member => member.Key != self)
+                .Select(static member => (member.Key, member.Value.ToString())),
         ];
 
         // In random order, so that a pool whose members all restart does not overload one member.

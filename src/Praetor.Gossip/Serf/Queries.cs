@@ -191,7 +191,7 @@ internal sealed class Queries(SerfCore core, BroadcastQueue queue)
 
     private void Send(QueryTicket ticket, byte[] response)
     {
-        core.Send(ticket.AnswerTo, response);
+        core.Send(ticket.AnswerTo, ticket.SourceNode, response);
         if (ticket.RelayFactor == 0 || core.Members.Count < ticket.RelayFactor + 1)
         {
             return;
@@ -213,7 +213,7 @@ internal sealed class Queries(SerfCore core, BroadcastQueue queue)
         );
         foreach (var helper in helpers)
         {
-            core.Send(helper.Address, relay);
+            core.Send(helper.Address, helper.Name, relay);
         }
     }
 

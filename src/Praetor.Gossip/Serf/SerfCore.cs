@@ -147,9 +147,12 @@ internal sealed class SerfCore
     public void StepSwim(SwimInput input) => Swim.Step(input, Now, Effects.Swim);
 
     /// <summary>Sends a message to one node, now, once, and alone.</summary>
-    public void Send(GossipAddress to, byte[] message) =>
+    public void Send(GossipAddress to, string node, byte[] message) =>
         Effects.Swim.Packets.Add(
             new PacketSend(to, [SwimMessageCodec.Encode(new SwimMessage.User(message))], WithChecksum: false)
+            {
+                Node = node,
+            }
         );
 
     /// <summary>Adds an event about a member.</summary>
@@ -197,7 +200,7 @@ internal sealed class SerfCore
                     _ignoringJoins.Add(join.Request);
                 }
 
-                StepSwim(new SwimInput.Join(join.Request, join.Address));
+                StepSwim(new SwimInput.Join(join.Request, join.Address) { Node = join.Node });
                 return null;
             case SerfInput.Leave:
                 _departure.Begin();
@@ -268,7 +271,8 @@ internal sealed class SerfCore
         var alive = Math.Max(1, Members.Count - failed.Length - Members.CountOf(MemberStatus.Left));
         if (!IsLeaving && failed.Length > 0 && Random.NextDouble() <= (double)failed.Length / alive)
         {
-            StepSwim(new SwimInput.Join(--_lastOwnJoin, failed[Random.Next(failed.Length)].Address));
+            var chosen = failed[Random.Next(failed.Length)];
+            StepSwim(new SwimInput.Join(--_lastOwnJoin, chosen.Address) { Node = chosen.Name });
         }
     }
 

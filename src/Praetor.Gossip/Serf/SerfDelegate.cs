@@ -106,7 +106,7 @@ internal sealed class SerfDelegate(SerfCore core, BroadcastQueue[] queues) : ISw
                 core.Queries.Receive(response);
                 break;
             case SerfMessage.Relay relay:
-                core.Send(relay.Address, relay.Message);
+                core.Send(relay.Address, relay.Node, relay.Message);
                 break;
         }
     }

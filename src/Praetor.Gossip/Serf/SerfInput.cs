@@ -16,7 +16,11 @@ internal abstract record SerfInput
     /// <param name="Request">The caller's number for it; not negative.</param>
     /// <param name="Address">Where.</param>
     /// <param name="IgnoresOldEvents">Whether events from before the join are ignored.</param>
-    internal sealed record Join(long Request, GossipAddress Address, bool IgnoresOldEvents) : SerfInput;
+    internal sealed record Join(long Request, GossipAddress Address, bool IgnoresOldEvents) : SerfInput
+    {
+        /// <inheritdoc cref="PacketSend.Node"/>
+        public string Node { get; init; } = "";
+    }
 
     /// <summary>Leave the pool. <see cref="SerfCore.HasLeft"/> is true when that is done.</summary>
     internal sealed record Leave : SerfInput;

@@ -54,11 +54,11 @@ internal sealed class Gossiper
     }
 
     /// <summary>Sends a message with the broadcasts that fit beside it.</summary>
-    public void Send(GossipAddress to, byte[] message)
+    public void Send(GossipAddress to, string node, byte[] message)
     {
         var messages = new List<ReadOnlyMemory<byte>> { message };
         Fill(messages, Compound.PartBytes + message.Length);
-        _core.Effects.Packets.Add(new PacketSend(to, messages, WithChecksum: false));
+        _core.Effects.Packets.Add(new PacketSend(to, messages, WithChecksum: false) { Node = node });
     }
 
     /// <summary>Whether a node is known to understand checksums.</summary>
@@ -75,7 +75,7 @@ internal sealed class Gossiper
                 return;
             }
 
-            _core.Effects.Packets.Add(new PacketSend(node.Address, messages, Understands(node)));
+            _core.Effects.Packets.Add(new PacketSend(node.Address, messages, Understands(node)) { Node = node.Name });
         }
     }
 

@@ -26,8 +26,17 @@ internal sealed class IndirectPings(SwimCore core)
             Source = new PingSource(self.Address.Address, self.Address.Port, self.Name),
         };
         var endsAt = core.Now + core.Profile.ProbeTimeout;
-        _relayed.Add(new RelayedPing(ping.Sequence, asker, request.Sequence, request.WantsNack, endsAt));
-        core.Send(request.Target.Plain(), ping);
+        _relayed.Add(
+            new RelayedPing(
+                ping.Sequence,
+                asker,
+                request.Source.Node ?? "",
+                request.Sequence,
+                request.WantsNack,
+                endsAt
+            )
+        );
+        core.Send(request.Target.Plain(), request.Node, ping);
     }
 
     public void Acknowledge(uint sequence)
@@ -35,7 +44,11 @@ internal sealed class IndirectPings(SwimCore core)
         var at = _relayed.FindIndex(ping => ping.Sequence == sequence);
         if (at >= 0)
         {
-            core.Send(_relayed[at].Asker, new SwimMessage.Ack(_relayed[at].AskerSequence, Payload: null));
+            core.Send(
+                _relayed[at].Asker,
+                _relayed[at].AskerName,
+                new SwimMessage.Ack(_relayed[at].AskerSequence, Payload: null)
+            );
             _relayed.RemoveAt(at);
         }
     }
@@ -48,7 +61,7 @@ internal sealed class IndirectPings(SwimCore core)
             _relayed.RemoveAt(0);
             if (ping.WantsNack)
             {
-                core.Send(ping.Asker, new SwimMessage.Nack(ping.AskerSequence));
+                core.Send(ping.Asker, ping.AskerName, new SwimMessage.Nack(ping.AskerSequence));
             }
         }
     }
@@ -56,6 +69,7 @@ internal sealed class IndirectPings(SwimCore core)
     private readonly record struct RelayedPing(
         uint Sequence,
         GossipAddress Asker,
+        string AskerName,
         uint AskerSequence,
         bool WantsNack,
         TimeSpan EndsAt

@@ -124,7 +124,7 @@ internal sealed class Prober
 
         if (node.State == NodeState.Alive)
         {
-            _core.Send(node.Address, ping);
+            _core.Send(node.Address, node.Name, ping);
             return;
         }
 
@@ -136,6 +136,9 @@ internal sealed class Prober
                 [SwimMessageCodec.Encode(ping), SwimMessageCodec.Encode(suspect)],
                 Gossiper.Understands(node)
             )
+            {
+                Node = node.Name,
+            }
         );
     }
 
@@ -153,6 +156,7 @@ internal sealed class Prober
             probe.NacksExpected += sendsNacks ? 1 : 0;
             _core.Send(
                 helper.Address,
+                helper.Name,
                 new SwimMessage.IndirectPing(probe.Sequence, node.Address, node.Name)
                 {
                     WantsNack = sendsNacks,

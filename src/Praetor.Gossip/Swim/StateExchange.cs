@@ -35,7 +35,7 @@ internal sealed class StateExchange
         var picked = _core.Table.Pick(1, node => !_core.IsSelf(node) && node.State == NodeState.Alive);
         if (picked is [var node] && !_core.IsLeaving && _exchanges.Count < UnderWayMax)
         {
-            Open(new OpenExchange(node.Address, Join: null, IsPing: false), LocalState(isJoin: false));
+            Open(new OpenExchange(node.Address, node.Name, Join: null, IsPing: false), LocalState(isJoin: false));
         }
     }
 
@@ -49,7 +49,7 @@ internal sealed class StateExchange
             return;
         }
 
-        Open(new OpenExchange(join.Address, join.Request, IsPing: false), LocalState(isJoin: true));
+        Open(new OpenExchange(join.Address, join.Node, join.Request, IsPing: false), LocalState(isJoin: true));
     }
 
     public void Ping(SwimNode node, uint sequence, TimeSpan timeout)
@@ -57,7 +57,7 @@ internal sealed class StateExchange
         if (_exchanges.Count < UnderWayMax)
         {
             Open(
-                new OpenExchange(node.Address, Join: null, IsPing: true),
+                new OpenExchange(node.Address, node.Name, Join: null, IsPing: true),
                 SwimMessageCodec.Encode(new SwimMessage.Ping(sequence, node.Name)),
                 timeout
             );
@@ -123,7 +123,12 @@ internal sealed class StateExchange
     {
         var stream = ++_lastStream;
         _exchanges.Add(stream, exchange);
-        _core.Effects.Streams.Add(new StreamOpen(stream, exchange.To, message, timeout ?? _core.Profile.StreamTimeout));
+        _core.Effects.Streams.Add(
+            new StreamOpen(stream, exchange.To, message, timeout ?? _core.Profile.StreamTimeout)
+            {
+                Node = exchange.Node,
+            }
+        );
     }
 
     private void End(OpenExchange exchange, string? error)
@@ -211,5 +216,5 @@ internal sealed class StateExchange
             Versions = node.Versions ?? ProtocolVersions.Bare,
         };
 
-    private readonly record struct OpenExchange(GossipAddress To, long? Join, bool IsPing);
+    private readonly record struct OpenExchange(GossipAddress To, string Node, long? Join, bool IsPing);
 }

@@ -150,7 +150,8 @@ internal sealed class SwimCore
     public bool IsSelf(SwimNode node) => node.Name == Options.Name;
 
     /// <summary>Sends a message to one node, with broadcasts that fit beside it.</summary>
-    public void Send(GossipAddress to, SwimMessage message) => _gossiper.Send(to, SwimMessageCodec.Encode(message));
+    public void Send(GossipAddress to, string node, SwimMessage message) =>
+        _gossiper.Send(to, node, SwimMessageCodec.Encode(message));
 
     /// <summary>Pings a node over a stream. An answer goes to the prober.</summary>
     public void PingOverStream(SwimNode node, uint sequence, TimeSpan timeout) =>
@@ -178,7 +179,11 @@ internal sealed class SwimCore
                 {
                     IsNameTaken = false;
                     var payload = Application.AckPayload();
-                    Send(AnswerTo(from, ping.Source), new SwimMessage.Ack(ping.Sequence, payload));
+                    Send(
+                        AnswerTo(from, ping.Source),
+                        ping.Source.Node ?? "",
+                        new SwimMessage.Ack(ping.Sequence, payload)
+                    );
                 }
 
                 break;

@@ -38,14 +38,22 @@ internal sealed class SwimEffects
 /// <param name="To">Where.</param>
 /// <param name="Messages">One to 255.</param>
 /// <param name="WithChecksum">Whether the receiver is known to understand one.</param>
-internal sealed record PacketSend(GossipAddress To, IReadOnlyList<ReadOnlyMemory<byte>> Messages, bool WithChecksum);
+internal sealed record PacketSend(GossipAddress To, IReadOnlyList<ReadOnlyMemory<byte>> Messages, bool WithChecksum)
+{
+    /// <summary>The receiver's name, by which a tunnel finds it; empty if it is not known.</summary>
+    public string Node { get; init; } = "";
+}
 
 /// <summary>A stream to open. The driver reports its outcome: an answer, or a failure.</summary>
 /// <param name="Stream">The core's number for it.</param>
 /// <param name="To">Where.</param>
 /// <param name="Message">The message to send, in a stream's encoding.</param>
 /// <param name="Timeout">For all of it.</param>
-internal sealed record StreamOpen(long Stream, GossipAddress To, byte[] Message, TimeSpan Timeout);
+internal sealed record StreamOpen(long Stream, GossipAddress To, byte[] Message, TimeSpan Timeout)
+{
+    /// <inheritdoc cref="PacketSend.Node"/>
+    public string Node { get; init; } = "";
+}
 
 /// <summary>The answer on a stream that another node opened.</summary>
 internal sealed record StreamAnswer(long Ticket, byte[] Message);

@@ -28,7 +28,11 @@ internal abstract record SwimInput
     /// <summary>Exchange everything with the node at an address. Ends in <see cref="SwimEffects.Joins"/>.</summary>
     /// <param name="Request">The caller's number for it.</param>
     /// <param name="Address">Where.</param>
-    internal sealed record Join(long Request, GossipAddress Address) : SwimInput;
+    internal sealed record Join(long Request, GossipAddress Address) : SwimInput
+    {
+        /// <inheritdoc cref="PacketSend.Node"/>
+        public string Node { get; init; } = "";
+    }
 
     /// <summary>Leave the pool. <see cref="SwimCore.HasLeft"/> is true when the leave message was sent often enough.</summary>
     internal sealed record Leave : SwimInput;

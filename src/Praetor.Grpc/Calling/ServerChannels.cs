@@ -28,6 +28,7 @@ internal sealed class ServerChannels : IDisposable
     private readonly GrpcMetrics _metrics;
     private readonly SocketsHttpHandler _connections;
     private readonly ConcurrentDictionary<ServerAddress, GrpcChannel> _channels = [];
+    private long _lastBehindGateway;
 
     public ServerChannels(ServerDialer dialer, TimeSpan keepAlive, TimeSpan keepAliveTimeout, IMeterFactory? meters)
     {
@@ -73,7 +74,7 @@ internal sealed class ServerChannels : IDisposable
     /// <summary>With a client instead of a handler, the library neither opens sockets of its own nor balances.</summary>
     private GrpcChannel NewChannel(ServerAddress server) =>
         GrpcChannel.ForAddress(
-            $"http://{server.Address}",
+            $"http://{AuthorityOf(server)}",
             new GrpcChannelOptions
             {
                 HttpClient = new HttpClient(new ServerHandler(server, _metrics, _connections))
@@ -84,6 +85,12 @@ internal sealed class ServerChannels : IDisposable
                 CompressionProviders = [],
             }
         );
+
+    /// <summary>The HTTP client has one connection for each authority, and datacenters behind gateways may use the same addresses.</summary>
+    private string AuthorityOf(ServerAddress server) =>
+        _dialer.Gateways?.LeadsTo(server.Datacenter) == true
+            ? $"behind-gateway-{Interlocked.Increment(ref _lastBehindGateway)}"
+            : server.Address;
 
     private async ValueTask<Stream> DialAsync(SocketsHttpConnectionContext context, CancellationToken cancellationToken)
     {

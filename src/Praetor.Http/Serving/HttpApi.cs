@@ -96,6 +96,7 @@ public static class HttpApi
             new GossipEndpoints(agent).Routes,
             new ProxyEndpoints(agent).Routes,
             new DiscoveryChainEndpoints(settings, agent).Routes,
+            new FederationEndpoints(agent).Routes,
             new CARootEndpoints(agent).Routes,
             new CAConfigurationEndpoints(settings, agent).Routes,
             new LeafEndpoints(agent).Routes,

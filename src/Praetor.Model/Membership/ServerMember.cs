@@ -32,6 +32,9 @@ public sealed record ServerMember
     /// <summary>The version of Consul that it announces; null if that cannot be read.</summary>
     public Version? Version { get; init; }
 
+    /// <summary>Whether it can apply the log entries of federation states (the tag <c>ft_fs</c>, since Consul 1.8).</summary>
+    public bool KnowsFederationStates { get; init; }
+
     /// <summary>Whether it answers pre-votes: Praetor's servers do, Consul 1.16's close the connection.</summary>
     public bool SupportsPreVote => IsPraetor;
 
@@ -67,6 +70,7 @@ public sealed record ServerMember
             IsReadReplica = Tag("read_replica") == True || Tag("nonvoter") == True,
             IsPraetor = Tag("build").Contains(Release.RevisionPrefix, StringComparison.Ordinal),
             Version = MemberVersion.Of(tags),
+            KnowsFederationStates = Tag("ft_fs") == True,
         };
 
         string Tag(string key) => tags.TryGetValue(key, out var value) ? value : "";

@@ -7,10 +7,12 @@ namespace Praetor.Model.Mesh;
 
 /// <summary>The mesh gateways of one datacenter, through which the others reach it.</summary>
 [WireRecord]
+[JsonRecord]
 public sealed partial record FederationState : IRaftIndexed
 {
     public string Datacenter { get; init; } = "";
 
+    [JsonField(OmitEmpty = true)]
     public IReadOnlyList<CheckServiceNode>? MeshGateways { get; init; }
 
     public GoTime UpdatedAt { get; init; } = GoTime.Zero;
@@ -27,12 +29,15 @@ public sealed partial record FederationState : IRaftIndexed
 
 /// <summary>Changes a federation state (log entry 30); snapshots hold the states in the same form.</summary>
 [WireRecord]
-public sealed partial record FederationStateRequest : WriteRequest
+public sealed partial record FederationStateRequest : WriteRequest, IServerRequest
 {
+    public const string Upsert = "upsert";
+    public const string Delete = "delete";
+
     /// <summary>Where the request was to be answered.</summary>
     public string Datacenter { get; init; } = "";
 
-    /// <summary><c>upsert</c> or <c>delete</c>.</summary>
+    /// <summary><see cref="Upsert"/> or <see cref="Delete"/>.</summary>
     public string Op { get; init; } = "";
 
     public StoredRecord<FederationState>? State { get; init; }

@@ -42,12 +42,6 @@ public static class TopologyMethods
     public static readonly RpcMethod<ManualVirtualIPsRequest, ManualVirtualIPsReply> AssignManualVirtualIPs =
         Family.Add<ManualVirtualIPsRequest, ManualVirtualIPsReply>("Internal.AssignManualServiceVIPs");
 
-    /// <summary>The mesh gateways of all datacenters, as the stored federation states have them.</summary>
-    public static readonly RpcMethod<DCSpecificRequest, DatacenterGateways> ListMeshGateways = Family.Add<
-        DCSpecificRequest,
-        DatacenterGateways
-    >("FederationState.ListMeshGateways");
-
     /// <summary>The services that are imported from peers. Consul's agents ask for each transparent proxy.</summary>
     public static readonly RpcMethod<DCSpecificRequest, IndexedPeeredServices> PeeredUpstreams = Family.Add<
         DCSpecificRequest,

@@ -71,14 +71,6 @@ public sealed partial record IntentionSummary
     public bool DefaultAllow { get; init; }
 }
 
-/// <summary>Answers <c>FederationState.ListMeshGateways</c>.</summary>
-[WireRecord]
-public sealed partial record DatacenterGateways : QueryMeta
-{
-    /// <summary>By datacenter; one without gateways is left out.</summary>
-    public IReadOnlyDictionary<string, IReadOnlyList<CheckServiceNode>?>? DatacenterNodes { get; init; }
-}
-
 /// <summary>Answers <c>Internal.PeeredUpstreams</c>.</summary>
 [WireRecord]
 public sealed partial record IndexedPeeredServices : QueryMeta

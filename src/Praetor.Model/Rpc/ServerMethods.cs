@@ -33,6 +33,7 @@ public static class ServerMethods
         .. CoordinateMethods.Family.Methods,
         .. DiscoveryChainMethods.Family.Methods,
         .. EventMethods.Family.Methods,
+        .. FederationMethods.Family.Methods,
         .. HealthMethods.Family.Methods,
         .. IntentionMethods.Family.Methods,
         .. KeyringMethods.Family.Methods,

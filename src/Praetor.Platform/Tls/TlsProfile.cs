@@ -4,6 +4,7 @@ using System.Security.Cryptography;
 using Praetor.Certificates.Connections;
 using Praetor.Certificates.Pem;
 using Praetor.Certificates.Trust;
+using Praetor.Foundation;
 using Praetor.Foundation.Network;
 
 namespace Praetor.Platform.Tls;
@@ -75,9 +76,27 @@ public sealed class TlsProfile
     /// <param name="protocols">What the client may choose by ALPN; a client that asks for none is accepted too.</param>
     /// <param name="cancellationToken">Ends the handshake.</param>
     /// <exception cref="IOException">The handshake failed, or the client has no trusted certificate although it must.</exception>
-    public async ValueTask<SslStream> AcceptAsync(
+    public ValueTask<SslStream> AcceptAsync(
         Stream connection,
         IReadOnlyList<SslApplicationProtocol> protocols,
+        CancellationToken cancellationToken
+    ) => AcceptAsync(connection, protocols, Settings.VerifiesIncoming, cancellationToken);
+
+    /// <summary>The same, but the client must have a trusted certificate whatever the rules say. Needs <see cref="Authorities"/>.</summary>
+    public ValueTask<SslStream> AcceptVerifiedAsync(
+        Stream connection,
+        IReadOnlyList<SslApplicationProtocol> protocols,
+        CancellationToken cancellationToken
+    )
+    {
+        Invariant.Check(Authorities is not null, "A client is verified with authorities.");
+        return AcceptAsync(connection, protocols, verifiesClient: true, cancellationToken);
+    }
+
+    private async ValueTask<SslStream> AcceptAsync(
+        Stream connection,
+        IReadOnlyList<SslApplicationProtocol> protocols,
+        bool verifiesClient,
         CancellationToken cancellationToken
     )
     {
@@ -86,7 +105,7 @@ public sealed class TlsProfile
         var options = ServerOptions(
             protocols,
             reason => fault = reason,
-            Settings.VerifiesIncoming,
+            verifiesClient,
             () =>
             {
                 tls.IsOfMesh = true;
@@ -143,11 +162,7 @@ public sealed class TlsProfile
     /// <param name="serverName">The name that the server's certificate must have, if names are verified.</param>
     /// <param name="cancellationToken">Ends the handshake.</param>
     /// <exception cref="IOException">The handshake failed, or the server's certificate is not accepted.</exception>
-    public async ValueTask<SslStream> ConnectAsync(
-        Stream connection,
-        string serverName,
-        CancellationToken cancellationToken
-    )
+    public ValueTask<SslStream> ConnectAsync(Stream connection, string serverName, CancellationToken cancellationToken)
     {
         var client = new TlsClient
         {
@@ -156,7 +171,36 @@ public sealed class TlsProfile
             VerifiesHost = Settings.VerifiesServerName || _mesh.VerifiesServerName,
             Certificate = Certificate,
         };
-        var options = client.Options(serverName);
+        return ConnectAsync(connection, client.Options(serverName), cancellationToken);
+    }
+
+    /// <summary>The same with a protocol for ALPN, and the server's certificate and name are verified whatever the rules say. Needs <see cref="Authorities"/>.</summary>
+    public async ValueTask<SslStream> ConnectVerifiedAsync(
+        Stream connection,
+        string serverName,
+        SslApplicationProtocol protocol,
+        CancellationToken cancellationToken
+    )
+    {
+        Invariant.Check(Authorities is not null, "A server is verified with authorities.");
+        var options = new TlsClient { Trust = Authorities, Certificate = Certificate }.Options(serverName);
+        options.ApplicationProtocols = [protocol];
+        var tls = await ConnectAsync(connection, options, cancellationToken);
+        if (tls.NegotiatedApplicationProtocol != protocol)
+        {
+            await tls.DisposeAsync();
+            throw new IOException($"TLS handshake failed: the server does not offer the protocol {protocol}");
+        }
+
+        return tls;
+    }
+
+    private async ValueTask<SslStream> ConnectAsync(
+        Stream connection,
+        SslClientAuthenticationOptions options,
+        CancellationToken cancellationToken
+    )
+    {
         options.EnabledSslProtocols = Settings.Versions;
         options.CipherSuitesPolicy = _suites;
         var tls = new SslStream(connection);

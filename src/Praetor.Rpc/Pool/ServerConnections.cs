@@ -35,7 +35,7 @@ public sealed partial class ServerConnections(
 
     // Guards the fields below.
     private readonly Lock _gate = new();
-    private readonly Dictionary<string, Entry> _servers = new(StringComparer.Ordinal);
+    private readonly Dictionary<(string Datacenter, string Address, int Number), Entry> _servers = [];
     private readonly List<Entry> _replaced = [];
     private bool _isDisposed;
 
@@ -214,7 +214,8 @@ public sealed partial class ServerConnections(
 
     private Entry ConnectionLocked(ServerAddress server, int number)
     {
-        var key = number == 0 ? server.Address : $"{server.Address} {number}";
+        // Datacenters that are reached through gateways may use the same addresses.
+        var key = (server.Datacenter, server.Address, number);
         if (_servers.TryGetValue(key, out var present))
         {
             if (present.IsUsable)

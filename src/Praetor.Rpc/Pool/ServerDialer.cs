@@ -12,10 +12,10 @@ namespace Praetor.Rpc.Pool;
 /// <param name="source">The agent's <c>bind_addr</c>, from which its connections come; null or a wildcard leaves the choice to the kernel.</param>
 public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time, IPAddress? source = null)
 {
-    // Linux's IP_BIND_ADDRESS_NO_PORT.
-    private const int BindAddressNoPort = 24;
-
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
+
+    /// <summary>Takes the connections to other datacenters; null if their servers are reached at their addresses. Set before the first call.</summary>
+    public GatewayDialer? Gateways { get; set; }
 
     /// <summary>Connects and says what the connection is for. The caller owns the stream.</summary>
     /// <remarks>
@@ -32,6 +32,11 @@ public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time, IPAddress
         CancellationToken cancellationToken
     )
     {
+        if (Gateways is { } gateways && gateways.LeadsTo(server.Datacenter))
+        {
+            return await gateways.DialAsync(server, kind, cancellationToken);
+        }
+
         var current = tls();
         var connect = current.IsRequiredOutgoing || server.UsesTls ? current.Connect : null;
         if (current.IsRequiredOutgoing && connect is null)
@@ -69,14 +74,9 @@ public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time, IPAddress
             throw new IOException($"dial tcp {server.Address}: invalid address");
         }
 
-        var socket = new Socket(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-        Stream? stream = null;
+        Stream stream = await OutgoingSocket.ConnectAsync(endPoint, source, cancellationToken);
         try
         {
-            KeepAlive.Enable(socket);
-            BindToSource(socket);
-            await socket.ConnectAsync(endPoint, cancellationToken);
-            stream = new NetworkStream(socket, ownsSocket: true);
             if (secure is not null && kind != ConnectionKind.TlsInsecure)
             {
                 await stream.WriteAsync(new[] { (byte)ConnectionKind.Tls }, cancellationToken);
@@ -90,34 +90,8 @@ public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time, IPAddress
         }
         catch
         {
-            socket.Dispose();
-            if (stream is not null)
-            {
-                await stream.DisposeAsync();
-            }
-
+            await stream.DisposeAsync();
             throw;
         }
-    }
-
-    /// <summary>On a machine with several addresses, firewalls often allow only the one that the agent was given.</summary>
-    private void BindToSource(Socket socket)
-    {
-        if (
-            source?.AddressFamily != socket.AddressFamily
-            || source.Equals(IPAddress.Any)
-            || source.Equals(IPAddress.IPv6Any)
-        )
-        {
-            return;
-        }
-
-        if (OperatingSystem.IsLinux())
-        {
-            // The port is then chosen when the socket connects, and connections to different servers can share one.
-            socket.SetRawSocketOption((int)SocketOptionLevel.IP, BindAddressNoPort, BitConverter.GetBytes(1));
-        }
-
-        socket.Bind(new IPEndPoint(source, 0));
     }
 }

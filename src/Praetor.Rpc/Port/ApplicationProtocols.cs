@@ -4,7 +4,7 @@ namespace Praetor.Rpc.Port;
 
 /// <summary>
 /// The names by which a client chooses the kind of its connection while it does the TLS handshake (ALPN). Such a client sends no byte for the
-/// kind, neither before the handshake nor after it: mesh gateways forward connections by these names.
+/// kind, neither before the handshake nor after it: mesh gateways forward only connections that begin with a handshake.
 /// </summary>
 public static class ApplicationProtocols
 {
@@ -18,10 +18,15 @@ public static class ApplicationProtocols
         (new("consul/raft"), ConnectionKind.Raft),
         (new("consul/rpc-snapshot"), ConnectionKind.Snapshot),
         (new("consul/rpc-grpc"), ConnectionKind.Grpc),
+        (new("consul/wan-gossip/packet"), ConnectionKind.GossipPackets),
+        (new("consul/wan-gossip/stream"), ConnectionKind.GossipStream),
     ];
 
     /// <summary>What the server port offers.</summary>
     public static IReadOnlyList<SslApplicationProtocol> All { get; } = [.. Known.Select(static it => it.Name)];
+
+    /// <summary>What a client offers for a kind; every kind but those of TLS itself has a name.</summary>
+    internal static SslApplicationProtocol NameOf(ConnectionKind kind) => Known.First(it => it.Kind == kind).Name;
 
     /// <summary>The kind that a client has chosen; null if it has chosen none.</summary>
     internal static ConnectionKind? KindOf(SslApplicationProtocol chosen)

@@ -25,4 +25,10 @@ public enum ConnectionKind : byte
 
     /// <summary>The connection carries gRPC over HTTP/2.</summary>
     Grpc = 8,
+
+    /// <summary>Packets of the WAN pool. It is no first byte: only <see cref="ApplicationProtocols"/> choose it.</summary>
+    GossipPackets = 0xfe,
+
+    /// <summary>One stream of the WAN pool. It is no first byte either.</summary>
+    GossipStream = 0xff,
 }

@@ -49,22 +49,16 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     {
         _metrics.Connected();
         var tls = options.Tls();
-        var kind =
-            tls.Accept is not null && await BeginsWithHandshakeAsync(stream.Socket, stopping)
-                ? ConnectionKind.Tls
-                : await KindOfAsync(stream, stopping);
+        if (tls.AcceptNative is { } acceptNative && await BeginsWithHandshakeAsync(stream.Socket, stopping))
+        {
+            await ServeSecuredAsync(tls, acceptNative, stream.Socket, client, stopping);
+            return;
+        }
+
+        var kind = await KindOfAsync(stream, stopping);
         if (kind == ConnectionKind.Tls && tls.Accept is { } accept)
         {
-            await using var secured = await AcceptAsync(accept, isVerified: true, stream.Socket, client, stopping);
-            var inner =
-                ApplicationProtocols.KindOf(secured.NegotiatedApplicationProtocol)
-                ?? await KindOfAsync(secured, stopping);
-            if (inner == ConnectionKind.Raft && !tls.IsServer(secured))
-            {
-                throw new IOException("a client without the certificate of a server tried to send Raft messages");
-            }
-
-            await ServeAsync(inner, secured, client, stopping);
+            await ServeSecuredAsync(tls, accept, stream.Socket, client, stopping);
         }
         else if (kind == ConnectionKind.TlsInsecure && tls.AcceptInsecure is { } acceptInsecure)
         {
@@ -78,6 +72,40 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         {
             await ServeAsync(kind, stream, client, stopping);
         }
+    }
+
+    private async Task ServeSecuredAsync(
+        PortTls tls,
+        Func<Stream, CancellationToken, ValueTask<SslStream>> accept,
+        Socket socket,
+        IPAddress client,
+        CancellationToken stopping
+    )
+    {
+        await using var secured = await AcceptAsync(accept, isVerified: true, socket, client, stopping);
+        var named = ApplicationProtocols.KindOf(secured.NegotiatedApplicationProtocol);
+        if (named is ConnectionKind.GossipPackets or ConnectionKind.GossipStream)
+        {
+            var gossip =
+                (named == ConnectionKind.GossipPackets ? options.GossipPackets : options.GossipStream)
+                ?? throw new IOException(
+                    "gossip through a mesh gateway needs connect.enable_mesh_gateway_wan_federation and the WAN pool"
+                );
+            await (
+                tls.IsFederatedServer(secured)
+                    ? gossip(secured, client, stopping)
+                    : throw new IOException("a client without the certificate of a server tried to send gossip")
+            );
+            return;
+        }
+
+        var inner = named ?? await KindOfAsync(secured, stopping);
+        if (inner == ConnectionKind.Raft && !tls.IsServer(secured))
+        {
+            throw new IOException("a client without the certificate of a server tried to send Raft messages");
+        }
+
+        await ServeAsync(inner, secured, client, stopping);
     }
 
     /// <summary>Answers the one call with which an agent gets its certificate. Anyone can make it, so its size, time and number are bounded first.</summary>

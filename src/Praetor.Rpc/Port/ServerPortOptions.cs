@@ -23,6 +23,12 @@ public sealed record ServerPortOptions
     /// <summary>Takes a connection for gRPC; null refuses them.</summary>
     public Func<Stream, IPAddress, CancellationToken, Task>? Grpc { get; init; }
 
+    /// <summary>Takes a connection with packets of the WAN pool; null refuses them.</summary>
+    public Func<Stream, IPAddress, CancellationToken, Task>? GossipPackets { get; init; }
+
+    /// <summary>Takes a connection that is one stream of the WAN pool; null refuses them.</summary>
+    public Func<Stream, IPAddress, CancellationToken, Task>? GossipStream { get; init; }
+
     /// <summary>Limits the open streams and the waiting calls. The server of gRPC must have the same.</summary>
     public required StreamShares Shares { get; init; }
 

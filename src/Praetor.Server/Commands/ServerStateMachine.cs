@@ -277,10 +277,10 @@ internal sealed partial class ServerStateMachine(
         var state = request.State ?? StoredRecord<FederationState>.Empty;
         switch (request.Op)
         {
-            case "upsert":
+            case FederationStateRequest.Upsert:
                 transaction.SetFederationState(state);
                 return CommandResult.Done;
-            case "delete":
+            case FederationStateRequest.Delete:
                 transaction.DeleteFederationState(state.Value.Datacenter);
                 return CommandResult.Done;
             default:

@@ -1,7 +1,6 @@
 using System.Net;
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Text;
-using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
@@ -34,7 +33,6 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
         );
         table.Add(TopologyMethods.ServiceGateways, AnsweredBy.UpToDateServer, GatewaysAsync);
         table.Add(TopologyMethods.ServiceTopology, AnsweredBy.UpToDateServer, TopologyAsync);
-        table.Add(TopologyMethods.ListMeshGateways, AnsweredBy.UpToDateServer, MeshGatewaysAsync);
         table.Add(TopologyMethods.AssignManualVirtualIPs, AnsweredBy.Leader, AssignAsync);
         table.Add(TopologyMethods.PeeredUpstreams, AnsweredBy.UpToDateServer, ImportsAsync);
     }
@@ -144,32 +142,6 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
 
     private static RpcError? FaultOfName(ServiceSpecificRequest request) =>
         request.ServiceName.Length == 0 ? RpcError.Invalid("Must provide a service name") : null;
-
-    private ValueTask<RpcResult<DatacenterGateways>> MeshGatewaysAsync(
-        DCSpecificRequest request,
-        Caller caller,
-        CancellationToken cancellationToken
-    ) =>
-        queries.RunAsync(
-            request,
-            caller,
-            (view, watch, rights) =>
-            {
-                var (index, states) = view.FederationStates(watch);
-                var readable =
-                    from state in states
-                    let gateways = rights.Readable(state.MeshGateways ?? [], CatalogRights.CanRead)
-                    where gateways.Count > 0
-                    select KeyValuePair.Create<string, IReadOnlyList<CheckServiceNode>?>(state.Datacenter, gateways);
-                return new DatacenterGateways
-                {
-                    Index = index,
-                    DatacenterNodes = WireMap.From(readable),
-                    ResultsFilteredByAcls = !states.SelectMany(static it => it.MeshGateways ?? []).All(rights.CanRead),
-                };
-            },
-            cancellationToken
-        );
 
     private async ValueTask<RpcResult<ManualVirtualIPsReply>> AssignAsync(
         ManualVirtualIPsRequest request,

@@ -43,6 +43,13 @@ internal sealed class MethodMetrics(Meter meter, TimeProvider time)
             "config_entry.resolve_service_config",
             "How long it took to find what configuration entries say about a service"
         ),
+        [FederationMethods.Apply.Name] = ("federation_state.apply", "How long it took to write a federation state"),
+        [FederationMethods.Get.Name] = ("federation_state.get", "How long it took to read one"),
+        [FederationMethods.List.Name] = ("federation_state.list", "How long it took to list them"),
+        [FederationMethods.ListMeshGateways.Name] = (
+            "federation_state.list_mesh_gateways",
+            "How long it took to list their gateways"
+        ),
         [IntentionMethods.Apply.Name] = ("intention.apply", "How long a change of an intention took"),
         [KvMethods.Apply.Name] = ("kvs.apply", "How long a write of a key took"),
         [PreparedQueryMethods.Apply.Name] = ("prepared-query.apply", "How long a change of a prepared query took"),

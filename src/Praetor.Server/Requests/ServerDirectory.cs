@@ -12,7 +12,9 @@ namespace Praetor.Server.Requests;
 /// <param name="lan">The pool of this datacenter.</param>
 /// <param name="wan">The pool of the servers of all datacenters; null where it is disabled.</param>
 /// <param name="datacenter">This datacenter.</param>
-internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string datacenter) : IRaftPeers
+/// <param name="usesGateways">Whether other datacenters are reached by the names of their servers, so that their addresses may overlap.</param>
+internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string datacenter, bool usesGateways = false)
+    : IRaftPeers
 {
     // Read from the members once for each list that the pool publishes: Raft asks with every message.
     private volatile OwnServers _own = new(default, []);
@@ -76,7 +78,7 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
 
         // A server of another datacenter that now has the address would forward the request to itself without end.
         bool IsTaken(ServerAddress failed) =>
-            all.Exists(it => it.IsAlive && it.Server.Address.Address == failed.Address);
+            !usesGateways && all.Exists(it => it.IsAlive && it.Server.Address.Address == failed.Address);
     }
 
     /// <summary>Any agent can claim an ID in gossip, so a living member at the address that the group has agreed on comes first.</summary>

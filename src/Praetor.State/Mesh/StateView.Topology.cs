@@ -105,7 +105,7 @@ public sealed partial class StateView
     /// <summary>Whether one of our own services has a proxy or a native instance. It changes with <see cref="ServiceNamesIndex"/>.</summary>
     public bool IsInMesh(string service) => Schema.ServicesByProxied.Any(_view, Keys.Of("", service));
 
-    /// <summary>The federation states that leaders of Consul have written, by datacenter.</summary>
+    /// <summary>The federation states, by datacenter.</summary>
     public Indexed<IReadOnlyList<FederationState>> FederationStates(WatchSet? watch)
     {
         WatchIndex(watch, IndexTable.FederationStates);

@@ -25,7 +25,10 @@ internal static class MeshProxy
             HasAllListeners = true,
         };
         var domain = snapshot.Require(new RootsQuery())?.TrustDomain;
-        var others = (snapshot.Read(new DatacentersQuery()) ?? [])
+        var servers = ServerRoutes.Of(snapshot, proxy.Service);
+        var known = snapshot.Read(new DatacentersQuery()) ?? [];
+        var keepalive = KeepaliveOf(new FreeSettings(proxy.Service.Proxy.Config, snapshot));
+        var others = (servers?.With(known) ?? known)
             .Where(it => it != snapshot.Site.Datacenter)
             .Select(it => (Datacenter: it, Cluster: $"{it}.internal.{domain}"))
             .ToList();
@@ -33,28 +36,26 @@ internal static class MeshProxy
         {
             var cluster = gateway.Reaching(
                 snapshot,
-                new LoadAssignment(name, new MeshGatewaysQuery(datacenter)),
+                new LoadAssignment(name, servers?.GatewaysOf(datacenter) ?? new MeshGatewaysQuery(datacenter)),
                 resources
             );
-            cluster.UpstreamConnectionOptions = KeepaliveOf(new FreeSettings(proxy.Service.Proxy.Config, snapshot));
+            cluster.UpstreamConnectionOptions = keepalive;
             resources.Add(cluster);
         }
 
+        servers?.AddClusters(gateway, keepalive, resources);
         foreach (var service in snapshot.Read(new ServiceNamesQuery()) ?? [])
         {
             resources.Add(snapshot.Read(new PassedService(gateway, service)));
         }
 
-        var keepalive = KeepaliveOf(new FreeSettings(proxy.Service.Proxy.Config, snapshot));
         var peers = PeerPassages.Add(snapshot, gateway, resources, keepalive);
         foreach (var address in BindAddress.AllOf(snapshot, proxy.Service))
         {
-            resources.Add(peers.AddTo(ListenerOf(snapshot, gateway.Style, address, others), address), peers.Routes);
-        }
-
-        if (proxy.Service.Meta?.GetValueOrDefault("consul-wan-federation") == "1")
-        {
-            snapshot.Note("this version of Praetor does not pass the traffic of servers through mesh gateways");
+            resources.Add(
+                peers.AddTo(ListenerOf(snapshot, gateway.Style, address, others, servers), address),
+                peers.Routes
+            );
         }
 
         return resources;
@@ -64,7 +65,8 @@ internal static class MeshProxy
         Snapshot snapshot,
         ListenerStyle style,
         BindAddress address,
-        List<(string Datacenter, string Cluster)> others
+        List<(string Datacenter, string Cluster)> others,
+        ServerRoutes? servers
     )
     {
         var listener = style.NewListener(
@@ -80,6 +82,7 @@ internal static class MeshProxy
                 Filters = { style.Tcp(snapshot, $"mesh_gateway_remote.{address.Name}.{it.Datacenter}", it.Cluster) },
             })
         );
+        listener.FilterChains.Add(servers?.Chains(style, address.Name) ?? []);
         listener.FilterChains.Add(ServerNames.ToClusterOfName(snapshot, style, $"mesh_gateway_local.{address.Name}"));
         listener.ListenerFilters.Add(ListenerStyle.TlsInspector());
         return listener;

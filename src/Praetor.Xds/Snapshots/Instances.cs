@@ -32,8 +32,6 @@ internal sealed record Instances(string Service, string Datacenter, IReadOnlyLis
 /// <summary>What proxies use of an instance. Most changes in the catalog, such as the output of a check, leave it equal and wake no stream.</summary>
 internal sealed record Instance
 {
-    private const string Wan = "wan";
-
     /// <summary>An IP address or a host name; the <c>wan</c> address if the instance is in another datacenter.</summary>
     public required string Host { get; init; }
 
@@ -63,18 +61,15 @@ internal sealed record Instance
     public static Instance Of(CheckServiceNode found, string service, bool isRemote)
     {
         var (node, own) = (found.Node ?? Node.Empty, found.Service ?? NodeService.Empty);
-        var wan = isRemote ? own.TaggedAddresses?.GetValueOrDefault(Wan) : null;
+        var (host, port) = InstanceAddress.Of(found, isRemote);
         var health =
             !InstanceFilter.IsNotCritical(found) ? HealthStatus.Critical
             : InstanceFilter.IsPassing(found) ? HealthStatus.Passing
             : HealthStatus.Warning;
         return new Instance
         {
-            Host =
-                (wan?.Address ?? own.Address) is { Length: > 0 } host ? host
-                : isRemote && node.TaggedAddresses?.GetValueOrDefault(Wan) is { Length: > 0 } ofNode ? ofNode
-                : node.Address,
-            Port = wan is { Port: not 0 } ? wan.Port : own.Port,
+            Host = host,
+            Port = port,
             Health = health,
             Weight =
                 found.Checks?.Any(static check => check.Status == HealthStatus.Warning) == true

@@ -1,5 +1,7 @@
 using Praetor.Certificates.Trust;
 using Praetor.Configuration;
+using Praetor.Foundation.Text;
+using Praetor.Model.Membership;
 using Praetor.Model.Protos;
 using Praetor.Platform.Tls;
 using Praetor.Rpc.Port;
@@ -17,6 +19,7 @@ internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig n
     {
         var profile = certificates.Current.Rpc;
         var settings = profile.Settings;
+        var isMutual = settings is { HasCertificate: true, HasAuthorities: true };
         return new PortTls
         {
             Accept = settings.HasCertificate
@@ -24,6 +27,15 @@ internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig n
                     profile.AcceptAsync(connection, ApplicationProtocols.All, cancellationToken)
                 : null,
             AcceptInsecure = settings.HasCertificate ? profile.AcceptInsecureAsync : null,
+            AcceptNative = isMutual
+                ? (connection, ended) => profile.AcceptVerifiedAsync(connection, ApplicationProtocols.All, ended)
+                : null,
+            ConnectNative = isMutual
+                ? (connection, server, protocol, ended) =>
+                    profile.ConnectVerifiedAsync(connection, NameOf(server), protocol, ended)
+                : null,
+            IsFederatedServer = connection =>
+                !TlsProfile.IsOfMesh(connection) && CertificateTrust.DnsNamesOf(connection).Any(IsServerName),
             IsRequiredIncoming = settings.VerifiesIncoming,
             // Every agent has a certificate of the same authority, and one that sends Raft messages could become the leader.
             IsServer = connection =>
@@ -60,4 +72,16 @@ internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig n
 
     /// <summary>The DNS name in the certificate of every server of a datacenter.</summary>
     private string ServerName(string datacenter) => $"server.{datacenter}.{node.Domain.TrimEnd('.')}";
+
+    /// <summary>The name by which gateways find one server, or any for <c>*</c>.</summary>
+    private string NameOf(ServerAddress server) =>
+        server.Name == "*" ? ServerName(server.Datacenter) : $"{server.Name}.{ServerName(server.Datacenter)}";
+
+    /// <summary>Whether a name in a certificate is that of the servers of some datacenter, or of one of them.</summary>
+    private bool IsServerName(string name)
+    {
+        var (lower, domain) = (NameCase.Lower(name), NameCase.Lower($".{node.Domain.TrimEnd('.')}"));
+        return lower.EndsWith(domain, StringComparison.Ordinal)
+            && lower[..^domain.Length].Split('.') is [.., "server", _];
+    }
 }

@@ -45,6 +45,7 @@ internal sealed class ServerRole : IAgentRole
     private readonly OutgoingCalls _outgoing;
     private readonly AuditedCalls _grpcCalls;
     private readonly GrpcServer _grpcServer;
+    private readonly GatewayFederation? _federation;
     private readonly ServerPort _port;
     private readonly ServerPresence _presence;
     private readonly GoDuration _absenceMax;
@@ -82,6 +83,7 @@ internal sealed class ServerRole : IAgentRole
                 Tls = tls.Facts,
             }
         );
+        _federation = GatewayFederation.Install(config, _server.Gateways, _outgoing.Dialer, pools.Wan, tls, loggers);
         if (config.AutoEncrypt.AllowTls || config.AutoConfig.Authorizes)
         {
             tls.TrustClientsOf(_server.MeshRoots);
@@ -162,6 +164,10 @@ internal sealed class ServerRole : IAgentRole
         background.Run("server-port", _port.RunAsync, stopping);
         background.Run("server-connections", _outgoing.Connections.RunAsync, stopping);
         background.Run("server-presence", _presence.RunAsync, stopping);
+        if (_federation is not null)
+        {
+            background.Run("join WAN through gateways", _federation.Joins.RunAsync, stopping);
+        }
     }
 
     public void Apply(AgentConfig config)
@@ -250,6 +256,8 @@ internal sealed class ServerRole : IAgentRole
                     stopping
                 ),
             Grpc = _grpcServer.ServeAsync,
+            GossipPackets = _federation is null ? null : _federation.Pool.ServePacketsAsync,
+            GossipStream = _federation is null ? null : _federation.Pool.ServeStreamAsync,
             Shares = shares,
             DenialOfLarge = async (token, cancellationToken) =>
                 (await Tokens.ResolveAsync(token, cancellationToken)).TryGet(out var rights, out var unknown)
@@ -268,7 +276,7 @@ internal sealed class ServerRole : IAgentRole
             NodeName = config.Node.Name,
             Datacenter = config.Node.Datacenter,
             PrimaryDatacenter = config.Node.PrimaryDatacenter,
-
+            FederatesThroughGateways = config.Connect.MeshGatewayWanFederation,
             Acl = config.Acl.Settings,
             BootstrapEntries = config.BootstrapEntries,
             Authority = config.Connect.Enabled ? config.Connect.Authority : null,

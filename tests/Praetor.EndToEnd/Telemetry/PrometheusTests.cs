@@ -56,9 +56,7 @@ public sealed partial class PrometheusTests : IAsyncLifetime
         [
             "acl_",
             "cache_connect_ca_root_",
-            "federation_state_",
             "leader_replication_acl_",
-            "leader_replication_federation_state_",
             "leader_replication_namespaces_",
             "leaf_certs_",
             "mesh_",

@@ -12,12 +12,15 @@ public sealed class ApplicationProtocolsTests
     [InlineData("consul/raft", (byte)ConnectionKind.Raft)]
     [InlineData("consul/rpc-snapshot", (byte)ConnectionKind.Snapshot)]
     [InlineData("consul/rpc-grpc", (byte)ConnectionKind.Grpc)]
+    [InlineData("consul/wan-gossip/packet", (byte)ConnectionKind.GossipPackets)]
+    [InlineData("consul/wan-gossip/stream", (byte)ConnectionKind.GossipStream)]
     public void Each_kind_of_connection_can_be_chosen_in_the_handshake(string name, byte kind)
     {
         var protocol = new SslApplicationProtocol(name);
 
         Assert.Contains(protocol, ApplicationProtocols.All);
         Assert.Equal((ConnectionKind)kind, ApplicationProtocols.KindOf(protocol));
+        Assert.Equal(protocol, ApplicationProtocols.NameOf((ConnectionKind)kind));
     }
 
     [Fact]

@@ -7,6 +7,7 @@ using Praetor.Foundation.Storage;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Gossip.Swim;
+using Praetor.Gossip.Tunnels;
 using Praetor.Gossip.Wire;
 using Praetor.TestKit.Logging;
 using Praetor.TestKit.Metrics;
@@ -53,10 +54,17 @@ public sealed class PoolWorld
         int number,
         Func<PoolOptions, PoolOptions>? configure = null,
         IDisk? disk = null,
-        int port = DefaultPort
+        int port = DefaultPort,
+        IPoolTunnels? tunnels = null
     )
     {
-        var member = new PoolMember(this, AddressOf(number, port), configure ?? (static options => options), disk);
+        var member = new PoolMember(
+            this,
+            AddressOf(number, port),
+            configure ?? (static options => options),
+            disk,
+            tunnels
+        );
         _members.Add(member);
         return member;
     }
@@ -113,7 +121,13 @@ public sealed class PoolMember : IAsyncDisposable
     private readonly MemoryTransport _transport;
     private Exception? _fault;
 
-    internal PoolMember(PoolWorld world, IPEndPoint address, Func<PoolOptions, PoolOptions> configure, IDisk? disk)
+    internal PoolMember(
+        PoolWorld world,
+        IPEndPoint address,
+        Func<PoolOptions, PoolOptions> configure,
+        IDisk? disk,
+        IPoolTunnels? tunnels
+    )
     {
         _transport = world.Network.Bind(address);
         _background = new Background(Logs.CreateLogger<Background>(), (_, fault) => _fault ??= fault);
@@ -142,6 +156,11 @@ public sealed class PoolMember : IAsyncDisposable
                 Meters = Measurements,
             }
         );
+        if (tunnels is not null)
+        {
+            Pool.UseTunnels(tunnels);
+        }
+
         Pool.Run(_background, _stopping.Token);
     }
 

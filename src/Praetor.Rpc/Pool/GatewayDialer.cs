@@ -1,0 +1,126 @@
+using System.Net;
+using System.Net.Sockets;
+using Praetor.Foundation.Loops;
+using Praetor.Model.Membership;
+using Praetor.Model.Rpc;
+using Praetor.Rpc.Port;
+
+namespace Praetor.Rpc.Pool;
+
+/// <summary>
+/// Opens connections to the servers of other datacenters through mesh gateways. Such a connection begins with a TLS handshake between the two
+/// servers: gateways route it by the server's name in it, and the server learns its kind from <see cref="ApplicationProtocols"/>.
+/// </summary>
+/// <param name="datacenter">This server's.</param>
+/// <param name="gatewaysTo">The gateways to try for a datacenter, in order.</param>
+/// <param name="tls">How TLS is used at the moment.</param>
+/// <param name="source">The agent's <c>bind_addr</c>.</param>
+/// <param name="time">For timeouts.</param>
+public sealed class GatewayDialer(
+    string datacenter,
+    Func<string, IReadOnlyList<DnsEndPoint>> gatewaysTo,
+    Func<PortTls> tls,
+    IPAddress? source,
+    TimeProvider time
+)
+{
+    // Linux's TCP_USER_TIMEOUT.
+    private const int UserTimeout = 18;
+
+    // Packets are never answered on their own connection, and keep-alive probes wait behind unacknowledged data. Without this limit, packets
+    // would be sent to a gateway whose machine is gone for a quarter of an hour.
+    private const int UnacknowledgedMillisecondsMax = 10_000;
+
+    // For each gateway: two connections and a handshake between continents take a second.
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
+
+    /// <summary>Whether the servers of a datacenter are reached through gateways. An empty name is this server's own.</summary>
+    public bool LeadsTo(string name) => name.Length > 0 && name != datacenter;
+
+    /// <summary>Connects through the first gateway that reaches the server. The caller owns the stream.</summary>
+    /// <param name="server">Its name and datacenter count, its address does not. The name <c>*</c> is any server of the datacenter.</param>
+    /// <param name="kind">What for.</param>
+    /// <param name="cancellationToken">Ends the attempt.</param>
+    /// <exception cref="IOException">No gateway reaches the server, or the handshake failed.</exception>
+    public async ValueTask<Stream> DialAsync(
+        ServerAddress server,
+        ConnectionKind kind,
+        CancellationToken cancellationToken
+    )
+    {
+        var secure =
+            tls().ConnectNative
+            ?? throw new IOException(
+                "cannot dial through a mesh gateway without ca_file, cert_file and key_file for internal RPC"
+            );
+        var faults = new List<string>();
+        foreach (var gateway in gatewaysTo(server.Datacenter))
+        {
+            using var deadline = new ResettableTimeout(Timeout, time, cancellationToken);
+            try
+            {
+                var connection = await ConnectAsync(gateway, kind, deadline.Token);
+                return await secure(connection, server, ApplicationProtocols.NameOf(kind), deadline.Token);
+            }
+            catch (Exception failure)
+                when (failure is IOException or SocketException or OperationCanceledException
+                    && !cancellationToken.IsCancellationRequested
+                )
+            {
+                faults.Add(
+                    $"dial through the mesh gateway {gateway.Host}:{gateway.Port}: {(deadline.IsOver ? "i/o timeout" : failure.Message)}"
+                );
+            }
+        }
+
+        throw new IOException(
+            faults.Count > 0
+                ? string.Join("; ", faults)
+                : $"{WellKnownErrors.DatacenterUnreachable}: no healthy mesh gateway with -expose-servers is known"
+        );
+    }
+
+    private async ValueTask<Stream> ConnectAsync(
+        DnsEndPoint gateway,
+        ConnectionKind kind,
+        CancellationToken cancellationToken
+    )
+    {
+        var address = IPAddress.TryParse(gateway.Host, out var literal)
+            ? literal
+            : await ResolveAsync(gateway.Host, cancellationToken);
+        var connection = await OutgoingSocket.ConnectAsync(
+            new IPEndPoint(address, gateway.Port),
+            source,
+            cancellationToken
+        );
+        if (kind == ConnectionKind.GossipPackets && OperatingSystem.IsLinux())
+        {
+            connection.Socket.SetRawSocketOption(
+                (int)SocketOptionLevel.Tcp,
+                UserTimeout,
+                BitConverter.GetBytes(UnacknowledgedMillisecondsMax)
+            );
+        }
+
+        return connection;
+    }
+
+    /// <summary>The name of a load balancer has changing addresses, so it is resolved for each connection.</summary>
+    private async ValueTask<IPAddress> ResolveAsync(string host, CancellationToken cancellationToken)
+    {
+        IPAddress[] found;
+        try
+        {
+            found = await Dns.GetHostAddressesAsync(host, cancellationToken);
+        }
+        catch (ArgumentException invalid)
+        {
+            // The name comes from a registration, and may be too long.
+            throw new IOException(invalid.Message, invalid);
+        }
+
+        return found.OrderByDescending(it => it.AddressFamily == source?.AddressFamily).FirstOrDefault()
+            ?? throw new IOException("no such host");
+    }
+}

@@ -1,0 +1,131 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Catalog;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+using Praetor.Server.Catalog;
+using Praetor.Server.Queries;
+using Praetor.Server.Requests;
+
+namespace Praetor.Server.Federation;
+
+/// <summary>Answers <see cref="FederationMethods"/>.</summary>
+internal sealed class FederationHandlers(
+    BlockingQuery queries,
+    FederationLog log,
+    ServerSettings settings,
+    TimeProvider time
+)
+{
+    public void AddTo(MethodTable table)
+    {
+        table.Add(
+            FederationMethods.Apply,
+            AnsweredBy.Leader,
+            ApplyAsync,
+            redirect: request => request with { Datacenter = settings.PrimaryDatacenter }
+        );
+        table.Add(FederationMethods.Get, AnsweredBy.UpToDateServer, GetAsync);
+        table.Add(FederationMethods.List, AnsweredBy.UpToDateServer, ListAsync);
+        table.Add(FederationMethods.ListMeshGateways, AnsweredBy.UpToDateServer, MeshGatewaysAsync);
+    }
+
+    private async ValueTask<RpcResult<bool>> ApplyAsync(
+        FederationStateRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        if (caller.Rights.Require(AclResource.Operator, AclAccess.Write) is { } denial)
+        {
+            return denial;
+        }
+
+        if (request.State?.Value is not { Datacenter.Length: > 0 } state)
+        {
+            return RpcError.Invalid("invalid request: missing federation state datacenter");
+        }
+
+        var stamped = state with
+        {
+            UpdatedAt = state.UpdatedAt == GoTime.Zero ? GoTime.From(time.GetUtcNow()) : state.UpdatedAt,
+            // The log entry gives it.
+            PrimaryModifyIndex = 0,
+        };
+        var error = request.Op switch
+        {
+            "" or FederationStateRequest.Upsert => await log.UpsertAsync(stamped, cancellationToken),
+            FederationStateRequest.Delete => await log.DeleteAsync(state.Datacenter, cancellationToken),
+            _ => RpcError.Invalid($"Invalid federation state operation: {request.Op}"),
+        };
+        return error is null ? true : error;
+    }
+
+    private ValueTask<RpcResult<FederationStateReply>> GetAsync(
+        FederationStateQuery request,
+        Caller caller,
+        CancellationToken cancellationToken
+    ) =>
+        queries.RunCheckedAsync(
+            request,
+            caller,
+            _ => FaultOfRead(caller),
+            (view, watch, _) =>
+            {
+                var (index, states) = view.FederationStates(watch);
+                return new FederationStateReply
+                {
+                    Index = index,
+                    State = states.FirstOrDefault(it => NameCase.Comparer.Equals(it.Datacenter, request.Datacenter)),
+                };
+            },
+            cancellationToken
+        );
+
+    private ValueTask<RpcResult<IndexedFederationStates>> ListAsync(
+        DCSpecificRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    ) =>
+        queries.RunCheckedAsync(
+            request,
+            caller,
+            _ => FaultOfRead(caller),
+            static (view, watch, _) =>
+            {
+                var (index, states) = view.FederationStates(watch);
+                return new IndexedFederationStates { Index = index, States = states };
+            },
+            cancellationToken
+        );
+
+    private RpcError? FaultOfRead(Caller caller) =>
+        caller.Rights.Require(AclResource.Operator, AclAccess.Read) ?? log.FaultOfServers();
+
+    private ValueTask<RpcResult<DatacenterGateways>> MeshGatewaysAsync(
+        DCSpecificRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    ) =>
+        queries.RunAsync(
+            request,
+            caller,
+            (view, watch, rights) =>
+            {
+                var (index, states) = view.FederationStates(watch);
+                var readable =
+                    from state in states
+                    let gateways = rights.Readable(state.MeshGateways ?? [], CatalogRights.CanRead)
+                    where gateways.Count > 0
+                    select KeyValuePair.Create<string, IReadOnlyList<CheckServiceNode>?>(state.Datacenter, gateways);
+                return new DatacenterGateways
+                {
+                    Index = index,
+                    DatacenterNodes = WireMap.From(readable),
+                    ResultsFilteredByAcls = !states.SelectMany(static it => it.MeshGateways ?? []).All(rights.CanRead),
+                };
+            },
+            cancellationToken
+        );
+}

@@ -1,0 +1,47 @@
+using Praetor.Model.Encoded;
+using Praetor.Model.Mesh;
+using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
+using Praetor.Server.Acl.Objects;
+using Praetor.Server.Commands;
+using Praetor.Server.Requests;
+
+namespace Praetor.Server.Federation;
+
+/// <summary>Proposes changes of federation states, unless a server would stop at their log entries. Each method answers null when it is done.</summary>
+internal sealed class FederationLog(Proposals proposals, ServerDirectory servers, ServerSettings settings)
+{
+    private static readonly RpcError Disabled = RpcError.Invalid(
+        "Federation states are currently disabled until all servers in the datacenter support the feature"
+    );
+
+    /// <summary>An error while a server of this datacenter or of the primary one is older than Consul 1.8.</summary>
+    public RpcError? FaultOfServers() =>
+        servers
+            .Own()
+            .Concat(servers.ServersOf(settings.PrimaryDatacenter))
+            .All(static it => it.Server.KnowsFederationStates)
+            ? null
+            : Disabled;
+
+    public ValueTask<RpcError?> UpsertAsync(FederationState state, CancellationToken cancellationToken) =>
+        ProposeAsync(FederationStateRequest.Upsert, state, cancellationToken);
+
+    public ValueTask<RpcError?> DeleteAsync(string datacenter, CancellationToken cancellationToken) =>
+        ProposeAsync(FederationStateRequest.Delete, new FederationState { Datacenter = datacenter }, cancellationToken);
+
+    private async ValueTask<RpcError?> ProposeAsync(
+        string operation,
+        FederationState state,
+        CancellationToken cancellationToken
+    )
+    {
+        var command = new FederationStateRequest
+        {
+            Datacenter = settings.Datacenter,
+            Op = operation,
+            State = new StoredRecord<FederationState>(state),
+        };
+        return FaultOfServers() ?? await proposals.WriteAsync(MessageType.FederationState, command, cancellationToken);
+    }
+}

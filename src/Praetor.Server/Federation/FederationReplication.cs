@@ -1,0 +1,93 @@
+using Microsoft.Extensions.Logging;
+using Praetor.Acl.Tokens;
+using Praetor.Foundation.Loops;
+using Praetor.Links;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+using Praetor.Server.Leadership;
+using Praetor.State;
+
+namespace Praetor.Server.Federation;
+
+/// <summary>Keeps the federation states of a secondary datacenter equal to those of the primary one. A task of the leader.</summary>
+internal sealed partial class FederationReplication(
+    StateStore store,
+    FederationLog log,
+    IServerLink primary,
+    GatewayLocator gateways,
+    ServerSettings settings,
+    AgentTokens tokens,
+    TimeProvider time,
+    ILogger<FederationReplication> logger
+)
+{
+    public void AddTo(LeaderTasks tasks, ReplicationMetrics metrics, Jitter jitter)
+    {
+        if (!settings.IsPrimary)
+        {
+            var loop = new ReplicationLoop(
+                RoundAsync,
+                error => LogFailed(logger, settings.PrimaryDatacenter, error),
+                metrics,
+                jitter,
+                time
+            )
+            {
+                IsEnabled = () => log.FaultOfServers() is null,
+            };
+            tasks.Add("federation-replication", term => RunAsync(loop, term));
+        }
+    }
+
+    private async Task RunAsync(ReplicationLoop loop, CancellationToken term)
+    {
+        gateways.Report(ReplicationEvent.Began);
+        try
+        {
+            await loop.RunAsync(term);
+        }
+        finally
+        {
+            gateways.Report(ReplicationEvent.Ended);
+        }
+    }
+
+    private async ValueTask<RpcResult<ulong>> RoundAsync(ulong index, CancellationToken term)
+    {
+        var request = new DCSpecificRequest
+        {
+            Token = tokens[AgentTokenKind.Replication],
+            Datacenter = settings.PrimaryDatacenter,
+            AllowStale = true,
+            MinQueryIndex = index,
+            MaxQueryTime = ReplicationLoop.WaitMax,
+        };
+        if (!(await primary.CallAsync(FederationMethods.List, request, term)).TryGet(out var reply, out var error))
+        {
+            gateways.Report(ReplicationEvent.Failed);
+            return error;
+        }
+
+        gateways.Report(ReplicationEvent.Succeeded);
+        var (local, wanted) = (store.View().FederationStates(null).Value, reply.States ?? []);
+        RpcError? failure = null;
+        foreach (var datacenter in FederationRules.ToDelete(local, wanted.Select(static it => it.Datacenter)))
+        {
+            failure ??= await log.DeleteAsync(datacenter, term);
+        }
+
+        foreach (var state in FederationRules.ToCopy(local, wanted))
+        {
+            failure ??= await log.UpsertAsync(state, term);
+        }
+
+        return failure is { } first ? first : reply.Index;
+    }
+
+    [LoggerMessage(
+        EventId = 5930,
+        Level = LogLevel.Warning,
+        Message = "replication of federation states failed, will retry: primary_datacenter={Datacenter} error={Error}"
+    )]
+    private static partial void LogFailed(ILogger logger, string datacenter, string error);
+}

@@ -1,0 +1,67 @@
+using System.Net;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Catalog;
+using Praetor.Model.Mesh;
+
+namespace Praetor.Server.Federation;
+
+/// <summary>Decides which federation states are written, and through which gateways a server connects. Pure.</summary>
+internal static class FederationRules
+{
+    /// <summary>The gateways as Consul writes them: one without checks has nil for them.</summary>
+    public static IReadOnlyList<CheckServiceNode> AsStored(IReadOnlyList<CheckServiceNode> gateways) =>
+        [.. gateways.Select(static it => it.Checks is [] ? it with { Checks = null } : it)];
+
+    /// <summary>Whether the state of the leader's own datacenter says what the catalog has.</summary>
+    /// <param name="gateways">The mesh gateways in the catalog.</param>
+    /// <param name="stored">The state in this datacenter's table; null if there is none.</param>
+    /// <param name="written">What this leader wrote last; null for nothing.</param>
+    public static bool IsCurrent(
+        IReadOnlyList<CheckServiceNode> gateways,
+        FederationState? stored,
+        FederationState? written
+    )
+    {
+        // A primary datacenter of Consul drops the fields that it does not know, so the stored copy alone might differ for ever.
+        var known = written is not null && stored?.UpdatedAt == written.UpdatedAt ? written : stored;
+        return known is not null
+            && ContentEquality.Lists(gateways, known.MeshGateways ?? [], static (one, other) => one.SameContent(other));
+    }
+
+    /// <summary>The states of the primary datacenter that a secondary one lacks or has in another version, as it stores them.</summary>
+    public static IEnumerable<FederationState> ToCopy(
+        IReadOnlyList<FederationState> local,
+        IReadOnlyList<FederationState> primary
+    )
+    {
+        // With the time, because a primary datacenter that was built anew can give an index twice.
+        var present = local.Select(static it => (it.Datacenter, it.PrimaryModifyIndex, it.UpdatedAt)).ToHashSet();
+        return from state in primary
+            where !present.Contains((state.Datacenter, state.ModifyIndex, state.UpdatedAt))
+            select state with
+            {
+                PrimaryModifyIndex = state.ModifyIndex,
+            };
+    }
+
+    /// <summary>The datacenters that have a state and are not among the given ones.</summary>
+    public static IEnumerable<string> ToDelete(IReadOnlyList<FederationState> local, IEnumerable<string> kept) =>
+        local.Select(static it => it.Datacenter).Except(kept, StringComparer.Ordinal);
+
+    /// <summary>The gateways of a datacenter that carry the traffic of servers and have no critical check.</summary>
+    /// <param name="states">All federation states.</param>
+    /// <param name="datacenter">Whose gateways.</param>
+    /// <param name="isRemote">Whether the caller is in another datacenter.</param>
+    public static IEnumerable<DnsEndPoint> GatewaysOf(
+        IReadOnlyList<FederationState> states,
+        string datacenter,
+        bool isRemote
+    ) =>
+        from state in states
+        where state.Datacenter == datacenter
+        from gateway in state.MeshGateways ?? []
+        where MetadataRules.ExposesServers(gateway.Service) && InstanceFilter.IsNotCritical(gateway)
+        let address = InstanceAddress.Of(gateway, isRemote)
+        where address is { Host.Length: > 0, Port: > 0 and <= IPEndPoint.MaxPort }
+        select new DnsEndPoint(address.Host, address.Port);
+}

@@ -1,0 +1,103 @@
+using System.Net;
+using Praetor.Model.Mesh;
+
+namespace Praetor.Server.Federation;
+
+/// <summary>Chooses the mesh gateways through which this server connects to other datacenters. From any thread; never waits.</summary>
+public sealed class GatewayLocator
+{
+    // As in Consul: so many failed rounds of replication in a row suggest that the local gateways do not reach the primary datacenter.
+    private const int FailuresMax = 3;
+
+    // Of each of the two sets, so that a connection to a datacenter that is down fails within seconds.
+    private const int CandidatesMax = 2;
+
+    private readonly Func<IReadOnlyList<FederationState>> _states;
+    private readonly ServerSettings _settings;
+
+    // Guards the fields below.
+    private readonly Lock _gate = new();
+    private readonly Random _random;
+    private IReadOnlyList<DnsEndPoint> _configured = [];
+    private int _failures;
+
+    internal GatewayLocator(Func<IReadOnlyList<FederationState>> states, ServerSettings settings, Random random) =>
+        (_states, _settings, _random) = (states, settings, random);
+
+    /// <summary>The gateways to try for one connection, in this order; empty if none is known.</summary>
+    /// <remarks>
+    /// A server uses the gateways of its own datacenter. A secondary datacenter can also use those of the primary one, for the primary one only:
+    /// its own gateways get no certificates, and are unknown there, before that has worked.
+    /// </remarks>
+    public IReadOnlyList<DnsEndPoint> To(string datacenter)
+    {
+        var states = _states();
+        lock (_gate)
+        {
+            var local = PickLocked(FederationRules.GatewaysOf(states, _settings.Datacenter, isRemote: false));
+            if (datacenter != _settings.PrimaryDatacenter)
+            {
+                return local;
+            }
+
+            var primary = PickLocked(FederationRules.GatewaysOf(states, datacenter, isRemote: true).Union(_configured));
+            return _failures < FailuresMax ? [.. local, .. primary] : [.. primary, .. local];
+        }
+    }
+
+    /// <summary>The other datacenters that have a gateway for servers, as far as the federation states say.</summary>
+    public IReadOnlyList<string> Datacenters()
+    {
+        var states = _states();
+        return
+        [
+            .. states
+                .Select(static it => it.Datacenter)
+                .Where(it =>
+                    it != _settings.Datacenter && FederationRules.GatewaysOf(states, it, isRemote: true).Any()
+                ),
+        ];
+    }
+
+    /// <summary>Replaces the addresses that <c>primary_gateways</c> stands for.</summary>
+    public void UsePrimaryGateways(IReadOnlyList<DnsEndPoint> addresses)
+    {
+        lock (_gate)
+        {
+            _configured = addresses;
+        }
+    }
+
+    /// <summary>Takes note of the replication of federation states, which shows whether the primary datacenter is reached.</summary>
+    internal void Report(ReplicationEvent happened)
+    {
+        lock (_gate)
+        {
+            _failures = happened switch
+            {
+                ReplicationEvent.Began => FailuresMax,
+                ReplicationEvent.Failed => Math.Min(_failures + 1, FailuresMax),
+                _ => 0,
+            };
+        }
+    }
+
+    private DnsEndPoint[] PickLocked(IEnumerable<DnsEndPoint> gateways)
+    {
+        var all = gateways.ToArray();
+        _random.Shuffle(all);
+        return all[..Math.Min(all.Length, CandidatesMax)];
+    }
+}
+
+/// <summary>What happens to the replication of federation states in the leader of a secondary datacenter.</summary>
+internal enum ReplicationEvent
+{
+    /// <summary>The term began, and no round has succeeded yet.</summary>
+    Began,
+    Succeeded,
+    Failed,
+
+    /// <summary>The term is over.</summary>
+    Ended,
+}

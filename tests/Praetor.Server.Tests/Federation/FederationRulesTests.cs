@@ -1,0 +1,138 @@
+using System.Net;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Catalog;
+using Praetor.Model.Mesh;
+using Praetor.Server.Federation;
+using Praetor.Server.Tests.Running;
+using Xunit;
+using static Praetor.Server.Tests.Federation.SampleGateways;
+
+namespace Praetor.Server.Tests.Federation;
+
+public sealed class FederationRulesTests
+{
+    private static readonly GoTime Later = GoTime.From(DateTimeOffset.UnixEpoch);
+
+    private static readonly FederationState[] States =
+    [
+        StateOf("dc1", Of("a")),
+        StateOf("dc2", Of("b"), Of("down", HealthStatus.Critical), Of("plain", exposes: "0")),
+        StateOf("dc3", Of("c", HealthStatus.Warning)),
+        StateOf("dc4", Of("d", HealthStatus.Critical)),
+    ];
+
+    [Fact]
+    public void State_is_written_when_it_is_missing_or_a_gateway_differs()
+    {
+        Assert.False(FederationRules.IsCurrent([], stored: null, written: StateOf("dc1")));
+        Assert.True(FederationRules.IsCurrent([], new FederationState(), written: null));
+        Assert.True(FederationRules.IsCurrent([Of("a")], States[0], written: null));
+        Assert.False(FederationRules.IsCurrent([Of("a", HealthStatus.Critical)], States[0], written: null));
+    }
+
+    [Fact]
+    public void Own_write_counts_also_if_the_primary_has_changed_its_form_but_not_after_another_write()
+    {
+        var written = States[0] with { UpdatedAt = Later };
+        var changed = StateOf("dc1", Of("a") with { Checks = null });
+
+        Assert.True(FederationRules.IsCurrent([Of("a")], changed with { UpdatedAt = Later }, written));
+        Assert.False(FederationRules.IsCurrent([Of("a")], changed, written));
+    }
+
+    [Fact]
+    public void Secondary_copies_what_has_another_index_or_time_and_deletes_the_rest()
+    {
+        FederationState[] local = [.. States.Select(static it => it with { PrimaryModifyIndex = 5, ModifyIndex = 9 })];
+        FederationState[] primary =
+        [
+            States[0] with
+            {
+                ModifyIndex = 5,
+            },
+            States[1] with
+            {
+                ModifyIndex = 4,
+            },
+            States[2] with
+            {
+                ModifyIndex = 5,
+                UpdatedAt = Later,
+            },
+            StateOf("dc5") with
+            {
+                ModifyIndex = 7,
+            },
+        ];
+
+        Assert.Equal(
+            ["dc2 4", "dc3 5", "dc5 7"],
+            FederationRules.ToCopy(local, primary).Select(static it => $"{it.Datacenter} {it.PrimaryModifyIndex}")
+        );
+        Assert.Equal(["dc4"], FederationRules.ToDelete(local, primary.Select(static it => it.Datacenter)));
+    }
+
+    [Fact]
+    public void Server_uses_its_own_healthy_gateways_that_expose_servers()
+    {
+        Assert.Equal("lan-a:1", Text(LocatorIn("dc1", States).To("dc2")));
+        Assert.Equal("lan-b:1", Text(LocatorIn("dc2", States).To("dc3")));
+        Assert.Equal("", Text(LocatorIn("dc4", States).To("dc3")));
+        Assert.Equal(["dc1", "dc3"], LocatorIn("dc2", States).Datacenters());
+    }
+
+    [Fact]
+    public void New_secondary_reaches_only_the_primary_by_the_configured_gateways()
+    {
+        var locator = LocatorIn("dc2", []);
+        locator.UsePrimaryGateways([new DnsEndPoint("given", 3)]);
+
+        Assert.Equal(("given:3", ""), (Text(locator.To("dc1")), Text(locator.To("dc3"))));
+    }
+
+    [Theory]
+    [InlineData("", "lan-b:1 wan-a:2")]
+    [InlineData("Began", "wan-a:2 lan-b:1")]
+    [InlineData("Began Succeeded", "lan-b:1 wan-a:2")]
+    [InlineData("Began Succeeded Failed Failed", "lan-b:1 wan-a:2")]
+    [InlineData("Began Succeeded Failed Failed Failed", "wan-a:2 lan-b:1")]
+    [InlineData("Began Failed Ended", "lan-b:1 wan-a:2")]
+    public void Leader_prefers_the_gateways_of_the_primary_while_replication_does_not_work(
+        string events,
+        string expected
+    )
+    {
+        var locator = LocatorIn("dc2", States);
+        foreach (var it in events.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+        {
+            locator.Report(Enum.Parse<ReplicationEvent>(it));
+        }
+
+        Assert.Equal(expected, Text(locator.To("dc1")));
+    }
+
+    [Fact]
+    public void Connections_are_spread_over_all_gateways_and_each_tries_two()
+    {
+        var locator = LocatorIn("dc1", [StateOf("dc1", Of("a"), Of("b"), Of("c"))]);
+
+        var choices = Enumerable.Range(0, 50).Select(_ => locator.To("dc2")).ToList();
+
+        Assert.All(choices, static it => Assert.Equal(2, it.Distinct().Count()));
+        Assert.Equal(3, choices.Select(static it => it[0]).Distinct().Count());
+    }
+
+    private static GatewayLocator LocatorIn(string datacenter, FederationState[] states) =>
+        new(
+            () => states,
+            RunningServer.Settings with
+            {
+                Datacenter = datacenter,
+                PrimaryDatacenter = "dc1",
+            },
+            new Random(1)
+        );
+
+    private static string Text(IReadOnlyList<DnsEndPoint> gateways) =>
+        string.Join(' ', gateways.Select(static it => $"{it.Host}:{it.Port}"));
+}
