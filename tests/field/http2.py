@@ -64,7 +64,7 @@ def frames(connection):
             yield kind, flags, payload
 
 
-def grpc_server(answer, where, tls=None):
+def grpc_server(answer, where, tls=None, at_first_data=False):
     """Serves one call on each connection. answer(header block, body) gives the frames. `server.open` has the connections that have not ended."""
     class Call(socketserver.BaseRequestHandler):
         def handle(self):
@@ -77,7 +77,7 @@ def grpc_server(answer, where, tls=None):
                 for kind, flags, payload in frames(connection):
                     if kind in parts:
                         parts[kind] += payload
-                        if flags & END_STREAM:
+                        if kind == DATA and parts[DATA] == payload != b"" if at_first_data else flags & END_STREAM:
                             connection.sendall(answer(parts[HEADERS], parts[DATA]))
 
         def finish(self):
