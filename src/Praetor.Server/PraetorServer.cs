@@ -152,15 +152,11 @@ public sealed partial class PraetorServer : IAsyncDisposable
     {
         if (
             change is { Change: MemberChange.Joined, Who: var member }
-            && ServerMember.Of(member.Name, member.Address, member.Tags) is { Address: var server } joined
+            && ServerMember.Of(member.Name, member.Address, member.Tags) is { Address: var server }
             && server.Datacenter == _datacenter
         )
         {
             LogServerJoined(_logger, server.Name, server.Address, server.Datacenter);
-            if (!joined.IsPraetor)
-            {
-                LogConsulJoined(_logger, server.Name);
-            }
         }
 
         _parts.LeaderTasks.Wake();
@@ -200,13 +196,6 @@ public sealed partial class PraetorServer : IAsyncDisposable
         Message = "Adding LAN server: server=\"{Server} (Addr: tcp/{Address}) (DC: {Datacenter})\""
     )]
     private static partial void LogServerJoined(ILogger logger, string server, string address, string datacenter);
-
-    [LoggerMessage(
-        EventId = 5061,
-        Level = LogLevel.Warning,
-        Message = "A server of Consul is in this datacenter. Calls for peering that reach this Praetor server fail and are not forwarded; a cluster that uses them cannot move yet: server={Server}"
-    )]
-    private static partial void LogConsulJoined(ILogger logger, string server);
 }
 
 /// <summary>The disk, network, clock and so on that a server uses.</summary>

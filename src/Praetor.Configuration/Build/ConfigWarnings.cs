@@ -63,11 +63,6 @@ internal static class ConfigWarnings
                 : $"Filter rule must begin with either '+' or '-': {GoQuote.Quote(rule)}";
         }
 
-        if (config.Node.Server && config.Connect.Enabled && config.Raw.Has(ConnectKeys.Enabled))
-        {
-            yield return "parts of the service mesh do not work yet: a cluster that uses AWS Lambda or peering cannot move to Praetor";
-        }
-
         if (
             config.Node.Server
             && config.Connect is { Enabled: true, Authority.Provider: not ("consul" or "vault") and var provider }
