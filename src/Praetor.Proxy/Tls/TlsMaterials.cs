@@ -5,6 +5,7 @@ using System.Security.Cryptography.X509Certificates;
 using Envoy.Extensions.TransportSockets.Tls.V3;
 using Praetor.Certificates.Connections;
 using Praetor.Certificates.Trust;
+using Praetor.Foundation.Network;
 using Praetor.Platform.Tls;
 using Praetor.Proxy.Resources;
 
@@ -103,19 +104,6 @@ internal sealed class TlsMaterials
             ? [.. context.AlpnProtocols.Select(static it => new SslApplicationProtocol(it))]
         : throw new RefusedResourceException("a protocol for ALPN is empty or too long");
 
-    /// <summary>OpenSSL's <c>ECDHE-RSA-AES128-SHA</c> is <c>TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA</c>.</summary>
-    private static TlsCipherSuite SuiteOf(string name)
-    {
-        var words = name.Replace("AES", "AES-", StringComparison.Ordinal).Split('-');
-        var (exchange, cipher) = words is ["ECDHE", var key, .. var rest] ? ($"ECDHE_{key}", rest) : ("RSA", words);
-        var standard = cipher switch
-        {
-            ["AES", var bits, var hash] => $"AES_{bits}_CBC_{hash}",
-            ["CHACHA20", "POLY1305"] => "CHACHA20_POLY1305_SHA256",
-            _ => string.Join('_', cipher),
-        };
-        return Enum.TryParse<TlsCipherSuite>($"TLS_{exchange}_WITH_{standard}", out var suite)
-            ? suite
-            : throw RefusedResourceException.Unsupported($"the cipher suite {name}");
-    }
+    private static TlsCipherSuite SuiteOf(string name) =>
+        CipherSuiteNames.SuiteOf(name) ?? throw RefusedResourceException.Unsupported($"the cipher suite {name}");
 }

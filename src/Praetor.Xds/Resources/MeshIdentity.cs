@@ -1,8 +1,8 @@
-using System.Text;
 using Envoy.Config.Core.V3;
 using Envoy.Extensions.TransportSockets.Tls.V3;
 using Envoy.Type.Matcher.V3;
 using Google.Protobuf;
+using Praetor.Foundation.Network;
 using Praetor.Mesh.Spiffe;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Mesh;
@@ -108,7 +108,7 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
         {
             TlsMinimumProtocolVersion = VersionOf(versionMin),
             TlsMaximumProtocolVersion = VersionOf(versionMax),
-            CipherSuites = { (suites ?? []).Select(OpenSslNameOf) },
+            CipherSuites = { (suites ?? []).Select(CipherSuiteNames.OpenSslNameOf) },
         };
 
     /// <summary>The leaf and the roots, with other versions and suites than those of the entry <c>mesh</c>.</summary>
@@ -147,16 +147,4 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
             "TLSv1_3" => TlsParameters.Types.TlsProtocol.Tlsv13,
             _ => TlsParameters.Types.TlsProtocol.TlsAuto,
         };
-
-    /// <summary><c>TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA</c> is <c>ECDHE-RSA-AES128-SHA</c>.</summary>
-    private static string OpenSslNameOf(string suite) =>
-        new StringBuilder(suite)
-            .Replace("TLS_RSA_WITH_", "")
-            .Replace("TLS_", "")
-            .Replace("WITH_", "")
-            .Replace("AES_", "AES")
-            .Replace("CBC_", "")
-            .Replace("POLY1305_SHA256", "POLY1305")
-            .Replace('_', '-')
-            .ToString();
 }

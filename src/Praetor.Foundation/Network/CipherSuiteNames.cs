@@ -1,0 +1,26 @@
+using System.Net.Security;
+using System.Text;
+
+namespace Praetor.Foundation.Network;
+
+/// <summary>The cipher suites of TLS 1.2 as OpenSSL and Envoy name them: <c>TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA</c> is <c>ECDHE-RSA-AES128-SHA</c>.</summary>
+public static class CipherSuiteNames
+{
+    /// <summary>From the standard name, which configuration entries have.</summary>
+    public static string OpenSslNameOf(string suite) =>
+        new StringBuilder(suite)
+            .Replace("TLS_RSA_WITH_", "")
+            .Replace("TLS_", "")
+            .Replace("WITH_", "")
+            .Replace("AES_", "AES")
+            .Replace("CBC_", "")
+            .Replace("POLY1305_SHA256", "POLY1305")
+            .Replace('_', '-')
+            .ToString();
+
+    /// <summary>The suite of such a name; null if there is none with a key exchange by RSA or ECDHE.</summary>
+    public static TlsCipherSuite? SuiteOf(string openSslName) =>
+        Enum.GetNames<TlsCipherSuite>().FirstOrDefault(it => it.Split('_') is [_, "RSA" or "ECDHE", ..] && OpenSslNameOf(it) == openSslName) is { } name
+            ? Enum.Parse<TlsCipherSuite>(name)
+            : null;
+}
