@@ -1,5 +1,7 @@
 using Praetor.Client;
 using Praetor.Foundation.Loops;
+using Praetor.Links;
+using Praetor.Model.Rpc;
 using Praetor.Proxy.Reporting;
 
 namespace Praetor.Proxy.Sources;
@@ -18,8 +20,8 @@ internal sealed class ApiWatch<T>(string subject, Func<ReadOptions, Cancellation
     : IApiWatch
     where T : class
 {
-    private static readonly TimeSpan PauseMin = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan PauseWithoutIndex = TimeSpan.FromSeconds(5);
+    private static readonly QueryRate Blocking = new(PerSecond: 10, BurstMax: 1);
+    private static readonly QueryRate Polling = new(PerSecond: 0.2, BurstMax: 1);
 
     private volatile T? _value;
 
@@ -34,32 +36,25 @@ internal sealed class ApiWatch<T>(string subject, Func<ReadOptions, Cancellation
         CancellationToken stopping
     )
     {
-        var (index, failures) = (0UL, 0);
-        while (true)
+        var isPolled = false;
+        // A restarted agent counts its indexes anew.
+        var follower = new QueryFollower(retries, jitter: null, time) { Rate = () => isPolled ? Polling : Blocking, RestartsAfterError = true };
+        await follower.RunAsync(AskAsync, stopping);
+
+        async ValueTask<RpcResult<ulong>> AskAsync(ulong index, CancellationToken ended)
         {
             try
             {
-                (_value, index) = await ask(new ReadOptions { WaitIndex = index }, stopping);
-                failures = 0;
+                (_value, index) = await ask(new ReadOptions { WaitIndex = index }, ended);
+                isPolled = index == 0;
                 changed();
+                return index;
             }
             catch (ApiException failure)
             {
-                // A restarted agent counts its indexes anew.
-                (index, failures) = (0, failures + 1);
-                log.Failed(
-                    "source",
-                    $"cannot read {subject}, and traffic goes on with what is known: {failure.Message}"
-                );
+                log.Failed("source", $"cannot read {subject}, and traffic goes on with what is known: {failure.Message}");
+                return RpcError.Invalid(failure.Message);
             }
-
-            await Task.Delay(
-                failures > 0 ? retries.After(failures)
-                    : index > 0 ? PauseMin
-                    : PauseWithoutIndex,
-                time,
-                stopping
-            );
         }
     }
 }
