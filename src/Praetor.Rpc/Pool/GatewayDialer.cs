@@ -57,16 +57,18 @@ public sealed class GatewayDialer(
         foreach (var gateway in gatewaysTo(server.Datacenter))
         {
             using var deadline = new ResettableTimeout(Timeout, time, cancellationToken);
+            NetworkStream? connection = null;
             try
             {
-                var connection = await ConnectAsync(gateway, kind, deadline.Token);
+                connection = await ConnectAsync(gateway, deadline.Token);
+                LimitLoss(connection.Socket, kind);
                 return await secure(connection, server, ApplicationProtocols.NameOf(kind), deadline.Token);
             }
-            catch (Exception failure)
-                when (failure is IOException or SocketException or OperationCanceledException
-                    && !cancellationToken.IsCancellationRequested
-                )
+            // Names of servers and gateways come from gossip and the catalog, and the framework refuses some as arguments.
+            catch (Exception failure) when (failure is IOException or SocketException or OperationCanceledException or ArgumentException)
             {
+                await (connection?.DisposeAsync() ?? default);
+                cancellationToken.ThrowIfCancellationRequested();
                 faults.Add(
                     $"dial through the mesh gateway {gateway.Host}:{gateway.Port}: {(deadline.IsOver ? "i/o timeout" : failure.Message)}"
                 );
@@ -80,47 +82,19 @@ public sealed class GatewayDialer(
         );
     }
 
-    private async ValueTask<Stream> ConnectAsync(
-        DnsEndPoint gateway,
-        ConnectionKind kind,
-        CancellationToken cancellationToken
-    )
+    /// <summary>The name of a load balancer has changing addresses, so it is resolved for each connection.</summary>
+    private async ValueTask<NetworkStream> ConnectAsync(DnsEndPoint gateway, CancellationToken cancellationToken)
     {
-        var address = IPAddress.TryParse(gateway.Host, out var literal)
-            ? literal
-            : await ResolveAsync(gateway.Host, cancellationToken);
-        var connection = await OutgoingSocket.ConnectAsync(
-            new IPEndPoint(address, gateway.Port),
-            source,
-            cancellationToken
-        );
-        if (kind == ConnectionKind.GossipPackets && OperatingSystem.IsLinux())
-        {
-            connection.Socket.SetRawSocketOption(
-                (int)SocketOptionLevel.Tcp,
-                UserTimeout,
-                BitConverter.GetBytes(UnacknowledgedMillisecondsMax)
-            );
-        }
-
-        return connection;
+        var found = IPAddress.TryParse(gateway.Host, out var literal) ? [literal] : await Dns.GetHostAddressesAsync(gateway.Host, cancellationToken);
+        var address = found.OrderByDescending(it => it.AddressFamily == source?.AddressFamily).FirstOrDefault() ?? throw new IOException("no such host");
+        return await OutgoingSocket.ConnectAsync(new IPEndPoint(address, gateway.Port), source, cancellationToken);
     }
 
-    /// <summary>The name of a load balancer has changing addresses, so it is resolved for each connection.</summary>
-    private async ValueTask<IPAddress> ResolveAsync(string host, CancellationToken cancellationToken)
+    private static void LimitLoss(Socket socket, ConnectionKind kind)
     {
-        IPAddress[] found;
-        try
+        if (kind == ConnectionKind.GossipPackets && OperatingSystem.IsLinux())
         {
-            found = await Dns.GetHostAddressesAsync(host, cancellationToken);
+            socket.SetRawSocketOption((int)SocketOptionLevel.Tcp, UserTimeout, BitConverter.GetBytes(UnacknowledgedMillisecondsMax));
         }
-        catch (ArgumentException invalid)
-        {
-            // The name comes from a registration, and may be too long.
-            throw new IOException(invalid.Message, invalid);
-        }
-
-        return found.OrderByDescending(it => it.AddressFamily == source?.AddressFamily).FirstOrDefault()
-            ?? throw new IOException("no such host");
     }
 }
