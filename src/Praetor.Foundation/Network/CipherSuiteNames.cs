@@ -20,7 +20,9 @@ public static class CipherSuiteNames
 
     /// <summary>The suite of such a name; null if there is none with a key exchange by RSA or ECDHE.</summary>
     public static TlsCipherSuite? SuiteOf(string openSslName) =>
-        Enum.GetNames<TlsCipherSuite>().FirstOrDefault(it => it.Split('_') is [_, "RSA" or "ECDHE", ..] && OpenSslNameOf(it) == openSslName) is { } name
+        Enum.GetNames<TlsCipherSuite>()
+            .FirstOrDefault(it => it.Split('_') is [_, "RSA" or "ECDHE", ..] && OpenSslNameOf(it) == openSslName)
+            is { } name
             ? Enum.Parse<TlsCipherSuite>(name)
             : null;
 }

@@ -38,7 +38,11 @@ internal sealed class ApiWatch<T>(string subject, Func<ReadOptions, Cancellation
     {
         var isPolled = false;
         // A restarted agent counts its indexes anew.
-        var follower = new QueryFollower(retries, jitter: null, time) { Rate = () => isPolled ? Polling : Blocking, RestartsAfterError = true };
+        var follower = new QueryFollower(retries, jitter: null, time)
+        {
+            Rate = () => isPolled ? Polling : Blocking,
+            RestartsAfterError = true,
+        };
         await follower.RunAsync(AskAsync, stopping);
 
         async ValueTask<RpcResult<ulong>> AskAsync(ulong index, CancellationToken ended)
@@ -52,7 +56,10 @@ internal sealed class ApiWatch<T>(string subject, Func<ReadOptions, Cancellation
             }
             catch (ApiException failure)
             {
-                log.Failed("source", $"cannot read {subject}, and traffic goes on with what is known: {failure.Message}");
+                log.Failed(
+                    "source",
+                    $"cannot read {subject}, and traffic goes on with what is known: {failure.Message}"
+                );
                 return RpcError.Invalid(failure.Message);
             }
         }

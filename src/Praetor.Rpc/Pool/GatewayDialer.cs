@@ -65,7 +65,8 @@ public sealed class GatewayDialer(
                 return await secure(connection, server, ApplicationProtocols.NameOf(kind), deadline.Token);
             }
             // Names of servers and gateways come from gossip and the catalog, and the framework refuses some as arguments.
-            catch (Exception failure) when (failure is IOException or SocketException or OperationCanceledException or ArgumentException)
+            catch (Exception failure)
+                when (failure is IOException or SocketException or OperationCanceledException or ArgumentException)
             {
                 await (connection?.DisposeAsync() ?? default);
                 cancellationToken.ThrowIfCancellationRequested();
@@ -85,8 +86,12 @@ public sealed class GatewayDialer(
     /// <summary>The name of a load balancer has changing addresses, so it is resolved for each connection.</summary>
     private async ValueTask<NetworkStream> ConnectAsync(DnsEndPoint gateway, CancellationToken cancellationToken)
     {
-        var found = IPAddress.TryParse(gateway.Host, out var literal) ? [literal] : await Dns.GetHostAddressesAsync(gateway.Host, cancellationToken);
-        var address = found.OrderByDescending(it => it.AddressFamily == source?.AddressFamily).FirstOrDefault() ?? throw new IOException("no such host");
+        var found = IPAddress.TryParse(gateway.Host, out var literal)
+            ? [literal]
+            : await Dns.GetHostAddressesAsync(gateway.Host, cancellationToken);
+        var address =
+            found.OrderByDescending(it => it.AddressFamily == source?.AddressFamily).FirstOrDefault()
+            ?? throw new IOException("no such host");
         return await OutgoingSocket.ConnectAsync(new IPEndPoint(address, gateway.Port), source, cancellationToken);
     }
 
@@ -94,7 +99,11 @@ public sealed class GatewayDialer(
     {
         if (kind == ConnectionKind.GossipPackets && OperatingSystem.IsLinux())
         {
-            socket.SetRawSocketOption((int)SocketOptionLevel.Tcp, UserTimeout, BitConverter.GetBytes(UnacknowledgedMillisecondsMax));
+            socket.SetRawSocketOption(
+                (int)SocketOptionLevel.Tcp,
+                UserTimeout,
+                BitConverter.GetBytes(UnacknowledgedMillisecondsMax)
+            );
         }
     }
 }

@@ -10,7 +10,7 @@ public sealed class LoginEstate : IAsyncLifetime
 {
     internal const string Management = "7b0c1d52-64a1-4c0e-9d55-0f3a8c1e2b47";
 
-    private Certificates? _certificates;
+    private CertificateFiles? _certificates;
     private Program? _providers;
 
     internal AgentProcess Agent { get; } =
@@ -33,7 +33,7 @@ public sealed class LoginEstate : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        _certificates = await Certificates.CreateAsync();
+        _certificates = await CertificateFiles.CreateAsync();
         await _certificates.RunAsync("cert", "create", "-server");
         Authority = await File.ReadAllTextAsync(_certificates.Authority);
         _providers = Program.Start(

@@ -25,7 +25,7 @@ public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
     [Fact]
     public async Task An_api_server_with_a_certificate_of_another_authority_is_not_trusted()
     {
-        using var other = await Certificates.CreateAsync();
+        using var other = await CertificateFiles.CreateAsync();
         var outcome = await KubernetesLoginAsync(
             "system:serviceaccount:shop:web",
             await File.ReadAllTextAsync(other.Authority, Cancel)

@@ -8,7 +8,7 @@ namespace Praetor.EndToEnd.Tls;
 /// </summary>
 public sealed class CertificateCommandTests : IDisposable
 {
-    private readonly Certificates _files = new();
+    private readonly CertificateFiles _files = new();
 
     [Fact]
     public async Task Openssl_verifies_the_certificates_and_only_their_owner_reads_the_keys()

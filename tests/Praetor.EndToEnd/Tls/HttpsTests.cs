@@ -12,7 +12,7 @@ public sealed class HttpsTests
     [Fact]
     public async Task Only_clients_with_a_certificate_and_a_current_version_are_served()
     {
-        using var files = await Certificates.CreateAsync();
+        using var files = await CertificateFiles.CreateAsync();
         await files.RunAsync("cert", "create", "-server");
         await files.RunAsync("cert", "create", "-cli");
         var port = Port();
@@ -41,7 +41,7 @@ public sealed class HttpsTests
     [Fact]
     public async Task Refused_client_and_the_log_learn_the_reason()
     {
-        using var files = await Certificates.CreateAsync();
+        using var files = await CertificateFiles.CreateAsync();
         await files.RunAsync("cert", "create", "-server");
         var port = Port();
         await using var agent = Agent(files, port, verifiesIncoming: true);
@@ -73,7 +73,7 @@ public sealed class HttpsTests
     [Fact]
     public async Task The_command_line_shows_its_certificate_and_verifies_the_agents()
     {
-        using var files = await Certificates.CreateAsync();
+        using var files = await CertificateFiles.CreateAsync();
         await files.RunAsync("cert", "create", "-server");
         await files.RunAsync("cert", "create", "-cli");
         var port = Port();
@@ -113,7 +113,7 @@ public sealed class HttpsTests
     [Fact]
     public async Task Changed_files_are_taken_and_wrong_ones_are_not()
     {
-        using var files = await Certificates.CreateAsync();
+        using var files = await CertificateFiles.CreateAsync();
         await files.RunAsync("cert", "create", "-server");
         await files.RunAsync("cert", "create", "-server");
         await files.RunAsync("cert", "create", "-server");
@@ -147,7 +147,7 @@ public sealed class HttpsTests
     private static Program Reload(AgentProcess agent) =>
         Program.Start(Repository.Binary, ["reload", $"-http-addr=127.0.0.1:{agent.HttpPort}"]);
 
-    private static Task<string> SerialOfAsync(Certificates files, int number) =>
+    private static Task<string> SerialOfAsync(CertificateFiles files, int number) =>
         Program.RunAsync("openssl", "x509", "-noout", "-serial", "-in", files.PathOf($"dc1-server-consul-{number}"));
 
     /// <summary>The serial number of the certificate that the agent shows to a new client.</summary>
@@ -165,7 +165,7 @@ public sealed class HttpsTests
         return program.ExitCode;
     }
 
-    private static AgentProcess Agent(Certificates files, string port, bool verifiesIncoming) =>
+    private static AgentProcess Agent(CertificateFiles files, string port, bool verifiesIncoming) =>
         new(_ => new JsonObject
         {
             ["ports"] = new JsonObject { ["https"] = int.Parse(port, CultureInfo.InvariantCulture) },

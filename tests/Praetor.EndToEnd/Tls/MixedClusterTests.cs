@@ -14,7 +14,7 @@ public sealed class MixedClusterTests
     {
         var program = Environment.GetEnvironmentVariable("PRAETOR_PEER");
         Assert.SkipUnless(File.Exists(program), "PRAETOR_PEER does not name the test partner");
-        using var files = await Certificates.CreateAsync();
+        using var files = await CertificateFiles.CreateAsync();
         await files.RunAsync("cert", "create", "-server");
         await using var ours = new AgentProcess(_ => new JsonObject
         {

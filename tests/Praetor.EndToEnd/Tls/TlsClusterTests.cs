@@ -29,7 +29,7 @@ public sealed class TlsClusterTests
     [Fact]
     public async Task Servers_and_a_client_agent_work_with_mutual_TLS()
     {
-        using var files = await Certificates.CreateAsync();
+        using var files = await CertificateFiles.CreateAsync();
         await files.RunAsync("cert", "create", "-server");
         await files.RunAsync("cert", "create", "-client");
         await using var first = Agent(files, "s1", "server", join: null);
@@ -92,7 +92,7 @@ public sealed class TlsClusterTests
     /// <param name="protocol">The kind of the connection by ALPN; null chooses none.</param>
     private static async Task<SslStream> ConnectAsync(
         AgentProcess server,
-        Certificates? files,
+        CertificateFiles? files,
         byte[] begin,
         string? protocol = null
     )
@@ -130,7 +130,7 @@ public sealed class TlsClusterTests
         }
     }
 
-    private static AgentProcess Agent(Certificates files, string name, string kind, AgentProcess? join) =>
+    private static AgentProcess Agent(CertificateFiles files, string name, string kind, AgentProcess? join) =>
         new(_ => new JsonObject
         {
             ["node_name"] = name,

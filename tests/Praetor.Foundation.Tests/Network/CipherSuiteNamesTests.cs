@@ -11,7 +11,10 @@ public sealed class CipherSuiteNamesTests
     [InlineData("TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256", "ECDHE-RSA-CHACHA20-POLY1305")]
     [InlineData("TLS_RSA_WITH_AES_128_GCM_SHA256", "AES128-GCM-SHA256")]
     public void Names_are_translated_in_both_directions(string standard, string openSsl) =>
-        Assert.Equal((openSsl, standard), (CipherSuiteNames.OpenSslNameOf(standard), CipherSuiteNames.SuiteOf(openSsl).ToString()));
+        Assert.Equal(
+            (openSsl, standard),
+            (CipherSuiteNames.OpenSslNameOf(standard), CipherSuiteNames.SuiteOf(openSsl).ToString())
+        );
 
     [Theory]
     [InlineData("")]

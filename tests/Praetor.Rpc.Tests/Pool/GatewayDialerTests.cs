@@ -44,7 +44,11 @@ public sealed class GatewayDialerTests
         Assert.Contains("cert_file", await FaultAsync(DialerOf(PortTls.Off, Closed)), StringComparison.Ordinal);
         Assert.Contains("-expose-servers", await FaultAsync(DialerOf(tls)), StringComparison.Ordinal);
         Assert.Contains("mesh gateway 127.0.0.1:1", await FaultAsync(DialerOf(tls, Closed)), StringComparison.Ordinal);
-        Assert.Contains("mesh gateway xx", await FaultAsync(DialerOf(tls, new DnsEndPoint(new string('x', 300), 1))), StringComparison.Ordinal);
+        Assert.Contains(
+            "mesh gateway xx",
+            await FaultAsync(DialerOf(tls, new DnsEndPoint(new string('x', 300), 1))),
+            StringComparison.Ordinal
+        );
     }
 
     private static async Task<string> FaultAsync(ServerDialer dialer) =>

@@ -5,14 +5,14 @@ using Praetor.EndToEnd.Processes;
 namespace Praetor.EndToEnd.Tls;
 
 /// <summary>A folder with an authority and certificates, made by the commands under test.</summary>
-internal sealed class Certificates : IDisposable
+internal sealed class CertificateFiles : IDisposable
 {
     public string Folder { get; } = Directory.CreateTempSubdirectory("praetor-tls-").FullName;
 
     /// <summary>A folder with an authority.</summary>
-    public static async Task<Certificates> CreateAsync()
+    public static async Task<CertificateFiles> CreateAsync()
     {
-        var certificates = new Certificates();
+        var certificates = new CertificateFiles();
         await certificates.RunAsync("ca", "create");
         return certificates;
     }
