@@ -1,5 +1,4 @@
 using System.Globalization;
-using Praetor.Configuration.Keys;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 
