@@ -59,7 +59,7 @@ public sealed partial record FederationStateReply : QueryMeta
 [WireRecord]
 public sealed partial record IndexedFederationStates : QueryMeta
 {
-    /// <summary>By datacenter.</summary>
+    /// <summary>In the order of the names of their datacenters.</summary>
     public IReadOnlyList<FederationState>? States { get; init; }
 }
 

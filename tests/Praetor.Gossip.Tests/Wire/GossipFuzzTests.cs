@@ -1,4 +1,5 @@
 using Praetor.Foundation.Wire;
+using Praetor.Gossip.Tunnels;
 using Praetor.Gossip.Wire;
 using Praetor.TestKit.Fuzzing;
 using Praetor.TestKit.Gossip;
@@ -29,6 +30,22 @@ public sealed class GossipFuzzTests
         var codec = new PacketCodec(Capture.Options(pool), new SeededEntropy(new Random(1)));
         var corpus = Capture.Frames(pool).Where(frame => frame.Kind == FrameKind.Packet).Select(frame => frame.Raw);
         DecoderFuzz.Run<GossipFormatException>([.. corpus], bytes => codec.Open(bytes), PacketBytesMax);
+    }
+
+    [Fact]
+    [FuzzTarget(typeof(PacketFrames))]
+    public void Broken_frames_of_a_tunnel_are_refused_as_such()
+    {
+        var packets = Capture.Frames("lan-consul").Where(frame => frame.Kind == FrameKind.Packet);
+        DecoderFuzz.RunStreams<IOException>(
+            [.. packets.Select(frame => PacketFrames.Of(frame.Raw))],
+            async bytes =>
+            {
+                using var tunnel = new MemoryStream(bytes);
+                await PacketFrames.ReadAsync(tunnel, CancellationToken.None);
+            },
+            PacketBytesMax
+        );
     }
 
     [Theory]
