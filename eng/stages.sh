@@ -55,7 +55,7 @@ stage_end-to-end() {
   partner
   published
   xunit Praetor.EndToEnd
-  local recordings=(--only 'upstream-*,router-*,intentions-l7-*,stream-intention-*,protocol/acl-*')
+  local recordings=(--only 'upstream-*,router-*,intentions-l7-*,stream-intention-*,peer-failover,protocol/acl-*')
   [ "${PRAETOR_TESTS:-}" != full ] || recordings=()
   check dotnet artifacts/bin/Praetor.XdsReplay/debug/Praetor.XdsReplay.dll --binary "$PRAETOR_BINARY" "${recordings[@]}"
   local bootstraps=(proxy-defaults-config ingress-gateway grpc-tls template)
@@ -92,11 +92,11 @@ stage_traffic() {
   elif [ "${PRAETOR_TESTS:-}" = full ]; then
     eng/setup.sh proxy-partners
     for program in consul traefik grpcurl; do PATH=$PWD/artifacts/programs/$program/bin:$PATH; done
-    check tests/traffic/run "$PRAETOR_BINARY" --without peering
+    check tests/traffic/run "$PRAETOR_BINARY"
   else
     check tests/traffic/run "$PRAETOR_BINARY" -j 3 beyond intentions caller upstream-wrong-identity tcp-half-close http-messages http-own-answers \
       http-odd-requests grpc websocket router-paths retry-on-status resolver-failover ingress-hosts terminating-tls api-gateway-tls \
-      normalization-settings pages-and-causes refuses-what-it-lacks deny-ends-open-traffic without
+      normalization-settings pages-and-causes refuses-what-it-lacks deny-ends-open-traffic without peering-http peering-through-gateways
   fi
 }
 

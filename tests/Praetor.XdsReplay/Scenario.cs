@@ -55,7 +55,9 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
     {
         MovePort(agents[0].PortOf("grpc_tls"));
         await CallAsync(recording["setup"]);
-        using var call = new XdsCall(XdsCall.ChannelTo(agents[0]), recording["token"]?.ToString() ?? "");
+        var registration = ItemsOf(recording["setup"])
+            .LastOrDefault(it => (it["body"] as JsonObject)?["ID"]?.ToString() == recording["proxy"]?.ToString());
+        using var call = new XdsCall(XdsCall.ChannelTo(AgentOf(registration)), recording["token"]?.ToString() ?? "");
         var envoy = new EnvoyClient(call, Node.Parser.ParseJson(recording["node"]!.ToJsonString()));
         await envoy.BeginAsync();
         await ExpectAsync(call, envoy, step: 0);
@@ -80,19 +82,22 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
             }
         }
 
+        RunningAgent AgentOf(JsonNode? request) =>
+            agents
+                .Zip(ItemsOf(recording["agents"]))
+                .FirstOrDefault(it => it.Second["name"]!.ToString() == request?["agent"]?.ToString())
+                .First
+            ?? agents[0];
+
         async Task CallAsync(JsonNode? calls)
         {
             foreach (var each in ItemsOf(calls))
             {
-                var agent = ItemsOf(recording["agents"])
-                    .Select(static it => it["name"]!.ToString())
-                    .ToList()
-                    .IndexOf(each["agent"]?.ToString() ?? "");
                 var filled = _saved.Aggregate(
                     each.ToJsonString(),
                     static (text, it) => text.Replace($"${{{it.Key}}}", it.Value, StringComparison.Ordinal)
                 );
-                var answer = await agents[Math.Max(agent, 0)].PlayAsync(JsonNode.Parse(filled)!);
+                var answer = await AgentOf(each).PlayAsync(JsonNode.Parse(filled)!);
                 foreach (var (key, field) in each["save"]?.AsObject() ?? [])
                 {
                     _saved[key] = JsonNode.Parse(answer)![field!.ToString()]!.ToString();

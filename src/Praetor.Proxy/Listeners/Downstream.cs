@@ -89,6 +89,12 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
                 && (chain.Http is null, chain.Tls?.OwnUri) == (before.Http is null, before.Tls?.OwnUri)
             )
             {
+                // The intentions for a peer go with its roots, so the default would decide from now on.
+                if (before.Tls?.HasDomainOf(Caller) == true && chain.Tls?.HasDomainOf(Caller) == false)
+                {
+                    return "the service is no longer exported to the caller's cluster";
+                }
+
                 _chain = chain;
                 foreach (var call in _calls)
                 {

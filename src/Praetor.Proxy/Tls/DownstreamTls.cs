@@ -14,6 +14,7 @@ namespace Praetor.Proxy.Tls;
 internal sealed class DownstreamTls
 {
     private readonly TlsServer _server;
+    private readonly string[] _origins;
     private readonly SslProtocols _versions;
     private readonly CipherSuitesPolicy? _suites;
     private readonly List<SslApplicationProtocol>? _protocols;
@@ -50,6 +51,12 @@ internal sealed class DownstreamTls
             TrustFor = domains is null ? null : shown => DomainTrustOf(domains, shown),
         };
         (OwnUri, OwnService) = (own.Uri, Caller.ServiceOf(own.Uri));
+        _origins =
+        [
+            .. (domains?.Keys.ToList() ?? (SpiffeUri.TryParse(own.Uri, out var id, out _) ? [id.Host] : [])).Select(
+                static it => $"spiffe://{it}/"
+            ),
+        ];
         (_versions, _suites) = (TlsMaterials.VersionsOf(common.TlsParams), TlsMaterials.SuitesOf(common.TlsParams));
 
         // A client that offers only h2, as Consul's own proxy does, would be refused, where Envoy goes on without ALPN. HTTP/1.1 needs none.
@@ -62,6 +69,10 @@ internal sealed class DownstreamTls
     public string OwnService { get; }
 
     public bool RequiresCertificate => _server.ClientTrust is not null;
+
+    /// <summary>Whether a caller is of the proxy's own trust domain, or of that of a peer whose roots the chain has.</summary>
+    public bool HasDomainOf(Caller caller) =>
+        Array.Exists(_origins, it => caller.Uri.StartsWith(it, StringComparison.Ordinal));
 
     /// <summary>Does the handshake, and returns who the client is.</summary>
     /// <exception cref="AuthenticationException">The handshake failed, or the client is not trusted.</exception>

@@ -81,6 +81,19 @@ def peering_chains(t):
     t.reaches(web.to("api"), "near")
 
 
+@scenario
+def peering_export_ends(t):
+    "The end of an export closes the peer's open connections to that service, and no others."
+    west, east, far = peered(t, "api", "db")
+    api, _ = east.service("api", tcp=echo), east.service("db", tcp=echo)
+    gateway = t.exported(west, east, far.wan)
+    targets = (gateway, gateway.but(sni=f"db.default.default.west.external.{east.domain}"), api.called_by("web"))
+    cut, other, local = (t.until(it.echoing, "an echo comes", times=2) for it in targets)
+    export(east, "west", ["db"])
+    t.until(lambda: not echoes(cut), "the peer's connection ends")
+    t.equal([echoes(other), echoes(local)], [True, True], "the peer's connection to another service, and a local caller's")
+
+
 @scenario(needs=["nft"])
 def peering_transparent(t):
     "A transparent proxy reaches an imported service at its virtual IP, and a local one of that name at another."
@@ -186,13 +199,13 @@ class Cluster:
         return self.instances(names), sorted(it["RootCert"].strip() for it in self.get("/v1/connect/ca/roots")["Roots"])
 
     def imports(self, peer):
-        names = [it for it in self.get(f"/v1/catalog/services?peer={peer}") if not it.endswith("-sidecar-proxy")]
+        names = ["api", "db", "stock", "web", *(f"job-{number}" for number in range(1, 12))]  # All that the peer ever has, exported or not.
         return self.instances(names, f"?peer={peer}"), sorted(it.strip() for it in self.get(f"/v1/peering/{peer}")["PeerCAPems"])
 
 
 @scenario(needs=["root"], seconds=1800)
 def peering_two_clusters(t):
-    "Two clusters of three servers that meet only at their gateways: failover, lost leaders, a cut link, new roots, restored snapshots. Some eight minutes."
+    "Two clusters of three servers that meet only at their gateways: failover, lost leaders, a cut link, new roots, restored snapshots. Some ten minutes."
     west, east = Cluster(t, "west"), Cluster(t, "east")
     pairs, ports = ((west, east), (east, west)), {}
     west.edge.connect("wan", "10.79.0.1", east.edge, "10.79.0.2")
