@@ -65,8 +65,8 @@ public sealed class AcceptanceTests
     )]
     [InlineData(
         "a.hcl",
-        "peering { enabled = true }",
-        "peering.enabled = true has no effect in this version of Praetor"
+        "telemetry { disable_per_tenancy_usage_metrics = true }",
+        "telemetry.disable_per_tenancy_usage_metrics = true has no effect in this version of Praetor"
     )]
     [InlineData(
         "a.hcl",

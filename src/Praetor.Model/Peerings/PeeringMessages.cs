@@ -1,3 +1,4 @@
+using Google.Protobuf.Collections;
 using Google.Protobuf.WellKnownTypes;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Protos;
@@ -9,6 +10,18 @@ public static class PeeringMessages
 {
     private static readonly long EpochSeconds = GoTime.From(DateTimeOffset.UnixEpoch).Seconds;
 
+    // In the order of the numbers of PeeringState.
+    private static readonly string[] States =
+    [
+        "UNDEFINED",
+        "PENDING",
+        "ESTABLISHING",
+        "ACTIVE",
+        "FAILING",
+        "DELETING",
+        "TERMINATED",
+    ];
+
     public static PeeringDetails ToRecord(this Peering message) =>
         new()
         {
@@ -19,7 +32,7 @@ public static class PeeringMessages
                 message.Meta.Count == 0
                     ? null
                     : WireMap.From(message.Meta.Select(static it => KeyValuePair.Create(it.Key, it.Value))),
-            State = message.State.ToString().ToUpperInvariant(),
+            State = States.ElementAtOrDefault((int)message.State) ?? States[0],
             PeerID = message.PeerId,
             PeerCAPems = ListOf(message.PeerCaPems),
             PeerServerName = message.PeerServerName,
@@ -39,9 +52,7 @@ public static class PeeringMessages
             Name = peering.Name,
             DeletedAt = TimestampOf(peering.DeletedAt),
             Meta = { peering.Meta?.Select(static it => new TextPair { Key = it.Key, Value = it.Value }) ?? [] },
-            State = System.Enum.TryParse<PeeringState>(peering.State, ignoreCase: true, out var state)
-                ? state
-                : default,
+            State = (PeeringState)Math.Max(0, Array.IndexOf(States, peering.State)),
             PeerId = peering.PeerID,
             PeerCaPems = { peering.PeerCAPems ?? [] },
             PeerServerName = peering.PeerServerName,
@@ -96,7 +107,7 @@ public static class PeeringMessages
             Failure = message.Failure,
         };
 
-    private static string[]? ListOf(IReadOnlyCollection<string> texts) => texts.Count == 0 ? null : [.. texts];
+    private static string[]? ListOf(RepeatedField<string> texts) => texts.Count == 0 ? null : [.. texts];
 
     // The library's own conversion throws for a time out of range, and loses the last two digits.
     private static GoTime? TimeOf(Timestamp? time) =>

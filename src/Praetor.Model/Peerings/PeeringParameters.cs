@@ -10,7 +10,7 @@ public sealed partial record PeeringParameters
     [JsonField(OmitEmpty = true)]
     public string PeerName { get; init; } = "";
 
-    /// <summary>Only for establishing.</summary>
+    /// <summary>What the other cluster has generated; only for establishing.</summary>
     [JsonField(OmitEmpty = true)]
     public string PeeringToken { get; init; } = "";
 

@@ -71,7 +71,7 @@ public sealed partial record PeeringToken
             : null;
 
     /// <summary>Whether the text is a host and a port. An IPv6 address stands in brackets.</summary>
-    public static bool IsAddress(string text) =>
+    private static bool IsAddress(string text) =>
         text.LastIndexOf(':') is > 0 and var colon
         && ushort.TryParse(text.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var port)
         && port > 0

@@ -121,7 +121,7 @@ internal sealed class EstablishHandler(
             ID = id,
             Name = request.PeerName,
             Meta = request.Meta,
-            State = nameof(PeeringState.Pending),
+            State = "PENDING",
             PeerID = token.PeerID,
             PeerCAPems = token.CA,
             PeerServerName = token.ServerName,
