@@ -19,7 +19,7 @@ public interface IPeerDialer
     );
 
     /// <summary>Begins to open a stream, and does not wait. If that fails, the stream's first message is its end.</summary>
-    IDialedStream Open(PeerTarget target);
+    IDialedCall Open(PeerTarget target);
 }
 
 /// <summary>A server of a peer, or a mesh gateway before it.</summary>

@@ -9,7 +9,7 @@ using Praetor.Model.Subscriptions;
 namespace Praetor.Grpc.Calling;
 
 /// <summary>The dialer's side of <c>StreamResources</c>. It owns the channel.</summary>
-internal sealed class DialedStream(PeerChannel channel) : IDialedStream
+internal sealed class DialedStream(PeerChannel channel) : IDialedCall
 {
     private static readonly MessageParser<ReplicationMessage> Parser =
         ReplicationMessage.Parser.WithDiscardUnknownFields(true);

@@ -31,5 +31,5 @@ public sealed class PeerDialer(TimeProvider time) : IPeerDialer
         }
     }
 
-    public IDialedStream Open(PeerTarget target) => new DialedStream(new PeerChannel(target, time));
+    public IDialedCall Open(PeerTarget target) => new DialedStream(new PeerChannel(target, time));
 }

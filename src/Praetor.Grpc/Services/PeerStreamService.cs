@@ -61,7 +61,7 @@ internal sealed class PeerStreamService(IServerLink link, IPeerAcceptor acceptor
     private sealed class AcceptedStream(
         IAsyncStreamReader<ReplicationMessage> incoming,
         IServerStreamWriter<ReplicationMessage> outgoing
-    ) : IPeerStream
+    ) : IPeerCall
     {
         private bool _isOpen;
 

@@ -5,7 +5,7 @@ namespace Praetor.Model.PeerStreams;
 /// <summary>What one peer may send, and make this cluster store. docs/internals/peering.md says what happens at each limit.</summary>
 public static class PeerLimits
 {
-    /// <summary>As in Consul.</summary>
+    /// <summary>The length of one message on the wire, as in Consul.</summary>
     public const int MessageBytesMax = 8 * 1024 * 1024;
 
     /// <summary>Three times an instance whose node and service both have all the metadata that is allowed.</summary>

@@ -34,7 +34,7 @@ public sealed record PeerRequest(string Url) : PeerMessage
 /// <summary>A whole resource, which replaces the last one of its type and ID.</summary>
 public sealed record PeerResponse : PeerMessage
 {
-    /// <summary>The only operation.</summary>
+    /// <summary>Creates or replaces the resource; there is no other operation.</summary>
     public const int Upsert = 1;
 
     public required string Url { get; init; }

@@ -34,7 +34,7 @@ internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
 
     public void AddTo(LeaderTasks tasks) => tasks.Add("peering-acceptor", RunAsync);
 
-    public async Task<CallStatus> ServeAsync(IPeerStream stream, CancellationToken cancellationToken)
+    public async Task<CallStatus> ServeAsync(IPeerCall stream, CancellationToken cancellationToken)
     {
         CancellationToken term;
         lock (_gate)
@@ -103,7 +103,7 @@ internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
         }
     }
 
-    private async Task<CallStatus> OpenAsync(Peering peering, PeerOpen open, IPeerStream stream, CancellationToken term)
+    private async Task<CallStatus> OpenAsync(Peering peering, PeerOpen open, IPeerCall stream, CancellationToken term)
     {
         if (peering.State == PeeringState.Deleting)
         {

@@ -37,7 +37,7 @@ internal sealed record StreamFacts
     /// <summary>The last heartbeat or resource.</summary>
     public DateTimeOffset? LastReceive { get; init; }
 
-    /// <summary>The last resource.</summary>
+    /// <summary>When the last resource was sent.</summary>
     public DateTimeOffset? LastSend { get; init; }
 
     /// <summary>The value of the gauge <c>peering.healthy</c>.</summary>

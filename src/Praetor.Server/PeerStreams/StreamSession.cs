@@ -31,7 +31,7 @@ internal sealed partial class StreamSession
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
 
     private readonly Peering _peering;
-    private readonly IPeerStream _stream;
+    private readonly IPeerCall _stream;
     private readonly StreamParts _parts;
     private readonly Importer _importer;
     private readonly CancellationToken _term;
@@ -50,13 +50,7 @@ internal sealed partial class StreamSession
     /// <param name="pace">Of the peering, over all its streams.</param>
     /// <param name="parts">The server.</param>
     /// <param name="term">Cancelled when this server no longer leads.</param>
-    public StreamSession(
-        Peering peering,
-        IPeerStream stream,
-        TokenBucket pace,
-        StreamParts parts,
-        CancellationToken term
-    )
+    public StreamSession(Peering peering, IPeerCall stream, TokenBucket pace, StreamParts parts, CancellationToken term)
     {
         (_peering, _stream, _parts, _term) = (peering, stream, parts, term);
         (_epoch, _lastHeartbeat) = (parts.Store.View().Version.Epoch, parts.Time.GetTimestamp());
@@ -98,7 +92,7 @@ internal sealed partial class StreamSession
         grace.Restart(Grace);
         await writer;
         // A dialer that cancels its call may lose its last message, so it waits until the acceptor has closed the stream.
-        if (outcome == StreamOutcome.Deleted && _stream is IDialedStream dialed)
+        if (outcome == StreamOutcome.Deleted && _stream is IDialedCall dialed)
         {
             await dialed.CompleteAsync();
         }

@@ -19,7 +19,7 @@ namespace Praetor.Server.Tests.PeerStreams;
 /// <summary>A whole server in a simulated world, and its peer, which the test plays in either role. Each message is encoded and decoded on its way.</summary>
 internal sealed class PlayedPeer(SimWorld world) : IPeerDialer
 {
-    private MemoryPeerStream? _stream;
+    private MemoryPeerCall? _stream;
 
     /// <summary>The server's name for the peer.</summary>
     public string Name { get; private set; } = "b";
@@ -196,7 +196,7 @@ internal sealed class PlayedPeer(SimWorld world) : IPeerDialer
         CancellationToken cancellationToken
     ) => new((Opening.Secret, CallStatus.Ok));
 
-    public IDialedStream Open(PeerTarget target)
+    public IDialedCall Open(PeerTarget target)
     {
         var (dialer, acceptor) = Pair();
         Dialed.Add(target.Address);
@@ -209,10 +209,10 @@ internal sealed class PlayedPeer(SimWorld world) : IPeerDialer
         return dialer;
     }
 
-    private static (MemoryPeerStream.Dialed, MemoryPeerStream) Pair() =>
-        MemoryPeerStream.Pair(static (message, _) => new(Decode(Encode(message))));
+    private static (MemoryPeerCall.Dialed, MemoryPeerCall) Pair() =>
+        MemoryPeerCall.Pair(static (message, _) => new(Decode(Encode(message))));
 
-    private void Take(MemoryPeerStream stream)
+    private void Take(MemoryPeerCall stream)
     {
         _stream = stream;
         _ = ReadAsync(Received = []);

@@ -74,7 +74,7 @@ public sealed class SecretExchangeTests : IPeerDialer
         };
     }
 
-    IDialedStream IPeerDialer.Open(PeerTarget target) => throw new NotSupportedException();
+    IDialedCall IPeerDialer.Open(PeerTarget target) => throw new NotSupportedException();
 
     private RpcResult<string> Run(string[] gateways, string[] servers)
     {

@@ -44,10 +44,10 @@ internal sealed class SimulatedPeers(ServerWorld world, SimulatedServer caller) 
             );
     }
 
-    public IDialedStream Open(PeerTarget target)
+    public IDialedCall Open(PeerTarget target)
     {
         var called = ServerAt(target);
-        var (dialer, acceptor) = MemoryPeerStream.Pair(CarryAsync);
+        var (dialer, acceptor) = MemoryPeerCall.Pair(CarryAsync);
         if (called is null)
         {
             acceptor.Close(Unreachable(target));
@@ -81,7 +81,7 @@ internal sealed class SimulatedPeers(ServerWorld world, SimulatedServer caller) 
     private static CallStatus Unreachable(PeerTarget target) =>
         new(CallCode.Unavailable, $"dial tcp {target.Address}: connection refused");
 
-    private async Task ServeAsync(SimulatedServer called, MemoryPeerStream acceptor)
+    private async Task ServeAsync(SimulatedServer called, MemoryPeerCall acceptor)
     {
         var status = await called.Process.CallAsync(
             () => called.Server.PeerAcceptor.ServeAsync(acceptor, CancellationToken.None),
@@ -100,7 +100,7 @@ internal sealed class SimulatedPeers(ServerWorld world, SimulatedServer caller) 
         }
     }
 
-    private async Task PingAsync(SimulatedServer called, MemoryPeerStream dialer)
+    private async Task PingAsync(SimulatedServer called, MemoryPeerCall dialer)
     {
         for (var silent = TimeSpan.Zero; !dialer.IsClosed; silent = Reaches(called) ? TimeSpan.Zero : silent + Look)
         {

@@ -7,7 +7,7 @@ namespace Praetor.Links;
 /// One side of the stream between two peers. Messages arrive in order and once. One reader and one writer at a time; a token that is cancelled
 /// during a call may break the stream.
 /// </summary>
-public interface IPeerStream
+public interface IPeerCall
 {
     /// <summary>The next message, or <see cref="PeerStreamEnd"/>, after which nothing may be read.</summary>
     ValueTask<PeerMessage> ReadAsync(CancellationToken cancellationToken);
@@ -18,7 +18,7 @@ public interface IPeerStream
 }
 
 /// <summary>The dialer's side. Disposing it closes the connection at once.</summary>
-public interface IDialedStream : IPeerStream, IDisposable
+public interface IDialedCall : IPeerCall, IDisposable
 {
     /// <summary>Tells the acceptor that no more messages follow. Reading goes on.</summary>
     ValueTask CompleteAsync();
@@ -29,5 +29,5 @@ public interface IPeerAcceptor
 {
     /// <summary>Serves a stream until it ends, from the first message on. The caller has proved nothing yet.</summary>
     /// <returns>The status with which the call ends.</returns>
-    Task<CallStatus> ServeAsync(IPeerStream stream, CancellationToken cancellationToken);
+    Task<CallStatus> ServeAsync(IPeerCall stream, CancellationToken cancellationToken);
 }

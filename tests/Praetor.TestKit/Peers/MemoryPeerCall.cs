@@ -6,7 +6,7 @@ using Praetor.Model.Subscriptions;
 namespace Praetor.TestKit.Peers;
 
 /// <summary>One end of the stream between two peers, in memory. A sender waits while the other end has <see cref="Window"/> unread messages.</summary>
-public class MemoryPeerStream : IPeerStream
+public class MemoryPeerCall : IPeerCall
 {
     /// <summary>Small, so that a first import fills it in both directions.</summary>
     public const int Window = 8;
@@ -15,10 +15,10 @@ public class MemoryPeerStream : IPeerStream
 
     private readonly Channel<PeerMessage> _incoming = Channel.CreateBounded<PeerMessage>(Window);
     private readonly Func<PeerMessage, CancellationToken, ValueTask<PeerMessage>> _carry;
-    private MemoryPeerStream _other;
+    private MemoryPeerCall _other;
     private CallStatus? _end;
 
-    private MemoryPeerStream(Func<PeerMessage, CancellationToken, ValueTask<PeerMessage>> carry) =>
+    private MemoryPeerCall(Func<PeerMessage, CancellationToken, ValueTask<PeerMessage>> carry) =>
         (_carry, _other) = (carry, this);
 
     /// <summary>Whether nothing more arrives here.</summary>
@@ -26,11 +26,11 @@ public class MemoryPeerStream : IPeerStream
 
     /// <summary>Both ends of a new stream.</summary>
     /// <param name="carry">The way between them: it may take time, and encode and decode.</param>
-    public static (Dialed Dialer, MemoryPeerStream Acceptor) Pair(
+    public static (Dialed Dialer, MemoryPeerCall Acceptor) Pair(
         Func<PeerMessage, CancellationToken, ValueTask<PeerMessage>> carry
     )
     {
-        var (dialer, acceptor) = (new Dialed(carry), new MemoryPeerStream(carry));
+        var (dialer, acceptor) = (new Dialed(carry), new MemoryPeerCall(carry));
         (dialer._other, acceptor._other) = (acceptor, dialer);
         return (dialer, acceptor);
     }
@@ -62,7 +62,7 @@ public class MemoryPeerStream : IPeerStream
     }
 
     /// <summary>The dialer's end.</summary>
-    public sealed class Dialed : MemoryPeerStream, IDialedStream
+    public sealed class Dialed : MemoryPeerCall, IDialedCall
     {
         internal Dialed(Func<PeerMessage, CancellationToken, ValueTask<PeerMessage>> carry)
             : base(carry) { }
