@@ -6,7 +6,7 @@ namespace Praetor.Mesh.Entries;
 
 /// <summary>
 /// The checks of sameness groups against each other and against the entries that name them. No entry may name a group that does not exist: an
-/// intention that denies its members would then deny nobody.
+/// intention that denies its members would then have no effect.
 /// </summary>
 internal static class SamenessChecks
 {

@@ -78,7 +78,10 @@ internal sealed class QueryExecutionHandlers(
         }
 
         PreparedQueryExecuteResponse ExecuteForPeer(PreparedQuery imported) =>
-            Limited(lookup.Execute(state, imported, request.Connect, rights), request.Limit);
+            Limited(lookup.Execute(state, imported, request.Connect, rights), request.Limit) with
+            {
+                Index = meta.Index,
+            };
     }
 
     private async ValueTask<RpcResult<PreparedQueryExecuteResponse>> ExecuteRemoteAsync(

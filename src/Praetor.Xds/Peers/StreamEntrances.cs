@@ -19,7 +19,7 @@ internal sealed class StreamEntrances(Snapshot snapshot, Gateway gateway, Resour
 {
     private readonly List<(string ServerName, string StatPrefix)> _passed = [];
 
-    /// <summary>Adds the clusters.</summary>
+    /// <summary>Adds a cluster for our own servers, and one for the servers of each peer that this cluster dials.</summary>
     public void Add(TrustRoots roots, UpstreamConnectionOptions? keepalive)
     {
         if (MeshIdentity.MeshOf(snapshot)?.Peering?.PeerThroughMeshGateways != true)
