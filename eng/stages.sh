@@ -67,7 +67,6 @@ stage_end-to-end() {
   fi
 }
 
-# Without the cases that need peering.
 stage_templates() {
   eng/setup.sh native
   published
@@ -76,10 +75,10 @@ stage_templates() {
   elif [ "${PRAETOR_TESTS:-}" = full ]; then
     eng/setup.sh template-partners
     PATH=$PWD/artifacts/programs/vault/bin:$PWD/artifacts/programs/nomad/bin:$PATH
-    check tests/templates/run "$PRAETOR_BINARY" --without peering
+    check tests/templates/run "$PRAETOR_BINARY"
     check tests/templates/programs.py "$PRAETOR_BINARY"
   else
-    check tests/templates/run "$PRAETOR_BINARY" --quick --without peering --without vault --without nomad
+    check tests/templates/run "$PRAETOR_BINARY" --quick --without vault --without nomad
   fi
 }
 
