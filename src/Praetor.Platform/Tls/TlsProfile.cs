@@ -60,7 +60,7 @@ public sealed class TlsProfile
     /// <summary>The damaged certificates in the files of the authorities, each with file and reason. They are not trusted.</summary>
     internal IReadOnlyList<string> Skipped => _skipped;
 
-    /// <summary>Whether the client of a connection from <see cref="AcceptAsync"/> is trusted only by the mesh's authority, and so is no server.</summary>
+    /// <summary>Whether the client of a connection from <c>AcceptAsync</c> is trusted only by the mesh's authority, and so is no server.</summary>
     public static bool IsOfMesh(SslStream connection) => connection is not AcceptedStream { IsOfMesh: false };
 
     /// <summary>The same rules with a certificate in the place of that of a file.</summary>
