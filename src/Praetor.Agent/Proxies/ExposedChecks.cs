@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Praetor.Agent.Checks;
 using Praetor.Agent.Local;
-using Praetor.Agent.Registration;
+using Praetor.Foundation.Network;
 using Praetor.Model.Catalog;
 using Praetor.Model.Proxies;
 using Praetor.Model.Services;

@@ -1,4 +1,5 @@
 using Praetor.Agent.Local;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Proxies;

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
@@ -7,6 +6,7 @@ using Grpc.Net.Client;
 using Praetor.Certificates.Connections;
 using Praetor.Certificates.Trust;
 using Praetor.Foundation.Loops;
+using Praetor.Foundation.Network;
 using Praetor.Links;
 using Praetor.Model.PeerStreams;
 
@@ -90,16 +90,12 @@ internal sealed class PeerChannel : IDisposable
 
     private async ValueTask<Stream> ConnectAsync(Socket socket, CancellationToken cancellationToken)
     {
-        var colon = _target.Address.LastIndexOf(':');
-        if (
-            colon < 1
-            || !ushort.TryParse(_target.Address.AsSpan(colon + 1), CultureInfo.InvariantCulture, out var port)
-        )
+        if (!HostPort.TrySplit(_target.Address, out var host, out var port))
         {
             throw new IOException("invalid address");
         }
 
-        await socket.ConnectAsync(_target.Address[..colon].Trim('[', ']'), port, cancellationToken);
+        await socket.ConnectAsync(host, port, cancellationToken);
         var plain = new NetworkStream(socket, ownsSocket: true);
         if (_target.Roots.Count == 0)
         {

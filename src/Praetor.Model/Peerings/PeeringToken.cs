@@ -1,5 +1,5 @@
-using System.Globalization;
 using System.Text;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.Json;
@@ -72,10 +72,8 @@ public sealed partial record PeeringToken
 
     /// <summary>Whether the text is a host and a port. An IPv6 address stands in brackets.</summary>
     private static bool IsAddress(string text) =>
-        text.LastIndexOf(':') is > 0 and var colon
-        && ushort.TryParse(text.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var port)
-        && port > 0
-        && (text[..colon] is ['[', _, .., ']'] || !text.AsSpan(0, colon).ContainsAny(":[]"));
+        HostPort.TrySplit(text, out var host, out _)
+        && (text[0] == '[' || !host.Contains(':', StringComparison.Ordinal));
 }
 
 /// <summary>Where the cluster is that made a token. Unlike <see cref="PeeringRemote"/> it always has all its members.</summary>

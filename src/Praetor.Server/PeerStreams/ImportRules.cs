@@ -1,5 +1,5 @@
 using System.Buffers;
-using System.Globalization;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.PeerStreams;
@@ -185,10 +185,7 @@ internal static class ImportRules
         text.Length is > 0 and <= HostLengthMax && !text.AsSpan().ContainsAnyExcept(HostCharacters);
 
     private static bool IsAddress(string address) =>
-        address.LastIndexOf(':') is > 0 and var colon
-        && ushort.TryParse(address.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var port)
-        && port > 0
-        && IsHost(address[..colon].Trim('[', ']').Replace(':', '.').Replace('%', '.'));
+        HostPort.TrySplit(address, out var host, out _) && IsHost(host.Replace(':', '.').Replace('%', '.'));
 }
 
 /// <summary>An instance that has passed <see cref="ImportRules"/>.</summary>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Praetor.Foundation.Network;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Protos;
@@ -36,10 +37,11 @@ internal static class PeerAddresses
     public static IReadOnlyList<(string Node, string Address)> OfServers(StateView view, WatchSet? watch) =>
         [
             .. from it in view.CheckServiceNodes(watch, "consul").Value
-            let port = it.Service?.Meta?.GetValueOrDefault("grpc_tls_port")
-                ?? it.Service?.Meta?.GetValueOrDefault("grpc_port")
-            where port is not null && it.Node is not null
-            select (it.Node!.Name, Join(AddressOf(it.Node, isWan: true), port)), // Not null: tested one line above.
+            let meta = it.Service?.Meta
+            let port = PortOf(meta?.GetValueOrDefault("grpc_tls_port") ?? meta?.GetValueOrDefault("grpc_port"))
+            where port > 0
+            let host = InstanceAddress.Of(it with { Service = null }, isRemote: true).Host
+            select (it.Node?.Name ?? "", HostPort.Join(host, port))
         ];
 
     /// <summary>The addresses for a token, or Consul's error if there are none.</summary>
@@ -57,29 +59,13 @@ internal static class PeerAddresses
         return addresses.Count > 0 ? RpcResult.Of(addresses) : RpcError.Invalid(whenEmpty);
     }
 
-    private static List<string> Gateways(StateView view, WatchSet? watch, bool isWan)
-    {
-        List<string> addresses = [];
-        foreach (var instance in view.InstancesOfKind(watch, ServiceKinds.MeshGateway).Value)
-        {
-            if (instance is { Node: { } node, Service: { } gateway })
-            {
-                var (host, port) =
-                    isWan && gateway.TaggedAddresses?.GetValueOrDefault("wan") is { } wan
-                        ? (wan.Address, wan.Port != 0 ? wan.Port : gateway.Port)
-                        : (gateway.Address, gateway.Port);
-                addresses.Add(
-                    Join(host.Length > 0 ? host : AddressOf(node, isWan), port.ToString(CultureInfo.InvariantCulture))
-                );
-            }
-        }
+    private static List<string> Gateways(StateView view, WatchSet? watch, bool isWan) =>
+        [
+            .. from gateway in view.InstancesOfKind(watch, ServiceKinds.MeshGateway).Value
+            let address = InstanceAddress.Of(gateway, isRemote: isWan)
+            select HostPort.Join(address.Host, address.Port),
+        ];
 
-        return addresses;
-    }
-
-    private static string AddressOf(Node node, bool isWan) =>
-        isWan && node.TaggedAddresses?.GetValueOrDefault("wan") is { Length: > 0 } wan ? wan : node.Address;
-
-    private static string Join(string host, string port) =>
-        host.Contains(':', StringComparison.Ordinal) ? $"[{host}]:{port}" : $"{host}:{port}";
+    private static int PortOf(string? text) =>
+        ushort.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var port) ? port : 0;
 }
