@@ -1,4 +1,5 @@
 using Praetor.Foundation.Decoding;
+using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries;
@@ -31,9 +32,10 @@ public sealed partial record SamenessGroup : ConfigEntryRecord, IConfigEntryReco
     public IReadOnlyList<SamenessGroupMember>? Members { get; init; }
 
     /// <summary>The names of the members' peerings in the order of preference; the empty name is this cluster.</summary>
+    /// <remarks>In lower case: peerings are found in any case, so two spellings must not count as two members.</remarks>
     public IEnumerable<string> Clusters() =>
         (IncludeLocal ? [""] : Enumerable.Empty<string>())
-            .Concat((Members ?? []).Select(static it => it.Peer))
+            .Concat((Members ?? []).Select(static it => NameCase.Lower(it.Peer)))
             .Distinct(StringComparer.Ordinal);
 
     /// <inheritdoc/>

@@ -14,6 +14,10 @@ public sealed class StoredMessage<T>(T message)
     /// <summary>A copy that the caller may change.</summary>
     public T Copy() => _message.Clone();
 
+    /// <summary>Reads a field without the cost of a copy.</summary>
+    /// <param name="read">Must neither change the message nor keep a part of it.</param>
+    public string TextOf(Func<T, string> read) => read(_message);
+
     /// <summary>The message's bytes: its fields in the order of their numbers, then those that this version does not know.</summary>
     public byte[] Encode() => _message.ToByteArray();
 }

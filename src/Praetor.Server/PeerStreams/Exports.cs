@@ -26,6 +26,9 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
 
     private readonly EntrySet _entries = view.EntrySet(watch).Value;
 
+    // A chain is compiled once, however many peers it is exported to.
+    private readonly Dictionary<string, IReadOnlyList<ChainTarget>> _targets = new(StringComparer.Ordinal);
+
     /// <summary>The index of everything that the answers depend on.</summary>
     public ulong Index => Math.Max(view.EntrySet(null).Index, view.ServiceNamesIndex(null));
 
@@ -69,12 +72,15 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
             : [];
 
     /// <summary>The targets of a service's chain, in the order of their IDs; none for a chain that does not compile.</summary>
-    public IEnumerable<ChainTarget> TargetsOf(string service)
+    public IReadOnlyList<ChainTarget> TargetsOf(string service) =>
+        _targets.TryGetValue(service, out var known) ? known : _targets[service] = CompileTargets(service);
+
+    private List<ChainTarget> CompileTargets(string service)
     {
         // The trust domain is only part of names that are not used here.
         var request = new DiscoveryChainRequest { Name = service, EvaluateInDatacenter = datacenter };
         return ChainCompiler.TryCompile(_entries, request, SpiffeId.TrustDomainOf("any"), out var chain, out _)
-            ? (chain.Targets?.Values ?? []).OrderBy(static it => it.ID, StringComparer.Ordinal)
+            ? (chain.Targets?.Values ?? []).OrderBy(static it => it.ID, StringComparer.Ordinal).ToList()
             : [];
     }
 

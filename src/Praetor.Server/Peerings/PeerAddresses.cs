@@ -41,7 +41,7 @@ internal static class PeerAddresses
             let port = PortOf(meta?.GetValueOrDefault("grpc_tls_port") ?? meta?.GetValueOrDefault("grpc_port"))
             where port > 0
             let host = InstanceAddress.Of(it with { Service = null }, isRemote: true).Host
-            select (it.Node?.Name ?? "", HostPort.Join(host, port))
+            select (it.Node?.Name ?? "", HostPort.Join(host, port)),
         ];
 
     /// <summary>The addresses for a token, or Consul's error if there are none.</summary>

@@ -178,9 +178,9 @@ public sealed partial class StateTransaction
     {
         foreach (var stored in Schema.Peerings.Prefix(_store, []))
         {
-            if (stored.Copy() is var peering && NameCase.Same(peering.Name, name))
+            if (NameCase.Same(stored.TextOf(static it => it.Name), name))
             {
-                return peering;
+                return stored.Copy();
             }
         }
 

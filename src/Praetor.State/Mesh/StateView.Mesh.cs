@@ -56,9 +56,9 @@ public sealed partial class StateView
     /// <summary>Where the cluster of a peer runs; null if there is no such peering, or the peer has not said.</summary>
     public Indexed<Locality?> PeerLocality(WatchSet? watch, string peer)
     {
-        var peering = PeeringByName(watch, peer).Value;
+        var (index, peering) = PeeringByName(watch, peer);
         return new(
-            peering?.ModifyIndex ?? 0,
+            index,
             peering?.Remote?.Locality is { } place ? new Locality { Region = place.Region, Zone = place.Zone } : null
         );
     }

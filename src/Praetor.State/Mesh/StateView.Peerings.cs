@@ -22,9 +22,12 @@ public sealed partial class StateView
     /// <summary>The peering with the name, in any case. The index is that of its last change, or without it that of all peerings.</summary>
     public Indexed<Peering?> PeeringByName(WatchSet? watch, string name)
     {
-        var (index, all) = Peerings(watch);
-        var peering = all.FirstOrDefault(it => NameCase.Same(it.Name, name));
-        return new(peering?.ModifyIndex ?? index, peering);
+        // Only the one that is found is copied: a chain that fails over to a sameness group asks for each member.
+        WatchIndex(watch, IndexTable.Peerings);
+        var peering = ListOf(Schema.Peerings.Prefix(_view, []))
+            .Find(stored => NameCase.Same(stored.TextOf(static it => it.Name), name))
+            ?.Copy();
+        return new(peering?.ModifyIndex ?? IndexTable.Max(_view, IndexTable.Peerings), peering);
     }
 
     /// <summary>The peering with the ID that this cluster has given it. The index is as for <see cref="PeeringByName"/>.</summary>
