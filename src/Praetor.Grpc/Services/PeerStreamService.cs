@@ -19,7 +19,7 @@ internal sealed class PeerStreamService(IServerLink link, IPeerAcceptor acceptor
     public void AddTo(GrpcMethods methods)
     {
         methods.Accept(ExchangeSecretRequest.Parser);
-        methods.Accept(ReplicationMessage.Parser, PeerLimits.MessageBytesMax);
+        methods.Accept(ReplicationMessage.Parser, PeerLimits.MessageBytesMax, opensWithSecret: true);
         Protos.PeerStreamService.BindService(methods, this);
     }
 

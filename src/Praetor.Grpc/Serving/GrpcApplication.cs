@@ -109,7 +109,8 @@ internal sealed partial class GrpcApplication(
 
     private async Task AnswerAsync(HttpContext context, ServedMethod method, IPAddress client)
     {
-        using var request = new BudgetClaim(budgets.Requests, client, GrpcMethods.SmallLengthMax);
+        var requests = method.Limits.OpensWithSecret ? budgets.OpenedStreams : budgets.Requests;
+        using var request = new BudgetClaim(requests, client, GrpcMethods.SmallLengthMax);
         using var reply = new BudgetClaim(budgets.Replies, client, bytesFree: 0);
         var replies = new ReplyWriter(context.Features.GetRequiredFeature<IHttpResponseBodyFeature>(), reply, time);
         context.Features.Set<IHttpResponseBodyFeature>(replies);

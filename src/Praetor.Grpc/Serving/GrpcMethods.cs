@@ -29,12 +29,15 @@ public sealed class GrpcMethods : ServiceBinderBase, IServiceMethodProvider<Grpc
     /// <param name="parser">The generated parser of the type.</param>
     /// <param name="lengthMax">The limit for each message, in bytes. It is read and decoded before any rights are known.</param>
     /// <param name="isCheap">Whether a message of that length may be decoded; null if all may.</param>
+    /// <param name="opensWithSecret">See <see cref="MethodLimits.OpensWithSecret"/>.</param>
     public void Accept<T>(
         MessageParser<T> parser,
         int lengthMax = SmallLengthMax,
-        Func<ReadOnlySequence<byte>, bool>? isCheap = null
+        Func<ReadOnlySequence<byte>, bool>? isCheap = null,
+        bool opensWithSecret = false
     )
-        where T : IMessage<T> => _requests[typeof(T)] = new(parser.WithDiscardUnknownFields(true), lengthMax, isCheap);
+        where T : IMessage<T> =>
+        _requests[typeof(T)] = new(parser.WithDiscardUnknownFields(true), lengthMax, isCheap, opensWithSecret);
 
     // A handler is null only if BindService is given no service.
     public override void AddMethod<TRequest, TResponse>(
@@ -117,11 +120,14 @@ public sealed class GrpcMethods : ServiceBinderBase, IServiceMethodProvider<Grpc
     }
 
     private MethodLimits LimitsOf<TRequest, TResponse>(Method<TRequest, TResponse> method) =>
-        new(method.FullName, method.Type, RequestOf<TRequest>().LengthMax);
+        new(method.FullName, method.Type, RequestOf<TRequest>().LengthMax)
+        {
+            OpensWithSecret = RequestOf<TRequest>().OpensWithSecret,
+        };
 
     private Method<TRequest, TResponse> WithParser<TRequest, TResponse>(Method<TRequest, TResponse> method)
     {
-        var (parser, _, isCheap) = RequestOf<TRequest>();
+        var (parser, _, isCheap, _) = RequestOf<TRequest>();
         var requests = Marshallers.Create(
             method.RequestMarshaller.ContextualSerializer,
             payload =>
@@ -144,7 +150,8 @@ public sealed class GrpcMethods : ServiceBinderBase, IServiceMethodProvider<Grpc
     private readonly record struct Accepted(
         MessageParser Parser,
         int LengthMax,
-        Func<ReadOnlySequence<byte>, bool>? IsCheap
+        Func<ReadOnlySequence<byte>, bool>? IsCheap,
+        bool OpensWithSecret
     );
 
     private sealed class Routes(IServiceProvider library) : IEndpointRouteBuilder
@@ -161,7 +168,14 @@ public sealed class GrpcMethods : ServiceBinderBase, IServiceMethodProvider<Grpc
 /// <param name="Path">Such as <c>/package.Service/Method</c>.</param>
 /// <param name="Type">Which sides send a stream of messages.</param>
 /// <param name="RequestLengthMax">For each message, in bytes.</param>
-internal sealed record MethodLimits(string Path, MethodType Type, int RequestLengthMax);
+internal sealed record MethodLimits(string Path, MethodType Type, int RequestLengthMax)
+{
+    /// <summary>
+    /// Whether the service reads on only if the first message of a stream has a valid secret. That message must be small, and the later ones have
+    /// a budget that strangers cannot use up.
+    /// </summary>
+    public bool OpensWithSecret { get; init; }
+}
 
 /// <summary>A method with the library's handler, which decodes the request, calls the service and encodes the reply.</summary>
 internal sealed record ServedMethod(MethodLimits Limits, RequestDelegate Handle);

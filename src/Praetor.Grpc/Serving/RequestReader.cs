@@ -37,6 +37,7 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
 
         // Between the messages of a stream the caller may be silent for as long as it answers pings.
         var isTimed = _isFirst;
+        var lengthMax = _isFirst && method.OpensWithSecret ? GrpcMethods.SmallLengthMax : method.RequestLengthMax;
         _isFirst = false;
         using var late = new ResettableTimeout(
             isTimed ? CallLimits.ArrivalTimeMax : Timeout.InfiniteTimeSpan,
@@ -48,7 +49,7 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
             while (true)
             {
                 var result = await body.ReadAsync(late.Token);
-                if (IsReady(result))
+                if (IsReady(result, lengthMax))
                 {
                     return result;
                 }
@@ -84,7 +85,7 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
     public override void Complete(Exception? exception = null) => body.Complete(exception);
 
     /// <summary>A single request is ready when its end has arrived too: the library would wait for that with the decoded message in memory.</summary>
-    private bool IsReady(ReadResult result)
+    private bool IsReady(ReadResult result, int lengthMax)
     {
         var isStream = method.Type == MethodType.DuplexStreaming;
         if (result.IsCanceled || (isStream && result.IsCompleted && result.Buffer.IsEmpty))
@@ -96,7 +97,7 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
         var length = 0;
         var isAccepted =
             !(prefix.TryRead(out var compressed) && prefix.TryReadBigEndian(out length))
-            || (compressed == 0 && (uint)length <= method.RequestLengthMax && claim.TryResize(length));
+            || (compressed == 0 && (uint)length <= lengthMax && claim.TryResize(length));
         var missing = PrefixLength + (long)length - result.Buffer.Length;
         if (!isAccepted || (missing > 0 && result.IsCompleted) || (missing < 0 && !isStream))
         {

@@ -26,6 +26,7 @@ internal sealed class ImportQuota(string peer, long weightMax = PeerLimits.Store
     {
         var stored = view.CheckServiceNodes(null, name, peer).Value;
         var (before, after) = (stored.Sum(WeightOf), wanted.Sum(static it => WeightOf(it.Node, it.Service, it.Checks)));
+        after += wanted.DistinctBy(static it => it.Node.Name).Sum(it => GrowthOn(view, it.Node));
         if (after > before)
         {
             if (_measured is null || _unmeasured > _unmeasuredMax)
@@ -54,6 +55,16 @@ internal sealed class ImportQuota(string peer, long weightMax = PeerLimits.Store
         return null;
     }
 
+    /// <summary>Each instance counts with its node, so a node that grows adds to all instances on it, also to those of other names.</summary>
+    private long GrowthOn(StateView view, Node node) =>
+        view.FindNode(node with { ID = "" }) is { } stored && WeightOf(node) - WeightOf(stored) is > 0 and var growth
+            ? growth * view.ServiceCountOn(node.Name, peer)
+            : 0;
+
+    private static long WeightOf(Node node) =>
+        WireRecords.LengthOf(node with { CreateIndex = 0, ModifyIndex = 0 })
+        + ElementBytes * ((node.Meta?.Count ?? 0L) + (node.TaggedAddresses?.Count ?? 0));
+
     private static long WeightOf(CheckServiceNode instance) =>
         WeightOf(
             instance.Node ?? Node.Empty,
@@ -63,15 +74,13 @@ internal sealed class ImportQuota(string peer, long weightMax = PeerLimits.Store
 
     /// <summary>Neither indexes nor the status of a check count, so that a change of health weighs nothing.</summary>
     private static long WeightOf(Node node, NodeService service, IReadOnlyList<HealthCheck> checks) =>
-        WireRecords.LengthOf(node with { CreateIndex = 0, ModifyIndex = 0 })
+        WeightOf(node)
         + WireRecords.LengthOf(service with { CreateIndex = 0, ModifyIndex = 0 })
         + checks.Sum(static it => WireRecords.LengthOf(it with { Status = "", CreateIndex = 0, ModifyIndex = 0 }))
-        + ElementBytes * ElementsOf(node, service);
+        + ElementBytes * ElementsOf(service);
 
-    private static long ElementsOf(Node node, NodeService service) =>
-        (node.Meta?.Count ?? 0)
-        + (node.TaggedAddresses?.Count ?? 0)
-        + (service.Tags?.Count ?? 0)
+    private static long ElementsOf(NodeService service) =>
+        (service.Tags?.Count ?? 0)
         + (service.TaggedAddresses?.Count ?? 0)
         + (service.Connect.PeerMeta?.Sni?.Count ?? 0)
         + (service.Connect.PeerMeta?.SpiffeID?.Count ?? 0);

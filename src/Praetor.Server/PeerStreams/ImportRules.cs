@@ -1,6 +1,7 @@
 using System.Buffers;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.PeerStreams;
 using Praetor.Model.Protos;
@@ -59,23 +60,21 @@ internal static class ImportRules
     /// <summary>Instances without a fault as the catalog will have them, but for indexes and virtual addresses.</summary>
     public static List<ImportedInstance> Rewritten(string peer, IReadOnlyList<CheckServiceNode> instances)
     {
-        // A node that differed between its instances would be rewritten for each, with all that is on it.
-        var nodes = new Dictionary<string, Node>(NameCase.Comparer);
+        // A node that differed between its instances would be rewritten for each, with all that is on it. The shortest form is taken: each
+        // entry of the log repeats the node, so one long form would make a message a thousand times longer there.
+        var nodes = instances
+            .Select(static it => it.Node ?? Node.Empty)
+            .GroupBy(static it => it.Name, NameCase.Comparer)
+            .Select(static forms => forms.MinBy(static it => WireRecords.LengthOf(it)) ?? Node.Empty)
+            .Select(it => it with { PeerName = peer, Partition = "", CreateIndex = 0, ModifyIndex = 0 })
+            .ToDictionary(static it => it.Name, NameCase.Comparer);
         List<ImportedInstance> rewritten = [];
         foreach (var instance in instances)
         {
-            var (sent, service) = (instance.Node ?? Node.Empty, Rewritten(peer, instance.Service ?? NodeService.Empty));
-            if (!nodes.TryGetValue(sent.Name, out var node))
-            {
-                node = nodes[sent.Name] = sent with
-                {
-                    PeerName = peer,
-                    Partition = "",
-                    CreateIndex = 0,
-                    ModifyIndex = 0,
-                };
-            }
-
+            var (node, service) = (
+                nodes[instance.Node?.Name ?? ""],
+                Rewritten(peer, instance.Service ?? NodeService.Empty)
+            );
             rewritten.Add(new(node, service, [.. (instance.Checks ?? []).Select(it => Rewritten(it, node, service))]));
         }
 
@@ -85,6 +84,8 @@ internal static class ImportRules
     /// <summary>Why a bundle is refused, apart from the content of its certificates; null if it may be stored.</summary>
     public static string? FaultOf(PeeringTrustBundle bundle, StateView view) =>
         !IsHost(bundle.TrustDomain) ? "the trust domain is no host name"
+        // In the patterns of intentions a dot matches any character, so with another number of dots a domain could pass for another.
+        : bundle.TrustDomain.AsSpan().Count('.') != 1 ? "the trust domain does not have exactly one dot"
         : bundle.ExportedPartition.Length > 0 && !IsHost(bundle.ExportedPartition) ? "the partition is no name"
         // Without roots a dialer would use no TLS.
         : bundle.RootPems.Count is 0 or > PeerLimits.RootsMax ? $"a bundle needs 1 to {PeerLimits.RootsMax} roots"

@@ -68,6 +68,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
 
         var (view, wanted) = (parts.Store.View(), ImportRules.Rewritten(peering.Name, instances));
         var plan = new ImportPlan(view, peering.Name, name, wanted);
+        await PaceAsync(plan.Visits, cancellationToken);
         return plan.Entries.Count == 0 ? null
             : _quota.Admit(view, name, wanted) is { } excess ? RpcError.Invalid(excess)
             : await ProposeAsync(plan, cancellationToken);
@@ -93,7 +94,6 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
 
     private async ValueTask<RpcError?> ProposeAsync(ImportPlan plan, CancellationToken cancellationToken)
     {
-        await PaceAsync(plan.Visits, cancellationToken);
         foreach (var batch in plan.Entries.Chunk(BatchMax))
         {
             await PaceAsync(batch.Length, cancellationToken);

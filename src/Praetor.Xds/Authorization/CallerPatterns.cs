@@ -18,6 +18,15 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
 {
     public const string HeaderName = "x-forwarded-client-cert";
 
+    // The fields before the first URI, which alone the gateway has verified. A peer signs its own leaves, and can write ";URI=" and the identity
+    // of another into their subject, their DNS names, a further URI or the end of the first.
+    private const string BeforeUri = """(?:(?:By|Hash)=[^;,"]*;|(?:Cert|Chain|Subject)="(?:[^"\\]|\\.)*";)+""";
+
+    // Only cluster_id can give it a second dot.
+    private readonly string _ownDomain = TrustedPeers.HasOneDot(trustDomain)
+        ? trustDomain
+        : Matchers.Quoted(trustDomain);
+
     public bool HasPeers => peers.All.Count > 0;
 
     /// <summary>Lets the header reach the intentions of a listener that would drop it, if peers may call. The routes drop it instead.</summary>
@@ -34,9 +43,9 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
     }
 
     /// <summary>The trust domain and partition of a source, as a pattern; null if it is of a peer that is not trusted here, and so cannot call.</summary>
-    /// <remarks>A trust domain is a host name. Its dots are not escaped, as in Consul.</remarks>
+    /// <remarks>The dot of a trust domain is not escaped, as in Consul; <see cref="TrustedPeers.IsUsable"/> makes that safe.</remarks>
     public string? OriginOf(Intention intention) =>
-        intention.SourcePeer.Length == 0 ? trustDomain
+        intention.SourcePeer.Length == 0 ? _ownDomain
         : peers.Find(intention.SourcePeer) is not { } peer ? null
         : peer.Partition is "" or SpiffeId.Default ? peer.TrustDomain
         : $"{peer.TrustDomain}/ap/{Matchers.Quoted(peer.Partition)}";
@@ -45,7 +54,7 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
     public Principal ByCertificate(Intention intention) => Authenticated($"^{IdOf(intention)}$");
 
     /// <summary>One of our mesh gateways has opened the connection. Only then is the header to be believed.</summary>
-    public Principal MeshGateway() => Authenticated($"^spiffe://{trustDomain}/gateway/mesh/dc/[^/]+$");
+    public Principal MeshGateway() => Authenticated($"^spiffe://{_ownDomain}/gateway/mesh/dc/[^/]+$");
 
     /// <summary>The first element of the header names the source.</summary>
     /// <param name="intention">Has the source.</param>
@@ -60,7 +69,9 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
                 Name = HeaderName,
                 StringMatch = new StringMatcher
                 {
-                    SafeRegex = Matchers.Pattern($"^[^,]+;URI={IdOf(intention)}(?:{(restricts ? "[;,]" : ",")}.*)?$"),
+                    SafeRegex = Matchers.Pattern(
+                        $"^{BeforeUri}URI={IdOf(intention)}(?:{(restricts ? "[;,]" : ",")}.*)?$"
+                    ),
                 },
             },
         };

@@ -50,7 +50,14 @@ internal sealed record TrustedPeers(IReadOnlyList<PeerBundle> All)
     }
 
     /// <summary>The trust domain becomes a part of patterns and of the names of clusters.</summary>
-    public static bool IsUsable(PeerBundle bundle) => bundle.Roots.Count > 0 && IsHostName(bundle.TrustDomain);
+    /// <remarks>
+    /// Patterns have the dot unescaped, as in Consul, so the one for <c>id.consul</c> also matches the domain <c>idxconsul</c>, and <c>id</c> with the path
+    /// <c>/consul</c>. It matches no other domain that has exactly one dot.
+    /// </remarks>
+    public static bool IsUsable(PeerBundle bundle) =>
+        bundle.Roots.Count > 0 && IsHostName(bundle.TrustDomain) && HasOneDot(bundle.TrustDomain);
+
+    public static bool HasOneDot(string domain) => domain.AsSpan().Count('.') == 1;
 
     public static bool IsHostName(string name) =>
         name.Length is > 0 and <= 255

@@ -63,6 +63,24 @@ public sealed class ImportPlanTests
         Assert.True(Admits(quota, $"s{count}"));
     }
 
+    [Fact]
+    public void Long_node_of_one_instance_is_not_repeated_for_the_others()
+    {
+        var rewritten = ImportRules.Rewritten("b", [OnLongNode("web"), Instance("n1", "web", id: "other")]);
+
+        Assert.All(rewritten, static it => Assert.Empty(it.Node.Datacenter));
+    }
+
+    [Fact]
+    public void Node_that_grows_counts_for_the_instances_of_all_names_on_it()
+    {
+        Import("web", [.. Enumerable.Range(0, 20).Select(static it => Instance("n1", "web", id: $"web{it}"))]);
+
+        var grown = ImportRules.Rewritten("b", [OnLongNode("db")]);
+
+        Assert.NotNull(new ImportQuota("b", 64 * 1024).Admit(_store.View(), "db", grown));
+    }
+
     internal static CheckServiceNode Instance(
         string node,
         string name,
@@ -106,6 +124,12 @@ public sealed class ImportPlanTests
             transaction.Commit();
         }
     }
+
+    private static CheckServiceNode OnLongNode(string name) =>
+        Instance("n1", name) with
+        {
+            Node = new() { Name = "n1", Datacenter = new string('d', 10_000) },
+        };
 
     private bool Admits(ImportQuota quota, string name, string status = HealthStatus.Passing) =>
         quota.Admit(_store.View(), name, ImportRules.Rewritten("b", [Instance("n1", name, status: status)])) is null;

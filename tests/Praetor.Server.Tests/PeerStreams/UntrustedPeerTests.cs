@@ -113,6 +113,7 @@ public sealed class UntrustedPeerTests
                 new() { TrustDomain = "far.consul", RootPems = { "no certificate" } },
                 new(Bundle) { TrustDomain = ".*|far" },
                 new(Bundle) { TrustDomain = own },
+                new(Bundle) { TrustDomain = own.Replace('.', 'x') },
             ];
 
             foreach (var bundle in bundles)

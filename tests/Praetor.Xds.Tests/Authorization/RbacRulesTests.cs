@@ -65,6 +65,24 @@ public sealed class RbacRulesTests
         }
     }
 
+    [Theory]
+    [InlineData("Subject=\"\";URI=EAST", true)]
+    [InlineData("Subject=\"CN=a\\\"b,O=c\";URI=EAST,By=y", true)]
+    [InlineData("Subject=\"\";URI=WEST;URI=EAST", false)]
+    [InlineData("Subject=\"\";URI=WEST;DNS=a;URI=EAST", false)]
+    [InlineData("Subject=\"CN=a\\;URI=EAST,O=c\";URI=WEST", false)]
+    [InlineData("Subject=\"CN=a\\\"\\;URI=EAST,O=c\";URI=WEST", false)]
+    public void Header_names_only_the_identity_that_the_gateway_has_verified(string fields, bool isOfEast)
+    {
+        var header = $"By=spiffe://td.consul/gateway/mesh/dc/dc1;Hash=0a;Cert=\"a%0A\";Chain=\"a%0A\";{fields}"
+            .Replace("EAST", "spiffe://tdeast.consul/ns/default/dc/dc1/svc/web", StringComparison.Ordinal)
+            .Replace("WEST", "spiffe://tdwest.consul/ns/default/dc/dc1/svc/web", StringComparison.Ordinal);
+
+        var principal = Patterned.ByHeader(new() { SourceName = "web", SourcePeer = "east" }, restricts: false);
+
+        Assert.Equal(isOfEast, IsWhole(principal.Header.StringMatch.SafeRegex.Regex, header));
+    }
+
     private static bool Allows(List<Intention> intentions, Request request, bool allowsByDefault, bool isHttp)
     {
         var first = intentions.Find(it =>
