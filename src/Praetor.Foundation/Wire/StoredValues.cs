@@ -6,6 +6,9 @@ namespace Praetor.Foundation.Wire;
 /// </summary>
 public static class StoredValues
 {
+    // No record has more fields, and no metadata more pairs.
+    private const int FieldsMax = 64;
+
     // Messages put fewer than ten levels around a stored record.
     private const int DepthMax = MsgPackReader.RequestDepthMax - 16;
 
@@ -21,7 +24,10 @@ public static class StoredValues
         return FaultOf(ref reader, DepthMax);
     }
 
-    /// <summary>Counts the maps of a value that <see cref="FaultOf(ReadOnlySpan{byte})"/> accepts, and each nil in an array, which also decodes to a record.</summary>
+    /// <summary>
+    /// Counts what costs as much as a record in a value that <see cref="FaultOf(ReadOnlySpan{byte})"/> accepts: each map, and each single value in an
+    /// array or in a map that has more keys than any record. Nil in such a place decodes to a record.
+    /// </summary>
     public static int RecordsIn(ReadOnlySpan<byte> encoded)
     {
         var reader = new MsgPackReader(encoded);
@@ -34,14 +40,15 @@ public static class StoredValues
         if (kind is not (MsgPackKind.Map or MsgPackKind.Array))
         {
             reader.Skip();
-            return isItem && kind == MsgPackKind.Nil ? 1 : 0;
+            return isItem ? 1 : 0;
         }
 
         var isMap = kind == MsgPackKind.Map;
         var count = isMap ? 1 : 0;
-        for (var left = isMap ? 2 * reader.EnterMap() : reader.EnterArray(); left > 0; left--)
+        var length = isMap ? 2 * reader.EnterMap() : reader.EnterArray();
+        for (var left = length; left > 0; left--)
         {
-            count += RecordsIn(ref reader, isItem: !isMap);
+            count += RecordsIn(ref reader, isItem: !isMap || (length > 2 * FieldsMax && left % 2 == 1));
         }
 
         reader.Leave();

@@ -31,6 +31,8 @@ internal sealed class IntentionDecision(StateView view, Authorizer rights, GoTim
             asked.SourcePeer.Length > 0
                 ? "SourcePeer field is not supported on this endpoint. Use config entries instead"
             : asked.SourceSamenessGroup.Length > 0 ? IntentionEdit.GroupRefused
+            : asked.Permissions?.Sum(RecordsIn) > ConfigEntry.RecordsMax
+                ? $"The intention has more than {ConfigEntry.RecordsMax} records"
             : NameLength.FaultOf(("SourceName", asked.SourceName), ("DestinationName", asked.DestinationName));
         return op switch
         {
@@ -42,6 +44,12 @@ internal sealed class IntentionDecision(StateView view, Authorizer rights, GoTim
             _ => RpcError.Invalid($"Invalid Intention operation: {op}"),
         };
     }
+
+    /// <summary>As for a whole entry: one byte of an empty record costs kilobytes when the entry is made.</summary>
+    private static int RecordsIn(PermissionRule rule) =>
+        1
+        + (rule.Http?.Header?.Count ?? 0)
+        + (rule.Jwt?.Providers?.Sum(static it => 1 + (it.VerifyClaims?.Count ?? 0)) ?? 0);
 
     private RpcResult<IntentionMutation?> Create(Intention asked, string id) =>
         (

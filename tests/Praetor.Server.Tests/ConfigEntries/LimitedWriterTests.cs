@@ -68,7 +68,8 @@ public sealed class LimitedWriterTests : IAsyncLifetime
     [Theory]
     [InlineData(0x80)]
     [InlineData(0xc0)]
-    public async Task Entry_of_many_empty_records_is_refused_before_it_is_decoded(byte emptyMapOrNil)
+    [InlineData(0xa0)]
+    public async Task Entry_of_many_empty_records_is_refused_before_it_is_decoded(byte emptyValue)
     {
         byte[] fields =
         [
@@ -82,7 +83,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
             0xdc,
             0xff,
             0xff,
-            .. Enumerable.Repeat(emptyMapOrNil, 0xffff),
+            .. Enumerable.Repeat(emptyValue, 0xffff),
         ];
         var entry = new ConfigEntry(ConfigEntryKinds.ServiceRouter, EncodedRecord.Decode(fields));
 
@@ -90,6 +91,27 @@ public sealed class LimitedWriterTests : IAsyncLifetime
             "The entry has more than 25000 records, which needs mesh:write",
             (await _server.TryWriteAsync(entry, _web))?.Text
         );
+    }
+
+    /// <summary>Bug: these two ways passed the count of records, and cost the leader seconds.</summary>
+    [Fact]
+    public async Task Empty_records_are_also_counted_in_a_map_and_in_one_intention()
+    {
+        var keys = Enumerable
+            .Range(0, 0x7000)
+            .SelectMany(static n =>
+                (byte[])[0xa3, (byte)(0x40 + (n >> 10)), (byte)(0x40 + ((n >> 5) & 31)), (byte)(0x40 + (n & 31)), 0xc0]
+            );
+        byte[] fields = [0x82, 0xa4, .. "Name"u8, 0xa3, .. "web"u8, 0xa7, .. "Subsets"u8, 0xde, 0x70, 0x00, .. keys];
+        var entry = new ConfigEntry(ConfigEntryKinds.ServiceResolver, EncodedRecord.Decode(fields));
+
+        var ofMap = await _server.TryWriteAsync(entry, _web);
+        var ofIntention = await UpsertAsync(
+            new() { SourceName = "a", Permissions = [.. Enumerable.Repeat(new PermissionRule(), 25_001)] }
+        );
+
+        Assert.Contains("more than 25000 records", ofMap?.Text, StringComparison.Ordinal);
+        Assert.Contains("more than 25000 records", ofIntention?.Text, StringComparison.Ordinal);
     }
 
     /// <summary>Bug: it could, and then got a share of the traffic that other services sent to other datacenters and peers.</summary>
