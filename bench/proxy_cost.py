@@ -1,17 +1,18 @@
 #!/usr/bin/python3
-"""proxy_cost.py AGENT [--envoy PATH] [--ours BINARY] [--quick]: pairs of sidecars beside pairs of haproxy with the same mutual TLS. About 4 minutes on a quiet machine.
+"""proxy_cost.py AGENT [--envoy PATH] [--ours BINARY] [--quick] [--profile]: pairs of sidecars beside pairs of haproxy with the same mutual TLS. About 4 minutes on a quiet machine.
 
 Own network namespace. Client (this process) -> outbound proxy -> mTLS -> inbound proxy -> backend (haproxy, 1 KiB answers). AGENT is the binary that configures the sidecars.
 One thread a proxy, the same P-256 leaves. Figures of CPU and memory are for ONE proxy (half the pair); latency is what the PAIR adds.
 --envoy adds a pair of that Envoy, --ours a pair of `BINARY connect proxy`. --quick only shows that the script works.
+--profile adds, for one more round at 1,000 requests a second, where the time goes; it needs perf.
 """
-import argparse, os, resource, selectors, socket, statistics, sys, tempfile, time, shutil, io, contextlib
+import argparse, os, resource, selectors, signal, socket, statistics, subprocess, sys, tempfile, time, shutil, io, contextlib
 sys.dont_write_bytecode = True
 if "INSIDE" not in os.environ:
     os.execvpe("unshare", ["unshare", "-n", sys.executable, *sys.argv], dict(os.environ, INSIDE="1"))
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.dirname(os.path.realpath(__file__))), "tests", "traffic"))
 import traffic
-p = argparse.ArgumentParser(); p.add_argument("--quick", action="store_true"); p.add_argument("--ours"); p.add_argument("--envoy"); p.add_argument("agent"); a = p.parse_args()
+p = argparse.ArgumentParser(); p.add_argument("--quick", action="store_true"); p.add_argument("--profile", action="store_true"); p.add_argument("--ours"); p.add_argument("--envoy"); p.add_argument("agent"); a = p.parse_args()
 CONSUL, ENVOY = a.agent, a.envoy
 ROUNDS, PACED, FULL, NEW, IDLE = (1, 0.5, 0.3, 10, 30) if a.quick else (3, 6, 3, 200, 1000)
 resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
@@ -58,6 +59,16 @@ def new(address, ps):
     c = cpu(ps)
     for _ in range(NEW): once(dial(address)).close()
     return {"new": (cpu(ps) - c) / NEW * 1e3}
+def profile(address, ps):
+    """Microseconds a request by program or library, and how often a thread sleeps for one."""
+    sleeps = lambda: sum(int(l.split()[1]) for p in ps for k in os.listdir(f"/proc/{p.pid}/task") for l in open(f"/proc/{p.pid}/task/{k}/status") if l.startswith("voluntary"))
+    data, before = os.path.join(folder, "perf.data"), sleeps()
+    perf = subprocess.Popen(["perf", "record", "-q", "-e", "cpu-clock", "-F", "2000", "-o", data, "-p", ",".join(str(p.pid) for p in ps)])
+    time.sleep(1)
+    took = paced(address, ps)
+    perf.send_signal(signal.SIGINT), perf.wait()
+    rows = [l.split() for l in subprocess.check_output(["perf", "report", "-i", data, "--stdio", "-q", "--sort", "dso", "--percent-limit", "1"], text=True).splitlines() if l.strip()]
+    return ", ".join(f"{r[1]} {float(r[0][:-1]) / 100 * took['cpu']:.0f} µs" for r in rows) + f"; {(sleeps() - before) / len(ps) / (took['rps'] * PACED):.1f} sleeps"
 
 folder = tempfile.mkdtemp(prefix="cost-")
 options = argparse.Namespace(binary=CONSUL, agent=CONSUL, envoy=ENVOY, xds=True, wait=60)
@@ -91,6 +102,8 @@ try:
             rows[name].append({**paced(address, ps), **full(address, ps), **new(address, ps)})
     m = lambda n, k: statistics.median(r[k] for r in rows[n])
     print(f"direct: p50 {m('direct', 'p50'):.3f} p90 {m('direct', 'p90'):.3f} p99 {m('direct', 'p99'):.3f} ms; medians of {ROUNDS} alternating rounds")
+    for name, (address, ps) in pairs.items():
+        if ps and a.profile: print(f"{name}: {profile(address, ps)}")
     print(f"| pair | µs a request at 1,000 rps (reached) | µs, 32 connections | ms a new client connection | added p50 / p90 / p99, ms | MiB idle (anonymous) | after load | with {IDLE} idle client connections |\n" + "| --- " * 8 + "|")
     for name, (address, ps) in pairs.items():
         if ps:
