@@ -32,6 +32,10 @@ internal sealed record Leaf
     /// <summary>Whether it was valid when it arrived. If not, the clocks of this agent and of the leader differ.</summary>
     public bool HasArrivedValid => Certificate.ValidAfter.ToDateTimeOffset() <= Fetched && Fetched < Expires;
 
+    /// <summary>Whether it is to be replaced because the clock was set back to before its beginning.</summary>
+    public bool IsEarlyAt(DateTimeOffset now) =>
+        HasArrivedValid && now < Certificate.ValidAfter.ToDateTimeOffset() && now >= KeptUntil;
+
     /// <summary>When it is to be replaced, for a caller that waits for the next leaf or one that wants a leaf now.</summary>
     public DateTimeOffset DueAt(KnownRoots roots, bool isWaiting)
     {

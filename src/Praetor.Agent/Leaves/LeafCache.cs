@@ -175,7 +175,8 @@ public sealed partial class LeafCache
         try
         {
             var old = entry.Leaf;
-            if (old is not null && _time.GetUtcNow() < old.DueAt(roots, isWaiting))
+            var now = _time.GetUtcNow();
+            if (old is not null && now < old.DueAt(roots, isWaiting) && !old.IsEarlyAt(now))
             {
                 return old;
             }

@@ -226,6 +226,16 @@ internal sealed partial class StreamSession
 
     private void Beat()
     {
+        // An import that waits for the disk keeps an ended session from returning. It still counts as connected: no removal may begin.
+        if (IsOver && Silence >= HeartbeatTimeout)
+        {
+            const string Reason = "an import waits for a write to the log; see the disks of the servers";
+            Note(
+                static (facts, now) =>
+                    facts.IsConnected ? facts.Ended(Reason, isError: true, now) with { IsConnected = true } : facts
+            );
+        }
+
         var fault =
             Volatile.Read(ref _unsendable)
             ?? (WasConnected ? null : new CallStatus(CallCode.Unavailable, "the server does not answer"))

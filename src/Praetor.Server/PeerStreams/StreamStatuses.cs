@@ -28,8 +28,8 @@ internal sealed class StreamStatuses
         if (peering is { DeletedAt: null, State: not PeeringState.Terminated })
         {
             peering.State =
-                facts.IsConnected ? PeeringState.Active
-                : facts.IsFailing ? PeeringState.Failing
+                facts.IsFailing ? PeeringState.Failing
+                : facts.IsConnected ? PeeringState.Active
                 : peering.State;
         }
 

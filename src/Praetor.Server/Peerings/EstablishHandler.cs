@@ -42,28 +42,38 @@ internal sealed class EstablishHandler(
 
         // 2. A peering that works knows the peer better than a token, which may be old or used, and is not touched until the exchange is done.
         var peering = RecordOf(request, token, present?.Id ?? seams.Ids.NewUuid());
-        if (present is { IsActive: true } && present.PeerId == token.PeerID && streams.IsConnected(present.Id))
+        var gateways = PeerAddresses.OfLocalGateways(store.View(), null);
+        var working = present is { IsActive: true } && streams.IsConnected(present.Id) ? present : null;
+        if (working is not null && working.PeerId == token.PeerID)
         {
             peering = peering with
             {
-                PeerCAPems = present.PeerCaPems,
-                PeerServerAddresses = present.PeerServerAddresses,
+                PeerCAPems = working.PeerCaPems,
+                PeerServerAddresses = working.PeerServerAddresses,
             };
         }
-        else if ((await proposals.WritePeeringAsync(peering.ToStored(), null, cancellationToken)).Error is { } error)
+        else if (working is null || (gateways.Count > 0 && working.PeerServerName != token.ServerName))
         {
-            return error;
+            // Gateways pass a call to another cluster only if the record names it.
+            if ((await proposals.WritePeeringAsync(peering.ToStored(), null, cancellationToken)).Error is { } error)
+            {
+                return error;
+            }
         }
 
         // 3. Without the request's token from here on: a secret that was exchanged and is not stored is lost.
         var exchange = new SecretExchange(seams.Peers, peering.ToStored(), token.EstablishmentSecret, seams.Time);
-        var gateways = PeerAddresses.OfLocalGateways(store.View(), null);
         if (!(await exchange.RunAsync(gateways)).TryGet(out var secret, out var refusal))
         {
             return refusal;
         }
 
-        // 4.
+        // 4. The write would bring back a peering that was deleted during the exchange.
+        if (store.View().PeeringById(null, peering.ID).Value is null)
+        {
+            return RpcError.Invalid("the peering was deleted while it was being established; generate a new token");
+        }
+
         var established = peering.ToStored();
         established.State = PeeringState.Establishing;
         var secrets = new SecretsWriteRequest
