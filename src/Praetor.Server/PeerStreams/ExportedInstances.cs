@@ -104,10 +104,11 @@ internal static class ExportedInstances
     private static string StatusOf(IReadOnlyList<HealthCheck> checks) =>
         checks.Any(IsMaintenance) ? HealthStatus.Maintenance
         : checks.Any(static it => it.Status == HealthStatus.Critical) ? HealthStatus.Critical
-        : checks.Any(static it => it.Status == HealthStatus.Warning) ? HealthStatus.Warning
+        : checks.Any(static it => it.Status != HealthStatus.Passing) ? HealthStatus.Warning
         : HealthStatus.Passing;
 
     private static bool IsMaintenance(HealthCheck check) =>
-        check.CheckID == "_node_maintenance"
+        check.Status == HealthStatus.Maintenance
+        || check.CheckID == "_node_maintenance"
         || check.CheckID.StartsWith("_service_maintenance:", StringComparison.Ordinal);
 }

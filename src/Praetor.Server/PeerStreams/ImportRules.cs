@@ -119,8 +119,6 @@ internal static class ImportRules
     private static string? FaultOfCheck(HealthCheck check, NodeService service) =>
         check.CheckID.Length == 0 ? "a check has no ID"
         : !NameCase.Same(check.ServiceID, service.ID) ? "a check is not of its instance"
-        : !HealthStatus.IsValid(check.Status) && check.Status != HealthStatus.Maintenance
-            ? "a check has an unknown status"
         : check.CheckID.Length > CheckIdLengthMax ? "the ID of a check is too long"
         : null;
 
@@ -154,7 +152,11 @@ internal static class ImportRules
             Node = node.Name,
             CheckID = check.CheckID,
             Name = check.Name,
-            Status = check.Status,
+            // A catalog takes any text as a status, and Consul exports it.
+            Status =
+                HealthStatus.IsValid(check.Status) || check.Status == HealthStatus.Maintenance
+                    ? check.Status
+                    : HealthStatus.Warning,
             ServiceID = service.ID,
             ServiceName = service.Service,
             ServiceTags = service.Tags,

@@ -21,6 +21,8 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
     // A change of a peering or of its roots wakes the queries of many proxies, so ten a second are the most.
     private const int RecordCost = 1000;
 
+    private const string PemStart = "-----BEGIN";
+
     private static readonly RpcError Inactive = new(RpcErrorKind.NoLeader, "the peering has ended");
 
     private readonly ImportQuota _quota = new(peering.Name);
@@ -158,12 +160,11 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
         {
             foreach (var root in bundle.RootPems)
             {
-                if (root.AsSpan().Count("-----BEGIN") > 1)
+                // Under an external authority, a root is a chain.
+                foreach (var block in root.Split(PemStart).Skip(1).DefaultIfEmpty(""))
                 {
-                    return "a root has several blocks of PEM";
+                    parts.Certificates.FactsOf(PemStart + block);
                 }
-
-                parts.Certificates.FactsOf(root);
             }
 
             return null;

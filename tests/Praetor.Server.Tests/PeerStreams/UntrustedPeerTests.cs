@@ -65,7 +65,6 @@ public sealed class UntrustedPeerTests
                 ("no service ID", [Web with { Service = Service with { ID = "" } }]),
                 ("a check has no ID", [Web with { Checks = [new() { ServiceID = "web" }] }]),
                 ("not of its instance", [Web with { Checks = [new() { CheckID = "serfHealth" }] }]),
-                ("unknown status", [Instance("n1", "web", status: "fine")]),
                 ("of another service", [Instance("n1", "db")]),
                 ("the same ID", [Web, Instance("N1", "web")]),
                 (
@@ -98,7 +97,7 @@ public sealed class UntrustedPeerTests
 
             Assert.Empty(await peer.InstancesAsync("web"));
             Assert.Contains(peer.Log.Lines, static it => it.Text.Contains("no node name", StringComparison.Ordinal));
-            Assert.Null(await peer.OfferAsync("web", new InstancesResource([Web])));
+            Assert.Null(await peer.OfferAsync("web", new InstancesResource([Instance("n1", "web", status: "fine")])));
         });
 
     [Fact]
@@ -111,6 +110,7 @@ public sealed class UntrustedPeerTests
             [
                 new() { TrustDomain = "far.consul" },
                 new() { TrustDomain = "far.consul", RootPems = { "no certificate" } },
+                new() { TrustDomain = "far.consul", RootPems = { Bundle.RootPems[0] + "-----BEGIN CERTIFICATE-----" } },
                 new(Bundle) { TrustDomain = ".*|far" },
                 new(Bundle) { TrustDomain = own },
                 new(Bundle) { TrustDomain = own.Replace('.', 'x') },
@@ -123,6 +123,17 @@ public sealed class UntrustedPeerTests
 
             Assert.NotNull(await peer.OfferAsync("server-addrs", new AddressesResource(["10.0.0.1:1"])));
             Assert.Empty((await peer.PeeringAsync()).PeerCAPems ?? []);
+        });
+
+    [Fact]
+    public void Root_may_be_a_chain() =>
+        PlayedPeer.Run(static async peer =>
+        {
+            await peer.ConnectAsync();
+            var chain = Bundle.RootPems[0] + Bundle.RootPems[0];
+            var bundle = new PeeringTrustBundle { TrustDomain = "far.consul", RootPems = { chain } };
+
+            Assert.Null(await peer.OfferAsync("roots", new RootsResource(bundle)));
         });
 
     [Fact]
