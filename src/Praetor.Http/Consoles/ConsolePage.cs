@@ -85,7 +85,7 @@ internal static class ConsolePage
             ["ContentPath"] = path,
             ["HCPEnabled"] = false,
             ["LocalDatacenter"] = config.Node.Datacenter,
-            ["PeeringEnabled"] = false,
+            ["PeeringEnabled"] = config.Connect.IsPeeringEnabled,
             ["PrimaryDatacenter"] = config.Node.PrimaryDatacenter,
             ["UIConfig"] = ui,
         };

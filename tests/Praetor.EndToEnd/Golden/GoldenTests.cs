@@ -22,6 +22,7 @@ public sealed class GoldenTests
         "config_entries_api_gateway",
         "discovery_chain",
         "intentions",
+        "peering_clusters",
     ];
 
     [Fact]
