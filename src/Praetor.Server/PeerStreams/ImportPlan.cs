@@ -79,7 +79,8 @@ internal sealed class ImportPlan
                     PeerName = _peer,
                     // Also when it is unchanged: a node that comes with the ID of another one has lost its instances.
                     Service = service,
-                    Checks = checks.Count > 0 ? checks : null,
+                    // The state gives each check the tags of its instance. Repeated here, they would multiply what a peer can write to the log.
+                    Checks = checks.Count > 0 ? [.. checks.Select(static it => it with { ServiceTags = null })] : null,
                 }
             );
         }

@@ -18,6 +18,18 @@ public sealed class ImportPlanTests
         Assert.Equal(1, Import("web", Instance("n1", "web"), Instance("n2", "web", status: HealthStatus.Critical)));
     }
 
+    /// <summary>Bug: each check repeated them, so a peer could write nine times the bytes that its pace allows.</summary>
+    [Fact]
+    public void Tags_of_an_instance_are_in_the_log_once()
+    {
+        var tagged = Instance("n1", "web") with { Service = new() { ID = "web", Service = "web", Tags = [new string('t', 10_000)] } };
+
+        var entry = Assert.Single(new ImportPlan(_store.View(), "b", "web", ImportRules.Rewritten("b", [tagged])).Entries);
+
+        Assert.InRange(WireRecords.LengthOf((RegisterRequest)entry), 10_000, 12_000);
+        Assert.Equal((1, 0), (Import("web", tagged), Import("web", tagged)));
+    }
+
     [Fact]
     public void Node_goes_with_its_last_instance()
     {
