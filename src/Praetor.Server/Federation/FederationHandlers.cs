@@ -4,7 +4,6 @@ using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
-using Praetor.Server.Catalog;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
 
