@@ -15,11 +15,19 @@ public sealed class LeafTests
     [InlineData(1, 2, false)]
     // The leader's clock is ahead, so a new leaf would be as early.
     [InlineData(-60, -59, false)]
-    public void Leaf_is_replaced_when_the_clock_is_set_back_before_its_beginning(int fetchedMinute, int minute, bool isEarly)
+    public void Leaf_is_replaced_when_the_clock_is_set_back_before_its_beginning(
+        int fetchedMinute,
+        int minute,
+        bool isEarly
+    )
     {
         var leaf = new Leaf
         {
-            Certificate = new IssuedCert { ValidAfter = GoTime.From(Signed), ValidBefore = GoTime.From(Signed.AddDays(3)) },
+            Certificate = new IssuedCert
+            {
+                ValidAfter = GoTime.From(Signed),
+                ValidBefore = GoTime.From(Signed.AddDays(3)),
+            },
             AuthorityKeyId = "",
             Roots = new(1, "", "", Signed),
             Fetched = Signed.AddMinutes(fetchedMinute),

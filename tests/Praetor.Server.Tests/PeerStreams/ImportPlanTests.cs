@@ -22,9 +22,19 @@ public sealed class ImportPlanTests
     [Fact]
     public void Tags_of_an_instance_are_in_the_log_once()
     {
-        var tagged = Instance("n1", "web") with { Service = new() { ID = "web", Service = "web", Tags = [new string('t', 10_000)] } };
+        var tagged = Instance("n1", "web") with
+        {
+            Service = new()
+            {
+                ID = "web",
+                Service = "web",
+                Tags = [new string('t', 10_000)],
+            },
+        };
 
-        var entry = Assert.Single(new ImportPlan(_store.View(), "b", "web", ImportRules.Rewritten("b", [tagged])).Entries);
+        var entry = Assert.Single(
+            new ImportPlan(_store.View(), "b", "web", ImportRules.Rewritten("b", [tagged])).Entries
+        );
 
         Assert.InRange(WireRecords.LengthOf((RegisterRequest)entry), 10_000, 12_000);
         Assert.Equal((1, 0), (Import("web", tagged), Import("web", tagged)));
