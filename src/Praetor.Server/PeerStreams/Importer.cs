@@ -160,10 +160,11 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
         {
             foreach (var root in bundle.RootPems)
             {
-                // Under an external authority, a root is a chain.
-                foreach (var block in root.Split(PemStart).Skip(1).DefaultIfEmpty(""))
+                // Under an external authority, a root is a chain. The issuer also judges a text without any block.
+                var blocks = root.Split(PemStart).Skip(1).Select(static it => PemStart + it);
+                foreach (var block in blocks.DefaultIfEmpty(root))
                 {
-                    parts.Certificates.FactsOf(PemStart + block);
+                    parts.Certificates.FactsOf(block);
                 }
             }
 
