@@ -16,7 +16,9 @@ using Praetor.Gossip.Serf;
 using Praetor.Links;
 using Praetor.Links.Snapshots;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.Diagnosis;
 using Praetor.Model.Membership;
+using Praetor.Model.Rpc;
 using Praetor.Server.AutoConfig;
 using Praetor.Server.ConfigEntries;
 using Praetor.Server.Coordinates;
@@ -241,6 +243,10 @@ public sealed record ServerSeams
 
     /// <summary>The TLS of the server port as it is now. From any thread.</summary>
     public Func<ServerTlsFacts> Tls { get; init; } = static () => new(new(), []);
+
+    /// <summary>The report of the agent in which the server runs, for the member with this name. From any thread.</summary>
+    public Func<string, CancellationToken, ValueTask<RpcResult<AgentReport>>> MakeReport { get; init; } =
+        static (_, _) => new(RpcError.Invalid("this server runs in no agent"));
 
     /// <summary>The place of <see cref="ServerSettings.Backups"/>; null without them.</summary>
     public IBackupStore? BackupStore { get; init; }

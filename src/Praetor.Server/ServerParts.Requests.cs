@@ -8,6 +8,7 @@ using Praetor.Server.Catalog;
 using Praetor.Server.ConfigEntries;
 using Praetor.Server.Coordinates;
 using Praetor.Server.Dataplanes;
+using Praetor.Server.Diagnosis;
 using Praetor.Server.Gossip;
 using Praetor.Server.Group;
 using Praetor.Server.Intentions;
@@ -115,6 +116,7 @@ internal sealed partial class ServerParts
     private void AddClusterMethods(MethodTable methods)
     {
         new StatusHandlers(Raft, _local).AddTo(methods);
+        new AgentReportHandler(_store, _settings, _seams).AddTo(methods);
         new EventHandlers(_seams.Lan, Raft).AddTo(methods);
         new KeyringHandlers(_seams.Lan, _seams.Wan, _directory, _forwarding, _settings).AddTo(methods);
         new OperatorHandlers(Raft, _store, _proposals, _directory, _progress, _autopilot).AddTo(methods);

@@ -78,6 +78,7 @@ internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposab
                 static () => new SortedList<string, IReadOnlyDictionary<string, string>>()
             ),
             new ProcessView(
+                static (_, _, _) => new(RpcError.NoLeader),
                 static json => json.WriteNullValue(),
                 static () => [new ThreadUse(7, "raft-core", "sleeping", TimeSpan.FromSeconds(2))],
                 Log.Add

@@ -47,7 +47,8 @@ public sealed class GossipPool : IAsyncDisposable
                 : null;
         _rejoin = new Rejoin(this, options, file?.State, seams, logger);
         _snapshot = file is null ? null : new SnapshotLoop(options.Pool, file, _metrics, seams.Time, logger);
-        _packets = new PacketLoop(options, seams, _inbox, _metrics, logger);
+        Trials = new PortTrials(options.Layers, seams);
+        _packets = new PacketLoop(options, seams, _inbox, Trials, _metrics, logger);
         _paths = new PoolPaths(options.Pool, seams, logger);
         _streams = new PoolStreams(options, seams, _paths, _inbox, _metrics, logger);
         _loop = new PoolLoop(options, seams, _inbox, _streams, _paths, _snapshot, file?.State, _metrics, logger);
@@ -56,6 +57,8 @@ public sealed class GossipPool : IAsyncDisposable
 
     /// <summary>The pool as this member sees it; never waits.</summary>
     public PoolView View => _loop.View;
+
+    public PortTrials Trials { get; }
 
     /// <summary>What this member is called.</summary>
     public string Name => _options.Member.Name;

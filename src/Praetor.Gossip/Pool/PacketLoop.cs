@@ -13,6 +13,7 @@ internal sealed partial class PacketLoop(
     PoolOptions options,
     PoolSeams seams,
     PoolInbox inbox,
+    PortTrials trials,
     PoolMetrics metrics,
     ILogger logger
 )
@@ -61,6 +62,7 @@ internal sealed partial class PacketLoop(
         {
             var messages = codec.Open(packet);
             metrics.MessagesReceived(messages);
+            trials.Observe(messages);
             if (!inbox.TryAdd(new PoolInput.Swim(new SwimInput.PacketReceived(GossipAddress.Of(from), messages))))
             {
                 Drop();

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Microsoft.Extensions.Logging;
+using Praetor.Acl.Authorizer;
 using Praetor.Acl.Tokens;
 using Praetor.Agent;
 using Praetor.Foundation.Diagnostics;
@@ -7,7 +8,9 @@ using Praetor.Foundation.Logging;
 using Praetor.Http.Exchanges;
 using Praetor.Links;
 using Praetor.Links.Snapshots;
+using Praetor.Model.Diagnosis;
 using Praetor.Model.Proxies;
+using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Requests;
 
@@ -54,10 +57,12 @@ public sealed record ProcessControl(
 );
 
 /// <summary>What an endpoint may see of the process and of its machine.</summary>
+/// <param name="SurveyAsync">Examines the agent and its servers, with a token and its rights.</param>
 /// <param name="WriteMachine">Writes a report about the machine: one JSON object.</param>
 /// <param name="Threads">The threads of the process.</param>
 /// <param name="SubscribeToLog">Begins to read the log, from a level on; as JSON or as lines.</param>
 public sealed record ProcessView(
+    Func<string, Authorizer, CancellationToken, ValueTask<RpcResult<ClusterStatus>>> SurveyAsync,
     Action<Utf8JsonWriter> WriteMachine,
     Func<IReadOnlyList<ThreadUse>> Threads,
     Func<LogLevel, bool, LogSubscription> SubscribeToLog

@@ -6,6 +6,7 @@ using Praetor.Http.Catalog;
 using Praetor.Http.ConfigEntries;
 using Praetor.Http.Consoles;
 using Praetor.Http.Coordinates;
+using Praetor.Http.Diagnosis;
 using Praetor.Http.Events;
 using Praetor.Http.Intentions;
 using Praetor.Http.Kv;
@@ -56,6 +57,7 @@ public static class HttpApi
             new KvEndpoints(settings, agent).Routes,
             new SessionEndpoints(settings, agent).Routes,
             new StatusEndpoints(agent).Routes,
+            new ClusterStatusEndpoints(agent).Routes,
             new TxnEndpoints(settings, agent).Routes,
             new PreparedQueryEndpoints(settings, agent).Routes,
             new CatalogReadEndpoints(agent).Routes,

@@ -1,3 +1,4 @@
+using Praetor.Model.Diagnosis;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Operations;
@@ -28,6 +29,12 @@ public static class StatusMethods
     public static readonly RpcMethod<EmptyRequest, RaftStatsReply> RaftStats = Family.Add<EmptyRequest, RaftStatsReply>(
         "Status.RaftStats"
     );
+
+    /// <summary>The server's disk, certificates, settings and reach. Praetor's own.</summary>
+    public static readonly RpcMethod<AgentReportRequest, AgentReport> AgentReport = Family.Add<
+        AgentReportRequest,
+        AgentReport
+    >("Praetor.AgentReport");
 
     /// <summary>The IDs of the Raft group that one server remembers. Needs no token, as <see cref="Peers"/>.</summary>
     public static readonly RpcMethod<DCSpecificRequest, IReadOnlyList<string>?> RaftServerIds = Family.Add<

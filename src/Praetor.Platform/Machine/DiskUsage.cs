@@ -4,7 +4,7 @@ namespace Praetor.Platform.Machine;
 
 /// <summary>How full a file system is: statvfs of 64-bit Linux. The tail is room for what is not read.</summary>
 [StructLayout(LayoutKind.Sequential, Size = 128)]
-internal readonly partial record struct DiskUsage(
+public readonly partial record struct DiskUsage(
     long BlockSize,
     long FragmentSize,
     long Blocks,

@@ -55,7 +55,7 @@ public sealed class TlsProfile
     public CertificateTrust? Authorities { get; }
 
     /// <summary>The first certificate to expire between the agent's own and its authority; null without certificates.</summary>
-    internal ChainExpiry? Expiry { get; }
+    public ChainExpiry? Expiry { get; }
 
     /// <summary>The damaged certificates in the files of the authorities, each with file and reason. They are not trusted.</summary>
     internal IReadOnlyList<string> Skipped => _skipped;

@@ -4,6 +4,7 @@ using Microsoft.Extensions.Logging;
 using Praetor.Agent;
 using Praetor.Agent.AutoConfig;
 using Praetor.Agent.Caching;
+using Praetor.Agent.Diagnosis;
 using Praetor.Agent.Membership;
 using Praetor.Agent.Servers;
 using Praetor.Configuration;
@@ -114,8 +115,20 @@ internal sealed partial class AgentNode : IAsyncDisposable
 
         // 3. The role: a server reads its log and state, then its loops start.
         var tls = new ServerPortTls(certificates, _config.Node);
+        var report = ReportOf(_pools, certificates);
         _role = _config.Node.Server
-            ? new ServerRole(_config, NodeId, _data.Disk, _pools, tls, _ids, _access, _loggers, _telemetry.Metrics)
+            ? new ServerRole(
+                _config,
+                NodeId,
+                _data.Disk,
+                _pools,
+                tls,
+                _ids,
+                _access,
+                report,
+                _loggers,
+                _telemetry.Metrics
+            )
             : new ClientRole(_config, _pools, tls, _loggers, _telemetry.Metrics);
         await _role.StartAsync(_signals.Stop);
         await NodeIdentity.KeepAsync(NodeId, _data.Disk);
@@ -141,7 +154,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         var dns = StartDns(_agent, _role);
         _grpc = new GrpcPorts(_agent, _role, dns.AnswerAsync, certificates, _loggers);
         _grpc.Start(_background, _stopping.Token);
-        var api = new ApiAgent(_agent, Control(_reload, _role, _agent), View(), _role.Snapshots)
+        var api = new ApiAgent(_agent, Control(_reload, _role, _agent), View(_agent, _role, report), _role.Snapshots)
         {
             Proxies = _grpc.Xds.Proxies,
         };
@@ -358,8 +371,16 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private ProcessControl Control(ConfigReload reload, IAgentRole role, LocalAgent agent) =>
         new(reload.ReloadAsync, LeaveAndEndAsync, () => role.Stats(agent));
 
-    private ProcessView View() =>
+    private OwnReport ReportOf(AgentPools pools, AgentCertificates certificates) =>
         new(
+            pools.Lan,
+            () => MachineFacts.Read(_agent?.Config ?? _config, certificates.Current, IsGossipEncrypted),
+            TimeProvider.System
+        );
+
+    private ProcessView View(LocalAgent agent, IAgentRole role, OwnReport report) =>
+        new(
+            new ClusterSurvey(agent, report, role.Remote, TimeProvider.System).RunAsync,
             static json => MachineReport.Write(json, TimeProvider.System.GetUtcNow()),
             ThreadUses.Read,
             _log.Subscribers.Add

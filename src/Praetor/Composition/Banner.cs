@@ -1,3 +1,4 @@
+using System.Net;
 using Praetor.Configuration;
 using Praetor.Foundation.Network;
 using Praetor.Model;
@@ -44,6 +45,7 @@ internal static class Banner
             ),
             ("ACL Enabled", Bool(config.Acl.Enabled)),
             ("ACL Default Policy", config.Acl.Settings.DefaultPolicy),
+            .. ConsoleUrls(config).Take(1).Select(static url => ("Web Console", url)),
         ];
         var width = lines.Max(static line => line.Name.Length);
         output.WriteLine("==> Starting Consul agent...");
@@ -57,6 +59,18 @@ internal static class Banner
         output.WriteLine();
         output.Flush();
     }
+
+    private static IEnumerable<string> ConsoleUrls(AgentConfig config) =>
+        from listeners in new[]
+        {
+            (Scheme: "http", All: config.Addresses.Http),
+            (Scheme: "https", All: config.Addresses.Https),
+        }
+        where config.Ui.IsServed
+        from address in listeners.All.Select(static it => it.EndPoint).OfType<IPEndPoint>()
+        let isWildcard = address.Address.Equals(IPAddress.Any) || address.Address.Equals(IPAddress.IPv6Any)
+        let reachable = isWildcard ? new IPEndPoint(config.Addresses.Advertise, address.Port) : address
+        select $"{listeners.Scheme}://{reachable}/{config.Ui.ContentPath.Trim('/')}";
 
     private static string Bool(bool value) => value ? "true" : "false";
 

@@ -76,6 +76,8 @@ internal sealed class ClientRole : IAgentRole
 
     public IServerLink Link { get; }
 
+    public IRemoteServers Remote => _outgoing.Connections;
+
     public TokenResolver Tokens { get; }
 
     public ISnapshotLink Snapshots { get; }

@@ -17,6 +17,9 @@ internal interface IAgentRole : IAsyncDisposable
     /// <summary>The way to a server for the agent and its interfaces.</summary>
     IServerLink Link { get; }
 
+    /// <summary>The way to a particular server.</summary>
+    IRemoteServers Remote { get; }
+
     /// <summary>Resolves tokens: a server from its state, a client by asking servers.</summary>
     TokenResolver Tokens { get; }
 

@@ -5,6 +5,7 @@ using Microsoft.Extensions.Logging;
 using Praetor.Acl.Tokens;
 using Praetor.Agent;
 using Praetor.Agent.Audit;
+using Praetor.Agent.Diagnosis;
 using Praetor.Agent.Membership;
 using Praetor.Agent.Persistence;
 using Praetor.Agent.Streaming;
@@ -57,6 +58,7 @@ internal sealed class ServerRole : IAgentRole
     /// <param name="tls">TLS between agents and servers.</param>
     /// <param name="ids">For sessions.</param>
     /// <param name="access">Where the calls of other agents are logged.</param>
+    /// <param name="report">For other agents that examine the cluster.</param>
     /// <param name="loggers">Where the server logs.</param>
     /// <param name="meters">Where the server's measurements go.</param>
     public ServerRole(
@@ -67,6 +69,7 @@ internal sealed class ServerRole : IAgentRole
         ServerPortTls tls,
         IIdSource ids,
         AccessLogs access,
+        OwnReport report,
         ILoggerFactory loggers,
         IMeterFactory meters
     )
@@ -81,6 +84,7 @@ internal sealed class ServerRole : IAgentRole
             SeamsOf(config, disk, pools, ids, loggers, meters) with
             {
                 Tls = tls.Facts,
+                MakeReport = report.MakeAsync,
             }
         );
         _federation = GatewayFederation.Install(config, _server.Gateways, _outgoing.Dialer, pools.Wan, tls, loggers);
@@ -118,6 +122,8 @@ internal sealed class ServerRole : IAgentRole
     }
 
     public IServerLink Link { get; }
+
+    public IRemoteServers Remote => _outgoing.Connections;
 
     public TokenResolver Tokens => _server.Tokens;
 

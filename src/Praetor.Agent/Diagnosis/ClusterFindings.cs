@@ -1,0 +1,228 @@
+using Praetor.Model.Catalog;
+using Praetor.Model.Diagnosis;
+using static System.FormattableString;
+
+namespace Praetor.Agent.Diagnosis;
+
+/// <summary>Says what is wrong in a <see cref="ClusterStatus"/>, and what to do. Pure. docs/howto/check-a-cluster.md lists the kinds.</summary>
+internal static class ClusterFindings
+{
+    // NTP keeps clocks within milliseconds, so a larger offset means that it does not run. At a minute, new leaves of the mesh are refused.
+    private static readonly TimeSpan ClockOffsetMax = TimeSpan.FromSeconds(2);
+
+    // Four segments of the Raft log. A tenth of a large disk is still plenty, so the warning has a bound in bytes too.
+    private const long DiskBytesCritical = 256L << 20;
+    private const long DiskBytesPlenty = 10L << 30;
+
+    // More names would hide the other findings.
+    private const int NamesMax = 8;
+
+    /// <summary>The critical findings first.</summary>
+    public static IReadOnlyList<Finding> Of(ClusterStatus status)
+    {
+        var agents = status.Agents ?? [];
+        List<Reported> reports = [.. from it in agents where it.Report is not null select new Reported(it, it.Report!)]; // Not null: filtered.
+        IEnumerable<Finding?> all =
+        [
+            OfQuorum(status, agents),
+            .. agents.Where(static it => it.Server).Select(OfServer),
+            .. OfPorts(reports),
+            .. reports.Select(OfDisk),
+            .. reports.SelectMany(OfCertificates),
+            .. OfClocks(reports),
+            OfFailedClients(agents),
+            OfVersions(agents),
+            OfBackups(reports),
+            .. OfSettings(reports),
+        ];
+        return [.. all.OfType<Finding>().OrderBy(static it => it.Severity != HealthStatus.Critical)];
+    }
+
+    private static Finding? OfQuorum(ClusterStatus status, IReadOnlyList<AgentStatus> agents)
+    {
+        var answering = agents.Count(static it => it is { Voter: true, Failure: "" });
+        var quorum = status.Voters / 2 + 1;
+        var count = Invariant(
+            $"{answering} of {Math.Max(status.Voters, status.VotersExpected)} servers vote and answer"
+        );
+        if (!agents.Any(static it => it is { Server: true, Failure: "" }))
+        {
+            return Critical(
+                "no-server",
+                "This agent reaches no server",
+                "Check that the servers run, and this agent's retry_join and gossip key"
+            );
+        }
+
+        if (status.Voters == 0)
+        {
+            return Critical(
+                "no-leader",
+                "The servers have not formed a group yet",
+                "Start and join as many servers as bootstrap_expect says"
+            );
+        }
+
+        if (!agents.Any(static it => it.Leader))
+        {
+            return Critical(
+                "no-leader",
+                Invariant($"{status.Datacenter} has no leader: {count}, and {quorum} are needed"),
+                answering < quorum
+                    ? "Start the missing servers. If they are lost, follow docs/howto/recover-a-cluster.md"
+                    : "An election takes some seconds. If this lasts, repair the other findings and read the servers' logs"
+            );
+        }
+
+        return answering <= quorum
+                ? Warning(
+                    "quorum",
+                    $"{count}: one more failure stops {status.Datacenter}",
+                    "Start the missing servers, or add servers until there are three or five"
+                )
+            : answering < status.VotersExpected ? Warning("quorum", count, "Start or replace the missing servers")
+            : null;
+    }
+
+    private static Finding? OfServer(AgentStatus server) =>
+        server.Failure.Length > 0
+            ? Critical(
+                "server-down",
+                $"The server {server.Node} does not answer: {server.Failure}",
+                $"Start it, or read its log. If it is gone for good: praetor operator raft remove-peer -address={server.Address}"
+            )
+        : server.ReportError.Length > 0
+            ? Warning(
+                "not-examined",
+                $"The server {server.Node} gave no report: {server.ReportError}",
+                "Use a token with operator:read, and upgrade an older server"
+            )
+        : null;
+
+    private static IEnumerable<Finding> OfPorts(List<Reported> reports) =>
+        from it in reports
+        from port in it.Report.ClosedPorts ?? []
+        group it.Agent by port into closed
+        select Warning(
+            "port",
+            $"{closed.Key.Node} does not answer at {closed.Key.Address} from {NamesOf(closed)}",
+            "If it runs, open the port in the firewalls between them. UDP must pass in both directions, with the same gossip key"
+        );
+
+    private static Finding? OfDisk(Reported it)
+    {
+        const string Remedy = "Free some space, or enlarge the disk: an agent cannot write to a full one";
+        var (free, total) = (it.Report.DiskBytesFree, it.Report.DiskBytes);
+        var problem = Invariant($"The data directory of {it.Agent.Node} has {free >> 20} of {total >> 20} MiB free");
+        return total == 0 ? null
+            : free < DiskBytesCritical ? Critical("disk", problem, Remedy)
+            : free < Math.Min(total / 10, DiskBytesPlenty) ? Warning("disk", problem, Remedy)
+            : null;
+    }
+
+    private static IEnumerable<Finding> OfCertificates(Reported it) =>
+        from end in it.Report.Certificates ?? []
+        where end.Status != HealthStatus.Passing
+        let name = $"The certificate {end.Subject} on {it.Agent.Node}"
+        select end.Status == HealthStatus.Warning
+            ? Warning(
+                "certificate",
+                $"{name} expires at {end.NotAfter}",
+                "Replace its file; the agent loads it by itself"
+            )
+            : Critical(
+                "certificate",
+                $"{name} is not valid now; its end is {end.NotAfter}",
+                "Replace its file, or correct the clock"
+            );
+
+    /// <summary>Compares with the median, since the wrong clock may be that of the agent that asked.</summary>
+    private static IEnumerable<Finding> OfClocks(List<Reported> reports)
+    {
+        var median = reports
+            .Select(static it => it.Agent.ClockOffset.ToTimeSpan())
+            .Order()
+            .ElementAtOrDefault(reports.Count / 2);
+        return from it in reports
+            let offset = it.Agent.ClockOffset.ToTimeSpan() - median
+            where offset.Duration() > ClockOffsetMax
+            let side = offset > TimeSpan.Zero ? "ahead of" : "behind"
+            select Warning(
+                "clock",
+                Invariant($"The clock of {it.Agent.Node} is {offset.Duration().TotalSeconds:F0} s {side} the others"),
+                "Synchronize it by NTP: certificates and tokens begin and end by the clock"
+            );
+    }
+
+    private static Finding? OfFailedClients(IReadOnlyList<AgentStatus> agents) =>
+        NamesOf(agents.Where(static it => !it.Server && it.Failure.Length > 0)) is { Length: > 0 } names
+            ? Warning(
+                "agent-down",
+                $"Client agents have failed: {names}",
+                "Start them. For one that is gone for good: praetor force-leave -prune NODE"
+            )
+            : null;
+
+    private static Finding? OfVersions(IReadOnlyList<AgentStatus> agents)
+    {
+        var versions = agents.Where(static it => it.Failure.Length == 0).ToLookup(static it => it.Version);
+        var list = string.Join("; ", versions.Select(static it => $"{it.Key} on {NamesOf(it)}"));
+        return versions.Count > 1
+            ? Warning("versions", $"The versions differ: {list}", "Finish the upgrade: docs/howto/upgrade-a-cluster.md")
+            : null;
+    }
+
+    private static Finding? OfBackups(List<Reported> reports)
+    {
+        const string Remedy =
+            "The log of the leader or of the snapshot agent has the cause: docs/howto/take-backups.md";
+        var newest = reports
+            .Where(static it => it.Report.BackupInterval.Nanoseconds > 0)
+            .MaxBy(static it => (it.Report.LastBackup, it.Agent.Leader))
+            ?.Report;
+        return newest is null ? null
+            : newest.LastBackup.IsZero ? Warning("backup", "Backups are configured, but none has succeeded", Remedy)
+            : newest.Ended.ToDateTimeOffset() - newest.LastBackup.ToDateTimeOffset()
+            > 2 * newest.BackupInterval.ToTimeSpan()
+                ? Warning(
+                    "backup",
+                    $"The last backup is from {newest.LastBackup}, and one is due every {newest.BackupInterval}",
+                    Remedy
+                )
+            : null;
+    }
+
+    private static IEnumerable<Finding> OfSettings(List<Reported> reports) =>
+        from it in reports
+        from setting in it.Report.MissingSettings ?? []
+        group it.Agent by setting into open
+        select Warning(
+            "open",
+            $"{OpenSettings.RiskWithout(open.Key)}: {NamesOf(open)}",
+            $"Set {open.Key}; SECURITY.md leads to the steps"
+        );
+
+    private static string NamesOf(IEnumerable<AgentStatus> agents)
+    {
+        var names = agents.Select(static it => it.Node).ToList();
+        return string.Join(", ", names.Take(NamesMax))
+            + (names.Count > NamesMax ? Invariant($" and {names.Count - NamesMax} more") : "");
+    }
+
+    private static Finding Critical(string kind, string problem, string remedy) =>
+        new()
+        {
+            Severity = HealthStatus.Critical,
+            Kind = kind,
+            Problem = problem,
+            Remedy = remedy,
+        };
+
+    private static Finding Warning(string kind, string problem, string remedy) =>
+        Critical(kind, problem, remedy) with
+        {
+            Severity = HealthStatus.Warning,
+        };
+
+    private sealed record Reported(AgentStatus Agent, AgentReport Report);
+}

@@ -1,0 +1,173 @@
+using System.Net;
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Text;
+using Praetor.Gossip.Serf;
+using Praetor.Links;
+using Praetor.Model;
+using Praetor.Model.Diagnosis;
+using Praetor.Model.Membership;
+using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Agent.Diagnosis;
+
+/// <summary>Collects a <see cref="ClusterStatus"/>. It calls each server directly, so it needs no leader. From any thread.</summary>
+public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServers remote, TimeProvider time)
+{
+    // A server needs three seconds to find that a port drops packets.
+    private static readonly TimeSpan AnswerTimeMax = TimeSpan.FromSeconds(6);
+
+    /// <param name="token">The secret with which the servers are asked for their reports.</param>
+    /// <param name="rights">Its rights, which decide which failed client agents are named.</param>
+    public async ValueTask<RpcResult<ClusterStatus>> RunAsync(
+        string token,
+        Authorizer rights,
+        CancellationToken cancellationToken
+    )
+    {
+        var pool = agent.Pools.Lan;
+        // First, so that the limit on reports also limits the calls to servers.
+        if (!(await own.MakeAsync("", cancellationToken)).TryGet(out var report, out var refusal))
+        {
+            return refusal;
+        }
+
+        var answers = await Task.WhenAll(
+            own.Servers().Select(it => AskAsync(it.Member, it.Server, token, cancellationToken))
+        );
+        var servers = ServersOf(answers);
+        var clients = pool
+            .View.Members.Where(static it => it.Tags.GetValueOrDefault("role") != MemberRoles.Server)
+            .Where(it => it.Name == pool.Name || (it.Status == MemberStatus.Failed && rights.CanReadNode(it.Name)))
+            .Select(it => StatusOf(it) with { Failure = it.Name == pool.Name ? "" : "failed in gossip" });
+        var status = new ClusterStatus
+        {
+            Datacenter = agent.Config.Node.Datacenter,
+            Voters = servers.Count(static it => it.Voter),
+            VotersExpected = answers.Select(static it => it.Server.Expect).DefaultIfEmpty().Max(),
+            Agents =
+            [
+                .. servers
+                    .Concat(clients)
+                    .Select(it => it.Node == pool.Name ? it with { Report = it.Report ?? report } : it),
+            ],
+        };
+        return status with { Findings = ClusterFindings.Of(status) };
+    }
+
+    /// <summary>The servers with their parts in the Raft group, as the leader knows it, or else the server that knows most members.</summary>
+    private static List<AgentStatus> ServersOf(ServerAnswer[] answers)
+    {
+        var best = answers.MaxBy(static it => (it.Leader == it.Status.Address, it.Leader.Length > 0, it.Peers.Count));
+        var peers = best?.Peers ?? [];
+        var known = answers.Select(it =>
+            it.Status with
+            {
+                Leader = it.Status.Address == best?.Leader,
+                Voter = peers.Contains(it.Status.Address) && !it.Server.IsReadReplica,
+            }
+        );
+        var unknown = peers
+            .Except(answers.Select(static it => it.Status.Address))
+            .Select(static address => new AgentStatus
+            {
+                Node = address,
+                Address = address,
+                Server = true,
+                Voter = true,
+                Failure = "it is in the Raft group, but not in the gossip pool",
+            });
+        return [.. known.Concat(unknown).OrderBy(static it => it.Node, StringComparer.Ordinal)];
+    }
+
+    private async Task<ServerAnswer> AskAsync(
+        SerfMember member,
+        ServerMember server,
+        string token,
+        CancellationToken cancellationToken
+    )
+    {
+        var status = StatusOf(member) with { Server = true, Address = server.Address.Address };
+        var question = new DCSpecificRequest();
+        if (
+            !(await CallAsync(server, StatusMethods.Leader, question, cancellationToken)).TryGet(
+                out var leader,
+                out var error
+            )
+            || !(await CallAsync(server, StatusMethods.Peers, question, cancellationToken)).TryGet(
+                out var peers,
+                out error
+            )
+        )
+        {
+            return new ServerAnswer(server, status with { Failure = error.Text }, "", []);
+        }
+
+        if (server.IsPraetor)
+        {
+            var request = new AgentReportRequest
+            {
+                Node = agent.Pools.Lan.Name,
+                Token = token,
+                AllowStale = true,
+            };
+            var sent = time.GetUtcNow();
+            var result = await CallAsync(server, StatusMethods.AgentReport, request, cancellationToken);
+            status = result.Match(
+                report =>
+                    status with
+                    {
+                        Report = report,
+                        ClockOffset = OffsetOf(report, sent, time.GetUtcNow() - sent),
+                    },
+                refusal => status with { ReportError = refusal.Text }
+            );
+        }
+
+        return new ServerAnswer(server, status, leader, peers ?? []);
+    }
+
+    private ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
+        ServerMember server,
+        RpcMethod<TRequest, TReply> method,
+        TRequest request,
+        CancellationToken cancellationToken
+    ) =>
+        CallDeadline.RunAsync(
+            ended =>
+                server.Name == agent.Pools.Lan.Name
+                    ? agent.Server.CallAsync(method, request, ended)
+                    : remote.CallAsync(server.Address, method, request, ended),
+            AnswerTimeMax,
+            time,
+            cancellationToken
+        );
+
+    /// <summary>With equal clocks the report lies within the call. Only what lies outside counts, so a slow network is never taken for an offset.</summary>
+    internal static GoDuration OffsetOf(AgentReport report, DateTimeOffset sent, TimeSpan roundTrip)
+    {
+        var behind = (report.Began.ToDateTimeOffset() - sent).TotalSeconds;
+        var ahead = (report.Ended.ToDateTimeOffset() - sent - roundTrip).TotalSeconds;
+        return GoDuration.FromSeconds(int.CreateSaturating(Math.Round(behind < 0 ? behind : Math.Max(ahead, 0))));
+    }
+
+    private static AgentStatus StatusOf(SerfMember member)
+    {
+        var build = member.Tags.GetValueOrDefault("build", "").Split(':');
+        return new AgentStatus
+        {
+            Node = member.Name,
+            Address = new IPEndPoint(member.Address, member.Port).ToString(),
+            Version = build[^1].StartsWith(Release.RevisionPrefix, StringComparison.Ordinal)
+                ? build[^1]
+                : $"consul-{build[0]}",
+        };
+    }
+
+    private sealed record ServerAnswer(
+        ServerMember Server,
+        AgentStatus Status,
+        string Leader,
+        IReadOnlyList<string> Peers
+    );
+}

@@ -1,0 +1,53 @@
+using System.Net;
+using Praetor.Configuration;
+
+namespace Praetor.Agent.Diagnosis;
+
+/// <summary>The settings of SECURITY.md that a production agent needs, and what is open without each.</summary>
+public static class OpenSettings
+{
+    private static readonly Rule[] Rules =
+    [
+        new(
+            "encrypt, with encrypt_verify_incoming and encrypt_verify_outgoing",
+            "Strangers can read or forge gossip",
+            static (config, hasKey) => hasKey && config.Encryption is { VerifyIncoming: true, VerifyOutgoing: true }
+        ),
+        new(
+            "tls.internal_rpc.verify_incoming = true",
+            "The server port accepts callers without a certificate",
+            static (config, _) => !config.Node.Server || config.Tls.Rpc.VerifiesIncoming
+        ),
+        new(
+            "tls.internal_rpc.verify_server_hostname = true",
+            "Tokens can be sent to a false server",
+            static (config, _) => config.Tls.Rpc.VerifiesServerName
+        ),
+        new(
+            "acl { enabled = true, default_policy = \"deny\" }",
+            "Callers without a token may read and write",
+            static (config, _) => config.Acl is { Enabled: true, Settings.DefaultPolicy: "deny" }
+        ),
+        new(
+            "addresses.http = \"127.0.0.1\", and ports.https for other machines",
+            "The API is served to the network in clear text",
+            static (config, _) =>
+                config.Addresses.Http.All(static it => it.EndPoint is null || IPAddress.IsLoopback(it.EndPoint.Address))
+        ),
+        new(
+            "enable_local_script_checks instead of enable_script_checks",
+            "A caller that may register a check can run commands",
+            static (config, _) => !config.Checks.EnableScripts
+        ),
+    ];
+
+    /// <param name="hasGossipKey">The key may come from the data directory, and not from the configuration.</param>
+    public static IReadOnlyList<string> MissingIn(AgentConfig config, bool hasGossipKey) =>
+        [.. Rules.Where(it => !it.IsSet(config, hasGossipKey)).Select(static it => it.Setting)];
+
+    /// <summary>A sentence without its end. A newer server may name a setting that this agent does not know.</summary>
+    internal static string RiskWithout(string setting) =>
+        Array.Find(Rules, it => it.Setting == setting)?.Risk ?? "A setting for security is missing";
+
+    private sealed record Rule(string Setting, string Risk, Func<AgentConfig, bool, bool> IsSet);
+}

@@ -1,0 +1,81 @@
+using System.Net;
+using Praetor.Foundation.Wire;
+using Praetor.Gossip.Pool;
+using Praetor.Gossip.Serf;
+using Praetor.Model.Diagnosis;
+using Praetor.Model.Membership;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Agent.Diagnosis;
+
+/// <summary>Makes this agent's <see cref="AgentReport"/>. The caller has checked the rights. From any thread.</summary>
+/// <param name="readMachine">Gives a report with the disk, the certificates and the settings.</param>
+public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, TimeProvider time)
+{
+    // Groups have up to seven servers and some replicas. Further members that claim to be servers are left out.
+    private const int ServersMax = 16;
+
+    // A report holds two sockets for each server, for up to three seconds. Further requests are refused.
+    private const int RunningMax = 8;
+
+    private int _running;
+
+    /// <summary>Tries the ports of the living servers, and those of the member that asks.</summary>
+    public async ValueTask<RpcResult<AgentReport>> MakeAsync(string asker, CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (Interlocked.Increment(ref _running) > RunningMax)
+            {
+                return new RpcError(RpcErrorKind.RateLimited, "too many reports are being made; try again");
+            }
+
+            var began = time.GetUtcNow();
+            var trials = Servers()
+                .Select(static it => it.Member)
+                .Concat(pool.View.Find(asker) is { } member ? [member] : [])
+                .DistinctBy(static it => it.Name)
+                .Where(it => it.Name != pool.Name && (it.Status == MemberStatus.Alive || it.Name == asker))
+                .SelectMany(it => TrialsOf(it, cancellationToken));
+            var closed = await Task.WhenAll(trials);
+            return readMachine() with
+            {
+                Began = GoTime.From(began),
+                Ended = GoTime.From(time.GetUtcNow()),
+                ClosedPorts = [.. closed.OfType<ClosedPort>()],
+            };
+        }
+        finally
+        {
+            Interlocked.Decrement(ref _running);
+        }
+    }
+
+    /// <summary>The members that are servers and have not left.</summary>
+    internal IEnumerable<(SerfMember Member, ServerMember Server)> Servers() =>
+        (
+            from member in pool.View.Members
+            where member.Status is MemberStatus.Alive or MemberStatus.Failed
+            let server = ServerMember.Of(member.Name, member.Address, member.Tags)
+            where server is not null
+            orderby member.Status
+            select (member, server)
+        ).Take(ServersMax);
+
+    private IEnumerable<Task<ClosedPort?>> TrialsOf(SerfMember member, CancellationToken cancellationToken)
+    {
+        var gossip = new IPEndPoint(member.Address, member.Port);
+        yield return UnlessAsync(pool.Trials.AnswersPingAsync(member.Name, gossip, cancellationToken), $"{gossip}/udp");
+        yield return UnlessAsync(pool.Trials.ConnectsAsync(gossip, cancellationToken), $"{gossip}/tcp");
+        if (ServerMember.Of(member.Name, member.Address, member.Tags)?.Address.Address is { } port)
+        {
+            yield return UnlessAsync(
+                pool.Trials.ConnectsAsync(IPEndPoint.Parse(port), cancellationToken),
+                $"{port}/tcp"
+            );
+        }
+
+        async Task<ClosedPort?> UnlessAsync(Task<bool> isOpen, string address) =>
+            await isOpen ? null : new ClosedPort { Node = member.Name, Address = address };
+    }
+}

@@ -1,0 +1,88 @@
+using System.Net;
+using Praetor.Foundation.Loops;
+using Praetor.Foundation.Network;
+using Praetor.Gossip.Wire;
+
+namespace Praetor.Gossip.Pool;
+
+/// <summary>
+/// Tries the ports of other members for an operator, from the pool's own address. The failure detector cannot tell: it hides a closed port
+/// behind indirect pings and pings over TCP. No result changes the state of a member. From any thread.
+/// </summary>
+public sealed class PortTrials
+{
+    // A lost packet or a short stall must not look like a firewall.
+    private const int Pings = 6;
+    private static readonly TimeSpan PingInterval = TimeSpan.FromMilliseconds(500);
+
+    private readonly LayerOptions _layers;
+    private readonly PoolSeams _seams;
+
+    private readonly Lock _gate = new();
+    private readonly Dictionary<uint, TaskCompletionSource> _awaited = [];
+
+    // Counts down, and the failure detector counts up, so neither takes the other's acks.
+    private uint _sequence = uint.MaxValue;
+
+    internal PortTrials(LayerOptions layers, PoolSeams seams) => (_layers, _seams) = (layers, seams);
+
+    /// <summary>Whether a TCP connection is accepted within three seconds.</summary>
+    public async Task<bool> ConnectsAsync(IPEndPoint address, CancellationToken cancellationToken)
+    {
+        using var timeout = new ResettableTimeout(Pings * PingInterval, _seams.Time, cancellationToken);
+        try
+        {
+            await using var connection = await _seams.Transport.DialAsync(address, timeout.Token);
+            return true;
+        }
+        catch (Exception failure) when (failure is TransportException or OperationCanceledException)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            return false;
+        }
+    }
+
+    /// <summary>Whether the member acknowledges a ping by UDP within three seconds.</summary>
+    public async Task<bool> AnswersPingAsync(string name, IPEndPoint address, CancellationToken cancellationToken)
+    {
+        var acknowledged = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        uint sequence;
+        lock (_gate)
+        {
+            _awaited.Add(sequence = _sequence--, acknowledged);
+        }
+
+        try
+        {
+            var ping = SwimMessageCodec.Encode(new SwimMessage.Ping(sequence, name));
+            var packet = new PacketCodec(_layers, _seams.Entropy).Seal([ping], withChecksum: false);
+            for (var sent = 0; sent < Pings && !acknowledged.Task.IsCompleted; sent++)
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                _seams.Transport.TrySend(packet, address);
+                await Task.WhenAny(acknowledged.Task, Task.Delay(PingInterval, _seams.Time, cancellationToken));
+            }
+
+            return acknowledged.Task.IsCompleted;
+        }
+        finally
+        {
+            lock (_gate)
+            {
+                _awaited.Remove(sequence);
+            }
+        }
+    }
+
+    /// <summary>Looks for the acks of trials among the messages of a packet.</summary>
+    internal void Observe(IReadOnlyList<SwimMessage> messages)
+    {
+        foreach (var ack in messages.OfType<SwimMessage.Ack>())
+        {
+            lock (_gate)
+            {
+                _awaited.GetValueOrDefault(ack.Sequence)?.TrySetResult();
+            }
+        }
+    }
+}

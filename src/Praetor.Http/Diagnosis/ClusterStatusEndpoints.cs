@@ -1,0 +1,34 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Http.Agent;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Requests;
+using Praetor.Http.Routing;
+
+namespace Praetor.Http.Diagnosis;
+
+/// <summary>What is wrong with this agent and its servers: <c>/v1/praetor/status</c>, which Consul does not have.</summary>
+internal sealed class ClusterStatusEndpoints(ApiAgent agent)
+{
+    private readonly AgentRights _rights = new(agent);
+
+    public IEnumerable<Route> Routes => [new Route("/v1/praetor/status", ["GET"], ReadAsync)];
+
+    // The agent's recovery token has this right, and is the only token that works when no server answers.
+    private async ValueTask ReadAsync(ApiExchange exchange)
+    {
+        if (
+            !await _rights.MayAsync(exchange, AclResource.Agent, AclAccess.Read)
+            || await _rights.ResolveAsync(exchange) is not { } rights
+        )
+        {
+            return;
+        }
+
+        var result = await agent.Process.SurveyAsync(exchange.Token, rights, exchange.Aborted);
+        await (
+            result.TryGet(out var status, out var error)
+                ? exchange.AnswerJsonAsync(status)
+                : exchange.AnswerErrorAsync(error)
+        );
+    }
+}

@@ -1,0 +1,72 @@
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Model.Diagnosis;
+
+/// <summary>Asks a server about itself (<c>Praetor.AgentReport</c>).</summary>
+[WireRecord]
+public sealed partial record AgentReportRequest : QueryOptions, IServerRequest
+{
+    /// <summary>Empty: the server that gets the request answers.</summary>
+    public string Datacenter { get; init; } = "";
+
+    /// <summary>The member that asks. The server tries its ports, beside those of the other servers.</summary>
+    public string Node { get; init; } = "";
+}
+
+/// <summary>What only an agent itself can find out about its machine, its settings and its network.</summary>
+[WireRecord]
+[JsonRecord]
+public sealed partial record AgentReport
+{
+    /// <summary>The agent's clock when it began the report.</summary>
+    public GoTime Began { get; init; }
+
+    /// <summary>The agent's clock when it had tried all ports.</summary>
+    public GoTime Ended { get; init; }
+
+    /// <summary>The size of the file system of the data directory, without what is reserved for root; 0 if there is none.</summary>
+    public long DiskBytes { get; init; }
+
+    public long DiskBytesFree { get; init; }
+
+    /// <summary>For each chain in the agent's files, the certificate that expires first.</summary>
+    public IReadOnlyList<CertificateEnd>? Certificates { get; init; }
+
+    /// <summary>The settings of SECURITY.md that the agent lacks, as they are written in a file.</summary>
+    public IReadOnlyList<string>? MissingSettings { get; init; }
+
+    /// <summary>The ports of other members that the agent tried and did not reach.</summary>
+    public IReadOnlyList<ClosedPort>? ClosedPorts { get; init; }
+
+    /// <summary>When the last good backup that this server knows of was begun; zero for none.</summary>
+    public GoTime LastBackup { get; init; }
+
+    /// <summary>How often backups are due; zero if none are planned.</summary>
+    public GoDuration BackupInterval { get; init; }
+}
+
+/// <summary>When a certificate expires, judged by the clock of the agent that uses it.</summary>
+[WireRecord]
+[JsonRecord]
+public sealed partial record CertificateEnd
+{
+    public string Subject { get; init; } = "";
+
+    public GoTime NotAfter { get; init; }
+
+    /// <summary><c>passing</c>; <c>warning</c> near its end; <c>critical</c> if it has expired or is not yet valid.</summary>
+    public string Status { get; init; } = "";
+}
+
+/// <summary>A port of another member that did not answer.</summary>
+[WireRecord]
+[JsonRecord]
+public sealed partial record ClosedPort
+{
+    public string Node { get; init; } = "";
+
+    /// <summary>Such as <c>10.0.0.2:8301/udp</c>.</summary>
+    public string Address { get; init; } = "";
+}

@@ -1,0 +1,48 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Diagnosis;
+using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
+using Praetor.Server.Backups;
+using Praetor.Server.Requests;
+using Praetor.State;
+
+namespace Praetor.Server.Diagnosis;
+
+/// <summary><c>Praetor.AgentReport</c>: this server's part of <c>praetor status</c>. It needs no leader.</summary>
+internal sealed class AgentReportHandler(StateStore store, ServerSettings settings, ServerSeams seams)
+{
+    public void AddTo(MethodTable table) => table.Add(StatusMethods.AgentReport, AnsweredBy.AnyServer, ReportAsync);
+
+    private async ValueTask<RpcResult<AgentReport>> ReportAsync(
+        AgentReportRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        if (caller.Rights.Require(AclResource.Operator, AclAccess.Read) is { } denial)
+        {
+            return denial;
+        }
+
+        // The report would give away the address of a member that does not answer.
+        var asker = caller.Rights.Allows(AclResource.Agent, AclAccess.Read, request.Node) ? request.Node : "";
+        if (!(await seams.MakeReport(asker, cancellationToken)).TryGet(out var report, out var error))
+        {
+            return error;
+        }
+
+        var backup = LeaderBackups.LastIn(store);
+        return report with
+        {
+            LastBackup = backup is null
+                ? GoTime.Zero
+                : GoTime.From(backup.Time.ToUniversalTime()) with
+                {
+                    Nanoseconds = 0,
+                },
+            BackupInterval = GoDuration.From(settings.Backups?.Interval ?? backup?.Interval ?? TimeSpan.Zero),
+        };
+    }
+}
