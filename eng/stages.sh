@@ -125,7 +125,7 @@ stage_console() {
 
 # Each agent has a network namespace, which takes root.
 stage_walkthroughs() {
-  eng/setup.sh native go clients other-tools mesh s3 firewalls
+  eng/setup.sh native go clients other-tools mesh s3 firewalls clocks
   partner
   published
   if ! ip netns add praetor-probe 2>/dev/null; then

@@ -4,6 +4,7 @@ using Praetor.Cli.Catalog;
 using Praetor.Cli.ConfigEntries;
 using Praetor.Cli.Connect;
 using Praetor.Cli.Debugging;
+using Praetor.Cli.Diagnosis;
 using Praetor.Cli.Exec;
 using Praetor.Cli.Intentions;
 using Praetor.Cli.Kv;
@@ -13,6 +14,7 @@ using Praetor.Cli.Operators;
 using Praetor.Cli.Peerings;
 using Praetor.Cli.Running;
 using Praetor.Cli.Services;
+using Praetor.Cli.Sessions;
 using Praetor.Cli.Snapshots;
 using Praetor.Cli.Tls;
 using Praetor.Cli.Troubleshooting;
@@ -49,12 +51,14 @@ public static class Commands
             new("event", "Fires an event", () => new EventCommand()),
             new("exec", "Runs a command on other nodes", () => new ExecCommand()),
             new("force-leave", "Forces a failed member to leave", () => new ForceLeaveCommand()),
+            new("health", "Lists failing checks, or the health of a service", () => new HealthCommand()),
             new("info", "Shows figures about an agent", () => new InfoCommand()),
             new("join", "Makes an agent join a cluster", () => new JoinCommand()),
             new("keygen", "Generates a key for encrypted gossip", () => new KeygenCommand()),
             new("keyring", "Manages the keys of encrypted gossip", () => new KeyringCommand()),
             new("leave", "Makes an agent leave its cluster and stop", () => new LeaveCommand()),
             new("lock", "Runs a command while it holds a lock", () => new LockCommand()),
+            new("locks", "Lists the locked keys and their holders", () => new LocksCommand()),
             new("login", "Gets a token from an auth method", () => new LoginCommand()),
             new("logout", "Deletes a token that a login created", () => new LogoutCommand()),
             new("maint", "Takes a node or service out of discovery", () => new MaintCommand()),
@@ -62,6 +66,9 @@ public static class Commands
             new("monitor", "Shows the log of an agent", () => new MonitorCommand()),
             new("reload", "Reloads the configuration of an agent", () => new ReloadCommand()),
             new("rtt", "Estimates the round-trip time between nodes", () => new RttCommand()),
+            Group("session", "Shows sessions", "Shows the sessions, which hold locks."),
+            new("session list", "Lists the sessions", () => new SessionListCommand()),
+            new("status", "Says what is wrong with a cluster, and what to do", () => new StatusCommand()),
             new("version", "Shows the version", () => new VersionCommand()),
             new("watch", "Runs a command on each change", () => new WatchCommand()),
         ]);

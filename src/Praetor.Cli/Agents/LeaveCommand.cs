@@ -17,7 +17,7 @@ internal sealed class LeaveCommand() : AgentAskingCommand(HttpFlagKinds.Client)
     {
         if (arguments.Count > 0)
         {
-            context.Error.Write(Help);
+            context.Error.Write(context.Named(Help));
             return Task.FromResult(ExitCodes.Failure);
         }
 

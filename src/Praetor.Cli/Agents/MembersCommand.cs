@@ -17,10 +17,12 @@ internal sealed class MembersCommand : AgentAskingCommand
     private readonly GoFlag<string> _status;
     private readonly GoFlag<string> _segment;
     private readonly GoFlag<string> _filter;
+    private readonly TableFormat _format;
 
     public MembersCommand()
         : base(HttpFlagKinds.Partition)
     {
+        _format = new TableFormat(Flags);
         _detailed = Flags.AddBool("detailed", false, "Shows all tags of the members.");
         _wan = Flags.AddBool("wan", false, "Lists the servers of all datacenters.");
         _status = Flags.AddString("status", ".*", "Lists only members whose status matches this regular expression.");
@@ -56,13 +58,13 @@ internal sealed class MembersCommand : AgentAskingCommand
                     cancellationToken
                 );
                 var rows = Rows(members, status);
-                if (rows.Count == 0)
+                if (rows.Count == 0 && !_format.IsJson)
                 {
                     return ExitCodes.Nothing;
                 }
 
-                context.Output.Write(Columns.Of(_detailed.Value ? Detailed(rows) : Standard(rows)));
-                return ExitCodes.Success;
+                _format.Write(context.Output, _detailed.Value ? Detailed(rows) : Standard(rows));
+                return rows.Count == 0 ? ExitCodes.Nothing : ExitCodes.Success;
             }
         );
     }

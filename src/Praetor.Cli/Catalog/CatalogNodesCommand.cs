@@ -17,10 +17,12 @@ internal sealed class CatalogNodesCommand : AgentAskingCommand
     private readonly GoFlag<string> _near;
     private readonly GoFlag<IReadOnlyDictionary<string, string>> _nodeMeta;
     private readonly GoFlag<string> _service;
+    private readonly TableFormat _format;
 
     public CatalogNodesCommand()
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
     {
+        _format = new TableFormat(Flags);
         _detailed = Flags.AddBool("detailed", false, "Shows whole IDs, further addresses and metadata too.");
         _filter = Flags.AddString("filter", "", "Lists only nodes for which this expression holds.");
         _near = Flags.AddString("near", "", "Lists the nodes nearest to this one first; _agent is the agent's own.");
@@ -38,11 +40,7 @@ internal sealed class CatalogNodesCommand : AgentAskingCommand
         CancellationToken cancellationToken
     )
     {
-        if (arguments.Count > 0)
-        {
-            return Task.FromResult(Fail(context, $"Too many arguments (expected 0, got {arguments.Count})"));
-        }
-
+        RefuseMoreThan(0, arguments);
         return AskAsync(
             context,
             "Error listing nodes",
@@ -53,13 +51,13 @@ internal sealed class CatalogNodesCommand : AgentAskingCommand
                     _service.Value.Length == 0
                         ? (await client.Catalog.NodesAsync(options, cancellationToken)).Value
                         : await NodesOfServiceAsync(client, options, cancellationToken);
-                if (nodes.Count == 0)
+                if (nodes.Count == 0 && !_format.IsJson)
                 {
                     context.Error.WriteLine("No nodes match the given query - try expanding your search.");
                     return ExitCodes.Success;
                 }
 
-                context.Output.Write(Columns.Of(_detailed.Value ? Detailed(nodes) : Short(nodes)));
+                _format.Write(context.Output, _detailed.Value ? Detailed(nodes) : Short(nodes));
                 return ExitCodes.Success;
             }
         );

@@ -1,4 +1,5 @@
 using System.Text;
+using Praetor.Cli.Output;
 using Praetor.Cli.Running;
 using Praetor.Client;
 using Praetor.Foundation.Flags;
@@ -14,10 +15,12 @@ internal sealed class CatalogServicesCommand : AgentAskingCommand
     private readonly GoFlag<string> _node;
     private readonly GoFlag<IReadOnlyDictionary<string, string>> _nodeMeta;
     private readonly GoFlag<bool> _tags;
+    private readonly TableFormat _format;
 
     public CatalogServicesCommand()
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
     {
+        _format = new TableFormat(Flags);
         _node = Flags.AddString("node", "", "Lists only the services of this node, by `id or name`.");
         _nodeMeta = Flags.AddMap(
             "node-meta",
@@ -36,11 +39,7 @@ internal sealed class CatalogServicesCommand : AgentAskingCommand
         CancellationToken cancellationToken
     )
     {
-        if (arguments.Count > 0)
-        {
-            return Task.FromResult(Fail(context, $"Too many arguments (expected 0, got {arguments.Count})"));
-        }
-
+        RefuseMoreThan(0, arguments);
         return AskAsync(
             context,
             "Error listing services",
@@ -51,6 +50,18 @@ internal sealed class CatalogServicesCommand : AgentAskingCommand
                     _node.Value.Length == 0
                         ? (await client.Catalog.ServicesAsync(options, cancellationToken)).Value
                         : await ServicesOfNodeAsync(client, options, cancellationToken);
+                if (_format.IsJson)
+                {
+                    _format.Write(
+                        context.Output,
+                        [
+                            ["Service", "Tags"],
+                            .. services.Select(static it => (string[])[it.Key, TextOf(it.Value)]),
+                        ]
+                    );
+                    return ExitCodes.Success;
+                }
+
                 if (services.Count == 0)
                 {
                     context.Error.WriteLine("No services match the given query - try expanding your search.");
@@ -89,8 +100,7 @@ internal sealed class CatalogServicesCommand : AgentAskingCommand
         {
             if (_tags.Value)
             {
-                var sorted = tags.Distinct().Order(StringComparer.Ordinal);
-                text.Append(name.PadRight(width)).AppendJoin(',', sorted);
+                text.Append(name.PadRight(width)).Append(TextOf(tags));
             }
             else
             {
@@ -102,4 +112,7 @@ internal sealed class CatalogServicesCommand : AgentAskingCommand
 
         return text.ToString();
     }
+
+    private static string TextOf(IEnumerable<string> tags) =>
+        string.Join(',', tags.Distinct().Order(StringComparer.Ordinal));
 }

@@ -11,8 +11,11 @@ namespace Praetor.Cli.Intentions;
 /// <summary>Shows one intention: <c>intention get</c>.</summary>
 internal sealed class IntentionGetCommand : AgentAskingCommand
 {
+    private readonly TableFormat _format;
+
     public IntentionGetCommand()
-        : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition) { }
+        : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition) =>
+        _format = new TableFormat(Flags);
 
     protected override string Usage => "consul intention get [options] SRC DST | ID";
 
@@ -44,7 +47,11 @@ internal sealed class IntentionGetCommand : AgentAskingCommand
                         return Fail(context, $"Intention not found with {asked}");
                     }
 
-                    context.Output.Write(TextOf(found));
+                    context.Output.Write(
+                        _format.IsJson
+                            ? Encoding.UTF8.GetString(GoJson.Encode(found, GoJson.Pretty)) + "\n"
+                            : TextOf(found)
+                    );
                     return ExitCodes.Success;
                 }
             );

@@ -8,8 +8,11 @@ namespace Praetor.Cli.Intentions;
 /// <summary>Lists all intentions: <c>intention list</c>.</summary>
 internal sealed class IntentionListCommand : AgentAskingCommand
 {
+    private readonly TableFormat _format;
+
     public IntentionListCommand()
-        : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition) { }
+        : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition) =>
+        _format = new TableFormat(Flags);
 
     protected override string Usage => "consul intention list [options]";
 
@@ -26,19 +29,20 @@ internal sealed class IntentionListCommand : AgentAskingCommand
             async client =>
             {
                 var intentions = await client.Intentions.ListAsync(Reading, cancellationToken);
-                if (intentions.Count == 0)
+                if (intentions.Count == 0 && !_format.IsJson)
                 {
                     Fail(context, "There are no intentions.");
                     return ExitCodes.Nothing;
                 }
 
-                context.Output.Write(
-                    Columns.Of([
+                _format.Write(
+                    context.Output,
+                    [
                         ["ID", "Source", "Action", "Destination", "Precedence"],
                         .. intentions.Select(RowOf),
-                    ])
+                    ]
                 );
-                return ExitCodes.Success;
+                return intentions.Count == 0 ? ExitCodes.Nothing : ExitCodes.Success;
             }
         );
 

@@ -1,3 +1,4 @@
+using System.Buffers.Text;
 using System.Text;
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
@@ -12,6 +13,10 @@ namespace Praetor.Cli.Kv;
 /// <summary>Writes the entries of an export: <c>kv import</c>.</summary>
 internal sealed class KvImportCommand : AgentAskingCommand
 {
+    // What every Consul takes in a transaction: 64 operations, and 512 KiB with the JSON around them.
+    private const int BatchLength = 64;
+    private const int BatchBytesMax = 400_000;
+
     private readonly GoFlag<string> _prefix;
     private int _imported;
 
@@ -81,58 +86,81 @@ internal sealed class KvImportCommand : AgentAskingCommand
         // On a terminal the line for each key shows the progress already.
         if (!context.Output.IsTerminal)
         {
-            await ProgressLine.ShowAsync(context, writing, () => $"Importing: {_imported} of {entries.Count} keys");
+            await ProgressLine.ShowAsync(
+                context,
+                writing,
+                () => $"Importing: {_imported} of {entries.Count} keys {ProgressLine.Bar(_imported, entries.Count)}"
+            );
         }
 
-        return await writing is { } error ? Fail(context, error) : ExitCodes.Success;
+        await writing;
+        return ExitCodes.Success;
     }
 
-    /// <summary>Returns the error of the first entry that fails, if one does.</summary>
-    private async Task<string?> WriteAsync(
+    /// <summary>
+    /// Writes full batches as transactions. The entries of any other batch, and of a refused one, are written one by one, as in Consul: so the
+    /// error names the first key that fails, and the keys before it are written.
+    /// </summary>
+    private async Task WriteAsync(
         CommandOutput output,
         ApiClient client,
         IReadOnlyList<ExportedEntry> entries,
         CancellationToken cancellationToken
     )
     {
-        foreach (var entry in entries)
+        foreach (var batch in entries.Chunk(BatchLength))
         {
-            byte[] value;
-            try
+            var isWritten =
+                FitsTransaction(batch) && await client.Kv.TryPutAllAsync(batch.Select(Decode), cancellationToken);
+            foreach (var entry in batch)
             {
-                value = GoBase64.Decode(Encoding.UTF8.GetBytes(entry.Value));
-            }
-            catch (JsonFormatException corrupt)
-            {
-                return $"Error base 64 decoding value for key {entry.Key}: {corrupt.Message}";
-            }
+                if (!isWritten)
+                {
+                    await client
+                        .Kv.PutAsync(Decode(entry), cancellationToken)
+                        .OrFailAsync($"Error! Failed writing data for key {KeyOf(entry)}");
+                }
 
-            var key = ByteString.Adopt([.. Encoding.UTF8.GetBytes(_prefix.Value), .. entry.Key.Span]);
-            try
-            {
-                await client.Kv.PutAsync(
-                    new DirEntry
-                    {
-                        Key = key,
-                        Flags = entry.Flags,
-                        Value = value,
-                    },
-                    cancellationToken
-                );
-            }
-            catch (ApiException refused)
-            {
-                return $"Error! Failed writing data for key {key}: {refused.Message}";
-            }
-
-            _imported++;
-            output.WriteLine($"Imported: {key}");
-            if (output.IsTerminal)
-            {
-                output.Flush();
+                _imported++;
+                output.WriteLine($"Imported: {KeyOf(entry)}");
+                if (output.IsTerminal)
+                {
+                    output.Flush();
+                }
             }
         }
+    }
 
-        return null;
+    private bool FitsTransaction(ExportedEntry[] batch) =>
+        batch.Length == BatchLength
+        && batch.Sum(it => (long)KeyOf(it).Length + it.Value.Length) <= BatchBytesMax
+        && batch.All(it => Base64.IsValid(it.Value) && !it.Value.Any(char.IsWhiteSpace) && IsPlain(KeyOf(it)));
+
+    /// <summary>Whether a path and a transaction treat the key alike. A transaction would store keys that no path can read.</summary>
+    private static bool IsPlain(ByteString key) =>
+        key.Length > 0
+        && !key.Span.ContainsAnyExceptInRange((byte)' ', (byte)'~')
+        && $"/{key}" is var path
+        && !path.Contains("//", StringComparison.Ordinal)
+        && !path.Split('/').Any(static segment => segment is "." or "..");
+
+    private ByteString KeyOf(ExportedEntry entry) =>
+        ByteString.Adopt([.. Encoding.UTF8.GetBytes(_prefix.Value), .. entry.Key.Span]);
+
+    private DirEntry Decode(ExportedEntry entry)
+    {
+        try
+        {
+            return new DirEntry
+            {
+                Key = KeyOf(entry),
+                Flags = entry.Flags,
+                Value = GoBase64.Decode(Encoding.UTF8.GetBytes(entry.Value)),
+            };
+        }
+        catch (JsonFormatException corrupt)
+        {
+            throw new CommandException($"Error base 64 decoding value for key {entry.Key}: {corrupt.Message}");
+        }
     }
 }

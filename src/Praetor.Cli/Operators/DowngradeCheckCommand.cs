@@ -6,8 +6,10 @@ namespace Praetor.Cli.Operators;
 /// <summary>Lists what bars the way back to Consul 1.16: <c>operator downgrade-check</c>.</summary>
 internal sealed class DowngradeCheckCommand : AgentAskingCommand
 {
+    private readonly TableFormat _format;
+
     public DowngradeCheckCommand()
-        : base(HttpFlagKinds.Server) { }
+        : base(HttpFlagKinds.Server) => _format = new TableFormat(Flags);
 
     protected override string Usage => "consul operator downgrade-check [options]";
 
@@ -26,19 +28,20 @@ internal sealed class DowngradeCheckCommand : AgentAskingCommand
             async client =>
             {
                 var obstacles = await client.Operator.DowngradeObstaclesAsync(Reading, cancellationToken);
-                if (obstacles.Count == 0)
+                if (obstacles.Count == 0 && !_format.IsJson)
                 {
                     context.Output.WriteLine("Nothing in the state bars the way back to Consul 1.16");
                     return ExitCodes.Success;
                 }
 
-                context.Output.Write(
-                    Columns.Of([
+                _format.Write(
+                    context.Output,
+                    [
                         ["Kind", "Name", "Uses"],
                         .. obstacles.Select(static it => (string[])[it.Kind, it.Name, it.Uses]),
-                    ])
+                    ]
                 );
-                return ExitCodes.FailedRemotely;
+                return obstacles.Count == 0 ? ExitCodes.Success : ExitCodes.FailedRemotely;
             }
         );
 }

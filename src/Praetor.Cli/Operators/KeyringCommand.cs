@@ -67,7 +67,7 @@ internal sealed class KeyringCommand : AgentAskingCommand
             + (_remove.Value.Length > 0 ? 1 : 0);
         if (actions == 0)
         {
-            context.Error.Write(Help);
+            context.Error.Write(context.Named(Help));
             return Task.FromResult(ExitCodes.Failure);
         }
 

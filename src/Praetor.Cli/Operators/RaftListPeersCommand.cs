@@ -9,9 +9,10 @@ namespace Praetor.Cli.Operators;
 internal sealed class RaftListPeersCommand : AgentAskingCommand
 {
     private const string Unknown = "-";
+    private readonly TableFormat _format;
 
     public RaftListPeersCommand()
-        : base(HttpFlagKinds.Server) { }
+        : base(HttpFlagKinds.Server) => _format = new TableFormat(Flags);
 
     protected override string Usage => "consul operator raft list-peers [options]";
 
@@ -30,7 +31,7 @@ internal sealed class RaftListPeersCommand : AgentAskingCommand
             async client =>
             {
                 var configuration = await client.Operator.RaftConfigurationAsync(Reading, cancellationToken);
-                context.Output.Write(Columns.Of(Table(configuration.Servers ?? [])));
+                _format.Write(context.Output, Table(configuration.Servers ?? []));
                 return ExitCodes.Success;
             }
         );

@@ -8,8 +8,10 @@ namespace Praetor.Cli.Operators;
 /// <summary>Compares the state of all servers: <c>operator state-hash</c>.</summary>
 internal sealed class StateHashCommand : AgentAskingCommand
 {
+    private readonly TableFormat _format;
+
     public StateHashCommand()
-        : base(HttpFlagKinds.Server) { }
+        : base(HttpFlagKinds.Server) => _format = new TableFormat(Flags);
 
     protected override string Usage => "consul operator state-hash [options]";
 
@@ -30,13 +32,14 @@ internal sealed class StateHashCommand : AgentAskingCommand
                 var comparison = await client.Operator.CompareStatesAsync(cancellationToken);
                 var servers = comparison.Servers ?? [];
                 var index = comparison.Index.ToString(CultureInfo.InvariantCulture);
-                context.Output.Write(
-                    Columns.Of([
+                _format.Write(
+                    context.Output,
+                    [
                         ["Node", "ID", "Address", "Index", "Hash"],
                         .. servers.Select(it =>
                             (string[])[it.Node, it.ID, it.Address, index, it.Hash.Length > 0 ? it.Hash : it.Error]
                         ),
-                    ])
+                    ]
                 );
                 return Judge(context, servers);
             }

@@ -3,6 +3,7 @@ using System.Text;
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
+using Praetor.Model.Json;
 using Praetor.Model.Operations;
 
 namespace Praetor.Cli.Operators;
@@ -13,10 +14,12 @@ internal sealed class UsageInstancesCommand : AgentAskingCommand
     private readonly GoFlag<bool> _allDatacenters;
     private readonly GoFlag<bool> _billable;
     private readonly GoFlag<bool> _connect;
+    private readonly TableFormat _format;
 
     public UsageInstancesCommand()
         : base(HttpFlagKinds.Server)
     {
+        _format = new TableFormat(Flags);
         _allDatacenters = Flags.AddBool("all-datacenters", false, "Counts in all datacenters.");
         _billable = Flags.AddBool(
             "billable",
@@ -44,6 +47,15 @@ internal sealed class UsageInstancesCommand : AgentAskingCommand
                 async client =>
                 {
                     var usage = await client.Operator.UsageAsync(_allDatacenters.Value, Reading, cancellationToken);
+                    if (_format.IsJson)
+                    {
+                        context.Output.Write([
+                            .. GoJson.Encode(new UsageReply { Usage = usage }, GoJson.Pretty),
+                            (byte)'\n',
+                        ]);
+                        return ExitCodes.Success;
+                    }
+
                     var showsAll = !_billable.Value && !_connect.Value;
                     if (showsAll || _billable.Value)
                     {

@@ -38,6 +38,10 @@ internal static class Columns
         return text.ToString();
     }
 
+    /// <summary>A text that others have written, with blanks for its control characters: they could move the cursor or add lines.</summary>
+    public static string Printable(string text) =>
+        string.Concat(text.Select(static it => char.IsControl(it) ? ' ' : it));
+
     /// <summary>Characters, not UTF-16 units: node names may be any.</summary>
     private static int Width(string cell) => cell.EnumerateRunes().Count();
 }

@@ -11,6 +11,26 @@ internal static class ProgressLine
     // Also the time before the first line, so that a quick command shows none.
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
 
+    /// <summary>Such as <c>[#####               ] 25 %</c>.</summary>
+    public static string Bar(long done, long total)
+    {
+        var percent = (int)Math.Min(100, 100 * done / Math.Max(total, 1));
+        return string.Create(CultureInfo.InvariantCulture, $"[{new string('#', percent / 5), -20}] {percent} %");
+    }
+
+    /// <summary>How far a stream is read; empty for a pipe, and for a stream that its reader has closed.</summary>
+    public static string Bar(Stream stream)
+    {
+        try
+        {
+            return stream.CanSeek ? Bar(stream.Position, stream.Length) : "";
+        }
+        catch (ObjectDisposedException)
+        {
+            return "";
+        }
+    }
+
     /// <summary>Waits for the work, and erases the line when the work has ended or failed.</summary>
     /// <param name="work">Must not write to the terminal.</param>
     /// <param name="describe">Called while the work runs. The text must be short: a line that wraps is not erased.</param>

@@ -24,7 +24,7 @@ internal static class PeeringText
             $"ID:           {peering.ID}",
             $"State:        {peering.State}",
             status.FailingSince is null ? null : $"Failing Since: {TextOf(status.FailingSince)}",
-            status.Failure.Length == 0 ? null : $"Failure:      {Printable(status.Failure)}",
+            status.Failure.Length == 0 ? null : $"Failure:      {Columns.Printable(status.Failure)}",
             peering.DeletedAt is null ? null : $"DeletedAt:    {TextOf(peering.DeletedAt)}",
             peering.Meta is { Count: > 0 } ? $"Meta:{Indented(PairsOf(peering))}" : null,
             "",
@@ -59,11 +59,7 @@ internal static class PeeringText
         peering.Meta?.Select(static pair => $"{pair.Key}={pair.Value}") ?? [];
 
     private static string Indented(IEnumerable<string> lines) =>
-        string.Concat(lines.Select(static line => $"\n    {Printable(line)}"));
-
-    /// <summary>A peer chooses its addresses and the texts of its errors, and must not control the terminal with them.</summary>
-    private static string Printable(string text) =>
-        string.Concat(text.Select(static it => char.IsControl(it) ? ' ' : it));
+        string.Concat(lines.Select(static line => $"\n    {Columns.Printable(line)}"));
 
     private static string CountOf(IReadOnlyList<string>? list) =>
         (list?.Count ?? 0).ToString(CultureInfo.InvariantCulture);

@@ -32,14 +32,23 @@ public abstract class AgentAskingCommand : Command
 
         using (client)
         {
+            var advice = context.Error.IsTerminal ? new RequestAdvice(client) : null;
+            int exit;
             try
             {
-                return await ask(client);
+                exit = await ask(client).OrFailAsync(failure);
             }
-            catch (ApiException refused)
+            catch (CommandException failed)
             {
-                return Fail(context, $"{failure}: {refused.Message}");
+                exit = Fail(context, failed.Message);
             }
+
+            if (advice is not null && await advice.TextAsync(context) is { } text)
+            {
+                context.Advise(text);
+            }
+
+            return exit;
         }
     }
 

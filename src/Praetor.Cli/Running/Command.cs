@@ -33,11 +33,11 @@ public abstract class Command : ICommand
         switch (Flags.Parse(arguments))
         {
             case FlagOutcome.Help:
-                context.Output.Write(Help);
+                context.Output.Write(context.Named(Help));
                 return ExitCodes.Success;
             case FlagOutcome.Refused:
                 context.Error.WriteFailure(Flags.Error);
-                context.Error.Write(Help);
+                context.Error.Write(context.Named(Help));
                 return RepeatsFlagError ? Fail(context, $"Error parsing flags: {Flags.Error}") : ExitCodes.Failure;
             default:
                 try
@@ -64,6 +64,15 @@ public abstract class Command : ICommand
     private protected virtual IEnumerable<(string Title, IEnumerable<GoFlag> Flags)> Sections() =>
         [("Command Options", Flags.Flags)];
 
+    /// <exception cref="CommandException">There are more arguments; flags after the first argument count as arguments.</exception>
+    private protected static void RefuseMoreThan(int count, IReadOnlyList<string> arguments)
+    {
+        if (arguments.Count > count)
+        {
+            throw new CommandException($"Too many arguments (expected {count}, got {arguments.Count})");
+        }
+    }
+
     /// <summary>Prints the error and returns the exit code for it.</summary>
     private protected static int Fail(CommandContext context, string error)
     {
@@ -75,7 +84,7 @@ public abstract class Command : ICommand
     private protected int FailWithHelp(CommandContext context, string error)
     {
         context.Error.WriteFailure(error);
-        context.Error.Write($"\n{Help}");
+        context.Error.Write($"\n{context.Named(Help)}");
         return ExitCodes.Failure;
     }
 }

@@ -23,6 +23,9 @@ public sealed class CommandContext
     /// <summary>The path of this program.</summary>
     public required string Program { get; init; }
 
+    /// <summary>What the user calls this program, for help and advice: <c>praetor</c> or <c>consul</c>.</summary>
+    public string Name { get; init; } = "consul";
+
     public required TimeProvider Clock { get; init; }
 
     /// <summary>Calls an action when the process is asked to end (SIGINT, SIGTERM) instead of ending it, until the result is disposed.</summary>
@@ -54,4 +57,18 @@ public sealed class CommandContext
 
     /// <summary>Replaces the network in tests; otherwise null.</summary>
     public HttpMessageHandler? Network { get; init; }
+
+    /// <summary>A help text with <see cref="Name"/> in its usage and examples.</summary>
+    public string Named(string help) =>
+        help.Replace("Usage: consul ", $"Usage: {Name} ", StringComparison.Ordinal)
+            .Replace("$ consul ", $"$ {Name} ", StringComparison.Ordinal);
+
+    /// <summary>Adds a line that Consul does not print, only on a terminal: scripts compare the output.</summary>
+    internal void Advise(string advice)
+    {
+        if (Error.IsTerminal)
+        {
+            Error.WriteLine(advice);
+        }
+    }
 }

@@ -21,7 +21,12 @@ internal sealed class CommandGroup(string name, string description, Func<Command
         CancellationToken cancellationToken
     )
     {
-        context.Error.Write(Help);
+        context.Error.Write(context.Named(Help));
+        if (arguments is [var word, ..])
+        {
+            context.Advise(UnknownWord.AdviceFor(word, table().Below(name)));
+        }
+
         return Task.FromResult(ExitCodes.Failure);
     }
 }

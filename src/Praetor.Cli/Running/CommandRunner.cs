@@ -57,31 +57,45 @@ public sealed class CommandRunner(CommandTable table)
         var asksForHelp = line.TakeWhile(argument => argument != "--").Any(IsHelp);
         if (words.Count == 0 && asksForHelp)
         {
-            context.Output.Write(Overview());
+            context.Output.Write(context.Named(Overview()));
             return ExitCodes.Success;
         }
 
         if (table.Find(words) is not var (entry, count))
         {
-            context.Error.Write(Overview());
-            return ExitCodes.UnknownCommand;
+            return RefuseUnknown(context, words);
         }
 
         var command = entry.Make();
         if (asksForHelp)
         {
-            context.Output.Write(command.Help);
+            context.Output.Write(context.Named(command.Help));
             return ExitCodes.Success;
         }
 
         if (flags.Count > 0)
         {
             context.Error.WriteFailure("Invalid flags before the subcommand: they belong behind it.");
-            context.Error.Write($"\n{command.Help}");
+            context.Error.Write($"\n{context.Named(command.Help)}");
             return ExitCodes.Failure;
         }
 
         return await command.RunAsync(context, words[count..], cancellationToken);
+    }
+
+    private int RefuseUnknown(CommandContext context, List<string> words)
+    {
+        context.Error.Write(context.Named(Overview()));
+        if (words is [var word, .. var topic])
+        {
+            context.Advise(
+                word == "help"
+                    ? $"For help, type `{string.Join(' ', [context.Name, .. topic])} -help`."
+                    : UnknownWord.AdviceFor(word, table.Below(""))
+            );
+        }
+
+        return ExitCodes.UnknownCommand;
     }
 
     /// <summary>A shell asks what may follow in a line.</summary>

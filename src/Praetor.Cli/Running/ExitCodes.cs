@@ -1,3 +1,5 @@
+using Praetor.Model.Catalog;
+
 namespace Praetor.Cli.Running;
 
 /// <summary>The exit codes of the process.</summary>
@@ -19,4 +21,15 @@ public static class ExitCodes
 
     /// <summary>There is no such command. Shells use the same code.</summary>
     public const int UnknownCommand = 127;
+
+    /// <summary>For the statuses of checks or findings: 0 if all pass, 3 if one is critical, and otherwise 2.</summary>
+    internal static int OfWorst(IEnumerable<string> statuses) =>
+        statuses
+            .Select(static it =>
+                it == HealthStatus.Passing ? Success
+                : HealthStatus.IsDown(it) ? 3
+                : 2
+            )
+            .DefaultIfEmpty()
+            .Max();
 }

@@ -1,3 +1,4 @@
+using Praetor.Cli.Output;
 using Praetor.Cli.Running;
 using Praetor.Client;
 using Praetor.Foundation.Archives;
@@ -30,7 +31,14 @@ internal abstract class ArchiveReadingCommand : Command
             await using var file = File.OpenRead(path);
             if (Path.GetFileName(path) != StateName)
             {
-                return await ArchiveMeta.ReadAsync(file, state, cancellationToken);
+                var reading = ArchiveMeta.ReadAsync(file, state, cancellationToken);
+                // Records that are printed to the terminal show the progress already.
+                if (state is ArchiveStatistics || !context.Output.IsTerminal)
+                {
+                    await ProgressLine.ShowAsync(context, reading, () => $"Reading snapshot {ProgressLine.Bar(file)}");
+                }
+
+                return await reading;
             }
 
             await file.CopyToAsync(state, cancellationToken);

@@ -9,8 +9,13 @@ namespace Praetor.Cli.Snapshots;
 internal sealed class SnapshotListCommand : Command
 {
     private readonly S3Flags _s3;
+    private readonly TableFormat _format;
 
-    public SnapshotListCommand() => _s3 = new S3Flags(Flags);
+    public SnapshotListCommand()
+    {
+        _s3 = new S3Flags(Flags);
+        _format = new TableFormat(Flags);
+    }
 
     protected override string Usage => "consul snapshot list [options] FOLDER|s3://BUCKET/PREFIX";
 
@@ -48,11 +53,12 @@ internal sealed class SnapshotListCommand : Command
                     $"{taken:yyyy-MM-dd'T'HH:mm:ss'Z'}",
                     file.Size.ToString(CultureInfo.InvariantCulture),
                 };
-            context.Output.Write(
-                Columns.Of([
+            _format.Write(
+                context.Output,
+                [
                     ["Address", "Taken", "Bytes"],
                     .. rows,
-                ])
+                ]
             );
             return ExitCodes.Success;
         }

@@ -85,7 +85,11 @@ internal sealed class SnapshotRestoreCommand : AgentAskingCommand
             async client =>
             {
                 var restoring = client.Snapshots.RestoreAsync(archive, cancellationToken);
-                await ProgressLine.ShowAsync(context, restoring, static () => $"Restoring snapshot");
+                await ProgressLine.ShowAsync(
+                    context,
+                    restoring,
+                    () => $"Restoring snapshot {ProgressLine.Bar(archive)}"
+                );
                 context.Output.WriteLine("Restored snapshot");
                 return ExitCodes.Success;
             }

@@ -67,33 +67,17 @@ internal sealed class SnapshotSaveCommand : AgentAskingCommand
             CultureInfo.InvariantCulture,
             $"{unverified}.tmp{context.Clock.GetUtcNow().Ticks % 10_000_000_000}"
         );
+        using var interrupted = new EndSignal(context, cancellationToken);
         try
         {
             await using (var file = Create(unfinished))
             {
-                var saving = client.Snapshots.SaveAsync(file, Reading, cancellationToken);
+                var saving = client.Snapshots.SaveAsync(file, Reading, interrupted.Token);
                 await ProgressLine.ShowAsync(context, saving, () => $"Saving snapshot: {file.Position / 1e6:F1} MB");
             }
 
             File.Move(unfinished, unverified, overwrite: true);
-        }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
-        {
-            DeleteIfThere(unfinished);
-            return Fail(context, $"Error writing unverified snapshot file: {FileFailure.Opening(unfinished, failure)}");
-        }
-        catch (ApiException)
-        {
-            DeleteIfThere(unfinished);
-            throw;
-        }
-
-        try
-        {
-            await using var file = File.OpenRead(unverified);
-            var verifying = ArchiveMeta.ReadAsync(file, Stream.Null, cancellationToken);
-            await ProgressLine.ShowAsync(context, verifying, static () => $"Verifying snapshot");
-            var meta = await verifying;
+            var meta = await VerifyAsync(context, unverified, interrupted.Token);
             File.Move(unverified, path, overwrite: true);
             context.Output.WriteLine(
                 string.Create(CultureInfo.InvariantCulture, $"Saved and verified snapshot to index {meta.Index}")
@@ -104,6 +88,31 @@ internal sealed class SnapshotSaveCommand : AgentAskingCommand
         {
             return Fail(context, $"Error verifying snapshot file: {damaged.Message}");
         }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            return Fail(context, $"Error writing unverified snapshot file: {FileFailure.Opening(unfinished, failure)}");
+        }
+        catch (OperationCanceledException) when (interrupted.Token.IsCancellationRequested)
+        {
+            DeleteIfThere(unverified);
+            return Fail(context, "Interrupted: no snapshot was saved");
+        }
+        finally
+        {
+            DeleteIfThere(unfinished);
+        }
+    }
+
+    private static async Task<ArchiveMeta> VerifyAsync(
+        CommandContext context,
+        string path,
+        CancellationToken cancellationToken
+    )
+    {
+        await using var file = File.OpenRead(path);
+        var verifying = ArchiveMeta.ReadAsync(file, Stream.Null, cancellationToken);
+        await ProgressLine.ShowAsync(context, verifying, () => $"Verifying snapshot {ProgressLine.Bar(file)}");
+        return await verifying;
     }
 
     private async Task<string> NameAsync(ApiClient client, string path, CancellationToken cancellationToken)

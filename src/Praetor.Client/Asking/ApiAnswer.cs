@@ -19,6 +19,12 @@ public sealed record ApiAnswer(HttpStatusCode Status, string? IndexText, byte[] 
     /// <summary>How long ago the server that answered a stale read had heard from its leader; zero if the answer does not say.</summary>
     public TimeSpan LastContact { get; init; }
 
+    /// <summary>Whether the agent says that it has left out what the token may not read. It never says so without a token.</summary>
+    public bool IsFiltered { get; init; }
+
+    /// <summary>Whether the agent's default policy is <c>deny</c>.</summary>
+    public bool DeniesByDefault { get; init; }
+
     /// <summary>The body as text.</summary>
     public string Text => Encoding.UTF8.GetString(Body);
 

@@ -33,6 +33,9 @@ public sealed class ApiTransport : IDisposable
     /// <summary>The token of the requests, from the settings or their file; empty for none.</summary>
     public string Secret => _token;
 
+    /// <summary>Gets each answer, and null when no connection can be made. It is called from any thread.</summary>
+    public Action<ApiAnswer?>? Observer { get; set; }
+
     /// <summary>Sends a request and reads the whole answer, whatever its status.</summary>
     /// <exception cref="ApiException">There is no answer, or a redirect that <see cref="Redirects"/> refuses.</exception>
     public Task<ApiAnswer> SendAsync(ApiRequest request, CancellationToken cancellationToken) =>
@@ -60,7 +63,9 @@ public sealed class ApiTransport : IDisposable
                 using var response = await _http.SendAsync(message, completion, cancellationToken);
                 if (Redirects.Next(request.Method, uri, response, followed, _settings.FollowsStandby) is not { } next)
                 {
-                    return await AnswerOfAsync(response, destination, cancellationToken);
+                    var answer = await AnswerOfAsync(response, destination, cancellationToken);
+                    Observer?.Invoke(answer);
+                    return answer;
                 }
 
                 uri = next;
@@ -68,6 +73,11 @@ public sealed class ApiTransport : IDisposable
         }
         catch (HttpRequestException failure)
         {
+            if (failure.InnerException is DialException)
+            {
+                Observer?.Invoke(null);
+            }
+
             throw new ApiException($"{Verb(request.Method)} \"{url}\": {Words(failure)}", failure);
         }
     }
@@ -99,6 +109,8 @@ public sealed class ApiTransport : IDisposable
             isStreamed ? [] : await response.Content.ReadAsByteArrayAsync(cancellationToken)
         )
         {
+            IsFiltered = HeaderOf(response, "Results-Filtered-By-ACLs") == "true",
+            DeniesByDefault = HeaderOf(response, "Default-ACL-Policy") == "deny",
             LastContact = uint.TryParse(HeaderOf(response, "LastContact"), CultureInfo.InvariantCulture, out var age)
                 ? TimeSpan.FromMilliseconds(age)
                 : TimeSpan.Zero,

@@ -4,6 +4,7 @@ using Praetor.Client.Asking;
 using Praetor.Foundation.Bytes;
 using Praetor.Model.Json;
 using Praetor.Model.Kv;
+using Praetor.Model.Transactions;
 
 namespace Praetor.Client.Kv;
 
@@ -60,6 +61,24 @@ public sealed class KvApi
     /// <summary>Writes an entry's value and flags, whatever was there.</summary>
     public async Task PutAsync(DirEntry entry, CancellationToken cancellationToken) =>
         await WriteAsync(entry, "", "", cancellationToken);
+
+    /// <summary>Writes the values and flags of entries in one transaction.</summary>
+    /// <returns>False if the agent refuses: for its size, for a missing right, or for any other reason.</returns>
+    public async Task<bool> TryPutAllAsync(IEnumerable<DirEntry> entries, CancellationToken cancellationToken)
+    {
+        var operations = entries.Select(static it => new ApiTxnOp
+        {
+            KV = new ApiKvTxnOp
+            {
+                Verb = KvOp.Set,
+                Key = it.Key,
+                Flags = it.Flags,
+                Value = it.Value is [] ? null : it.Value,
+            },
+        });
+        var request = ApiRequest.Put("/v1/txn", GoJson.EncodeList([.. operations], GoJson.Compact));
+        return (await _transport.SendAsync(request, cancellationToken)).Status == HttpStatusCode.OK;
+    }
 
     /// <summary>Writes an entry if its <see cref="DirEntry.ModifyIndex"/> is still the store's; 0 for a key that is not there.</summary>
     /// <returns>Whether it was.</returns>

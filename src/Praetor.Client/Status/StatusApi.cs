@@ -1,4 +1,5 @@
 using Praetor.Client.Asking;
+using Praetor.Model.Diagnosis;
 
 namespace Praetor.Client.Status;
 
@@ -13,6 +14,12 @@ public sealed class StatusApi
     public async Task<string> LeaderAsync(CancellationToken cancellationToken) =>
         (await _transport.SendAsync(ApiRequest.Get("/v1/status/leader"), cancellationToken))
             .Read(body => JsonLists.Text(body))
+            .Value;
+
+    /// <summary>What is wrong with the agent and its servers. Only Praetor's agents tell; it takes seconds if a port drops packets.</summary>
+    public async Task<ClusterStatus> ExamineAsync(CancellationToken cancellationToken) =>
+        (await _transport.SendAsync(ApiRequest.Get("/v1/praetor/status"), cancellationToken))
+            .Record<ClusterStatus>()
             .Value;
 
     /// <summary>The addresses of all servers that vote.</summary>

@@ -41,6 +41,7 @@ internal static class CommandLine
             Input = input,
             Environment = Environment.GetEnvironmentVariable,
             Program = Environment.ProcessPath ?? "consul",
+            Name = ProgramName.Read() == "consul" ? "consul" : "praetor",
             Clock = TimeProvider.System,
             OnEndSignal = static ended => new EndSignals(ended),
             CreateAwsBearerToken = AwsBearerToken.CreateAsync,

@@ -39,7 +39,7 @@ internal sealed class RegistratorCommand : Command
         )
         {
             context.Error.WriteFailure(Flags.Error.Length > 0 ? Flags.Error : "Exactly one URI must be given.");
-            context.Error.Write(Help);
+            context.Error.Write(context.Named(Help));
             return ExitCodes.Failure;
         }
 

@@ -10,8 +10,8 @@ public sealed class ProgressLineTests : IDisposable
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("praetor-cli-");
 
     [Theory]
-    [InlineData("kv import -", true, 500, "Importing: 0 of 1 keys (0.5s)\e[K\r\e[KError")]
-    [InlineData("snapshot restore -", true, 500, "Restoring snapshot (0.5s)\e[K\r\e[KError")]
+    [InlineData("kv import -", true, 500, "Importing: 0 of 1 keys [                    ] 0 % (0.5s)\e[K\r\e[KError")]
+    [InlineData("snapshot restore -", true, 500, "Restoring snapshot [                    ] 0 % (0.5s)\e[K\r\e[KError")]
     [InlineData("snapshot save FILE", true, 500, "Saving snapshot: 0.0 MB (0.5s)\e[K\r\e[KError")]
     [InlineData("kv import -", true, 499, "Error")]
     [InlineData("kv import -", false, 500, "Error")]

@@ -1,0 +1,103 @@
+using Praetor.Cli.Output;
+using Praetor.Cli.Running;
+using Praetor.Client;
+using Praetor.Model.Catalog;
+
+namespace Praetor.Cli.Catalog;
+
+/// <summary>Lists the checks that fail, or the instances of a service with their worst check: <c>health</c>.</summary>
+internal sealed class HealthCommand : AgentAskingCommand
+{
+    // Room for a URL and the reason after it. The JSON has the whole output.
+    private const int OutputLengthMax = 200;
+
+    private readonly TableFormat _format;
+
+    public HealthCommand()
+        : base(HttpFlagKinds.Server) => _format = new TableFormat(Flags);
+
+    protected override string Usage => "consul health [options] [SERVICE]";
+
+    protected override string Description =>
+        """
+            Lists the checks that do not pass, the critical ones first. With SERVICE it lists each instance with its worst
+            check, which may be one of its node. The exit code is 2 with warnings, and 3 with a critical check.
+            """;
+
+    protected override async Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        RefuseMoreThan(1, arguments);
+        return await AskAsync(
+            context,
+            "Error reading the checks",
+            async client =>
+            {
+                var checks = arguments is [var service]
+                    ? await WorstOfInstancesAsync(client, service, cancellationToken)
+                    : await FailingAsync(client, cancellationToken);
+                if (checks.Count == 0 && !_format.IsJson)
+                {
+                    context.Output.WriteLine("No check that the token may read is failing");
+                    return ExitCodes.Success;
+                }
+
+                var ranked = checks
+                    .OrderByDescending(RankOf)
+                    .ThenBy(static it => it.ServiceName, StringComparer.Ordinal);
+                _format.WriteUntrusted(
+                    context.Output,
+                    [
+                        ["Status", "Service", "Instance", "Node", "Check", "Output"],
+                        .. ranked.Select(RowOf),
+                    ]
+                );
+                return ExitCodes.OfWorst(checks.Select(static it => it.Status));
+            }
+        );
+    }
+
+    private async Task<List<HealthCheck>> FailingAsync(ApiClient client, CancellationToken cancellationToken) =>
+        [
+            .. (await client.Health.StateAsync(HealthStatus.Critical, Reading, cancellationToken)).Value,
+            .. (await client.Health.StateAsync(HealthStatus.Warning, Reading, cancellationToken)).Value,
+        ];
+
+    private async Task<List<HealthCheck>> WorstOfInstancesAsync(
+        ApiClient client,
+        string service,
+        CancellationToken cancellationToken
+    )
+    {
+        var instances = (
+            await client.Health.ServiceAsync(service, [], passingOnly: false, Reading, cancellationToken)
+        ).Value;
+        return instances.Count > 0
+            ? [.. instances.Select(WorstOf)]
+            : throw new CommandException($"The service {service} has no instance that the token may read");
+    }
+
+    private static HealthCheck WorstOf(CheckServiceNode instance)
+    {
+        var worst = instance.Checks?.MaxBy(RankOf) ?? new HealthCheck { Status = HealthStatus.Passing };
+        return worst with
+        {
+            Node = instance.Node?.Name ?? "",
+            ServiceID = instance.Service?.ID ?? "",
+            ServiceName = instance.Service?.Service ?? "",
+        };
+    }
+
+    private static int RankOf(HealthCheck check) => ExitCodes.OfWorst([check.Status]);
+
+    private string[] RowOf(HealthCheck check)
+    {
+        // Maintenance has its reason in the notes.
+        var output = check.Output.Length > 0 ? check.Output : check.Notes;
+        var shown = _format.IsJson || output.Length <= OutputLengthMax ? output : output[..OutputLengthMax] + "...";
+        return [check.Status, check.ServiceName, check.ServiceID, check.Node, check.CheckID, shown];
+    }
+}

@@ -1,0 +1,53 @@
+using Praetor.Cli.Output;
+using Praetor.Cli.Running;
+
+namespace Praetor.Cli.Locks;
+
+/// <summary>Lists the keys that sessions hold: <c>locks</c>.</summary>
+internal sealed class LocksCommand : AgentAskingCommand
+{
+    private readonly TableFormat _format;
+
+    public LocksCommand()
+        : base(HttpFlagKinds.Server) => _format = new TableFormat(Flags);
+
+    protected override string Usage => "consul locks [options] [PREFIX]";
+
+    protected override string Description =>
+        "Lists the locked keys under a prefix, or all, with their holders. A holder's name and node need session:read.";
+
+    protected override async Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        RefuseMoreThan(1, arguments);
+        return await AskAsync(
+            context,
+            "Error listing locks",
+            async client =>
+            {
+                var entries = (
+                    await client.Kv.ListAsync(arguments is [var prefix] ? prefix : "", Reading, cancellationToken)
+                ).Value;
+                var sessions = (await client.Sessions.ListAsync(Reading, cancellationToken)).Value.ToDictionary(
+                    static it => it.ID
+                );
+                var rows =
+                    from entry in entries
+                    where entry.Session.Length > 0
+                    let holder = sessions.GetValueOrDefault(entry.Session)
+                    select new[] { entry.Key.ToString(), entry.Session, holder?.Name ?? "", holder?.Node ?? "" };
+                _format.WriteUntrusted(
+                    context.Output,
+                    [
+                        ["Key", "Session", "Name", "Node"],
+                        .. rows,
+                    ]
+                );
+                return ExitCodes.Success;
+            }
+        );
+    }
+}

@@ -1,0 +1,55 @@
+using System.Text.Json;
+using Praetor.Foundation.Flags;
+using Praetor.Model.Json;
+
+namespace Praetor.Cli.Output;
+
+/// <summary>The flag <c>-format</c> of a command that prints a table, and for which Consul has no JSON form.</summary>
+internal sealed class TableFormat
+{
+    public TableFormat(GoFlagSet flags) =>
+        flags.AddReader(
+            "format",
+            "string",
+            "The format of the output, pretty or json.",
+            text =>
+            {
+                IsJson = text == "json";
+                return IsJson || text == "pretty" ? null : "must be pretty or json";
+            }
+        );
+
+    public bool IsJson { get; private set; }
+
+    /// <summary>Prints columns, or a list with an object of texts for each row, whose names are the headings without blanks.</summary>
+    /// <param name="rows">The headings first.</param>
+    public void Write(CommandOutput output, IReadOnlyList<IReadOnlyList<string>> rows)
+    {
+        if (!IsJson)
+        {
+            output.Write(Columns.Of(rows));
+            return;
+        }
+
+        using var json = new Utf8JsonWriter(output.Unbuffered, GoJson.Pretty);
+        json.WriteStartArray();
+        foreach (var row in rows.Skip(1))
+        {
+            json.WriteStartObject();
+            foreach (var (heading, cell) in rows[0].Zip(row))
+            {
+                json.WriteString(heading.Replace(" ", "", StringComparison.Ordinal), cell);
+            }
+
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
+        json.Flush();
+        output.WriteLine("");
+    }
+
+    /// <summary>The same for cells that others have written: in columns they are <see cref="Columns.Printable"/>.</summary>
+    public void WriteUntrusted(CommandOutput output, IReadOnlyList<IReadOnlyList<string>> rows) =>
+        Write(output, IsJson ? rows : [.. rows.Select(static row => row.Select(Columns.Printable).ToList())]);
+}

@@ -1,0 +1,72 @@
+using System.Net;
+using Praetor.Cli.Output;
+using Praetor.Client;
+using Praetor.Client.Asking;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Cli.Running;
+
+/// <summary>Follows the answers that a command gets, and then tells a person at a terminal what to do about them.</summary>
+internal sealed class RequestAdvice
+{
+    // Serf's number for a member that is alive.
+    private const int Alive = 1;
+
+    private readonly ApiClient _client;
+    private ApiAnswer? _last;
+    private bool _isUnreachable;
+    private bool _isFiltered;
+
+    public RequestAdvice(ApiClient client)
+    {
+        _client = client;
+        client.Transport.Observer = answer =>
+        {
+            (_last, _isUnreachable) = (answer, answer is null);
+            _isFiltered |= answer is { IsFiltered: true };
+        };
+    }
+
+    // The agent does not tell a caller without a token that it has left something out.
+    private bool LacksToken =>
+        _client.Transport.Secret.Length == 0
+        && _last is { DeniesByDefault: true } last
+        && (
+            last.Status is HttpStatusCode.Forbidden or HttpStatusCode.NotFound
+            || (last.Body.Length <= 3 && last.Text.Trim() is "[]" or "{}")
+        );
+
+    private bool LacksLeader =>
+        _last is { Status: HttpStatusCode.InternalServerError } last
+        && last.Text.Contains(WellKnownErrors.NoLeader, StringComparison.Ordinal);
+
+    /// <summary>One line; null if there is nothing to advise.</summary>
+    public async Task<string?> TextAsync(CommandContext context) =>
+        _isUnreachable
+            ? $"No agent listens there. Start one with `{context.Name} agent -dev`, or name one with -http-addr or CONSUL_HTTP_ADDR."
+        : LacksToken ? "No token is set, and this cluster denies by default. Set CONSUL_HTTP_TOKEN, or use -token-file."
+        : LacksLeader
+            ? $"{await MissingServersAsync(context.Clock)}Reads work without a leader with -stale; `{context.Name} status` says what to repair."
+        : _isFiltered ? "Warning: this is only a part. The agent has left out what the token may not read."
+        : null;
+
+    private async Task<string> MissingServersAsync(TimeProvider clock)
+    {
+        // The command has waited long already.
+        using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(2), clock);
+        try
+        {
+            var members = await _client.Agent.MembersAsync("", false, "", deadline.Token);
+            var missing = members.Where(static it =>
+                it.Status != Alive && it.Tags?.GetValueOrDefault("role") == "consul"
+            );
+            var names = Columns.Printable(string.Join(", ", missing.Select(static it => it.Name)));
+            return names.Length > 0 ? $"Missing servers: {names}. " : "";
+        }
+        catch (Exception failure) when (failure is ApiException or OperationCanceledException)
+        {
+            // The advice holds without the names, and the command has printed its own error.
+            return "";
+        }
+    }
+}

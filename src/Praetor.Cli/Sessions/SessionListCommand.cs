@@ -1,0 +1,65 @@
+using Praetor.Cli.Output;
+using Praetor.Cli.Running;
+using Praetor.Model.Sessions;
+
+namespace Praetor.Cli.Sessions;
+
+/// <summary>Lists the sessions of a datacenter: <c>session list</c>.</summary>
+internal sealed class SessionListCommand : AgentAskingCommand
+{
+    private readonly TableFormat _format;
+
+    public SessionListCommand()
+        : base(HttpFlagKinds.Server) => _format = new TableFormat(Flags);
+
+    protected override string Usage => "consul session list [options]";
+
+    protected override string Description =>
+        "Lists the sessions, with the checks whose failure ends each. `locks` lists what they hold.";
+
+    protected override async Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        RefuseMoreThan(0, arguments);
+        return await AskAsync(
+            context,
+            "Error listing sessions",
+            async client =>
+            {
+                var sessions = (await client.Sessions.ListAsync(Reading, cancellationToken)).Value;
+                var rows = sessions.OrderBy(static it => it.Node, StringComparer.Ordinal).Select(RowOf);
+                _format.WriteUntrusted(
+                    context.Output,
+                    [
+                        ["ID", "Name", "Node", "TTL", "Lock Delay", "Behavior", "Checks"],
+                        .. rows,
+                    ]
+                );
+                return ExitCodes.Success;
+            }
+        );
+    }
+
+    private static string[] RowOf(Session session)
+    {
+        IEnumerable<string> checks =
+        [
+            .. session.NodeChecks ?? [],
+            .. session.ServiceChecks?.Select(static it => it.ID) ?? [],
+            .. session.Checks ?? [],
+        ];
+        return
+        [
+            session.ID,
+            session.Name,
+            session.Node,
+            session.Ttl,
+            session.LockDelay.ToString(),
+            session.Behavior,
+            string.Join(',', checks.Distinct()),
+        ];
+    }
+}

@@ -1,0 +1,41 @@
+using System.Net;
+using Praetor.Cli.Tests.Running;
+using Xunit;
+
+namespace Praetor.Cli.Tests.Kv;
+
+public sealed class KvImportTests
+{
+    [Fact]
+    public async Task Refused_transaction_is_repeated_key_by_key_up_to_the_key_that_fails()
+    {
+        var run = await CliRun.OfAsync(
+            ["kv", "import", Export(128)],
+            [
+                new("PUT /v1/txn", HttpStatusCode.OK, "{}"),
+                new("PUT /v1/txn", HttpStatusCode.Conflict, "{}"),
+                new("PUT /v1/kv/k64", HttpStatusCode.OK, "true"),
+                new("PUT /v1/kv/k65", HttpStatusCode.Forbidden, "Permission denied"),
+            ]
+        );
+
+        Assert.Empty(run.Agent.Surprises);
+        Assert.Equal(string.Concat(Enumerable.Range(0, 65).Select(static it => $"Imported: k{it}\n")), run.Output);
+        Assert.StartsWith("Error! Failed writing data for key k65: ", run.Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("/")]
+    [InlineData("a//")]
+    [InlineData("a/../")]
+    [InlineData("\t")]
+    public async Task Key_that_a_path_would_refuse_is_not_written_by_a_transaction(string prefix)
+    {
+        var run = await CliRun.OfAsync(["kv", "import", "-prefix", prefix, Export(64)]);
+
+        Assert.DoesNotContain(run.Agent.Surprises, static it => it.Contains("/v1/txn", StringComparison.Ordinal));
+    }
+
+    private static string Export(int keys) =>
+        $"[{string.Join(',', Enumerable.Range(0, keys).Select(static it => $$"""{"key":"k{{it}}","value":"YQ=="}"""))}]";
+}
