@@ -20,6 +20,8 @@ TITLES = {
     "client cached": "at a client agent: the same with `?cached`",
     "client dns50": "at a client agent: DNS, 50 instances",
     "client register": "at a client agent: register a service",
+    "journal kv": "with the journal: change a key",
+    "journal check": "with the journal: change a check",
 }
 
 

@@ -8,7 +8,8 @@ Cases: kv_put, kv_put3 (the leader of three servers), kv_get3 (a follower), cons
 beside the leader), failover, kv_get (64 connections, 100-byte values, beside the floor of bench/Praetor.Floor), startup (exec to the first
 accepted write), idle_rss (8 s after start), restart (kill -9 with 200,000 keys, to the first read), snapshot_p99 (p99 of
 PUT with and without a snapshot being written), health (50 instances), dns3 and dns50 (addresses of 3 and 50 instances, beside a UDP
-socket that sends the same bytes), through_client (health, DNS and registration at a client agent, beside the same at its server).
+socket that sends the same bytes), through_client (health, DNS and registration at a client agent, beside the same at its server),
+journal (writes of keys and checks, beside a server whose journal is off).
 Prints medians and the share of the floor; for reads also those of nginx and Knot, if they are
 installed. Needs wrk, and dnsperf for DNS. --write replaces the figures of docs/performance.md and its plot with those of this run.
 Everything listens on loopback, is bounded in time and is stopped by its PID.
@@ -327,6 +328,32 @@ def through_client(args):
         server.close()
 
 
+# Each request changes something: a write of what is already stored makes no event.
+CHANGE_LUA = """
+local n = 0
+local threads = 0
+function setup(thread) thread:set("id", threads); threads = threads + 1 end
+function request()
+  n = n + 1
+  return wrk.format("PUT", %s, nil, %s)
+end
+"""
+
+
+def journal(args):
+    """The journal's costliest setting: all values are kept, and with access control each write names its author."""
+    check = """'{"Node":"n%d-%d","Address":"10.0.0.1","Service":{"Service":"api"},"Check":{"CheckID":"up","ServiceID":"api","Status":"%s"}}'"""
+    loads = {"journal kv": ('"/v1/kv/bench/" .. id .. "/" .. n % 10000', 'string.format("%099d", n + os.time())'),
+             "journal check": ('"/v1/catalog/register"', 'string.format(%s, id, n %% 999, n %% 2 == 0 and "passing" or "critical")' % check)}
+    acl = {"enabled": True, "default_policy": "deny", "tokens": {"initial_management": "root", "default": "root"}}
+    with contextlib.closing(Agent(args.binary, acl=acl, journal={"keep_values": [""]}).start()) as agent, \
+            contextlib.closing(Agent(args.binary, acl=acl, journal={"max_size_mb": 0}).start()) as without:
+        agent.ready()
+        without.ready()
+        for name, request in loads.items():
+            alternate(args, name, {"": agent, "server without": without}, lambda side, seconds: wrk(side.port, seconds, lua=CHANGE_LUA % request))
+
+
 def beside(args):
     """The hot paths of two builds in turn. The machine's speed changes by more from minute to minute than most changes of the code do."""
     loads = {"kv_get": {"path": "/v1/kv/ready"}, "kv_put": {"lua": PUT_LUA % (10000, VALUE)}, "health (50)": {"path": "/v1/health/service/web?passing"}}
@@ -413,7 +440,7 @@ def snapshot_p99(args):
         busy.close()
 
 
-CASES = {f.__name__: f for f in (startup, idle_rss, kv_get, kv_put, kv_put3, kv_get3, consistent3, failover, health, dns3, dns50, through_client, restart, snapshot_p99)}
+CASES = {f.__name__: f for f in (startup, idle_rss, kv_get, kv_put, kv_put3, kv_get3, consistent3, failover, health, dns3, dns50, through_client, journal, restart, snapshot_p99)}
 
 
 def conditions(args):

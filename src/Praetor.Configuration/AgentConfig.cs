@@ -3,6 +3,7 @@ using Praetor.Configuration.Schema;
 using Praetor.Foundation.Backups;
 using Praetor.Foundation.Network;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.Journal;
 using Praetor.Model.Services;
 using Praetor.Model.Watches;
 
@@ -34,6 +35,8 @@ public sealed record AgentConfig
 
     /// <summary>The backups that a server takes while it leads; null for none.</summary>
     public required BackupPlan? Backups { get; init; }
+
+    public required JournalSettings Journal { get; init; }
 
     /// <summary>TLS of listeners, and of connections to servers.</summary>
     public required TlsSettings Tls { get; init; }

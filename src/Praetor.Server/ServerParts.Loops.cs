@@ -9,6 +9,7 @@ using Praetor.Server.Coordinates;
 using Praetor.Server.Gateways;
 using Praetor.Server.Gossip;
 using Praetor.Server.Group;
+using Praetor.Server.Journal;
 using Praetor.Server.Kv;
 using Praetor.Server.Leadership;
 using Praetor.Server.Peerings;
@@ -96,6 +97,7 @@ internal sealed partial class ServerParts
         );
 
         new LeaderAnnouncement(_seams.Lan, _settings, Logger<LeaderAnnouncement>()).AddTo(tasks);
+        new JournalNotes(_proposals, _settings).AddTo(tasks);
         group.AddTo(tasks);
         aclReplication.AddTo(tasks);
         CreateEntryReplication().AddTo(tasks);

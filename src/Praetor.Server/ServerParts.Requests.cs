@@ -12,6 +12,7 @@ using Praetor.Server.Diagnosis;
 using Praetor.Server.Gossip;
 using Praetor.Server.Group;
 using Praetor.Server.Intentions;
+using Praetor.Server.Journal;
 using Praetor.Server.Kv;
 using Praetor.Server.Mesh;
 using Praetor.Server.Peerings;
@@ -63,6 +64,7 @@ internal sealed partial class ServerParts
     private void AddStoreMethods(MethodTable methods)
     {
         new KvHandlers(_proposals, _queries, _lockDelays, _settings.Acl).AddTo(methods);
+        new JournalHandlers(_journal, _proposals, _queries, _settings, _seams.Time).AddTo(methods);
         var serfHealth = new SerfHealthWait(_seams.Lan, _store, _seams.Time);
         new SessionHandlers(_proposals, _queries, _store, _renewals, serfHealth, _settings, _seams.Ids).AddTo(methods);
         new TxnHandlers(_proposals, _queries, _store, _catalogLimits, _recordLocks, _lockDelays, _settings).AddTo(
@@ -189,6 +191,7 @@ internal sealed partial class ServerParts
                     : _forwarding.LeaderForSnapshot(),
             _seams.Time
         );
-        return new SnapshotHandlers(Raft, Tokens, remote, _settings, _seams.Time, LeaderTasks.Wake);
+        var notes = new JournalNotes(_proposals, _settings);
+        return new SnapshotHandlers(Raft, Tokens, remote, notes, _settings, _seams.Time, LeaderTasks.Wake);
     }
 }

@@ -14,6 +14,7 @@ using Praetor.Server.Catalog;
 using Praetor.Server.Commands;
 using Praetor.Server.Coordinates;
 using Praetor.Server.Intentions;
+using Praetor.Server.Journal;
 using Praetor.Server.Leadership;
 using Praetor.Server.PeerStreams;
 using Praetor.Server.Queries;
@@ -42,6 +43,7 @@ internal sealed partial class ServerParts
     private readonly CatalogLimits _catalogLimits;
     private readonly InvalidationLog _invalidations;
     private readonly PendingCoordinates _coordinates;
+    private readonly JournalRecorder _journal;
     private readonly Proposals _proposals;
     private readonly RequestForwarding _forwarding;
     private readonly IntentionMigration _intentions;
@@ -68,6 +70,7 @@ internal sealed partial class ServerParts
         _invalidations = new InvalidationLog(seams.Time, Logger<InvalidationLog>());
         _coordinates = new PendingCoordinates(settings.CoordinateBatchSize * settings.CoordinateBatchesMax);
         Metrics = new ServerMetrics(seams.Meters, settings.Datacenter, seams.Time);
+        _journal = new JournalRecorder(settings.Journal, new JournalFile(seams.Disk, Logger<JournalFile>()));
         Raft = CreateRaft(raftOptions);
         _proposals = new Proposals(Raft);
         _forwarding = CreateForwarding();
@@ -77,7 +80,8 @@ internal sealed partial class ServerParts
         Tokens = CreateTokenResolver();
         _turns = new CallTurns(Environment.ProcessorCount, seams.Time, Tokens.StillHasAsync);
         _recordLocks = new RecordLocks(settings.Acl.Enabled, Tokens.StillHasAsync);
-        _callers = new CallerRights(Tokens, _store, _turns, new WritePace(seams.Time, Tokens.StillHasAsync));
+        var pace = new WritePace(seams.Time, Tokens.StillHasAsync);
+        _callers = new CallerRights(Tokens, _store, _turns, pace, namesAuthors: settings.Journal.IsOn);
         _queries = CreateQueries();
         _jitter = new Jitter(NewRandom());
         _acl = new AclObjects(_proposals, _store, settings, seams);
@@ -133,7 +137,8 @@ internal sealed partial class ServerParts
                     _invalidations,
                     Hashes,
                     Metrics.Commands,
-                    Logger<ServerStateMachine>()
+                    Logger<ServerStateMachine>(),
+                    _journal
                 ),
                 Time = _seams.Time,
                 Random = _seams.Random,

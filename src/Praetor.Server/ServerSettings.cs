@@ -3,6 +3,7 @@ using Praetor.Foundation.Backups;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.Journal;
 using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
@@ -104,6 +105,8 @@ public sealed record ServerSettings
 
     /// <summary>The backups that the leader takes; null for none.</summary>
     public BackupPlan? Backups { get; init; }
+
+    public JournalSettings Journal { get; init; } = JournalSettings.Off;
 
     /// <summary>Whether a request that names this datacenter must be forwarded. An empty name means the server's own.</summary>
     internal bool IsOtherDatacenter(string name) => name is { Length: > 0 } && name != Datacenter;

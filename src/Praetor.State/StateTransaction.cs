@@ -17,6 +17,7 @@ public sealed partial class StateTransaction : IDisposable
 {
     private readonly EntryBatch _batch;
     private readonly StoreTransaction _store;
+    private readonly int _firstWrite;
     private readonly List<LockDelay> _lockDelays = [];
     private List<ByteString>? _lockedKeys;
     private List<Invalidation>? _invalidations;
@@ -26,6 +27,7 @@ public sealed partial class StateTransaction : IDisposable
     {
         _batch = batch;
         _store = batch.BeginEntry();
+        _firstWrite = _store.Touched.Count;
         Index = index;
     }
 

@@ -81,6 +81,7 @@ internal static class ConfigBuild
             Join = JoinConfig.Read(read),
             Acl = AclConfig.Read(read),
             Audit = AuditConfig.Read(read, problems, warnings),
+            Journal = JournalBuild.Read(read, problems),
             Backups = BackupBuild.Read(read, problems),
             Tls = TlsBuild.Read(read),
             Encryption = EncryptionConfig.Read(read),

@@ -16,6 +16,7 @@ internal static class AgentKeys
             AclKeys.Group,
             AuditKeys.Group,
             BackupKeys.Group,
+            JournalKeys.Group,
             TlsKeys.Group,
             EncryptionKeys.Group,
             AutoEncryptKeys.Group,

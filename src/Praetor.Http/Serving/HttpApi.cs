@@ -9,6 +9,7 @@ using Praetor.Http.Coordinates;
 using Praetor.Http.Diagnosis;
 using Praetor.Http.Events;
 using Praetor.Http.Intentions;
+using Praetor.Http.Journal;
 using Praetor.Http.Kv;
 using Praetor.Http.Mesh;
 using Praetor.Http.Operations;
@@ -89,6 +90,7 @@ public static class HttpApi
             new RaftEndpoints(agent).Routes,
             new StateHashEndpoints(agent).Routes,
             new DowngradeEndpoints(agent).Routes,
+            new JournalEndpoints(agent).Routes,
             new AutopilotEndpoints(settings, agent).Routes,
             new UsageEndpoints(agent).Routes,
             new SnapshotEndpoints(agent).Routes,

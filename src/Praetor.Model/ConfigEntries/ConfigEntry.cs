@@ -48,6 +48,13 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
             Content = Content.WithIndexes(createIndex, modifyIndex),
         };
 
+    /// <summary>The fields in msgpack, without the indexes: equal for two writes of the same entry.</summary>
+    public byte[] ToBytes() => Content.WithIndexes(0, 0).Encoded.ToArray();
+
+    /// <summary>The reverse of <see cref="ToBytes"/>.</summary>
+    public static ConfigEntry FromBytes(string kind, ReadOnlySpan<byte> bytes) =>
+        new(kind, EncodedRecord.Decode(bytes));
+
     /// <summary>
     /// The entry with the status of the stored one instead of its own, or with an empty status if none is stored. An entry of a kind without
     /// a status stays as it is.

@@ -65,6 +65,9 @@ public enum MessageType : byte
     RaftLogVerifierCheckpoint = 41,
     ResourceOperation = 42,
     UpdateVirtualIP = 43,
+
+    /// <summary>Our own, and only in the log: an event of the journal that changes no record. The last number below Consul Enterprise's.</summary>
+    Journal = 63,
 }
 
 /// <summary>The names of message types, as <c>consul snapshot inspect</c> prints them.</summary>

@@ -5,6 +5,7 @@ using Praetor.Model.Chains;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Coordinates;
 using Praetor.Model.Events;
+using Praetor.Model.Journal;
 using Praetor.Model.Keyrings;
 using Praetor.Model.Kv;
 using Praetor.Model.Mesh;
@@ -36,6 +37,7 @@ public static class ServerMethods
         .. FederationMethods.Family.Methods,
         .. HealthMethods.Family.Methods,
         .. IntentionMethods.Family.Methods,
+        .. JournalMethods.Family.Methods,
         .. KeyringMethods.Family.Methods,
         .. KvMethods.Family.Methods,
         .. OperatorMethods.Family.Methods,

@@ -143,6 +143,8 @@ internal sealed class Proposals(RaftNode raft)
             return RpcError.Invalid(fault);
         }
 
+        command = CommandAuthor.AddTo(command);
+
         // A caller must not escape the cost of its write by disconnecting.
         var ended = WritePace.IsCharging ? CancellationToken.None : cancellationToken;
         var outcome =

@@ -13,6 +13,7 @@ using Praetor.Model.Operations;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Sessions;
 using Praetor.Model.Transactions;
+using Praetor.Server.Journal;
 using Praetor.Server.Requests;
 using Praetor.Server.Sessions;
 using Praetor.Server.Snapshots;
@@ -31,7 +32,8 @@ internal sealed partial class ServerStateMachine(
     InvalidationLog invalidations,
     StateHashes hashes,
     CommandMetrics metrics,
-    ILogger<ServerStateMachine> logger
+    ILogger<ServerStateMachine> logger,
+    JournalRecorder? journal = null
 ) : IStateMachine
 {
     private LogIndex _applied;
@@ -70,16 +72,19 @@ internal sealed partial class ServerStateMachine(
 
     public void BatchApplied(LogIndex applied)
     {
+        journal?.Publish(applied.Value);
         store.Publish();
         _applied = applied;
     }
 
-    public ISnapshotSource Snapshot() => new StateSnapshotSource(store.View(), _applied.Value, metrics);
+    public ISnapshotSource Snapshot() =>
+        new StateSnapshotSource(store.View(), _applied.Value, metrics, journal?.Capture(_applied.Value));
 
     public void Restore(Stream state, LogIndex index)
     {
         store.ReplacedAt = index.Value;
         StateArchive.Restore(store, state);
+        journal?.Restore(store.View(), index.Value);
     }
 
     private CommandResult ApplyOrRollBack(LogEntry entry)
@@ -137,7 +142,13 @@ internal sealed partial class ServerStateMachine(
         Invariant.Check(command.Length > 0, "A command has a type.");
         using (metrics.Begin((MessageType)(command[0] & ~Command.IgnoreUnknownFlag)))
         {
-            return Apply(transaction, command[0], command[1..]);
+            var answer = Apply(transaction, command[0], command[1..]);
+            if (!answer.IsRefused)
+            {
+                journal?.Record(transaction, entry, command);
+            }
+
+            return answer;
         }
     }
 
@@ -190,6 +201,8 @@ internal sealed partial class ServerStateMachine(
                 return ManualVirtualIPs(transaction, Read<ServiceVirtualIP>(record));
             case MessageType.RaftLogVerifierCheckpoint:
                 return new CommandResult.Checkpoint(transaction.Index);
+            case MessageType.Journal:
+                return CommandResult.Done;
             case MessageType.LegacyAcl:
                 return new CommandResult.Refused("legacy ACL command has been removed with the legacy ACL system");
             default:

@@ -1,6 +1,7 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Tokens;
 using Praetor.Model.Rpc;
+using Praetor.Server.Commands;
 using Praetor.State;
 
 namespace Praetor.Server.Requests;
@@ -10,7 +11,13 @@ namespace Praetor.Server.Requests;
 /// A query that waits is ended when its token gets other rules, expires or is deleted, and its answer is dropped if that happened just before
 /// it. The whole method then runs again without waiting, so no method has to repeat its own checks.
 /// </remarks>
-internal sealed class CallerRights(TokenResolver tokens, StateStore store, CallTurns turns, WritePace pace)
+internal sealed class CallerRights(
+    TokenResolver tokens,
+    StateStore store,
+    CallTurns turns,
+    WritePace pace,
+    bool namesAuthors
+)
 {
     public ValueTask<RpcResult<TReply>> RunAsync<TRequest, TReply>(
         MethodEntry<TRequest, TReply> method,
@@ -59,6 +66,11 @@ internal sealed class CallerRights(TokenResolver tokens, StateStore store, CallT
         }
 
         var caller = unresolved with { Rights = rights };
+        if (namesAuthors && !method.Method.IsRead)
+        {
+            CommandAuthor.Set(rights.AccessorId);
+        }
+
         if (method is { Method.IsRead: false, AnsweredBy: AnsweredBy.Leader } && !rights.AllowsEverything)
         {
             return await RunPacedAsync(method, request, caller, cancellationToken);

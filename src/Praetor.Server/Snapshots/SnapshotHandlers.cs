@@ -8,6 +8,7 @@ using Praetor.Foundation.Wire;
 using Praetor.Links.Snapshots;
 using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
+using Praetor.Server.Journal;
 
 namespace Praetor.Server.Snapshots;
 
@@ -18,6 +19,7 @@ internal sealed class SnapshotHandlers(
     RaftNode raft,
     TokenResolver tokens,
     ISnapshotLink others,
+    JournalNotes notes,
     ServerSettings settings,
     TimeProvider time,
     Action restored
@@ -52,7 +54,7 @@ internal sealed class SnapshotHandlers(
             await Task.Delay(LeaderRetryInterval, time, cancellationToken);
         }
 
-        return await DenialOfAsync(request, cancellationToken) ?? await SaveOwnStateAsync(cancellationToken);
+        return (await AuthorizeAsync(request, cancellationToken)).Error ?? await SaveOwnStateAsync(cancellationToken);
     }
 
     /// <summary>Saves this server's state as it is, without asking for rights: for a request that has them, and for the leader's backups.</summary>
@@ -96,7 +98,7 @@ internal sealed class SnapshotHandlers(
             return await others.RestoreAsync(request, archive, cancellationToken);
         }
 
-        if (await DenialOfAsync(request, cancellationToken) is { } refusal)
+        if (!(await AuthorizeAsync(request, cancellationToken)).TryGet(out var rights, out var refusal))
         {
             return refusal;
         }
@@ -110,7 +112,7 @@ internal sealed class SnapshotHandlers(
             CheckReadable(upload);
 
             // From here on it is finished whether the client waits or not.
-            return EndOf(await raft.RestoreAsync(upload, meta.Index));
+            return await FinishAsync(await raft.RestoreAsync(upload, meta.Index), meta, rights);
         }
         catch (SnapshotArchiveException damaged)
         {
@@ -142,7 +144,10 @@ internal sealed class SnapshotHandlers(
                 )
         );
 
-    private async ValueTask<RpcError?> DenialOfAsync(SnapshotRequest request, CancellationToken cancellationToken)
+    private async ValueTask<RpcResult<Authorizer>> AuthorizeAsync(
+        SnapshotRequest request,
+        CancellationToken cancellationToken
+    )
     {
         if (!(await tokens.ResolveAsync(request.Token, cancellationToken)).TryGet(out var rights, out var unknown))
         {
@@ -150,7 +155,7 @@ internal sealed class SnapshotHandlers(
         }
 
         // The state holds the secrets of all tokens: who may read it may do everything.
-        return rights.Require(AclResource.Acl, AclAccess.Write);
+        return rights.Require(AclResource.Acl, AclAccess.Write) is { } denial ? denial : rights;
     }
 
     /// <summary>
@@ -190,10 +195,11 @@ internal sealed class SnapshotHandlers(
         StateArchive.Restore(new State.StateStore(), state);
     }
 
-    private RpcError? EndOf(GroupStatus status)
+    private async ValueTask<RpcError?> FinishAsync(GroupStatus status, SnapshotMeta meta, Authorizer author)
     {
         if (status == GroupStatus.Done)
         {
+            await notes.RestoredAsync(meta.Id, author);
             restored();
             return null;
         }

@@ -5,10 +5,17 @@ using Praetor.State;
 namespace Praetor.Server.Snapshots;
 
 /// <summary>One version of the state, which Raft writes to a snapshot record by record while later entries are applied.</summary>
-internal sealed class StateSnapshotSource(StateView snapshot, ulong lastIndex, CommandMetrics metrics) : ISnapshotSource
+internal sealed class StateSnapshotSource(
+    StateView snapshot,
+    ulong lastIndex,
+    CommandMetrics metrics,
+    Func<ValueTask>? saveJournal
+) : ISnapshotSource
 {
     public async ValueTask WriteAsync(Stream destination, CancellationToken stopping)
     {
+        // First: once the snapshot is complete, the entries that the journal came from are not applied again.
+        await (saveJournal?.Invoke() ?? ValueTask.CompletedTask);
         using var measured = metrics.Persistence();
         foreach (var record in snapshot.EncodeRecords(lastIndex))
         {

@@ -309,6 +309,7 @@ internal sealed class ServerRole : IAgentRole
             CoordinateBatchesMax = config.Internal.CoordinateMaxBatches,
             LogVerificationInterval = config.Raft.VerificationInterval,
             Backups = config.Backups,
+            Journal = config.Journal,
             RpcHoldTimeout = config.Performance.RpcHoldTimeout.ToTimeout(),
             RequestLimits = RequestLimitsOf(config.Limits),
         };

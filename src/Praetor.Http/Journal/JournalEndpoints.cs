@@ -1,0 +1,132 @@
+using System.Globalization;
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Requests;
+using Praetor.Http.Routing;
+using Praetor.Model.Journal;
+using Praetor.Model.Json;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Http.Journal;
+
+/// <summary>What the servers remember: <c>/v1/praetor/journal</c>.</summary>
+internal sealed class JournalEndpoints(ApiAgent agent)
+{
+    // Twice the longest list of prefixes.
+    private const int BodyBytesMax = 64 * 1024;
+
+    public IEnumerable<Route> Routes =>
+        [
+            new Route("/v1/praetor/journal", ["GET"], ListAsync),
+            new Route("/v1/praetor/journal/kv/", ["DELETE"], PurgeAsync),
+            new Route(
+                "/v1/praetor/journal/prefixes",
+                ["GET", "PUT"],
+                LargeBodies.Guard(agent, PrefixesAsync, AclAccess.Write, AclResource.Operator)
+            ),
+        ];
+
+    private ValueTask ListAsync(ApiExchange exchange)
+    {
+        var (query, since, limit) = (exchange.Query, GoDuration.Zero, 0);
+        var fault =
+            query.Has("since") && !GoDuration.TryParse(query.Get("since"), out since, out _)
+                ? "since must be a duration, such as 10m"
+            : query.Has("limit")
+            && !int.TryParse(query.Get("limit"), NumberStyles.None, CultureInfo.InvariantCulture, out limit)
+                ? "limit must be a number"
+            : null;
+        var request = SelectionOf(query) with { Since = since, Limit = limit };
+        return (fault ?? request.Fault()) is { } refusal
+            ? exchange.AnswerBadRequestAsync(refusal)
+            : Reads.ReadAsync(
+                exchange,
+                agent,
+                JournalMethods.List,
+                datacenter => request with { Datacenter = datacenter },
+                MetaHeaders.Set,
+                static (it, reply) => it.AnswerJsonAsync(reply.Page),
+                fallsBackToStale: true
+            );
+    }
+
+    private static JournalRequest SelectionOf(QueryParameters query) =>
+        new()
+        {
+            Kinds = query.Get("kind").Split(',', JournalKinds.All.Count + 1, StringSplitOptions.RemoveEmptyEntries),
+            Name = query.Get("name"),
+            Prefix = query.Get("prefix"),
+            Node = query.Get("node"),
+            Service = query.Get("service"),
+            Before = query.Get("before"),
+            Failing = query.Has("failing"),
+            Values = query.Has("values"),
+        };
+
+    private ValueTask PurgeAsync(ApiExchange exchange)
+    {
+        var request = new JournalPurgeRequest
+        {
+            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Token = exchange.Token,
+            Key = exchange.PathRest,
+            Recurse = exchange.Query.Has("recurse"),
+        };
+        return request is { Key.IsEmpty: true, Recurse: false }
+            ? exchange.AnswerBadRequestAsync("Missing key name")
+            : WriteAsync(exchange, JournalMethods.Purge, request);
+    }
+
+    private ValueTask PrefixesAsync(ApiExchange exchange) =>
+        exchange.Method == "PUT"
+            ? SetPrefixesAsync(exchange)
+            : Reads.ReadAsync(
+                exchange,
+                agent,
+                JournalMethods.GetPrefixes,
+                static datacenter => new DCSpecificRequest { Datacenter = datacenter },
+                MetaHeaders.Set,
+                static (it, reply) => it.AnswerJsonAsync(reply.Prefixes)
+            );
+
+    private async ValueTask SetPrefixesAsync(ApiExchange exchange)
+    {
+        var body = await exchange.ReadBodyAsync(BodyBytesMax);
+        if (body.Bytes is null)
+        {
+            await exchange.AnswerTooLargeAsync(body, BodyBytesMax);
+            return;
+        }
+
+        try
+        {
+            var request = new JournalPrefixesRequest
+            {
+                Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+                Token = exchange.Token,
+                Prefixes = GoJson.Decode<JournalPrefixes>(body.Bytes),
+            };
+            await (
+                request.Prefixes.Fault() is { } fault
+                    ? exchange.AnswerBadRequestAsync(fault)
+                    : WriteAsync(exchange, JournalMethods.SetPrefixes, request)
+            );
+        }
+        catch (JsonFormatException bad)
+        {
+            await exchange.AnswerBadRequestAsync($"Request decode failed: {bad.Message}");
+        }
+    }
+
+    private async ValueTask WriteAsync<TRequest>(
+        ApiExchange exchange,
+        RpcMethod<TRequest, EmptyReply> method,
+        TRequest request
+    )
+    {
+        var result = await agent.Server.CallAsync(method, request, exchange.Aborted);
+        await (result.Error is { } error ? exchange.AnswerErrorAsync(error) : exchange.AnswerJsonAsync(true));
+    }
+}

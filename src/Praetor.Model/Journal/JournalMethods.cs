@@ -1,0 +1,28 @@
+using Praetor.Model.Rpc;
+
+namespace Praetor.Model.Journal;
+
+/// <summary>The methods of the journal, which Consul's servers do not have.</summary>
+public static class JournalMethods
+{
+    internal static readonly MethodFamily Family = new();
+
+    public static readonly RpcMethod<JournalRequest, JournalReply> List = Family.Add<JournalRequest, JournalReply>(
+        "Praetor.JournalList"
+    );
+
+    public static readonly RpcMethod<JournalPurgeRequest, EmptyReply> Purge = Family.Add<
+        JournalPurgeRequest,
+        EmptyReply
+    >("Praetor.JournalPurge");
+
+    public static readonly RpcMethod<DCSpecificRequest, JournalPrefixesReply> GetPrefixes = Family.Add<
+        DCSpecificRequest,
+        JournalPrefixesReply
+    >("Praetor.JournalGetPrefixes");
+
+    public static readonly RpcMethod<JournalPrefixesRequest, EmptyReply> SetPrefixes = Family.Add<
+        JournalPrefixesRequest,
+        EmptyReply
+    >("Praetor.JournalSetPrefixes");
+}

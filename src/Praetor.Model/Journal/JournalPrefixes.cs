@@ -1,0 +1,40 @@
+using System.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Model.Journal;
+
+/// <summary>The keys whose values the journal keeps. The longest prefix that matches decides; without one, no value is kept.</summary>
+[WireRecord]
+[JsonRecord]
+public sealed partial record JournalPrefixes
+{
+    // Each write of a key is compared with all of them.
+    private const int CountMax = 64;
+    private const int BytesMax = 512;
+
+    public IReadOnlyList<string>? Keep { get; init; }
+
+    /// <summary>A prefix that is in both lists is excepted.</summary>
+    public IReadOnlyList<string>? Except { get; init; }
+
+    public string? Fault() =>
+        (Keep?.Count ?? 0) + (Except?.Count ?? 0) > CountMax
+        || (Keep ?? []).Concat(Except ?? []).Any(static it => Encoding.UTF8.GetByteCount(it) > BytesMax)
+            ? $"at most {CountMax} prefixes of {BytesMax} bytes each can be named"
+            : null;
+}
+
+[WireRecord]
+public sealed partial record JournalPrefixesRequest : WriteRequest, IServerRequest
+{
+    public string Datacenter { get; init; } = "";
+
+    public JournalPrefixes Prefixes { get; init; } = JournalPrefixes.Empty;
+}
+
+[WireRecord]
+public sealed partial record JournalPrefixesReply : QueryMeta
+{
+    public JournalPrefixes Prefixes { get; init; } = JournalPrefixes.Empty;
+}

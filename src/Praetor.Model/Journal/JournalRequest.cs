@@ -1,0 +1,85 @@
+using System.Globalization;
+using Praetor.Foundation.Bytes;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Model.Journal;
+
+/// <summary>Selects events. A field that is empty or zero selects all.</summary>
+[WireRecord]
+public sealed partial record JournalRequest : QueryOptions, IServerRequest
+{
+    // These names are compared with those of every event.
+    private const int NameLengthMax = 1024;
+
+    public string Datacenter { get; init; } = "";
+
+    public IReadOnlyList<string>? Kinds { get; init; }
+
+    public ByteString Name { get; init; }
+
+    /// <summary>What the name begins with.</summary>
+    public ByteString Prefix { get; init; }
+
+    public string Node { get; init; } = "";
+
+    public string Service { get; init; } = "";
+
+    /// <summary>The age of the oldest event, by the server's clock.</summary>
+    public GoDuration Since { get; init; }
+
+    /// <summary>Only events of earlier log entries; or <see cref="JournalPage.Next"/>, for the next page.</summary>
+    public string Before { get; init; } = "";
+
+    /// <summary>Only the event that began the present status of each check and member that does not pass.</summary>
+    public bool Failing { get; init; }
+
+    /// <summary>Whether events come with their values.</summary>
+    public bool Values { get; init; }
+
+    public int Limit { get; init; }
+
+    public string? Fault() =>
+        Kinds is { } kinds && (kinds.Count > JournalKinds.All.Count || !kinds.All(JournalKinds.All.Contains))
+            ? $"kind must be among {string.Join(", ", JournalKinds.All)}"
+        : Math.Max(Node.Length, Service.Length) > NameLengthMax
+            ? $"node and service must have at most {NameLengthMax} characters"
+        : Since < GoDuration.Zero ? "since cannot be negative"
+        : Position() is null ? "before must be an index, or Next of an earlier answer"
+        : null;
+
+    /// <summary>What <see cref="Before"/> says; null if it is malformed.</summary>
+    public (ulong Index, int Part)? Position() =>
+        Before.Length == 0 ? (ulong.MaxValue, 0)
+        : Before.Split('.', 2) is var numbers
+        && ulong.TryParse(numbers[0], CultureInfo.InvariantCulture, out var index)
+        && int.TryParse(numbers.ElementAtOrDefault(1) ?? "0", CultureInfo.InvariantCulture, out var part)
+            ? (index, part)
+        : null;
+}
+
+[WireRecord]
+public sealed partial record JournalReply : QueryMeta
+{
+    public JournalPage Page { get; init; } = JournalPage.Empty;
+}
+
+/// <summary>Events, the newest first.</summary>
+[WireRecord]
+[JsonRecord(IgnoresUnknown = true)]
+public sealed partial record JournalPage
+{
+    /// <summary>The server has every selected event after this time. It may have some older ones.</summary>
+    public GoTime KnownSince { get; init; } = GoTime.Zero;
+
+    /// <summary>If one key was selected: whether its values are kept from now on.</summary>
+    [JsonField(OmitEmpty = true)]
+    public bool KeepsValues { get; init; }
+
+    /// <summary>Empty on the last page.</summary>
+    [JsonField(OmitEmpty = true)]
+    public string Next { get; init; } = "";
+
+    public IReadOnlyList<JournalEvent>? Events { get; init; }
+}

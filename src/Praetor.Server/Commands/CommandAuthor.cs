@@ -1,0 +1,87 @@
+using System.Buffers;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Operations;
+
+namespace Praetor.Server.Commands;
+
+/// <summary>
+/// The accessor of the token that caused a command, as the first field of the command's map. Consul, like our own readers, skips a field that
+/// it does not know. The extensions of a log entry cannot carry it: Consul takes any extension for a part of a large command.
+/// </summary>
+internal static class CommandAuthor
+{
+    // Proposals are made deep within the methods, which would otherwise all have to pass their caller on.
+    private static readonly AsyncLocal<string?> Running = new();
+
+    // "AuthorID" in msgpack.
+    private static ReadOnlySpan<byte> Field => [0xa8, 0x41, 0x75, 0x74, 0x68, 0x6f, 0x72, 0x49, 0x44];
+
+    /// <summary>Names the author of all that the calling async method proposes from here on.</summary>
+    public static void Set(string accessorId) => Running.Value = accessorId;
+
+    /// <summary>The command with the present author; unchanged if there is none, or if the command has no map.</summary>
+    public static ReadOnlyMemory<byte> AddTo(ReadOnlyMemory<byte> command)
+    {
+        if (
+            Running.Value is not { Length: > 0 } author
+            || MapOf(command.Span, out var kind) is not { IsEmpty: false } map
+        )
+        {
+            return command;
+        }
+
+        // With room for longer headers.
+        var output = new ArrayBufferWriter<byte>(command.Length + Field.Length + author.Length + 16);
+        var reader = new MsgPackReader(map);
+        var writer = new MsgPackWriter(output);
+        writer.WriteEncoded(kind.IsEmpty ? command.Span[..1] : kind);
+        writer.WriteMapHeader(reader.EnterMap() + 1);
+        writer.WriteEncoded(Field);
+        writer.WriteString(author);
+        writer.WriteEncoded(reader.Unread);
+        if (kind.IsEmpty)
+        {
+            return output.WrittenMemory;
+        }
+
+        var wrapped = new ArrayBufferWriter<byte>(output.WrittenCount + 16);
+        wrapped.Write(command.Span[..1]);
+        new MsgPackWriter(wrapped).WriteRaw(output.WrittenSpan);
+        return wrapped.WrittenMemory;
+    }
+
+    /// <summary>The author of a command that has been applied; empty if it names none.</summary>
+    public static string Of(ReadOnlySpan<byte> command)
+    {
+        var reader = new MsgPackReader(MapOf(command, out _));
+        return
+            !reader.IsAtEnd
+            && reader.EnterMap() > 0
+            && reader.TryReadEncoded(Field)
+            && reader.NextKind == MsgPackKind.Raw
+            ? reader.ReadString()
+            : "";
+    }
+
+    /// <summary>Empty for lists and protobuf. The command of a configuration entry is a byte string that holds the entry's kind, then the map.</summary>
+    private static ReadOnlySpan<byte> MapOf(ReadOnlySpan<byte> command, out ReadOnlySpan<byte> kind)
+    {
+        kind = [];
+        var type = (MessageType)(command[0] & ~Command.IgnoreUnknownFlag);
+        if (type is > MessageType.SystemMetadata and not MessageType.Journal)
+        {
+            return [];
+        }
+
+        var reader = new MsgPackReader(command[1..]);
+        if (type == MessageType.ConfigEntry)
+        {
+            var content = reader.ReadRaw();
+            reader = new MsgPackReader(content);
+            reader.Skip();
+            kind = content[..reader.Position];
+        }
+
+        return reader.NextKind == MsgPackKind.Map ? reader.Unread : [];
+    }
+}

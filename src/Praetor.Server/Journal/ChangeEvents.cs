@@ -1,0 +1,127 @@
+using System.Text;
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Bytes;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Acl;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Journal;
+using Praetor.Model.Kv;
+using Praetor.Model.Operations;
+using Praetor.State;
+
+namespace Praetor.Server.Journal;
+
+/// <summary>Says what the journal remembers of a changed record. Nothing else copies from the state, so this decides which secrets stay out. Pure.</summary>
+/// <remarks>Records stay in msgpack until they are read: a conversion to JSON can fail, and the loop that applies the log must not.</remarks>
+internal static class ChangeEvents
+{
+    // Enough for the reason in a check's output.
+    private const int DetailLengthMax = 1024;
+
+    /// <summary>The event without its place, time and author; null for a change that is not remembered.</summary>
+    public static JournalEvent? Of(RecordChange change, KeptKeys kept) =>
+        (change.After ?? change.Before) switch
+        {
+            DirEntry key => OfKey(change, key, kept),
+            HealthCheck { PeerName: "" } check => CatalogEvents.OfCheck(change, check),
+            NodeService { PeerName: "" } service => CatalogEvents.OfService(change, service),
+            Node { PeerName: "" } node => CatalogEvents.OfNode(change, node),
+            ConfigEntry { Kind: not ConfigEntryKinds.BoundApiGateway } entry => OfEntry(change, entry),
+            AclToken token => WithValues<AclToken>(
+                Named(change, JournalKinds.Token, token.AccessorID, token.Description),
+                change,
+                static it => Encoded(it with { SecretID = "", Hash = null })
+            ),
+            AclPolicy policy => WithValues<AclPolicy>(
+                Named(change, JournalKinds.Policy, policy.ID, policy.Name),
+                change,
+                static it => new() { Value = Encoding.UTF8.GetBytes(it.Rules) }
+            ),
+            AclRole role => WithValues<AclRole>(
+                Named(change, JournalKinds.Role, role.ID, role.Name),
+                change,
+                static it => Encoded(it with { Hash = null })
+            ),
+            AclBindingRule rule => WithValues<AclBindingRule>(
+                Named(change, JournalKinds.BindingRule, rule.ID, rule.AuthMethod),
+                change,
+                Encoded
+            ),
+            // Its configuration holds credentials.
+            AclAuthMethod method => Named(change, JournalKinds.AuthMethod, method.Name, method.Type),
+            SystemMetadataEntry { Key: KeptKeys.MetadataKey } it => Named(
+                change,
+                JournalKinds.Journal,
+                "prefixes",
+                it.Value
+            ) with
+            {
+                Action = "updated",
+            },
+            _ => null,
+        };
+
+    public static string ActionOf(RecordChange change) =>
+        change.Before is null ? "created"
+        : change.After is null ? "deleted"
+        : "updated";
+
+    public static string Shortened(string detail) =>
+        detail.Length <= DetailLengthMax
+            ? detail
+            : $"{detail.AsSpan(0, DetailLengthMax - (char.IsLowSurrogate(detail[DetailLengthMax]) ? 1 : 0))}...";
+
+    private static JournalEvent OfKey(RecordChange change, DirEntry key, KeptKeys kept)
+    {
+        var hasSameHolder = key.Session == ((change.Before as DirEntry)?.Session ?? "");
+        var named = new JournalEvent
+        {
+            Kind = JournalKinds.Key,
+            Name = key.Key,
+            Action =
+                hasSameHolder ? ActionOf(change)
+                : key.Session.Length > 0 ? "locked"
+                : "unlocked",
+        };
+        return kept.Includes(key.Key)
+            ? WithValues<DirEntry>(named, change, static it => new() { Value = it.Value, Flags = it.Flags })
+            : named;
+    }
+
+    private static JournalEvent? OfEntry(RecordChange change, ConfigEntry entry)
+    {
+        var named = new JournalEvent
+        {
+            Kind = entry.Kind == ConfigEntryKinds.ServiceIntentions ? JournalKinds.Intention : JournalKinds.ConfigEntry,
+            Action = ActionOf(change),
+            Name = $"{entry.Kind}/{entry.Name}",
+            Service = ConfigEntryRights.IsOfService(entry.Kind) ? entry.Name : "",
+        };
+        var whole = WithValues<ConfigEntry>(named, change, static it => new() { Value = it.ToBytes() });
+        var mayHoldKeys = entry.Kind is ConfigEntryKinds.InlineCertificate or ConfigEntryKinds.JwtProvider;
+        return whole.Before?.SameContent(whole.After) == true ? null
+            : mayHoldKeys ? named
+            : whole;
+    }
+
+    private static JournalEvent Named(RecordChange change, string kind, ByteString name, string detail) =>
+        new()
+        {
+            Kind = kind,
+            Action = ActionOf(change),
+            Name = name,
+            Detail = Shortened(detail),
+        };
+
+    private static JournalEvent WithValues<T>(JournalEvent named, RecordChange change, Func<T, JournalValue> valueOf) =>
+        named with
+        {
+            HasValues = true,
+            Before = change.Before is T before ? valueOf(before) : null,
+            After = change.After is T after ? valueOf(after) : null,
+        };
+
+    private static JournalValue Encoded<T>(T record)
+        where T : IWireRecord<T> => new() { Value = WireRecords.Encode(record) };
+}

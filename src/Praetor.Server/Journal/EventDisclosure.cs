@@ -1,0 +1,81 @@
+using System.Buffers;
+using System.Text.Json;
+using Praetor.Acl.Authorizer;
+using Praetor.Acl.Tokens;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Acl;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Journal;
+using Praetor.Model.Json;
+using Praetor.State;
+
+namespace Praetor.Server.Journal;
+
+/// <summary>What one caller sees of events. An event needs the rights that reading its object needs now. Pure.</summary>
+internal sealed class EventDisclosure(JournalRequest request, Authorizer rights, AclSettings acl, StateView state)
+{
+    private readonly bool _readsAcl = rights.Allows(AclResource.Acl, AclAccess.Read, "");
+
+    public bool CanRead(JournalEvent it) =>
+        EventGroups.Of(it.Kind, hasValues: false) switch
+        {
+            // A caller that does not name the key is listing keys.
+            EventGroup.Keys => rights.Allows(
+                AclResource.Key,
+                acl.EnableKeyListPolicy && request.Name.IsEmpty ? AclAccess.List : AclAccess.Read,
+                it.Name.Span
+            ),
+            EventGroup.Catalog => rights.CanReadNode(it.Node)
+                && (it.Service.Length == 0 || rights.CanReadService(it.Service)),
+            EventGroup.ConfigEntries => KindAndName(it) is [var kind, var name]
+                && rights.RequireEntryRead(kind, name) is null,
+            EventGroup.Cluster => rights.Allows(AclResource.Operator, AclAccess.Read, ""),
+            _ => _readsAcl,
+        };
+
+    public JournalEvent Shown(JournalEvent it) =>
+        it with
+        {
+            Author =
+                _readsAcl && it.AccessorID.Length > 0
+                    ? ChangeEvents.Shortened(state.AclTokenByAccessor(it.AccessorID)?.Description ?? "")
+                    : "",
+            Before = Shown(it, it.Before),
+            After = Shown(it, it.After),
+        };
+
+    private static string[] KindAndName(JournalEvent entry) => entry.Name.ToString().Split('/', 2);
+
+    private JournalValue? Shown(JournalEvent it, JournalValue? value) =>
+        !request.Values || value is null
+            ? null
+            : it.Kind switch
+            {
+                JournalKinds.ConfigEntry or JournalKinds.Intention => JsonOf(KindAndName(it)[0], value),
+                JournalKinds.Token => JsonOf<AclToken>(value),
+                JournalKinds.Role => JsonOf<AclRole>(value),
+                JournalKinds.BindingRule => JsonOf<AclBindingRule>(value),
+                _ => value,
+            };
+
+    private static JournalValue JsonOf<T>(JournalValue record)
+        where T : IWireRecord<T>, IJsonRecord<T> =>
+        new() { Value = GoJson.Encode(WireRecords.Decode<T>(record.Value), GoJson.Pretty) };
+
+    private static JournalValue JsonOf(string kind, JournalValue entry)
+    {
+        var output = new ArrayBufferWriter<byte>();
+        try
+        {
+            using var json = new Utf8JsonWriter(output, GoJson.Compact);
+            ConfigEntry.FromBytes(kind, entry.Value).WriteJson(json);
+        }
+        catch (WireFormatException)
+        {
+            // An entry from an archive may be decoded here for the first time. It must not hide the other events.
+            return JournalValue.Empty;
+        }
+
+        return new() { Value = output.WrittenSpan.ToArray() };
+    }
+}

@@ -1,0 +1,93 @@
+using Praetor.Foundation.Wire;
+using Praetor.Model.Journal;
+
+namespace Praetor.Server.Journal;
+
+/// <summary>
+/// Events in the order of the log, with one writer. A view shares the array, so it costs no copy: the writer appends behind the view's end, and
+/// within it only clears the oldest places and removes values. Pure.
+/// </summary>
+internal sealed class EventQueue
+{
+    // The record, its place in the array, and the headers of the strings and arrays that it usually has.
+    private const int EventBytes = 256;
+
+    private JournalEvent?[] _events = [];
+    private int _start;
+    private int _end;
+
+    public long Bytes { get; private set; }
+
+    /// <summary>No event after this time is missing. Zero until a log entry has told the time.</summary>
+    public GoTime KnownSince { get; set; }
+
+    public JournalEvent? Oldest => _start < _end ? _events[_start] : null;
+
+    public EventQueueView View => new(new(_events, _start, _end - _start), KnownSince);
+
+    /// <summary>The memory that an event holds if it shares nothing with the state or with other events.</summary>
+    public static long BytesOf(JournalEvent it) =>
+        EventBytes
+        + it.Name.Length
+        + (
+            2L
+            * (
+                it.Node.Length
+                + it.Service.Length
+                + it.Status.Length
+                + it.Detail.Length
+                + it.AccessorID.Length
+                + it.Author.Length
+            )
+        )
+        + (it.Before?.Value?.Length ?? 0)
+        + (it.After?.Value?.Length ?? 0);
+
+    public static JournalEvent WithoutValues(JournalEvent it) =>
+        it with
+        {
+            HasValues = false,
+            Before = null,
+            After = null,
+        };
+
+    public void Add(JournalEvent added)
+    {
+        if (_end == _events.Length)
+        {
+            var count = _end - _start;
+            var events = new JournalEvent?[Math.Max(16, 2 * count)];
+            Array.Copy(_events, _start, events, 0, count);
+            (_events, _start, _end) = (events, 0, count);
+        }
+
+        _events[_end++] = added;
+        Bytes += BytesOf(added);
+    }
+
+    public void DropOldest()
+    {
+        if (Oldest is { } dropped)
+        {
+            _events[_start++] = null;
+            Bytes -= BytesOf(dropped);
+            KnownSince = dropped.Time;
+        }
+    }
+
+    public void RemoveValues(Func<JournalEvent, bool> isSelected)
+    {
+        foreach (ref var it in _events.AsSpan(_start.._end))
+        {
+            if (it is { HasValues: true } && isSelected(it))
+            {
+                Bytes -= BytesOf(it);
+                it = WithoutValues(it);
+                Bytes += BytesOf(it);
+            }
+        }
+    }
+}
+
+/// <summary>A queue as readers see it. An event is null if it has been dropped since, and then all older ones are too.</summary>
+internal readonly record struct EventQueueView(ArraySegment<JournalEvent?> Events, GoTime KnownSince);

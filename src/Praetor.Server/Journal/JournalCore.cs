@@ -1,0 +1,117 @@
+using Praetor.Foundation.Wire;
+using Praetor.Model.Journal;
+
+namespace Praetor.Server.Journal;
+
+/// <summary>The events that a server remembers, within the bounds of bytes and age. Its only clock is the time of log entries. Pure.</summary>
+internal sealed class JournalCore(JournalSettings settings)
+{
+    /// <summary>The actions of an event of a key that make the journal forget values.</summary>
+    public const string Purged = "purged";
+    public const string PurgedTree = "purged-tree";
+
+    // An event that would take more than this share of the journal is kept without its values.
+    private const int EventShareDivisor = 8;
+
+    private readonly EventQueue[] _queues =
+    [
+        .. Enumerable.Range(0, EventGroups.Count).Select(static _ => new EventQueue()),
+    ];
+
+    public KeptKeys Kept { get; private set; } = new(settings.Prefixes);
+
+    private EventQueue KeyValues => _queues[(int)EventGroup.KeysWithValues];
+
+    public JournalView ViewAt(ulong index) => new(index, Array.ConvertAll(_queues, static it => it.View), Kept);
+
+    /// <summary>Tells the time of a log entry, before its events are added.</summary>
+    public void Advance(GoTime now)
+    {
+        var oldest = now.Seconds - (long)settings.AgeMax.TotalSeconds;
+        foreach (var queue in _queues)
+        {
+            queue.KnownSince = queue.KnownSince.IsZero ? now : queue.KnownSince;
+            while (queue.Oldest?.Time.Seconds < oldest)
+            {
+                queue.DropOldest();
+            }
+        }
+    }
+
+    public void Add(JournalEvent added)
+    {
+        if (added is { Action: Purged or PurgedTree, Kind: JournalKinds.Key })
+        {
+            Purge(added);
+        }
+
+        var isTooLarge = added.HasValues && EventQueue.BytesOf(added) > settings.BytesMax / EventShareDivisor;
+        _queues[(int)EventGroups.Of(added.Kind, added.HasValues)]
+            .Add(isTooLarge ? EventQueue.WithoutValues(added) : added);
+        Shrink();
+    }
+
+    /// <summary>Changes whose values are kept, and forgets the values of all other keys.</summary>
+    public void Keep(KeptKeys kept)
+    {
+        Kept = kept;
+        KeyValues.RemoveValues(it => !kept.Includes(it.Name));
+    }
+
+    public SavedJournal Save(ulong index) =>
+        new()
+        {
+            Index = index,
+            Queues = Array.ConvertAll(
+                _queues,
+                static it => new SavedEvents
+                {
+                    KnownSince = it.KnownSince,
+                    Events = [.. it.View.Events.OfType<JournalEvent>()],
+                }
+            ),
+        };
+
+    /// <summary>Fills an empty journal with the saved events up to an index. The log has the later ones.</summary>
+    public void Load(SavedJournal saved, ulong index)
+    {
+        foreach (var (queue, part) in _queues.Zip(saved.Queues ?? []))
+        {
+            queue.KnownSince = part.KnownSince;
+            foreach (var it in (part.Events ?? []).TakeWhile(it => it.Index <= index))
+            {
+                queue.Add(it);
+            }
+        }
+
+        Shrink();
+    }
+
+    private void Purge(JournalEvent purge) =>
+        KeyValues.RemoveValues(it =>
+            purge.Action == PurgedTree ? it.Name.StartsWith(purge.Name.Span) : it.Name == purge.Name
+        );
+
+    private void Shrink()
+    {
+        while (true)
+        {
+            var (bytes, largest) = (0L, _queues[0]);
+            foreach (var queue in _queues)
+            {
+                bytes += queue.Bytes;
+                largest = queue.Bytes > largest.Bytes ? queue : largest;
+            }
+
+            if (bytes <= settings.BytesMax)
+            {
+                return;
+            }
+
+            largest.DropOldest();
+        }
+    }
+}
+
+/// <summary>The journal after the log entry with that index, with a queue for each <see cref="EventGroup"/>.</summary>
+internal sealed record JournalView(ulong Index, EventQueueView[] Queues, KeptKeys Kept);

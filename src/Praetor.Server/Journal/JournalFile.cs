@@ -1,0 +1,82 @@
+using System.Buffers;
+using System.Security.Cryptography;
+using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Storage;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Journal;
+
+namespace Praetor.Server.Journal;
+
+/// <summary>
+/// The journal on disk: a <see cref="SavedJournal"/> in msgpack, then its SHA-256. A failure is logged and costs only the past: a server
+/// must still start, and still take the snapshot that frees its disk.
+/// </summary>
+internal sealed partial class JournalFile(IDisk disk, ILogger<JournalFile> logger)
+{
+    /// <summary>Beside the log whose indexes it names, so that an operator who removes one removes both.</summary>
+    public const string Path = "raft/journal.bin";
+
+    // Above what the largest journal.max_size_mb can write.
+    private const int BytesMax = 1 << 30;
+
+    /// <summary>Null deletes the file.</summary>
+    public async ValueTask ReplaceAsync(SavedJournal? journal)
+    {
+        try
+        {
+            if (journal is not null)
+            {
+                var output = new ArrayBufferWriter<byte>((int)WireRecords.LengthOf(journal) + SHA256.HashSizeInBytes);
+                WireRecords.Encode(journal, output);
+                output.Write(SHA256.HashData(output.WrittenSpan));
+                await ReplacedFile.WriteAsync(disk, Path, output.WrittenMemory);
+            }
+            else if (disk.FileExists(Path))
+            {
+                disk.Delete(Path);
+            }
+        }
+        catch (StorageException failure)
+        {
+            LogNotSaved(logger, failure.Message);
+        }
+    }
+
+    /// <summary>Null if there is no file that can be used.</summary>
+    public SavedJournal? Load()
+    {
+        try
+        {
+            using var file = disk.OpenRead(Path);
+            var bytes = new byte[Math.Clamp(file.Length, SHA256.HashSizeInBytes, BytesMax)];
+            file.ReadAt(0, bytes);
+            var content = bytes.AsSpan(..^SHA256.HashSizeInBytes);
+            return bytes.AsSpan().EndsWith(SHA256.HashData(content))
+                ? WireRecords.Decode<SavedJournal>(content)
+                : throw new StorageException($"{Path} has a wrong checksum");
+        }
+        catch (Exception failure) when (failure is StorageException or WireFormatException)
+        {
+            if (failure is not StorageException { IsMissing: true })
+            {
+                LogNotLoaded(logger, failure.Message);
+            }
+
+            return null;
+        }
+    }
+
+    [LoggerMessage(
+        EventId = 5041,
+        Level = LogLevel.Warning,
+        Message = "The journal was not saved, so a restart before the next snapshot loses its events: error={Error}"
+    )]
+    private static partial void LogNotSaved(ILogger logger, string error);
+
+    [LoggerMessage(
+        EventId = 5042,
+        Level = LogLevel.Warning,
+        Message = "The journal cannot be read, and begins anew: error={Error}"
+    )]
+    private static partial void LogNotLoaded(ILogger logger, string error);
+}

@@ -1,0 +1,116 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Model.Journal;
+using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
+using Praetor.Server.Commands;
+using Praetor.Server.Queries;
+using Praetor.Server.Requests;
+
+namespace Praetor.Server.Journal;
+
+/// <summary>The methods <c>Praetor.Journal*</c>. The reads do not block: nearly every write would wake them.</summary>
+internal sealed class JournalHandlers(
+    JournalRecorder journal,
+    Proposals proposals,
+    BlockingQuery queries,
+    ServerSettings settings,
+    TimeProvider time
+)
+{
+    public void AddTo(MethodTable table)
+    {
+        table.Add(JournalMethods.List, AnsweredBy.Leader, ListAsync);
+        table.Add(JournalMethods.Purge, AnsweredBy.Leader, PurgeAsync);
+        table.Add(JournalMethods.GetPrefixes, AnsweredBy.Leader, GetPrefixesAsync);
+        table.Add(JournalMethods.SetPrefixes, AnsweredBy.Leader, SetPrefixesAsync);
+    }
+
+    /// <summary>The reply does not say that events were left out: with a chosen prefix, that would spell the names of hidden keys.</summary>
+    private ValueTask<RpcResult<JournalReply>> ListAsync(
+        JournalRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    ) =>
+        queries.RunCheckedAsync(
+            request with
+            {
+                MinQueryIndex = 0,
+            },
+            caller,
+            _ => request.Fault() is { } fault ? RpcError.Invalid(fault) : null,
+            (state, _, rights) =>
+            {
+                var view = journal.View;
+                var disclosure = new EventDisclosure(request, rights, settings.Acl, state);
+                var page = new JournalQuery(request, view, state).Run(
+                    disclosure,
+                    time.GetUtcNow(),
+                    settings.Journal.AgeMax
+                );
+                return new JournalReply { Index = view.Index, Page = page };
+            },
+            cancellationToken
+        );
+
+    private async ValueTask<RpcResult<EmptyReply>> PurgeAsync(
+        JournalPurgeRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        var denial = request.Recurse
+            ? caller.Rights.RequireTreeWrite(request.Key.Span)
+            : caller.Rights.Require(AclResource.Key, AclAccess.Write, request.Key.Span);
+        var purge = new JournalEvent
+        {
+            Kind = JournalKinds.Key,
+            Action = request.Recurse ? JournalCore.PurgedTree : JournalCore.Purged,
+            Name = request.Key,
+        };
+        return denial ?? await proposals.ProposeAsync(MessageType.Journal, purge, cancellationToken);
+    }
+
+    private ValueTask<RpcResult<JournalPrefixesReply>> GetPrefixesAsync(
+        DCSpecificRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    ) =>
+        queries.RunCheckedAsync(
+            request with
+            {
+                MinQueryIndex = 0,
+            },
+            caller,
+            _ => caller.Rights.Require(AclResource.Operator, AclAccess.Read),
+            (state, _, _) =>
+            {
+                var (index, stored) = state.SystemMetadata(null, KeptKeys.MetadataKey);
+                return new JournalPrefixesReply
+                {
+                    Index = index,
+                    Prefixes = KeptKeys.Of(stored, settings.Journal).Prefixes,
+                };
+            },
+            cancellationToken
+        );
+
+    private async ValueTask<RpcResult<EmptyReply>> SetPrefixesAsync(
+        JournalPrefixesRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        if (caller.Rights.Require(AclResource.Operator, AclAccess.Write) is { } denial)
+        {
+            return denial;
+        }
+
+        if (request.Prefixes.Fault() is { } fault)
+        {
+            return RpcError.Invalid(fault);
+        }
+
+        var command = new SystemMetadataRequest { Op = "upsert", Entry = new KeptKeys(request.Prefixes).ToMetadata() };
+        return await proposals.ProposeAsync(MessageType.SystemMetadata, command, cancellationToken);
+    }
+}

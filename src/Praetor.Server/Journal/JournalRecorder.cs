@@ -1,0 +1,103 @@
+using Praetor.Consensus.Log;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Journal;
+using Praetor.Model.Operations;
+using Praetor.Server.Commands;
+using Praetor.State;
+
+namespace Praetor.Server.Journal;
+
+/// <summary>
+/// Derives this server's journal from the entries that it applies; see docs/decisions/0008-the-journal-is-derived.md. Called by the loop that
+/// applies the log, but for <see cref="View"/>.
+/// </summary>
+internal sealed class JournalRecorder(JournalSettings settings, JournalFile file)
+{
+    // After the deletion of a large tree, the list gives its memory back.
+    private const int ChangesKeptMax = 1024;
+
+    private readonly List<RecordChange> _changes = [];
+    private JournalCore _core = new(settings);
+    private volatile JournalView _view = new JournalCore(settings).ViewAt(0);
+    private GoTime _time;
+
+    /// <summary>The journal after the last batch of entries. From any thread.</summary>
+    public JournalView View => _view;
+
+    /// <summary>Records a command that was not refused, while its transaction is still open.</summary>
+    public void Record(StateTransaction transaction, LogEntry entry, ReadOnlySpan<byte> command)
+    {
+        if (!settings.IsOn)
+        {
+            return;
+        }
+
+        Advance(entry.AppendedAt);
+        var part = 0;
+        if ((MessageType)(command[0] & ~Command.IgnoreUnknownFlag) == MessageType.Journal)
+        {
+            Add(WireRecords.Decode<JournalEvent>(command[1..]), CommandAuthor.Of(command));
+        }
+
+        string? author = null;
+        transaction.ListChanges(_changes);
+        foreach (var change in _changes)
+        {
+            if (change.After is SystemMetadataEntry { Key: KeptKeys.MetadataKey } prefixes)
+            {
+                _core.Keep(KeptKeys.Of(prefixes, settings));
+            }
+
+            if (ChangeEvents.Of(change, _core.Kept) is { } changed)
+            {
+                Add(changed, author ??= CommandAuthor.Of(command));
+            }
+        }
+
+        _changes.Clear();
+        _changes.Capacity = Math.Min(_changes.Capacity, ChangesKeptMax);
+
+        void Add(JournalEvent it, string accessorId) =>
+            _core.Add(it with { Index = transaction.Index, Part = part++, Time = _time, AccessorID = accessorId });
+    }
+
+    public void Publish(ulong index) => _view = _core.ViewAt(index);
+
+    /// <summary>Captures the journal for a snapshot. The result writes it to its file, from any thread.</summary>
+    public Func<ValueTask> Capture(ulong index)
+    {
+        var saved = settings.IsOn ? _core.Save(index) : null;
+        return () => file.ReplaceAsync(saved);
+    }
+
+    /// <summary>
+    /// Continues from a snapshot. If the file ends before it, this server has missed entries, perhaps a purge, or the state is from an
+    /// archive, with other tokens. The journal then begins anew.
+    /// </summary>
+    public void Restore(StateView state, ulong index)
+    {
+        (_core, _time) = (new JournalCore(settings), default);
+        if (settings.IsOn && file.Load() is { } saved && saved.Index >= index)
+        {
+            _core.Load(saved, index);
+        }
+
+        _core.Keep(KeptKeys.Of(state.SystemMetadata(null, KeptKeys.MetadataKey).Value, settings));
+    }
+
+    /// <summary>An entry without a time has that of the entry before it.</summary>
+    private void Advance(GoTime time)
+    {
+        if (time.IsZero)
+        {
+            return;
+        }
+
+        if (time.Seconds != _time.Seconds)
+        {
+            _core.Advance(time);
+        }
+
+        _time = time;
+    }
+}

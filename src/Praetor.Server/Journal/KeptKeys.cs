@@ -1,0 +1,59 @@
+using System.Text;
+using Praetor.Foundation.Bytes;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Journal;
+using Praetor.Model.Json;
+using Praetor.Model.Operations;
+
+namespace Praetor.Server.Journal;
+
+/// <summary>Decides whether the values of a key are kept. Pure.</summary>
+internal sealed class KeptKeys(JournalPrefixes prefixes)
+{
+    /// <summary>The entry of the system metadata with an operator's prefixes. Consul stores such an entry and does not read it.</summary>
+    public const string MetadataKey = "praetor-journal-prefixes";
+
+    // The longest first; the sort is stable, so an exception comes before the same prefix that is kept.
+    private readonly (ByteString Prefix, bool IsKept)[] _rules =
+    [
+        .. (prefixes.Except ?? [])
+            .Select(static it => (Prefix: ByteString.From(it), IsKept: false))
+            .Concat((prefixes.Keep ?? []).Select(static it => (Prefix: ByteString.From(it), IsKept: true)))
+            .OrderByDescending(static it => it.Prefix.Length),
+    ];
+
+    public JournalPrefixes Prefixes { get; } = new() { Keep = prefixes.Keep ?? [], Except = prefixes.Except ?? [] };
+
+    public static KeptKeys Of(SystemMetadataEntry? stored, JournalSettings settings)
+    {
+        try
+        {
+            return new(
+                stored is null
+                    ? settings.Prefixes
+                    : GoJson.Decode<JournalPrefixes>(Encoding.UTF8.GetBytes(stored.Value))
+            );
+        }
+        catch (JsonFormatException)
+        {
+            // A restored archive can hold anything. Keeping nothing is safe.
+            return new(JournalPrefixes.Empty);
+        }
+    }
+
+    public SystemMetadataEntry ToMetadata() =>
+        new() { Key = MetadataKey, Value = Encoding.UTF8.GetString(GoJson.Encode(Prefixes, GoJson.Compact)) };
+
+    public bool Includes(ByteString key)
+    {
+        foreach (var (prefix, isKept) in _rules)
+        {
+            if (key.StartsWith(prefix.Span))
+            {
+                return isKept;
+            }
+        }
+
+        return false;
+    }
+}

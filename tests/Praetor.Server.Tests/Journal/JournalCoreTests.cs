@@ -1,0 +1,97 @@
+using Praetor.Foundation.Wire;
+using Praetor.Model.Acl;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.Model.Journal;
+using Praetor.Server.Journal;
+using Praetor.State;
+using Xunit;
+
+namespace Praetor.Server.Tests.Journal;
+
+public sealed class JournalCoreTests
+{
+    private const int BytesMax = 64 * 1024;
+
+    private readonly JournalCore _core = new(new(BytesMax, TimeSpan.FromSeconds(10_000), JournalPrefixes.Empty));
+
+    [Fact]
+    public void Flood_of_keys_stays_within_the_bytes_and_displaces_only_keys()
+    {
+        Add(1, JournalKinds.Policy);
+        Enumerable.Range(2, 5000).ToList().ForEach(second => Add(second, JournalKinds.Key));
+
+        var (keys, acl) = (QueueOf(EventGroup.Keys), QueueOf(EventGroup.Acl));
+        Assert.InRange(
+            keys.Events.Concat(acl.Events).OfType<JournalEvent>().Sum(EventQueue.BytesOf),
+            BytesMax - 512,
+            BytesMax
+        );
+        Assert.Equal(keys.Events[0]?.Time.Seconds - 1, keys.KnownSince.Seconds);
+        Assert.Equal(5001, keys.Events[^1]?.Time.Seconds);
+        Assert.Equal((1, 1), (acl.Events.Count, acl.KnownSince.Seconds));
+    }
+
+    [Fact]
+    public void Old_events_are_dropped()
+    {
+        Add(1, JournalKinds.Policy);
+        Add(2, JournalKinds.Policy);
+        Add(10_002, JournalKinds.Key);
+
+        Assert.Equal(2, Assert.Single(QueueOf(EventGroup.Acl).Events)?.Time.Seconds);
+    }
+
+    [Fact]
+    public void Value_that_would_displace_much_is_not_kept()
+    {
+        _core.Add(
+            new()
+            {
+                Kind = JournalKinds.Key,
+                HasValues = true,
+                After = new() { Value = new byte[BytesMax / 2] },
+            }
+        );
+
+        Assert.True(QueueOf(EventGroup.KeysWithValues).Events is [{ HasValues: false, After: null }]);
+    }
+
+    [Fact]
+    public void Events_hold_no_secrets()
+    {
+        object[] records =
+        [
+            new AclToken { SecretID = "hunter2" },
+            new AclAuthMethod { Config = new SortedList<string, object?> { ["OIDCClientSecret"] = "hunter2" } },
+            ConfigEntry.Of(ConfigEntryKinds.InlineCertificate, new InlineCertificate { PrivateKey = "hunter2" }),
+            new Model.Kv.DirEntry
+            {
+                Key = "a",
+                Value = [.. "hunter2"u8],
+                Session = "hunter2",
+            },
+        ];
+
+        Assert.All(
+            records.SelectMany(static it => (RecordChange[])[new(null, it, ""), new(it, null, "")]),
+            change =>
+                Assert.Equal(
+                    -1,
+                    WireRecords
+                        .Encode(Assert.IsType<JournalEvent>(ChangeEvents.Of(change, _core.Kept)))
+                        .AsSpan()
+                        .IndexOf("hunter2"u8)
+                )
+        );
+    }
+
+    private EventQueueView QueueOf(EventGroup group) => _core.ViewAt(0).Queues[(int)group];
+
+    private void Add(int second, string kind)
+    {
+        var time = new GoTime(second, 0, GoTime.Utc);
+        _core.Advance(time);
+        _core.Add(new() { Kind = kind, Time = time });
+    }
+}
