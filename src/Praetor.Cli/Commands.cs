@@ -7,6 +7,7 @@ using Praetor.Cli.Debugging;
 using Praetor.Cli.Diagnosis;
 using Praetor.Cli.Exec;
 using Praetor.Cli.Intentions;
+using Praetor.Cli.Journal;
 using Praetor.Cli.Kv;
 using Praetor.Cli.Locks;
 using Praetor.Cli.Login;
@@ -52,6 +53,7 @@ public static class Commands
             new("exec", "Runs a command on other nodes", () => new ExecCommand()),
             new("force-leave", "Forces a failed member to leave", () => new ForceLeaveCommand()),
             new("health", "Lists failing checks, or the health of a service", () => new HealthCommand()),
+            new("history", "Lists what has changed", () => new HistoryCommand()),
             new("info", "Shows figures about an agent", () => new InfoCommand()),
             new("join", "Makes an agent join a cluster", () => new JoinCommand()),
             new("keygen", "Generates a key for encrypted gossip", () => new KeygenCommand()),

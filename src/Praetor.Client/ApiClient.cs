@@ -8,6 +8,7 @@ using Praetor.Client.Coordinates;
 using Praetor.Client.Events;
 using Praetor.Client.Health;
 using Praetor.Client.Intentions;
+using Praetor.Client.Journal;
 using Praetor.Client.Kv;
 using Praetor.Client.Login;
 using Praetor.Client.Operators;
@@ -37,6 +38,7 @@ public sealed class ApiClient : IDisposable
         Acl = new AclApi(_transport);
         Intentions = new IntentionApi(_transport);
         Peerings = new PeeringApi(_transport);
+        Journal = new JournalApi(_transport);
         Kv = new KvApi(_transport);
         Catalog = new CatalogApi(_transport);
         ConfigEntries = new ConfigEntryApi(_transport);
@@ -65,6 +67,8 @@ public sealed class ApiClient : IDisposable
 
     /// <summary>Tokens, policies, roles, auth methods and binding rules.</summary>
     public AclApi Acl { get; }
+
+    public JournalApi Journal { get; }
 
     public KvApi Kv { get; }
 

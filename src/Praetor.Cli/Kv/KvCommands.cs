@@ -1,3 +1,4 @@
+using Praetor.Cli.Journal;
 using Praetor.Cli.Running;
 
 namespace Praetor.Cli.Kv;
@@ -9,9 +10,12 @@ internal static class KvCommands
         [
             group("kv", "Reads and writes the key-value store", "Reads and writes keys and their values."),
             new("kv delete", "Removes entries", () => new KvDeleteCommand()),
+            new("kv diff", "Shows a change of an entry", () => new KvDiffCommand()),
             new("kv export", "Shows entries as JSON", () => new KvExportCommand()),
             new("kv get", "Shows entries", () => new KvGetCommand()),
+            new("kv history", "Lists the changes of entries", () => new KvHistoryCommand()),
             new("kv import", "Writes entries from JSON", () => new KvImportCommand()),
             new("kv put", "Writes an entry", () => new KvPutCommand()),
+            new("kv restore", "Writes an earlier value again", () => new KvRestoreCommand()),
         ];
 }

@@ -1,0 +1,74 @@
+using System.Text;
+using System.Text.Unicode;
+using DiffPlex.Renderer;
+using Praetor.Cli.Output;
+using Praetor.Cli.Running;
+using Praetor.Foundation.Flags;
+using Praetor.Model.Journal;
+
+namespace Praetor.Cli.Journal;
+
+/// <summary>Shows one change of a key: <c>kv diff</c>.</summary>
+internal sealed class KvDiffCommand : AgentAskingCommand
+{
+    private readonly GoFlag<ulong> _index;
+
+    public KvDiffCommand()
+        : base(HttpFlagKinds.Server) =>
+        _index = Flags.AddUnsigned("index", 0, "The change, as \"kv history\" lists it. Without it, the last one.");
+
+    protected override string Usage => "consul kv diff [options] KEY";
+
+    protected override string Description => "Shows what a change did to the value of a key, as a unified diff.";
+
+    protected override Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    ) =>
+        AskAsync(
+            context,
+            "Error reading the journal",
+            async client =>
+            {
+                var change = await KeyChange.FindAsync(
+                    client,
+                    KeyChange.KeyOf(arguments),
+                    _index.Value,
+                    Reading,
+                    cancellationToken
+                );
+                var (before, after) = (change.Before?.Flags ?? 0, change.After?.Flags ?? 0);
+                context.Output.Write(before == after ? "" : $"Flags: {before} -> {after}\n");
+                foreach (var line in DiffOf(change).TrimEnd('\r', '\n').Split(Environment.NewLine))
+                {
+                    context.Output.WriteLine(Columns.Printable(line));
+                }
+
+                return ExitCodes.Success;
+            }
+        );
+
+    private static string DiffOf(JournalEvent change)
+    {
+        var (before, after) = (change.Before?.Value ?? [], change.After?.Value ?? []);
+        if (before.AsSpan().SequenceEqual(after))
+        {
+            return $"The key was {change.Action}; its value is the same.";
+        }
+
+        var diff =
+            Utf8.IsValid(before) && Utf8.IsValid(after)
+                ? UnidiffRenderer.GenerateUnidiff(
+                    Encoding.UTF8.GetString(before),
+                    Encoding.UTF8.GetString(after),
+                    change.Before is null ? "/dev/null" : $"{change.Name} before {change.Index}",
+                    change.After is null ? "/dev/null" : $"{change.Name} at {change.Index}",
+                    ignoreWhitespace: false
+                )
+                : "";
+        return diff.Length > 0
+            ? diff
+            : $"The values are binary, or differ in line ends: {before.Length} -> {after.Length} bytes";
+    }
+}
