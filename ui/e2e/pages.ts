@@ -40,6 +40,14 @@ export const pages = [
   { name: 'acl-tokens', secret, path: 'dc1/acls', text: 'Web deployments' },
   { name: 'acl-token', secret, path: `dc1/acls/tokens/${webAccessor}`, button: 'Explain', text: 'Denied.' },
   { name: 'acl-policy', secret, path: 'dc1/acls/policies', link: 'web-config', text: 'web-team' },
+  { name: 'timeline', path: 'dc1/timeline?topic=health', text: 'is complete since' },
+  {
+    name: 'kv-history',
+    path: 'dc1/kv/config/web/settings.json/edit?tab=history',
+    button: 'Old values',
+    text: 'longest',
+  },
+  { name: 'acl-change', secret, path: `dc1/timeline?prefix=${webAccessor}`, button: 'Show change', text: 'SecretID' },
   { name: 'acl-role', secret, path: 'dc1/acls/roles', link: 'web-team', text: 'Web deployments' },
   { name: 'acl-auth-method', secret, path: 'dc1/acls/auth-methods', link: 'company', text: 'list.groups' },
 ];

@@ -2,6 +2,7 @@ import { checkKey, hasAgent } from '../catalog/instances';
 import type { Check } from '../catalog/types';
 import { Card } from '../design/Card';
 import { Items } from '../design/Items';
+import { FailingSince } from '../journal/FailingSince';
 import { CheckSubject } from './CheckSubject';
 import { compareStates, countStates, stateOfCheck } from './health';
 import { useText } from './messages';
@@ -22,6 +23,7 @@ export function Checks({ dc, checks }: { dc: string; checks: readonly Check[] })
           <div className="stack tight">
             <div className="row">
               <StateBadge state={stateOfCheck(check)} />
+              {check.Status !== 'passing' && <FailingSince dc={dc} check={check} />}
               <h3>{check.Name || check.CheckID}</h3>
               <CheckSubject dc={dc} check={check} />
               <span className="grow wide-only" />

@@ -3,6 +3,7 @@ import { Plus, Upload } from 'lucide-react';
 import { lazy, Suspense, useState } from 'react';
 import { withQuery } from '../api/url';
 import { Page } from '../design/Page';
+import { WithKeyHistory } from '../journal/WithKeyHistory';
 import { Loaded, Loading } from '../live/Loaded';
 import { Link } from '../routing/Link';
 import { useSearchParam } from '../routing/location';
@@ -61,8 +62,16 @@ export default function KvPage({ dc, rest }: { dc: string; rest: string }) {
             {keys.length > 0 && <TreePanel dc={dc} keys={keys} current={name} />}
             <div className="stack grow">
               <Suspense key={name} fallback={<Loading />}>
-                {view === 'folder' && <FolderPanel dc={dc} keys={keys} folder={name} />}
-                {view === 'key' && <KeyPanel dc={dc} name={name} />}
+                {view === 'folder' && (
+                  <WithKeyHistory dc={dc} name={name} recurse>
+                    <FolderPanel dc={dc} keys={keys} folder={name} />
+                  </WithKeyHistory>
+                )}
+                {view === 'key' && (
+                  <WithKeyHistory dc={dc} name={name}>
+                    <KeyPanel dc={dc} name={name} />
+                  </WithKeyHistory>
+                )}
                 {view === 'new' && <NewKeyPanel dc={dc} folder={name} />}
               </Suspense>
             </div>

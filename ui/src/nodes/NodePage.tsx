@@ -1,5 +1,5 @@
 import { SearchX } from 'lucide-react';
-import { path } from '../api/url';
+import { path, withQuery } from '../api/url';
 import { dnsName, dnsQuestion } from '../catalog/dns';
 import { instancesOf, nodeChecksOf } from '../catalog/instances';
 import { useNode } from '../catalog/queries';
@@ -12,6 +12,7 @@ import { Page } from '../design/Page';
 import { Checks } from '../health/Checks';
 import { stateOf, stateOfCheck } from '../health/health';
 import { StateBadge } from '../health/StateBadge';
+import { Events } from '../journal/Events';
 import { Loaded } from '../live/Loaded';
 import { Maintenance } from '../registration/Maintenance';
 import { Link } from '../routing/Link';
@@ -28,11 +29,12 @@ interface TabProps {
 }
 
 const tabs = [
-  { segment: 'health-checks', text: 'checks', api: '/v1/health/node', Content: NodeChecks },
-  { segment: 'service-instances', text: 'instances', api: '/v1/catalog/node-services', Content: NodeInstances },
-  { segment: 'lock-sessions', text: 'sessions', api: '/v1/session/node', Content: Sessions },
-  { segment: 'round-trip-time', text: 'roundTrips', api: '/v1/coordinate/node', Content: NodeRoundTrips },
-  { segment: 'metadata', text: 'metadata', api: '/v1/catalog/node', Content: Metadata },
+  { segment: 'health-checks', text: 'checks', api: '/v1/health/node/', Content: NodeChecks },
+  { segment: 'service-instances', text: 'instances', api: '/v1/catalog/node-services/', Content: NodeInstances },
+  { segment: 'lock-sessions', text: 'sessions', api: '/v1/session/node/', Content: Sessions },
+  { segment: 'round-trip-time', text: 'roundTrips', api: '/v1/coordinate/node/', Content: NodeRoundTrips },
+  { segment: 'metadata', text: 'metadata', api: '/v1/catalog/node/', Content: Metadata },
+  { segment: 'history', text: 'history', api: '/v1/praetor/journal?node=', Content: NodeHistory },
 ] as const;
 
 export function NodePage({ dc, name, segment }: { dc: string; name: string; segment: string }) {
@@ -56,14 +58,17 @@ export function NodePage({ dc, name, segment }: { dc: string; name: string; segm
           <Maintenance subject={{ dc, node, checks: nodeChecksOf(node) }} instances={node.Services?.length ?? 0} />
         )
       }
-      question={{ http: open.api + path`/${name}?dc=${dc}`, dns: dnsQuestion(dc, 'node', name) }}
+      question={{ http: withQuery(open.api + path`${name}`, { dc }), dns: dnsQuestion(dc, 'node', name) }}
     >
       <Loaded
         live={live}
         missing={
-          <Empty icon={SearchX} title={t.noNode(name, dc)}>
-            {t.howToJoin}
-          </Empty>
+          <>
+            <Empty icon={SearchX} title={t.noNode(name, dc)}>
+              {t.howToJoin}
+            </Empty>
+            <Events dc={dc} of={{ node: name }} />
+          </>
         }
       >
         {(found) => (
@@ -109,6 +114,10 @@ function NodeInstances({ dc, node }: TabProps) {
   const t = useText();
   if (!node.Services?.length) return <HowToRegister title={t.noInstances} name="web" />;
   return <InstanceList dc={dc} instances={instancesOf(node)} beside="service" />;
+}
+
+function NodeHistory({ dc, node }: TabProps) {
+  return <Events dc={dc} of={{ node: node.Node }} />;
 }
 
 function Metadata({ dc, node }: TabProps) {

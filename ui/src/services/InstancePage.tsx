@@ -13,6 +13,7 @@ import { Checks } from '../health/Checks';
 import { maintenanceCheckId, stateOf } from '../health/health';
 import { StateBadge } from '../health/StateBadge';
 import { formatAddress } from '../i18n/format';
+import { WithHistory } from '../journal/WithHistory';
 import { Loaded } from '../live/Loaded';
 import { Deregister } from '../registration/Deregister';
 import { Maintenance } from '../registration/Maintenance';
@@ -64,9 +65,11 @@ function InstanceDetails({ dc, name, node, id }: Props) {
         dns: dnsQuestion(dc, 'service', name),
       }}
     >
-      <Loaded live={live} missing={missing}>
-        {() => (instance ? <Details dc={dc} instance={instance} /> : missing)}
-      </Loaded>
+      <WithHistory dc={dc} of={{ service: name, node }}>
+        <Loaded live={live} missing={missing}>
+          {() => (instance ? <Details dc={dc} instance={instance} /> : missing)}
+        </Loaded>
+      </WithHistory>
     </Page>
   );
 }

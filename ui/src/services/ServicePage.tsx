@@ -9,6 +9,7 @@ import { totalOf } from '../health/health';
 import { StateBadge } from '../health/StateBadge';
 import { StateLegend } from '../health/StateBar';
 import { Timeline } from '../health/Timeline';
+import { WithHistory } from '../journal/WithHistory';
 import { Loaded, NothingVisible } from '../live/Loaded';
 import { DashboardLink } from '../metrics/DashboardLink';
 import { hasMetrics, Traffic } from '../metrics/Traffic';
@@ -32,30 +33,32 @@ export function ServicePage({ dc, name }: { dc: string; name: string }) {
       actions={<DashboardLink dc={dc} service={name} />}
       question={{ http: path`/v1/health/service/${name}?dc=${dc}`, dns: dnsQuestion(dc, 'service', name) }}
     >
-      <Loaded live={live}>
-        {(instances) =>
-          total === 0 ? (
-            live.isFiltered ? (
-              <NothingVisible />
+      <WithHistory dc={dc} of={{ service: name }}>
+        <Loaded live={live}>
+          {(instances) =>
+            total === 0 ? (
+              live.isFiltered ? (
+                <NothingVisible />
+              ) : (
+                <HowToRegister title={t.noInstances(name, dc)} name={name} />
+              )
             ) : (
-              <HowToRegister title={t.noInstances(name, dc)} name={name} />
+              <>
+                <div className="columns">
+                  <Card title={t.timeline} aside={<StateLegend counts={counts} />}>
+                    <div className="padded">
+                      <Timeline counts={counts} />
+                    </div>
+                  </Card>
+                  <DnsNames dc={dc} name={name} tags={tags} />
+                </div>
+                <InstanceList dc={dc} instances={instances} beside="node" />
+                {hasMetrics && <Traffic dc={dc} service={name} />}
+              </>
             )
-          ) : (
-            <>
-              <div className="columns">
-                <Card title={t.timeline} aside={<StateLegend counts={counts} />}>
-                  <div className="padded">
-                    <Timeline counts={counts} />
-                  </div>
-                </Card>
-                <DnsNames dc={dc} name={name} tags={tags} />
-              </div>
-              <InstanceList dc={dc} instances={instances} beside="node" />
-              {hasMetrics && <Traffic dc={dc} service={name} />}
-            </>
-          )
-        }
-      </Loaded>
+          }
+        </Loaded>
+      </WithHistory>
     </Page>
   );
 }

@@ -3,6 +3,7 @@ import { defineMessages } from '../i18n/messages';
 export const useText = defineMessages(
   {
     overview: 'Overview',
+    timeline: 'Timeline',
     services: 'Services',
     nodes: 'Nodes',
     kv: 'Key/value',
@@ -29,6 +30,7 @@ export const useText = defineMessages(
   },
   {
     overview: '概览',
+    timeline: '时间线',
     services: '服务',
     nodes: '节点',
     kv: '键值',

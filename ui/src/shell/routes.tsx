@@ -1,6 +1,7 @@
 import { lazy, type ReactNode } from 'react';
 import { settings } from '../api/settings';
 import { DatacentersPage } from '../datacenters/DatacentersPage';
+import { TimelinePage } from '../journal/TimelinePage';
 import { NodePage } from '../nodes/NodePage';
 import { NodesPage } from '../nodes/NodesPage';
 import { OverviewPage } from '../overview/OverviewPage';
@@ -30,6 +31,7 @@ const routes: Record<string, (values: Values) => ReactNode> = {
 
   // The cluster
   ':dc/overview/*': ({ dc }) => <OverviewPage dc={dc} />,
+  ':dc/timeline': ({ dc }) => <TimelinePage dc={dc} />,
   ':dc/servers/*': ({ dc }) => <ServersPage dc={dc} />,
   ':dc/datacenters/*': ({ dc }) => <DatacentersPage dc={dc} />,
 

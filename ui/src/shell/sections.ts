@@ -4,6 +4,7 @@ import {
   Crown,
   FolderTree,
   Globe,
+  History,
   LayoutDashboard,
   Network,
   Server,
@@ -13,6 +14,7 @@ import { settings } from '../api/settings';
 
 const all = [
   { id: 'overview', icon: LayoutDashboard, isShown: true },
+  { id: 'timeline', icon: History, isShown: true },
   { id: 'services', icon: Boxes, isShown: true },
   { id: 'nodes', icon: Server, isShown: true },
   { id: 'kv', icon: FolderTree, isShown: true },

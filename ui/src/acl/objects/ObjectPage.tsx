@@ -4,6 +4,7 @@ import { requestJson } from '../../api/client';
 import { path, withQuery } from '../../api/url';
 import { Page } from '../../design/Page';
 import { toast } from '../../design/Toasts';
+import { WithHistory } from '../../journal/WithHistory';
 import { Loaded } from '../../live/Loaded';
 import { useLive } from '../../live/useLive';
 import { navigate, useLeaveGuard } from '../../routing/location';
@@ -111,25 +112,27 @@ function Existing<T extends AclObject>({
       }
       question={{ http: withQuery(target, { dc }) }}
     >
-      <Loaded live={live}>
-        {(current) => (
-          <div className="columns acl-columns">
-            <ObjectForm
-              action={t.save}
-              onSave={draft && (() => save(draft))}
-              onDiscard={draft && (() => setDraft(undefined))}
-            >
-              {children(draft ?? current, (changes) => setDraft({ ...(draft ?? current), ...changes }))}
-              {draft && draft.ModifyIndex !== current.ModifyIndex && (
-                <p className="notice warning" role="alert">
-                  {t.changedMeanwhile}
-                </p>
-              )}
-            </ObjectForm>
-            {aside && <div className="stack">{aside(current)}</div>}
-          </div>
-        )}
-      </Loaded>
+      <WithHistory dc={dc} of={{ kind: kind.one, name: id }}>
+        <Loaded live={live}>
+          {(current) => (
+            <div className="columns acl-columns">
+              <ObjectForm
+                action={t.save}
+                onSave={draft && (() => save(draft))}
+                onDiscard={draft && (() => setDraft(undefined))}
+              >
+                {children(draft ?? current, (changes) => setDraft({ ...(draft ?? current), ...changes }))}
+                {draft && draft.ModifyIndex !== current.ModifyIndex && (
+                  <p className="notice warning" role="alert">
+                    {t.changedMeanwhile}
+                  </p>
+                )}
+              </ObjectForm>
+              {aside && <div className="stack">{aside(current)}</div>}
+            </div>
+          )}
+        </Loaded>
+      </WithHistory>
     </Page>
   );
 }

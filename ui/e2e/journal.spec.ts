@@ -1,0 +1,92 @@
+import { webSecret } from './estate/secured';
+import { expect, openSecured, test } from './fixtures';
+import { button, card, link, submit } from './locators';
+
+test('the timeline says what changed before the page was opened, and a check says since when it fails', async ({
+  page,
+  estate,
+}) => {
+  const agent = `http://${estate.agent('app-1').address}:8500/v1/agent`;
+  // A real check, of a port on which nothing listens.
+  await estate.put(`${agent}/service/register`, {
+    Name: 'ledger',
+    Check: { TCP: '127.0.0.1:1', Interval: '1s', Status: 'warning' },
+  });
+  await estate.put('/v1/kv/ledger', '1');
+  await estate.send('DELETE', '/v1/kv/ledger');
+
+  await page.goto('dc1/timeline');
+  await page.getByLabel('Period').selectOption('Last 10 minutes');
+  const events = card(page, 'Events').getByRole('listitem');
+  await expect(events.filter({ hasText: 'Key ledger' })).toContainText(['Deleted', 'Created']);
+  const failure = events.filter({ hasText: /Critical.*ledger.*connection refused/ });
+  await expect(failure).toBeVisible();
+  const time = await failure.locator('time').getAttribute('datetime');
+
+  await events.filter({ hasText: 'Instance ledger' }).getByRole('link').press('Enter');
+  await expect(page.getByText(/^since /).locator('time')).toHaveAttribute('datetime', time ?? '');
+  await estate.put(`${agent}/service/deregister/ledger`);
+  await button(page, 'History').press('Enter');
+  await expect(events.filter({ hasText: 'Instance ledger' })).toContainText(['Deleted', 'Created']);
+
+  await page.goBack();
+  await page.getByLabel('Topic').selectOption('Keys');
+  await expect(events.first()).toContainText('Key ledger');
+  await button(page, 'Older').press('Enter');
+  await expect(button(page, 'Newer')).toBeVisible();
+  await expect(link(page, 'ledger')).toHaveCount(0);
+});
+
+test("another's edit of a key is found, undone and purged", async ({ page, estate }) => {
+  const key = '/v1/kv/web/pool';
+  await estate.secured.send('PUT', `${key}?flags=18446744073709551615`, 'size = 40');
+  await openSecured(page, estate, 'dc1/kv/web/pool/edit');
+  await button(page, 'History').press('Enter');
+  await expect(card(page, 'Events')).toContainText('not kept');
+  await button(page, 'Old values').click();
+  await page.getByLabel('Keep under').fill('web/');
+  await submit(page).click();
+  await expect(button(page, 'Purge')).toBeVisible();
+
+  await fetch(estate.secured.url + key, { method: 'PUT', body: 'size = 4', headers: { 'X-Consul-Token': webSecret } });
+  await expect(card(page, 'Events')).toContainText('by Web deployments');
+  await button(page, 'Show change').click();
+  await expect(page.locator('dialog del')).toHaveText('size = 40');
+  await button(page, 'Restore the version before').click();
+  await expect(page.locator('dialog ins')).toHaveText('size = 40');
+  await submit(page).click();
+  await expect(button(page, 'Show change')).toHaveCount(2);
+  expect(await estate.secured.send('GET', key)).toContain(
+    `"Flags":18446744073709551615,"Value":"${btoa('size = 40')}"`,
+  );
+
+  await button(page, 'Purge').press('Enter');
+  await submit(page).click();
+  await expect(card(page, 'Events')).toContainText('Purged');
+  await expect(button(page, 'Show change')).toHaveCount(0);
+  await estate.secured.send('DELETE', key);
+  await estate.secured.put('/v1/praetor/journal/prefixes', { Except: ['vault/'] });
+});
+
+test.describe('in Chinese', () => {
+  test.use({ locale: 'zh-CN' });
+
+  test('an intention is restored', async ({ page, estate }) => {
+    const entry = '/v1/config/service-intentions/archive';
+    for (const Action of ['allow', 'deny'])
+      await estate.put('/v1/config', {
+        Kind: 'service-intentions',
+        Name: 'archive',
+        Sources: [{ Name: 'web', Action }],
+      });
+    await page.goto('dc1/services/archive?tab=history');
+    await button(page, '查看变更').first().press('Enter');
+    await expect(page.locator('dialog ins')).toContainText('deny');
+    await button(page, '恢复到此前的版本').click();
+    await expect(page.locator('dialog ins')).toContainText('allow');
+    await submit(page).click();
+    await expect(button(page, '查看变更')).toHaveCount(3);
+    expect(await estate.get(entry)).toMatchObject({ Sources: [{ Action: 'allow' }] });
+    await estate.send('DELETE', entry);
+  });
+});

@@ -1,0 +1,85 @@
+import { StateBadge } from '../health/StateBadge';
+import { Link } from '../routing/Link';
+import { paths } from '../routing/paths';
+import { type JournalEvent, topics } from './journal';
+import { Moment } from './Moment';
+import { useText } from './messages';
+
+export function EventRow({ dc, event, onOpen }: { dc: string; event: JournalEvent; onOpen: () => void }) {
+  const t = useText();
+  const { label, to } = subjectOf(dc, event);
+  const isOnNode = event.Node && event.Node !== label;
+  return (
+    <li className="journal-event">
+      <span className="muted small">
+        <Moment time={event.Time} />
+      </span>
+      <span>
+        <Outcome event={event} />
+      </span>
+      <div className="journal-subject">
+        <span className="muted">{t[event.Kind]}</span>{' '}
+        {to ? (
+          <Link className="name" to={to}>
+            {label}
+          </Link>
+        ) : (
+          <b>{label}</b>
+        )}
+        {event.Kind === 'check' && ` · ${event.Name}`}
+        {isOnNode && <span className="muted"> · {event.Node}</span>}
+        {event.Detail && event.Detail !== label && event.Status !== 'passing' && (
+          <p className="muted small mono">{event.Detail}</p>
+        )}
+      </div>
+      <div className="row">
+        <Author event={event} />
+        {event.HasValues && (
+          <button type="button" className="button small" onClick={onOpen}>
+            {t.showChange}
+          </button>
+        )}
+      </div>
+    </li>
+  );
+}
+
+export function Author({ event: { AccessorID, Author } }: { event: JournalEvent }) {
+  const t = useText();
+  return (
+    AccessorID && (
+      <span className="muted small" title={AccessorID}>
+        {t.by(Author ?? `${t.token} ${AccessorID.slice(0, 8)}`)}
+      </span>
+    )
+  );
+}
+
+function Outcome({ event: { Kind, Action, Status, Name } }: { event: JournalEvent }) {
+  const t = useText();
+  const failing = /^_(node|service)_maintenance/.test(Name) ? 'maintenance' : 'critical';
+  if (Status)
+    return (
+      <StateBadge
+        state={Status === 'passing' || Status === 'warning' ? Status : failing}
+        label={Kind === 'member' ? t[Action] : undefined}
+      />
+    );
+  return <span className={`badge ${Action === 'created' ? '' : 'accent'}`}>{t[Action]}</span>;
+}
+
+/** What an event is about, and the page of that. */
+export function subjectOf(
+  dc: string,
+  { Kind, Name, Node, Service, Detail }: JournalEvent,
+): { label: string; to?: string } {
+  if (Kind === 'key') return { label: Name || '/', to: paths.key(dc, Name) };
+  if (topics.access.some((kind) => kind === Kind))
+    return {
+      label: (Kind !== 'auth-method' && Detail) || Name,
+      to: paths.aclObject(dc, Kind === 'policy' ? 'policies' : `${Kind}s`, Name),
+    };
+  if (Kind === 'service') return { label: Name, to: paths.instance(dc, Service ?? '', Node ?? '', Name) };
+  if (Service) return { label: Kind === 'config-entry' ? Name : Service, to: paths.service(dc, Service) };
+  return Node ? { label: Node, to: paths.node(dc, Node) } : { label: Name };
+}
