@@ -198,7 +198,6 @@ public sealed class LocalAgent
         background.Run("agent-cache", Cache.RunAsync, stopping);
         background.Run("leaves", Leaves.RunAsync, stopping);
         background.Run("sidecar-leaves", _sidecarLeaves.RunAsync, stopping);
-        background.Run("checks", _runner.RunAsync, stopping);
         background.Run("proxy-config", _proxies.RunAsync, stopping);
         background.Run("exposed-checks", _exposed.RunAsync, stopping);
         background.Run("alias-checks", _aliases.RunAsync, stopping);
@@ -211,6 +210,10 @@ public sealed class LocalAgent
             background.Run("coordinate-sync", _coordinates.RunAsync, stopping);
         }
     }
+
+    /// <summary>Starts probing, and ending TTLs. Called when the agent's own ports listen, since a check may probe one of them.</summary>
+    public void RunChecks(Background background, CancellationToken stopping) =>
+        background.Run("checks", _runner.RunAsync, stopping);
 
     /// <summary>
     /// Applies another configuration, as far as that is possible without a restart. One that is refused changes

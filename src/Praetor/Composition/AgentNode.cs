@@ -159,6 +159,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
             Proxies = _grpc.Xds.Proxies,
         };
         await StartHttpAsync(api, certificates, _access);
+        _agent.RunChecks(_background, _stopping.Token);
 
         // They read from the HTTP API.
         _watches.Use(_config);
