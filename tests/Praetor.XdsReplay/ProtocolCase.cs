@@ -144,14 +144,12 @@ internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
                 .Where(static it => it["end"] is not null)
                 .DistinctBy(static it => it["stream"]!.ToString())
                 .Count();
-            while (_streams.Values.Count(static it => it.Next.IsCompleted) < count)
+            while (
+                _streams.Values.Select(static it => it.Next).Where(static it => !it.IsCompleted).ToList() is var open
+                && _streams.Count - open.Count < count
+            )
             {
-                if (
-                    !await EndsAsync(
-                        Task.WhenAny(_streams.Values.Select(static it => it.Next).Where(static it => !it.IsCompleted)),
-                        RunningAgent.WaitMax
-                    )
-                )
+                if (!await EndsAsync(Task.WhenAny(open), RunningAgent.WaitMax))
                 {
                     return "too few streams have ended";
                 }

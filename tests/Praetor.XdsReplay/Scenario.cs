@@ -56,7 +56,9 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
         MovePort(agents[0].PortOf("grpc_tls"));
         await CallAsync(recording["setup"]);
         var registration = ItemsOf(recording["setup"])
-            .LastOrDefault(it => (it["body"] as JsonObject)?["ID"]?.ToString() == recording["proxy"]?.ToString());
+            .LastOrDefault(it =>
+                (it["body"] as JsonObject)?["ID"]?.ToString() is { } id && id == recording["proxy"]?.ToString()
+            );
         using var call = new XdsCall(XdsCall.ChannelTo(AgentOf(registration)), recording["token"]?.ToString() ?? "");
         var envoy = new EnvoyClient(call, Node.Parser.ParseJson(recording["node"]!.ToJsonString()));
         await envoy.BeginAsync();

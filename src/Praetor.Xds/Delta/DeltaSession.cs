@@ -33,7 +33,7 @@ internal sealed class DeltaSession
     {
         if (request.ResponseNonce.Length == 0 && request.Rejection is null)
         {
-            OfferRejectedAgain();
+            OfferRejectedAgain(isChange: false);
         }
 
         if (ResourceTypes.Find(request.TypeUrl) is { } type)
@@ -49,7 +49,7 @@ internal sealed class DeltaSession
     {
         if (resources != _resources)
         {
-            OfferRejectedAgain();
+            OfferRejectedAgain(isChange: true);
         }
 
         (_resources, _keepsAll) = (resources, isPartial);
@@ -112,7 +112,7 @@ internal sealed class DeltaSession
     private string NextNonce() => (++_nonce).ToString("x8", CultureInfo.InvariantCulture);
 
     /// <summary>Not after an acknowledgement: a rejected cluster brings its load assignment, whose acknowledgement would bring the cluster.</summary>
-    private void OfferRejectedAgain() => Array.ForEach(_subscriptions, static it => it?.Resume());
+    private void OfferRejectedAgain(bool isChange) => Array.ForEach(_subscriptions, it => it?.Resume(isChange));
 
     private Subscription? Of(ResourceType type) => _subscriptions[(int)type];
 }

@@ -28,6 +28,9 @@ internal sealed class Subscription
     private bool _isAnswered;
     private bool _isPaused;
 
+    // The proxy's resources have changed since the pending response, so its rejection says nothing about them.
+    private bool _isPendingOutdated;
+
     // Nothing of these resources is due, so that a request or a change of another type costs no comparison.
     private (IReadOnlyDictionary<string, XdsResource> Resources, bool WithRemovals)? _settled;
 
@@ -85,7 +88,8 @@ internal sealed class Subscription
     }
 
     /// <summary>Ends the pause after a rejection.</summary>
-    public void Resume() => _isPaused = false;
+    /// <param name="isChange">Whether there are other resources now. Then a rejection that is still on its way begins no pause.</param>
+    public void Resume(bool isChange) => (_isPaused, _isPendingOutdated) = (false, _isPendingOutdated || isChange);
 
     /// <summary>Whether the proxy lacks a change that cannot be sent at the moment.</summary>
     public bool IsBehind(IReadOnlyDictionary<string, XdsResource> resources) =>
@@ -120,7 +124,7 @@ internal sealed class Subscription
         }
 
         _again.Clear();
-        _isAnswered = true;
+        (_isAnswered, _isPendingOutdated) = (true, false);
         return _pending = new Update(nextNonce(), changed, removed);
     }
 
@@ -141,7 +145,7 @@ internal sealed class Subscription
         Rejection = rejection is null ? null : FactState.Shorten(rejection.Message.Split("-----BEGIN", 2)[0]);
         if (rejection is not null)
         {
-            (_isPaused, _settled) = (true, null);
+            (_isPaused, _settled) = (!_isPendingOutdated, null);
         }
 
         foreach (var resource in update.Changed.Where(resource => Wants(resource.Name)))

@@ -77,6 +77,20 @@ public sealed class DeltaSessionTests
         Assert.Contains("port in use", Assert.Single(_session.Rejections).Reason, StringComparison.Ordinal);
     }
 
+    /// <summary>Bug: the correction was not sent before a further change.</summary>
+    [Fact]
+    public void A_change_that_overtakes_a_rejection_is_sent()
+    {
+        Settle(SetOf("db"));
+        _session.Offer(SetOf("wrong"), isPartial: false);
+        var wrong = Expect(ResourceType.Cluster, "wrong");
+        _session.Offer(SetOf("cache"), isPartial: false);
+
+        Answer(wrong, new Rejection { Message = "invalid" });
+
+        Expect(ResourceType.Cluster, "cache");
+    }
+
     [Fact]
     public void A_listener_of_a_rejected_response_is_removed_when_it_is_gone()
     {
