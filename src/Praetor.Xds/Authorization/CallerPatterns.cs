@@ -56,6 +56,21 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
     /// <summary>One of our mesh gateways has opened the connection. Only then is the header to be believed.</summary>
     public Principal MeshGateway() => Authenticated($"^spiffe://{_ownDomain}/gateway/mesh/dc/[^/]+$");
 
+    /// <summary>For each peer whose trust domain is not that of this peer: the certificate has a name in its domain.</summary>
+    /// <remarks>
+    /// Envoy verifies a leaf with the roots of its first URI, but matches a principal with any of its URIs and DNS names. A peer signs its own leaves,
+    /// and can add another's identity there. So a rule that allows must exclude these.
+    /// </remarks>
+    /// <param name="peer">Empty for this cluster.</param>
+    public IEnumerable<Principal> SignedByOthersThan(string peer) =>
+        peers
+            .All.Select(static it => it.TrustDomain)
+            .Except([peers.Find(peer)?.TrustDomain ?? ""], StringComparer.Ordinal)
+            .Select(static domain => new Principal
+            {
+                Authenticated = new() { PrincipalName = new() { Prefix = $"spiffe://{domain}/" } },
+            });
+
     /// <summary>The first element of the header names the source.</summary>
     /// <param name="intention">Has the source.</param>
     /// <param name="restricts">

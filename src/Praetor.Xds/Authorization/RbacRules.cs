@@ -104,7 +104,11 @@ internal sealed class RbacRules(Snapshot snapshot, string subject, IReadOnlyDict
     /// </summary>
     private Principal CallerOf(Intention intention, Intention[] excluded, CallerPatterns callers)
     {
-        var direct = All([callers.ByCertificate(intention), .. excluded.Select(callers.ByCertificate).Select(Not)]);
+        var direct = All([
+            callers.ByCertificate(intention),
+            .. excluded.Select(callers.ByCertificate).Select(Not),
+            .. Unforged(intention.SourcePeer),
+        ]);
         if (issuers is null || !callers.HasPeers || (intention.SourcePeer.Length == 0 && !_allowsByDefault))
         {
             return direct;
@@ -116,8 +120,12 @@ internal sealed class RbacRules(Snapshot snapshot, string subject, IReadOnlyDict
                 Not(callers.ByHeader(it, restricts: it.Action != Allow || it.Jwt?.Providers is { Count: > 0 }))
             ),
         ]);
-        var forwarded = All([callers.MeshGateway(), header]);
+        var forwarded = All([callers.MeshGateway(), header, .. Unforged(peer: "")]);
         return _allowsByDefault ? Some([forwarded, direct]) : forwarded;
+
+        // Under default allow a peer gains nothing by another's identity: any identity that no rule names passes.
+        IEnumerable<Principal> Unforged(string peer) =>
+            _allowsByDefault ? [] : callers.SignedByOthersThan(peer).Select(Not);
     }
 
     /// <summary>The rules that allow the requests which meet all requirements, from any caller.</summary>

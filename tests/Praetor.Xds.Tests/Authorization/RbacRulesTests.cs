@@ -65,6 +65,33 @@ public sealed class RbacRulesTests
         }
     }
 
+    /// <summary>Bug: behind Envoy a peer passed as any service, and as the gateway whose header is believed.</summary>
+    [Theory]
+    [InlineData(false, "spiffe://td.consul/ns/default/dc/dc1/svc/web")]
+    [InlineData(false, "spiffe://tdeast.consul/ns/default/dc/dc1/svc/web")]
+    [InlineData(true, "spiffe://td.consul/ns/default/dc/dc1/svc/web")]
+    [InlineData(true, "spiffe://td.consul/gateway/mesh/dc/dc1")]
+    public void Peer_gains_nothing_by_a_further_name_in_its_leaf(bool isHttp, string name)
+    {
+        Intention local = new() { SourceName = "web", Action = "allow" };
+        var rules = new Rendering<RBAC>(snapshot =>
+            new RbacRules(snapshot, "", isHttp ? new Dictionary<string, string>() : null).Of(
+                [local, local with { SourcePeer = "east" }],
+                Patterned
+            )
+        ).In(false);
+
+        var forged = RequestOf(new Random(1), isHttp) with
+        {
+            Peer = "west",
+            IsForwarded = false,
+            HasDnsName = false,
+            FurtherName = name,
+        };
+
+        Assert.DoesNotContain(Assert.Single(rules.Policies.Values).Principals, forged.Fits);
+    }
+
     [Theory]
     [InlineData("Subject=\"\";URI=EAST", true)]
     [InlineData("Subject=\"CN=a\\\"b,O=c\";URI=EAST,By=y", true)]
@@ -244,6 +271,9 @@ public sealed class RbacRulesTests
 
         public required bool HasDnsName { get; init; }
 
+        /// <summary>A second URI or a DNS name, which a peer has signed itself. Envoy matches a principal with each.</summary>
+        public string? FurtherName { get; init; }
+
         private string Id => $"spiffe://td{Peer}.consul/ns/default/dc/dc1/svc/{Caller}";
 
         public required List<(string Name, string Value)> Headers { get; init; }
@@ -267,7 +297,7 @@ public sealed class RbacRulesTests
                 _ => Matches(
                     principal.Authenticated.PrincipalName,
                     IsForwarded ? "spiffe://td.consul/gateway/mesh/dc/dc1" : Id
-                ),
+                ) || (FurtherName is { } name && Matches(principal.Authenticated.PrincipalName, name)),
             };
 
         public bool Fits(Permission permission) =>
