@@ -11,7 +11,7 @@ internal sealed partial class ServerParts
     public GatewayLocator Gateways { get; }
 
     private GatewayLocator CreateGatewayLocator() =>
-        new(() => _store.View().FederationStates(null).Value, _settings, NewRandom());
+        new(() => GatewayLocator.StatesIn(_store.View(), _settings.Datacenter), _settings, NewRandom());
 
     private void AddFederationMethods(MethodTable methods) =>
         new FederationHandlers(_queries, CreateFederationLog(), _settings, _seams.Time).AddTo(methods);

@@ -43,6 +43,7 @@ calls() {
   done
 }
 api() { on "$1" curl -fs -m 10 -H "X-Consul-Token: $CONSUL_HTTP_TOKEN" "localhost:8500/v1/$2" "${@:3}"; }
+gateway_checks() { api "$1" internal/federation-states | jq -r '.[].MeshGateways[]?.Checks[] | select(.ServiceID != "") | .Status'; }
 all_alive() { for host in a1 b1; do eventually "$1: $host sees four servers" count 4 'alive +server' on "$host" consul members -wan; done; }
 
 guide docs/howto/federate-through-gateways.md
@@ -70,7 +71,9 @@ eventually "dc1 learns the gateway of dc2, and calls it" on a1 consul catalog no
 follow a1 'members -wan'
 followed
 
-# From here on only the gateways are connected.
+# From here on only the gateways are connected. A reset ends the direct connections, whose loss would take a minute to notice.
+for host in a1 b1; do eventually "$host knows both gateways as healthy" count 2 '^passing$' gateway_checks "$host"; done
+for host in b1 b2 b3; do on "$host" nft 'add table ip cut; add chain ip cut out { type filter hook output priority 0; }; add rule ip cut out oifname eth1 tcp dport 8443 reject with tcp reset'; done
 for host in b1 b2 b3; do network set dev "wan-$host" nomaster; done
 all_alive joined
 calls joined b1 b2 b3

@@ -1,5 +1,7 @@
 using System.Net;
+using Praetor.Model.Catalog;
 using Praetor.Model.Mesh;
+using Praetor.State;
 
 namespace Praetor.Server.Federation;
 
@@ -67,6 +69,20 @@ public sealed class GatewayLocator
             _configured = addresses;
         }
     }
+
+    /// <summary>
+    /// The federation states, with that of the own datacenter taken from the catalog. The stored one comes back from the primary datacenter, so it
+    /// would never show that the only gateway which leads there has recovered.
+    /// </summary>
+    internal static IReadOnlyList<FederationState> StatesIn(StateView view, string datacenter) =>
+        [
+            .. view.FederationStates(null).Value.Where(it => it.Datacenter != datacenter),
+            new()
+            {
+                Datacenter = datacenter,
+                MeshGateways = view.InstancesOfKind(null, ServiceKinds.MeshGateway).Value,
+            },
+        ];
 
     /// <summary>Takes note of the replication of federation states, which shows whether the primary datacenter is reached.</summary>
     internal void Report(ReplicationEvent happened)

@@ -4,6 +4,7 @@ using Praetor.Model.Catalog;
 using Praetor.Model.Mesh;
 using Praetor.Server.Federation;
 using Praetor.Server.Tests.Running;
+using Praetor.State;
 using Xunit;
 using static Praetor.Server.Tests.Federation.SampleGateways;
 
@@ -120,6 +121,33 @@ public sealed class FederationRulesTests
 
         Assert.All(choices, static it => Assert.Equal(2, it.Distinct().Count()));
         Assert.Equal(3, choices.Select(static it => it[0]).Distinct().Count());
+    }
+
+    /// <summary>Bug: a secondary datacenter learned of its own gateway only from the primary one, which it could reach only through that gateway.</summary>
+    [Fact]
+    public void Own_gateway_is_used_before_its_federation_state_is_replicated()
+    {
+        var store = new StateStore();
+        using (var transaction = store.Begin(1))
+        {
+            var gateway = (Of("b").Service ?? NodeService.Empty) with
+            {
+                ID = "gw",
+                Service = "gw",
+                Kind = ServiceKinds.MeshGateway,
+            };
+            transaction.EnsureRegistration(
+                new()
+                {
+                    Node = "b",
+                    Address = "lan-b",
+                    Service = gateway,
+                }
+            );
+            transaction.Commit();
+        }
+
+        Assert.Equal("lan-b:1", Text(LocatorIn("dc2", [.. GatewayLocator.StatesIn(store.View(), "dc2")]).To("dc1")));
     }
 
     private static GatewayLocator LocatorIn(string datacenter, FederationState[] states) =>
