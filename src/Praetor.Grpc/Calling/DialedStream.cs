@@ -2,6 +2,7 @@ using Google.Protobuf;
 using Grpc.Core;
 using Praetor.Grpc.Messages;
 using Praetor.Grpc.Protos;
+using Praetor.Grpc.Serving;
 using Praetor.Links;
 using Praetor.Model.PeerStreams;
 using Praetor.Model.Subscriptions;
@@ -17,7 +18,7 @@ internal sealed class DialedStream(PeerChannel channel) : IDialedCall
     // The generated client would keep unknown fields, which take fifty times their length in memory.
     private static readonly Marshaller<ReplicationMessage> Messages = Marshallers.Create(
         static message => message.ToByteArray(),
-        Parser.ParseFrom
+        static bytes => (ReplicationMessage)GrpcMethods.Decoded(Parser, new(bytes))
     );
 
     private static readonly Method<ReplicationMessage, ReplicationMessage> StreamResources = new(

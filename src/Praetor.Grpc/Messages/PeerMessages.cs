@@ -31,6 +31,12 @@ internal static class PeerMessages
 
     /// <summary>Never throws: a resource that cannot be decoded becomes a <see cref="MalformedResource"/>.</summary>
     public static PeerMessage ToRecord(this ReplicationMessage message) =>
+        PayloadOf(message) with
+        {
+            Length = message.WireLength,
+        };
+
+    private static PeerMessage PayloadOf(ReplicationMessage message) =>
         message switch
         {
             { Open: { } open } => new PeerOpen
@@ -52,7 +58,6 @@ internal static class PeerMessages
                 Nonce = response.Nonce,
                 Operation = response.Operation,
                 Resource = response.Resource is { } any ? PeerResources.Decode(response.ResourceUrl, any) : null,
-                Length = response.Resource?.Value.Length ?? 0,
             },
             { Terminated: not null } => new PeerTerminated(),
             { Heartbeat: not null } => new PeerHeartbeat(),

@@ -132,10 +132,18 @@ public sealed class GrpcMethods : ServiceBinderBase, IServiceMethodProvider<Grpc
             method.RequestMarshaller.ContextualSerializer,
             payload =>
                 payload.PayloadAsReadOnlySequence() is var bytes && isCheap?.Invoke(bytes) != false
-                    ? (TRequest)parser.ParseFrom(bytes)
+                    ? (TRequest)Decoded(parser, bytes)
                     : throw new RpcException(CallStatuses.Malformed)
         );
         return new(method.Type, method.ServiceName, method.Name, requests, method.ResponseMarshaller);
+    }
+
+    /// <summary>Parses a message, and gives an <see cref="IMeasuredMessage"/> its length.</summary>
+    internal static IMessage Decoded(MessageParser parser, ReadOnlySequence<byte> bytes)
+    {
+        var message = parser.ParseFrom(bytes);
+        (message as IMeasuredMessage)?.WireLength = (int)bytes.Length;
+        return message;
     }
 
     private Accepted RequestOf<TRequest>()

@@ -14,6 +14,9 @@ public static class PeerLimits
     /// <summary>More than a message has room for, unless the instances have next to no content.</summary>
     public const int InstancesOfServiceMax = 50_000;
 
+    /// <summary>One log entry removes or renames a node with all its instances. The node of a mesh gateway has one for each exported name.</summary>
+    public const int InstancesOfNodeMax = 10_000;
+
     /// <summary>Consul merges the checks of an instance into one.</summary>
     public const int ChecksOfInstanceMax = 8;
 

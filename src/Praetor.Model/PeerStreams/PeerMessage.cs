@@ -4,7 +4,11 @@ using Praetor.Model.Subscriptions;
 namespace Praetor.Model.PeerStreams;
 
 /// <summary>A message of the stream between two peers, in either direction: docs/internals/peering.md.</summary>
-public abstract record PeerMessage;
+public abstract record PeerMessage
+{
+    /// <summary>The length of a received message on the wire, in bytes.</summary>
+    public int Length { get; init; }
+}
 
 /// <summary>The dialer's first message.</summary>
 public sealed record PeerOpen : PeerMessage
@@ -47,9 +51,6 @@ public sealed record PeerResponse : PeerMessage
 
     /// <summary>Null if the message has none, or its type is unknown.</summary>
     public PeerResource? Resource { get; init; }
-
-    /// <summary>The length of a received resource on the wire, in bytes.</summary>
-    public int Length { get; init; }
 }
 
 /// <summary>The sender has deleted the peering.</summary>

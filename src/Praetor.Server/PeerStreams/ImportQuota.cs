@@ -1,3 +1,4 @@
+using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.PeerStreams;
@@ -24,6 +25,11 @@ internal sealed class ImportQuota(string peer, long weightMax = PeerLimits.Store
     /// <summary>Why the instances of a name must not replace the stored ones; null if they may, and then they count.</summary>
     public string? Admit(StateView view, string name, IReadOnlyList<ImportedInstance> wanted)
     {
+        if (wanted.GroupBy(static it => it.Node.Name, NameCase.Comparer).Any(onNode => Overfills(view, [.. onNode])))
+        {
+            return $"a node would have more than {PeerLimits.InstancesOfNodeMax} instances";
+        }
+
         var stored = view.CheckServiceNodes(null, name, peer).Value;
         var (before, after) = (stored.Sum(WeightOf), wanted.Sum(static it => WeightOf(it.Node, it.Service, it.Checks)));
         after += wanted.DistinctBy(static it => it.Node.Name).Sum(it => GrowthOn(view, it.Node));
@@ -31,7 +37,7 @@ internal sealed class ImportQuota(string peer, long weightMax = PeerLimits.Store
         {
             if (_measured is null || _unmeasured > _unmeasuredMax)
             {
-                (_measured, _unmeasured) = (view.AllInstances(null, peer).Value.Sum(WeightOf), 0);
+                (_measured, _unmeasured) = (Measure(view), 0);
             }
 
             if (_measured + _unmeasured + after - before > weightMax + _unmeasuredMax)
@@ -54,6 +60,15 @@ internal sealed class ImportQuota(string peer, long weightMax = PeerLimits.Store
         _unmeasured += Math.Abs(after - before);
         return null;
     }
+
+    private bool Overfills(StateView view, List<ImportedInstance> onNode) =>
+        onNode.Count(it => view.FindService(it.Node.Name, it.Service.ID, peer) is null) is > 0 and var added
+        && added + view.ServiceCountOn(onNode[0].Node.Name, peer) > PeerLimits.InstancesOfNodeMax;
+
+    /// <summary>An import that ends halfway can leave a node without instances, which counts too.</summary>
+    private long Measure(StateView view) =>
+        view.AllInstances(null, peer).Value.Sum(WeightOf)
+        + view.Nodes(null, peer).Value.Where(it => view.ServiceCountOn(it.Name, peer, countMax: 1) == 0).Sum(WeightOf);
 
     /// <summary>Each instance counts with its node, so a node that grows adds to all instances on it, also to those of other names.</summary>
     private long GrowthOn(StateView view, Node node) =>

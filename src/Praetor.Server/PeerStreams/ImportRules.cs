@@ -119,6 +119,8 @@ internal static class ImportRules
     private static string? FaultOfCheck(HealthCheck check, NodeService service) =>
         check.CheckID.Length == 0 ? "a check has no ID"
         : !NameCase.Same(check.ServiceID, service.ID) ? "a check is not of its instance"
+        // It would reserve the node's name, so that the state refuses some entries of an import and applies the others.
+        : NameCase.Same(check.CheckID, MemberRegistration.SerfHealth) ? "a check has the ID of gossip's check"
         : check.CheckID.Length > CheckIdLengthMax ? "the ID of a check is too long"
         : null;
 

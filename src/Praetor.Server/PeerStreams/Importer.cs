@@ -21,6 +21,9 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
     // A change of a peering or of its roots wakes the queries of many proxies, so ten a second are the most.
     private const int RecordCost = 1000;
 
+    // So comparing takes at most half of a processor, however costly the peer has made what is stored.
+    private const int CostOfMillisecond = 20;
+
     private const string PemStart = "-----BEGIN";
 
     private static readonly RpcError Inactive = new(RpcErrorKind.NoLeader, "the peering has ended");
@@ -59,7 +62,10 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
         CancellationToken cancellationToken
     )
     {
-        if (ImportRules.FaultOf(name, instances) is { } fault)
+        if (
+            (ImportRules.FaultOf(name, instances) ?? AllowedNetworks.FaultOf(Stored() ?? peering, instances)) is
+            { } fault
+        )
         {
             return RpcError.Invalid(fault);
         }
@@ -68,12 +74,13 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
         var stored = parts.Store.View().CheckServiceNodes(null, name, peering.Name).Value.Count;
         await PaceAsync((instances.Count + stored) / 8, cancellationToken);
 
+        var began = parts.Time.GetTimestamp();
         var (view, wanted) = (parts.Store.View(), ImportRules.Rewritten(peering.Name, instances));
         var plan = new ImportPlan(view, peering.Name, name, wanted);
-        await PaceAsync(plan.Visits, cancellationToken);
-        return plan.Entries.Count == 0 ? null
-            : _quota.Admit(view, name, wanted) is { } excess ? RpcError.Invalid(excess)
-            : await ProposeAsync(plan, cancellationToken);
+        var excess = plan.Entries.Count == 0 ? null : _quota.Admit(view, name, wanted);
+        var comparing = (int)parts.Time.GetElapsedTime(began).TotalMilliseconds * CostOfMillisecond;
+        await PaceAsync(plan.Visits + comparing, cancellationToken);
+        return excess is null ? await ProposeAsync(plan, cancellationToken) : RpcError.Invalid(excess);
     }
 
     private async ValueTask<RpcError?> RemoveUnlistedAsync(
@@ -187,7 +194,10 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
             return Inactive;
         }
 
-        if ((record.IsDialer ? ImportRules.FaultOfAddresses(addresses) : "only a dialer takes addresses") is { } fault)
+        var fault = record.IsDialer
+            ? ImportRules.FaultOfAddresses(addresses) ?? AllowedNetworks.FaultOfAddresses(record, addresses)
+            : "only a dialer takes addresses";
+        if (fault is not null)
         {
             return RpcError.Invalid(fault);
         }

@@ -37,7 +37,7 @@ internal sealed partial class StreamSession
                 return;
             }
 
-            await _importer.PaceAsync(1 + (((message as PeerResponse)?.Length ?? 0) / 1024), cancellationToken);
+            await _importer.PaceAsync(1 + (message.Length / 1024), cancellationToken);
             if (!IsOver && await HandleAsync(message, cancellationToken) is { } outcome)
             {
                 End(outcome);

@@ -29,6 +29,7 @@ internal sealed partial class PeeringRemoval(
 {
     // With their instances and checks, a few milliseconds of the loop that applies the log.
     private const int NodesPerEntry = 128;
+    private const int InstancesPerEntry = 2048;
 
     // As in Consul: the removal of a large peer leaves the log to other writers.
     private static readonly QueryRate Rate = new(PerSecond: 10, BurstMax: 5);
@@ -90,7 +91,7 @@ internal sealed partial class PeeringRemoval(
         // Without a name these would be the cluster's own nodes.
         if (name.Length > 0 && view.Nodes(null, name).Value is { Count: > 0 } nodes)
         {
-            var removal = new TxnRequest { Ops = [.. nodes.Take(NodesPerEntry).Select(RemovalOf)] };
+            var removal = new TxnRequest { Ops = [.. FirstOf(nodes, view).Select(RemovalOf)] };
             return (await proposals.ProposeTxnAsync(removal, term)).Error;
         }
 
@@ -104,6 +105,17 @@ internal sealed partial class PeeringRemoval(
         return peering.DeletedAt is null
             ? null
             : (await proposals.ProposeMessageAsync(MessageType.PeeringDelete, record, term)).Error;
+    }
+
+    /// <summary>The nodes of the next entry; at least one.</summary>
+    private static IEnumerable<Node> FirstOf(IReadOnlyList<Node> nodes, StateView view)
+    {
+        var instances = 0;
+        foreach (var node in nodes.Take(NodesPerEntry).TakeWhile(_ => instances < InstancesPerEntry))
+        {
+            instances += view.ServiceCountOn(node.Name, node.PeerName);
+            yield return node;
+        }
     }
 
     private static TxnOp RemovalOf(Node node) =>

@@ -103,6 +103,40 @@ public sealed class ImportPlanTests
         Assert.NotNull(new ImportQuota("b", 64 * 1024).Admit(_store.View(), "db", grown));
     }
 
+    /// <summary>Bug: a peer left such nodes on purpose, and so stored without a limit.</summary>
+    [Fact]
+    public void Node_without_instances_counts()
+    {
+        Import("web", OnLongNode("web"));
+        using (var transaction = _store.Begin(100))
+        {
+            transaction.Deregister(
+                new()
+                {
+                    Node = "n1",
+                    ServiceID = "web",
+                    PeerName = "b",
+                }
+            );
+            transaction.Commit();
+        }
+
+        Assert.False(Admits(new ImportQuota("b", 8000), "db"));
+    }
+
+    [Fact]
+    public void Instances_of_a_node_are_limited_over_all_names()
+    {
+        Import("db", Instance("N1", "db"));
+        var web = ImportRules.Rewritten(
+            "b",
+            [.. Enumerable.Range(0, 10_000).Select(static it => Instance("n1", "web", $"w{it}"))]
+        );
+
+        Assert.NotNull(new ImportQuota("b").Admit(_store.View(), "web", web));
+        Assert.Null(new ImportQuota("b").Admit(_store.View(), "web", web[1..]));
+    }
+
     internal static CheckServiceNode Instance(
         string node,
         string name,

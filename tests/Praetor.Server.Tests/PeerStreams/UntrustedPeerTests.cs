@@ -65,6 +65,7 @@ public sealed class UntrustedPeerTests
                 ("no service ID", [Web with { Service = Service with { ID = "" } }]),
                 ("a check has no ID", [Web with { Checks = [new() { ServiceID = "web" }] }]),
                 ("not of its instance", [Web with { Checks = [new() { CheckID = "serfHealth" }] }]),
+                ("gossip's check", [Web with { Checks = [new() { CheckID = "serfhealth", ServiceID = "web" }] }]),
                 ("of another service", [Instance("n1", "db")]),
                 ("the same ID", [Web, Instance("N1", "web")]),
                 (
