@@ -42,6 +42,5 @@ public static class ConfigEntryRights
     }
 
     /// <summary>Defaults, routers, splitters and resolvers belong to the service whose name they have.</summary>
-    /// <summary>Whether an entry of the kind has the name of a service.</summary>
     public static bool IsOfService(string kind) => kind.StartsWith("service-", StringComparison.Ordinal);
 }
