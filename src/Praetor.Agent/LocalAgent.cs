@@ -10,6 +10,7 @@ using Praetor.Agent.Leaves;
 using Praetor.Agent.Local;
 using Praetor.Agent.Loops;
 using Praetor.Agent.Membership;
+using Praetor.Agent.Orders;
 using Praetor.Agent.Persistence;
 using Praetor.Agent.Proxies;
 using Praetor.Agent.Registration;
@@ -42,6 +43,7 @@ public sealed class LocalAgent
     private readonly ServiceReaper _reaper;
     private readonly CoordinateSync _coordinates;
     private readonly RemoteExecutor _remoteExecutor;
+    private readonly OrderLoop _orders;
     private volatile AgentConfig _config;
 
     /// <summary>Makes an agent; nothing runs yet.</summary>
@@ -95,12 +97,14 @@ public sealed class LocalAgent
         _exposed = new ExposedCheckLoop(Local, (config.Ports.ExposeMin, config.Ports.ExposeMax), seams.Time);
         Registrar = CreateRegistrar(config, seams);
         _remoteExecutor = CreateRemoteExecutor(config, seams);
+        _orders = new OrderLoop(this, () => Tokens, seams.Time, Logger<OrderLoop>());
         Events = new AgentEvents(
             config.Node.Name,
             Local,
             seams.Server,
             _antiEntropy.CompareSoon,
             _remoteExecutor.Requested,
+            _orders.Wake,
             new EventSeams(seams.Time, seams.Ids),
             Logger<AgentEvents>()
         );
@@ -204,6 +208,7 @@ public sealed class LocalAgent
         background.Run("anti-entropy", token => _antiEntropy.RunAsync(() => _runner.Now, token), stopping);
         background.Run("reaper", _reaper.RunAsync, stopping);
         background.Run("remote-exec", _remoteExecutor.RunAsync, stopping);
+        background.Run("orders", _orders.RunAsync, stopping);
         background.Run("telemetry", Telemetry.RunAsync, stopping);
         if (!_config.Node.DisableCoordinates)
         {

@@ -15,6 +15,7 @@ using Praetor.Server.Intentions;
 using Praetor.Server.Journal;
 using Praetor.Server.Kv;
 using Praetor.Server.Mesh;
+using Praetor.Server.Orders;
 using Praetor.Server.Peerings;
 using Praetor.Server.PeerStreams;
 using Praetor.Server.PreparedQueries;
@@ -65,6 +66,7 @@ internal sealed partial class ServerParts
     {
         new KvHandlers(_proposals, _queries, _lockDelays, _settings.Acl).AddTo(methods);
         new JournalHandlers(_journal, _proposals, _queries, _settings, _seams.Time).AddTo(methods);
+        new KeySearchHandler(_queries, _settings).AddTo(methods);
         var serfHealth = new SerfHealthWait(_seams.Lan, _store, _seams.Time);
         new SessionHandlers(_proposals, _queries, _store, _renewals, serfHealth, _settings, _seams.Ids).AddTo(methods);
         new TxnHandlers(_proposals, _queries, _store, _catalogLimits, _recordLocks, _lockDelays, _settings).AddTo(
@@ -95,6 +97,8 @@ internal sealed partial class ServerParts
         new CatalogWriteHandlers(_proposals, _store, _catalogLimits, _recordLocks).AddTo(methods);
         new HealthHandlers(_queries, _settings).AddTo(methods);
         new DumpHandlers(_queries).AddTo(methods);
+        new SummaryHandler(_queries, _settings).AddTo(methods);
+        new OrderHandlers(_seams.Lan, _store, _seams.Ids, _seams.Time).AddTo(methods);
         new OverviewHandlers(_store, _seams.Time).AddTo(methods);
         new DiscoveryChainHandlers(_queries, _settings).AddTo(methods);
         new TopologyHandlers(_queries, _proposals, _settings).AddTo(methods);

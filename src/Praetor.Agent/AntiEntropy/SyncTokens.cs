@@ -1,4 +1,5 @@
 using Praetor.Agent.Local;
+using Praetor.Agent.Registration;
 
 namespace Praetor.Agent.AntiEntropy;
 
@@ -17,8 +18,11 @@ public sealed record SyncTokens(string Default, string Agent, string FileRegistr
     /// <summary>The token an entry is registered with.</summary>
     public string Of(ServiceEntry entry) => Of(entry.Token, entry.Source);
 
-    /// <summary>The token an entry is registered with.</summary>
-    public string Of(CheckEntry entry) => Of(entry.Token, entry.Source);
+    /// <summary>The token an entry is registered with. Maintenance that the leader ordered for the node has none.</summary>
+    public string Of(CheckEntry entry) =>
+        entry is { Token: "", Check: { CheckID: Maintenance.NodeCheckId, ServiceID: "" } }
+            ? OwnToken
+            : Of(entry.Token, entry.Source);
 
     private string Of(string token, EntrySource source) =>
         token.Length > 0 ? token

@@ -20,6 +20,7 @@ namespace Praetor.Agent.Events;
 /// <param name="server">Calls a server, which broadcasts fired events.</param>
 /// <param name="leaderChanged">Called when a leader is elected; must not wait.</param>
 /// <param name="remoteExecRequested">Called for an event of <c>consul exec</c>; must not wait.</param>
+/// <param name="orderWaits">Called when the leader has an order for this agent; must not wait.</param>
 /// <param name="seams">The clock, and IDs for events fired here.</param>
 /// <param name="logger">For the events.</param>
 public sealed partial class AgentEvents(
@@ -28,6 +29,7 @@ public sealed partial class AgentEvents(
     IServerLink server,
     Action leaderChanged,
     Action<UserEvent> remoteExecRequested,
+    Action orderWaits,
     EventSeams seams,
     ILogger<AgentEvents> logger
 )
@@ -48,6 +50,13 @@ public sealed partial class AgentEvents(
             var name = received.Payload ?? [];
             LogNewLeader(logger, Encoding.UTF8.GetString(name.AsSpan(0, Math.Min(name.Length, LeaderNameBytesMax))));
             leaderChanged();
+        }
+        else if (received.Name == PoolEventNames.OrderWaits)
+        {
+            if (Encoding.UTF8.GetString(received.Payload ?? []) == nodeName)
+            {
+                orderWaits();
+            }
         }
         else if (received.Name.StartsWith(PoolEventNames.UserPrefix, StringComparison.Ordinal))
         {

@@ -146,6 +146,13 @@ public sealed class Registrar
             cancellationToken
         );
 
+    /// <summary>Changes the weights of a service until it is registered again. Its checks keep running.</summary>
+    internal ValueTask<RegistrationFault?> SetWeightsAsync(
+        string id,
+        Weights? weights,
+        CancellationToken cancellationToken
+    ) => ChangeAsync(() => _services.SetWeightsAsync(id, weights), cancellationToken);
+
     /// <summary>Removes a service if a condition holds when the requests before this one are done.</summary>
     internal ValueTask<RegistrationFault?> DeregisterServiceIfAsync(
         string id,

@@ -69,6 +69,30 @@ internal sealed class ServiceRegistrations(
     /// <summary>Adds a service that was read from disk.</summary>
     public void AddPersisted(ServiceEntry entry) => local.Change(view => view.With(WithProxy(entry)));
 
+    /// <returns>Why it was refused; null if the weights are set.</returns>
+    public async ValueTask<RegistrationFault?> SetWeightsAsync(string id, Weights? weights)
+    {
+        if (ServiceRules.FaultOfWeights(weights) is { } fault)
+        {
+            return RegistrationFault.Invalid($"Invalid Weights: {fault}");
+        }
+
+        if (local.View.Service(id) is not { } entry)
+        {
+            return RegistrationFault.UnknownService(id);
+        }
+
+        // The file has the proxy as it was registered, without what configuration entries add.
+        var proxy = entry.RegisteredProxy ?? entry.Service.Proxy;
+        await PersistAsync(entry with { Service = entry.Service with { Weights = weights, Proxy = proxy } });
+        local.Change(view =>
+            view.Service(id) is { } now
+                ? view.With(now with { Service = now.Service with { Weights = weights }, IsInSync = false })
+                : view
+        );
+        return null;
+    }
+
     /// <summary>Removes a service with its checks and its sidecar.</summary>
     /// <returns>Why it was refused; null if it was removed.</returns>
     public RegistrationFault? Remove(string id)

@@ -78,7 +78,7 @@ internal static class ServiceRules
             ? RegistrationFault.Invalid($"Invalid check: {fault}")
         : null;
 
-    private static string? FaultOfWeights(Weights? weights) =>
+    public static string? FaultOfWeights(Weights? weights) =>
         weights is null ? null
         : weights.Passing < 1 ? "Passing must be greater than 0"
         : weights.Warning < 0 ? "Warning must be greater or equal than 0"

@@ -13,6 +13,7 @@ using Praetor.Http.Journal;
 using Praetor.Http.Kv;
 using Praetor.Http.Mesh;
 using Praetor.Http.Operations;
+using Praetor.Http.Orders;
 using Praetor.Http.Peerings;
 using Praetor.Http.PreparedQueries;
 using Praetor.Http.Profiles;
@@ -92,6 +93,8 @@ public static class HttpApi
             new DowngradeEndpoints(agent).Routes,
             new JournalEndpoints(agent).Routes,
             new AutopilotEndpoints(settings, agent).Routes,
+            new SummaryEndpoints(agent).Routes,
+            new OrderEndpoints(settings, agent).Routes,
             new UsageEndpoints(agent).Routes,
             new SnapshotEndpoints(agent).Routes,
             new ProfileEndpoints(agent).Routes,

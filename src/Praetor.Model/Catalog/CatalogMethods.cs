@@ -1,4 +1,5 @@
 using Praetor.Model.Rpc;
+using Praetor.Model.Summaries;
 
 namespace Praetor.Model.Catalog;
 
@@ -106,4 +107,10 @@ public static class CatalogMethods
         AddressOwnerRequest,
         AddressOwner
     >("Praetor.AddressOwner");
+
+    /// <summary>The totals of the catalog, and its services and nodes in the worst state. Praetor's own.</summary>
+    public static readonly RpcMethod<CatalogSummaryRequest, IndexedCatalogSummary> Summary = Family.Add<
+        CatalogSummaryRequest,
+        IndexedCatalogSummary
+    >("Praetor.CatalogSummary");
 }

@@ -22,4 +22,8 @@ public static class HealthStatus
 
     /// <summary>Whether a check in this state keeps traffic away from its instance.</summary>
     public static bool IsDown(string status) => status is Critical or Maintenance;
+
+    /// <summary>Whether a check represents the maintenance mode of a node or an instance.</summary>
+    public static bool IsMaintenanceCheck(string checkId) =>
+        checkId == "_node_maintenance" || checkId.StartsWith("_service_maintenance:", StringComparison.Ordinal);
 }

@@ -8,4 +8,7 @@ public static class PoolEventNames
 
     /// <summary>Stands before the name of an event that a user fires.</summary>
     public const string UserPrefix = "consul:event:";
+
+    /// <summary>The leader has an order for the agent whose name is the payload. Praetor's own.</summary>
+    public const string OrderWaits = "praetor:order";
 }

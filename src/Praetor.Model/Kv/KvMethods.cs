@@ -27,4 +27,10 @@ public static class KvMethods
         KeyListRequest,
         IndexedKeyList
     >("KVS.ListKeys");
+
+    /// <summary>The keys that match a search, without their values. Praetor's own.</summary>
+    public static readonly RpcMethod<KeySearchRequest, IndexedDirEntries> Search = Family.Add<
+        KeySearchRequest,
+        IndexedDirEntries
+    >("Praetor.SearchKeys");
 }

@@ -18,4 +18,7 @@ public static class MemberVersion
     /// <summary>The tag <c>build</c> without the colon and what follows it (the revision, or our own version), as in "1.16.4+ent".</summary>
     public static string TextOf(IReadOnlyDictionary<string, string> tags) =>
         tags.GetValueOrDefault("build", "").Split(':')[0];
+
+    public static bool IsPraetor(IReadOnlyDictionary<string, string> tags) =>
+        tags.GetValueOrDefault("build", "").Contains(Release.RevisionPrefix, StringComparison.Ordinal);
 }

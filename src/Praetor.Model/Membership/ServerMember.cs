@@ -68,7 +68,7 @@ public sealed record ServerMember
             IsBootstrap = Tag("bootstrap") == True,
             Expect = int.TryParse(Tag("expect"), CultureInfo.InvariantCulture, out var expect) ? expect : 0,
             IsReadReplica = Tag("read_replica") == True || Tag("nonvoter") == True,
-            IsPraetor = Tag("build").Contains(Release.RevisionPrefix, StringComparison.Ordinal),
+            IsPraetor = MemberVersion.IsPraetor(tags),
             Version = MemberVersion.Of(tags),
             KnowsFederationStates = Tag("ft_fs") == True,
         };

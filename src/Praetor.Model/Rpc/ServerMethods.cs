@@ -10,6 +10,7 @@ using Praetor.Model.Keyrings;
 using Praetor.Model.Kv;
 using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
+using Praetor.Model.Orders;
 using Praetor.Model.Peerings;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Sessions;
@@ -41,6 +42,7 @@ public static class ServerMethods
         .. KeyringMethods.Family.Methods,
         .. KvMethods.Family.Methods,
         .. OperatorMethods.Family.Methods,
+        .. OrderMethods.Family.Methods,
         .. PeeringMethods.Family.Methods,
         .. PreparedQueryMethods.Family.Methods,
         .. SessionMethods.Family.Methods,

@@ -21,6 +21,14 @@ internal sealed class DumpHandlers(BlockingQuery queries)
         table.Add(CatalogMethods.GatewayServices, AnsweredBy.UpToDateServer, GatewayLinksAsync);
     }
 
+    /// <summary>A node that the caller may read, without the services and checks that it may not.</summary>
+    public static NodeDump Readable(NodeDump node, Authorizer rights) =>
+        node with
+        {
+            Services = rights.Readable(node.Services ?? [], CatalogRights.CanRead),
+            Checks = rights.Readable(node.Checks ?? [], CatalogRights.CanRead),
+        };
+
     private ValueTask<RpcResult<IndexedNodeDump>> NodesAsync(
         DCSpecificRequest request,
         Caller caller,
@@ -65,13 +73,7 @@ internal sealed class DumpHandlers(BlockingQuery queries)
     {
         var readable = found
             .Value.Where(node => rights.CanRead(AclResource.Node, node.Node, node.PeerName))
-            .Select(node =>
-                node with
-                {
-                    Services = rights.Readable(node.Services ?? [], CatalogRights.CanRead),
-                    Checks = rights.Readable(node.Checks ?? [], CatalogRights.CanRead),
-                }
-            )
+            .Select(node => Readable(node, rights))
             .ToList();
         return new IndexedNodeDump
         {

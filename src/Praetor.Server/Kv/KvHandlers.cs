@@ -138,6 +138,6 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
             ? rights.RequireTreeWrite(key.Span)
             : rights.Require(AclResource.Key, AclAccess.Write, key.Span);
 
-    private static bool CanRead(Authorizer rights, ByteString key) =>
+    internal static bool CanRead(Authorizer rights, ByteString key) =>
         rights.Allows(AclResource.Key, AclAccess.Read, key.Span);
 }

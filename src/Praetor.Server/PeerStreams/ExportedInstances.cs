@@ -108,7 +108,5 @@ internal static class ExportedInstances
         : HealthStatus.Passing;
 
     private static bool IsMaintenance(HealthCheck check) =>
-        check.Status == HealthStatus.Maintenance
-        || check.CheckID == "_node_maintenance"
-        || check.CheckID.StartsWith("_service_maintenance:", StringComparison.Ordinal);
+        check.Status == HealthStatus.Maintenance || HealthStatus.IsMaintenanceCheck(check.CheckID);
 }

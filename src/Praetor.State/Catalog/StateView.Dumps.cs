@@ -24,6 +24,45 @@ public sealed partial class StateView
     public Indexed<IReadOnlyList<CheckServiceNode>> AllInstances(WatchSet? watch, string peer = "") =>
         new(CatalogIndex(watch, peer), ListOf(Schema.Instances.Prefix(_view, Keys.Of(peer))));
 
+    /// <summary>The lists of <see cref="CheckServiceNodes"/> for all of our own services, by name. An unchanged service costs two lookups.</summary>
+    public Indexed<IReadOnlyList<IReadOnlyList<CheckServiceNode>>> InstancesByService(WatchSet? watch)
+    {
+        var lists = new List<IReadOnlyList<CheckServiceNode>>();
+        var rest = Schema.Instances.From(_view, Keys.Of(""));
+        while (rest.MoveNext() && rest.Current.Service is { PeerName: "" } service)
+        {
+            var prefix = Keys.Of("", service.Service);
+            lists.Add(InstanceLists.Of(_view, prefix));
+            // The first key that does not have the prefix.
+            prefix[^1]++;
+            rest = Schema.Instances.From(_view, prefix);
+        }
+
+        return new(CatalogIndex(watch, ""), lists);
+    }
+
+    /// <summary>Our own checks with any status but passing: the catalog accepts every text as a status.</summary>
+    public IReadOnlyList<HealthCheck> FailingChecks()
+    {
+        var failing = new List<HealthCheck>();
+        var afterPassing = Keys.Of("", HealthStatus.Passing);
+        afterPassing[^1]++;
+        var rest = Schema.ChecksByStatus.From(_view, Keys.Of(""));
+        while (rest.MoveNext() && rest.Current is { PeerName: "" } check)
+        {
+            if (check.Status == HealthStatus.Passing)
+            {
+                rest = Schema.ChecksByStatus.From(_view, afterPassing);
+            }
+            else
+            {
+                failing.Add(check);
+            }
+        }
+
+        return failing;
+    }
+
     private ulong CatalogIndex(WatchSet? watch, string peer)
     {
         string[] tables =

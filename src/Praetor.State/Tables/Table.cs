@@ -129,6 +129,9 @@ internal sealed class TableIndex<T>
     /// <summary>The records whose index keys begin with the prefix, in order of index key, then primary key.</summary>
     public TableCursor<T> Prefix(StoreView view, ReadOnlySpan<byte> prefix) => new(view.Tree(Tree).Prefix(prefix));
 
+    /// <summary>The records from a key of the index on, in its order.</summary>
+    public TableCursor<T> From(StoreView view, ReadOnlySpan<byte> key) => new(view.Tree(Tree).From(key));
+
     /// <summary>Whether there is any record whose index key begins with the prefix.</summary>
     public bool Any(StoreView view, ReadOnlySpan<byte> prefix) => view.Tree(Tree).Covering(prefix) is not null;
 

@@ -31,6 +31,7 @@ public sealed class AgentEventsTests : IServerLink, IDisposable
             this,
             () => _leaderChanges++,
             static _ => { },
+            static () => { },
             new EventSeams(_world, new SeededIdSource(_world.Random)),
             _log.CreateLogger<AgentEvents>()
         );

@@ -1,0 +1,136 @@
+using System.Globalization;
+using System.Threading.Channels;
+using Microsoft.Extensions.Logging;
+using Praetor.Agent.AntiEntropy;
+using Praetor.Agent.Registration;
+using Praetor.Foundation.Text;
+using Praetor.Model.Orders;
+using Praetor.Model.Services;
+
+namespace Praetor.Agent.Orders;
+
+/// <summary>Takes this agent's orders from the leader, which has checked the rights of their callers, and carries them out one after another.</summary>
+internal sealed partial class OrderLoop(
+    LocalAgent agent,
+    Func<SyncTokens> tokens,
+    TimeProvider time,
+    ILogger<OrderLoop> logger
+)
+{
+    // Bounds the calls that forged gossip events can cause.
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
+    private static readonly GoDuration CheckInterval = GoDuration.FromSeconds(5);
+
+    private readonly Channel<bool> _woken = Channel.CreateBounded<bool>(1);
+
+    /// <summary>Gossip says that an order waits. From any thread; does not wait.</summary>
+    public void Wake() => _woken.Writer.TryWrite(true);
+
+    public async Task RunAsync(CancellationToken stopping)
+    {
+        while (await _woken.Reader.WaitToReadAsync(stopping))
+        {
+            _woken.Reader.TryRead(out _);
+            var request = new NextOrderRequest
+            {
+                Datacenter = agent.Config.Node.Datacenter,
+                Node = agent.Config.Node.Name,
+                Token = tokens().OwnToken,
+            };
+            // A failed call is not repeated here: the leader sends its event again while the caller waits.
+            while (
+                (await agent.Server.CallAsync(OrderMethods.Next, request, stopping)).TryGet(out var reply, out _)
+                && reply.Order is { } order
+            )
+            {
+                var error = (await CarryOutAsync(order, stopping))?.Text ?? "";
+                LogFinished(logger, order.Action, order.ServiceID, error);
+                request = request with { FinishedID = order.ID, Error = error };
+            }
+
+            await Task.Delay(Pause, time, stopping);
+        }
+    }
+
+    private async ValueTask<RegistrationFault?> CarryOutAsync(Order order, CancellationToken stopping)
+    {
+        var (id, registrar) = (order.ServiceID, agent.Registrar);
+        var starts = order.Action == OrderActions.StartMaintenance;
+        var isMaintenance = starts || order.Action == OrderActions.EndMaintenance;
+        if (order.Action == OrderActions.Register)
+        {
+            return await RegisterAsync(order, stopping);
+        }
+
+        if (isMaintenance && id.Length == 0)
+        {
+            return await registrar.SetNodeMaintenanceAsync(starts, order.Reason, token: "", stopping);
+        }
+
+        if (agent.Local.View.Service(id) is not { } entry || entry.Service.Service != order.ServiceName)
+        {
+            return RegistrationFault.UnknownService(id);
+        }
+
+        var token = tokens().Of(entry);
+        return order.Action switch
+        {
+            OrderActions.Deregister => await registrar.DeregisterServiceAsync(id, stopping),
+            OrderActions.SetWeights => await FaultOfTokenAsync(token, it => it.ChangeService(id), stopping)
+                ?? await registrar.SetWeightsAsync(id, order.Weights, stopping),
+            _ when isMaintenance => (
+                starts ? await FaultOfTokenAsync(token, it => it.ChangeService(id), stopping) : null
+            ) ?? await registrar.SetServiceMaintenanceAsync(id, starts, order.Reason, token, stopping),
+            _ => RegistrationFault.Invalid("The agent does not know the action"),
+        };
+    }
+
+    private async ValueTask<RegistrationFault?> RegisterAsync(Order order, CancellationToken stopping)
+    {
+        if (agent.Local.View.LiveServices.Any(it => NameCase.Same(it.Service.ID, order.ServiceID)))
+        {
+            return RegistrationFault.Invalid("The agent already has an instance with this ID");
+        }
+
+        var host = order.Address.Length > 0 ? order.Address : agent.Facts.Address;
+        var bracketed = host.Contains(':', StringComparison.Ordinal) ? $"[{host}]" : host;
+        var target = string.Create(CultureInfo.InvariantCulture, $"{bracketed}:{order.Port}");
+        var definition = new ServiceDefinition
+        {
+            ID = order.ServiceID,
+            Name = order.ServiceName,
+            Address = order.Address,
+            Port = order.Port,
+            Tags = order.Tags,
+            Weights = order.Weights,
+            Check = order.CheckPort ? new CheckType { Tcp = target, Interval = CheckInterval } : null,
+        };
+        var token = order.ServiceToken.Length > 0 ? order.ServiceToken : tokens().Default;
+        return ServiceRules.FaultOf(definition)
+            ?? await FaultOfTokenAsync(token, it => it.Register(definition), stopping)
+            ?? await agent.Registrar.RegisterServiceAsync(
+                definition,
+                order.ServiceToken,
+                replaceChecks: false,
+                stopping
+            );
+    }
+
+    /// <summary>Anti-entropy only logs a denied write, so the caller would be told of a change that never reaches the catalog.</summary>
+    private async ValueTask<RegistrationFault?> FaultOfTokenAsync(
+        string token,
+        Func<RegistrationRights, RegistrationFault?> faultOf,
+        CancellationToken stopping
+    ) =>
+        (await agent.TokenResolver.ResolveAsync(token, stopping)).TryGet(out var rights, out _)
+        && faultOf(new RegistrationRights(rights, agent.Local.View, agent.Config.Node.Name)) is null
+            ? null
+            : RegistrationFault.Refused("The agent has no token that may write this service to the catalog");
+
+    [LoggerMessage(
+        EventId = 11751,
+        Level = LogLevel.Information,
+        Message = "Finished an order from the leader: action={Action} service={Service} error={Fault}"
+    )]
+    private static partial void LogFinished(ILogger logger, string action, string service, string fault);
+}

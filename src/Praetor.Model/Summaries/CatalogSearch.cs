@@ -1,0 +1,39 @@
+using System.Globalization;
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+
+namespace Praetor.Model.Summaries;
+
+/// <summary>Finds the nodes and instances that contain each word of a search, in any case. Pure.</summary>
+internal sealed class CatalogSearch(string search)
+{
+    // Each word costs a pass over the text of the catalog. Further words are ignored.
+    private const int WordsMax = 8;
+
+    private readonly string[] _words =
+    [
+        .. NameCase.Lower(search).Split(' ', StringSplitOptions.RemoveEmptyEntries).Take(WordsMax),
+    ];
+
+    public bool Matches(Node node) => _words.Length == 0 || AreIn([node.Name, node.Address, .. PairsOf(node.Meta)]);
+
+    public bool MatchesAny(IReadOnlyList<CheckServiceNode> instances) => _words.Length == 0 || instances.Any(Matches);
+
+    public static IEnumerable<string> PairsOf(IEnumerable<KeyValuePair<string, string>>? meta) =>
+        (meta ?? []).Select(static pair => $"{pair.Key}={pair.Value}");
+
+    private bool Matches(CheckServiceNode instance)
+    {
+        var service = instance.Service ?? NodeService.Empty;
+        var (host, port) = InstanceAddress.Of(instance, isRemote: false);
+        var bracketed = host.Contains(':', StringComparison.Ordinal) ? $"[{host}]" : host;
+        var address = string.Create(CultureInfo.InvariantCulture, $"{bracketed}:{port}");
+        return AreIn([service.Service, service.ID, address, .. service.Tags ?? [], .. PairsOf(service.Meta)]);
+    }
+
+    private bool AreIn(ReadOnlySpan<string> texts)
+    {
+        var all = NameCase.Lower(string.Join(' ', texts));
+        return Array.TrueForAll(_words, word => all.Contains(word, StringComparison.Ordinal));
+    }
+}

@@ -1,0 +1,174 @@
+using System.Runtime.CompilerServices;
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+
+namespace Praetor.Model.Summaries;
+
+/// <summary>The records of a catalog that one caller may read, from which its summary is computed.</summary>
+/// <param name="services">The instances of each service, by name. No list is empty.</param>
+/// <param name="nodes">By name.</param>
+/// <param name="failing">The checks that do not pass.</param>
+/// <param name="dumpOf">Gives the services and checks of a node. Called only for the nodes that get a row.</param>
+public sealed class ReadableCatalog(
+    IEnumerable<IReadOnlyList<CheckServiceNode>> services,
+    IReadOnlyList<Node> nodes,
+    IEnumerable<HealthCheck> failing,
+    Func<Node, NodeDump> dumpOf
+)
+{
+    // About half a megabyte, which a console reads four times a second. The search finds the other rows.
+    private const int RowsMax = 2000;
+    private const int SearchLengthMax = 256;
+
+    // More than a row can show. The page of the service has all tags, and the whole output.
+    private const int ValuesMax = 32;
+    private const int OutputLengthMax = 512;
+
+    // The state hands out the same list until an instance in it changes, so a change costs one service and not the catalog.
+    private static readonly ConditionalWeakTable<IReadOnlyList<CheckServiceNode>, ServiceRow> Rows = [];
+
+    public static string? FaultOf(CatalogSummaryRequest request) =>
+        request is { Services: >= 0 and <= RowsMax, Nodes: >= 0 and <= RowsMax, Search.Length: <= SearchLengthMax }
+            ? null
+            : $"A summary has 0 to {RowsMax} services and nodes, and a search of at most {SearchLengthMax} characters";
+
+    /// <summary>From the answer of a server of Consul, which has no summaries.</summary>
+    public static ReadableCatalog Of(IReadOnlyList<NodeDump> dumps)
+    {
+        var byName = dumps.ToLookup(static dump => dump.Node, StringComparer.Ordinal);
+        return new ReadableCatalog(
+            dumps
+                .SelectMany(InstancesOf)
+                .GroupBy(static it => NameCase.Lower(it.Service?.Service ?? ""), StringComparer.Ordinal)
+                .OrderBy(static group => group.Key, StringComparer.Ordinal)
+                .Select(static group => group.ToList()),
+            [.. dumps.Select(NodeOf)],
+            dumps.SelectMany(static dump => dump.Checks ?? []).Where(static it => it.Status != HealthStatus.Passing),
+            node => byName[node.Name].First()
+        );
+    }
+
+    public CatalogSummary Summarize(CatalogSummaryRequest request)
+    {
+        var search = new CatalogSearch(request.Search);
+        var rows = services
+            .Select(static it => (Instances: it, Row: it is InstanceList ? Rows.GetValue(it, RowOf) : RowOf(it)))
+            .ToList();
+        var ranked = RankedNodes();
+        return new CatalogSummary
+        {
+            ServiceCounts = Damage.Count(rows.Select(static it => Damage.OfService(it.Row.Instances))),
+            InstanceCounts = Sum(rows.ConvertAll(static it => it.Row.Instances)),
+            NodeCounts = Damage.Count(ranked.Select(static it => it.Severity)),
+            Services =
+            [
+                .. rows.OrderBy(static it => Damage.OfService(it.Row.Instances))
+                    .ThenByDescending(static it => Damage.FailedShare(it.Row.Instances))
+                    .Where(it => search.MatchesAny(it.Instances))
+                    .Take(request.Services)
+                    .Select(static it => it.Row),
+            ],
+            Nodes =
+            [
+                .. ranked.Where(it => search.Matches(it.Node)).Take(request.Nodes).Select(it => RowOf(dumpOf(it.Node))),
+            ],
+        };
+    }
+
+    /// <summary>The nodes that have a failing check, by the state of their own checks, and then the others.</summary>
+    private List<(Node Node, Severity Severity)> RankedNodes()
+    {
+        var byNode = failing.ToLookup(static check => NameCase.Lower(check.Node), StringComparer.Ordinal);
+        var isDamaged = nodes.ToLookup(node => byNode.Contains(NameCase.Lower(node.Name)));
+        return
+        [
+            .. isDamaged[true]
+                .Select(node => (node, Severity: Damage.Of(OwnCauseOf(byNode[NameCase.Lower(node.Name)]))))
+                .OrderBy(static it => it.Severity),
+            .. isDamaged[false].Select(static node => (node, Severity.Passing)),
+        ];
+    }
+
+    private static HealthCheck? OwnCauseOf(IEnumerable<HealthCheck>? checks) =>
+        Damage.CauseOf(checks?.Where(static check => check.ServiceID.Length == 0));
+
+    private static StateCounts Sum(List<StateCounts> all) =>
+        new()
+        {
+            Critical = all.Sum(static it => it.Critical),
+            Warning = all.Sum(static it => it.Warning),
+            Maintenance = all.Sum(static it => it.Maintenance),
+            Passing = all.Sum(static it => it.Passing),
+        };
+
+    private static ServiceRow RowOf(IReadOnlyList<CheckServiceNode> instances)
+    {
+        var causes = instances.Select(static it => Damage.CauseOf(it.Checks)).ToList();
+        var all = instances.Select(static it => it.Service ?? NodeService.Empty).ToList();
+        var common = all[0]
+            .Meta?.Where(pair => all.TrueForAll(it => it.Meta?.GetValueOrDefault(pair.Key) == pair.Value));
+        return new ServiceRow
+        {
+            Name = all[0].Service,
+            Instances = Damage.Count(causes.Select(Damage.Of)),
+            Cause = Shortened(causes.MinBy(Damage.Of)),
+            Tags = Some(all.SelectMany(static it => it.Tags ?? [])),
+            Kinds = Some(all.Select(static it => it.Kind)),
+            Sources = Some(all.Select(static it => it.Meta?.GetValueOrDefault("external-source") ?? "")),
+            Meta = Some(CatalogSearch.PairsOf(common)),
+        };
+
+        static List<string> Some(IEnumerable<string> values) =>
+            [.. values.Where(static it => it.Length > 0).Distinct(StringComparer.Ordinal).Take(ValuesMax)];
+    }
+
+    private static NodeRow RowOf(NodeDump node) =>
+        new()
+        {
+            Name = node.Node,
+            Address = node.Address,
+            Meta = node.Meta,
+            HasAgent = (node.Checks ?? []).Any(static check => check.CheckID == Damage.SerfHealth),
+            ServerPort = node.Services?.FirstOrDefault(static service => service.ID == "consul")?.Port ?? 0,
+            Instances = Damage.Count(InstancesOf(node).Select(static it => Damage.Of(Damage.CauseOf(it.Checks)))),
+            Cause = Shortened(OwnCauseOf(node.Checks)),
+        };
+
+    /// <summary>Each with only the checks that decide its state.</summary>
+    private static IEnumerable<CheckServiceNode> InstancesOf(NodeDump dump)
+    {
+        var node = NodeOf(dump);
+        HealthCheck[] ofNode = OwnCauseOf(dump.Checks) is { } cause ? [cause] : [];
+        var own = (dump.Checks ?? [])
+            .Where(static check => check.Status != HealthStatus.Passing)
+            .ToLookup(static check => NameCase.Lower(check.ServiceID), StringComparer.Ordinal);
+        return (dump.Services ?? []).Select(service => new CheckServiceNode
+        {
+            Node = node,
+            Service = service,
+            Checks = own.Count == 0 ? null : [.. ofNode, .. own[NameCase.Lower(service.ID)]],
+        });
+    }
+
+    private static Node NodeOf(NodeDump dump) =>
+        new()
+        {
+            Name = dump.Node,
+            Address = dump.Address,
+            Meta = dump.Meta,
+        };
+
+    private static HealthCheck? Shortened(HealthCheck? check) =>
+        check is null
+            ? null
+            : check with
+            {
+                Output = Shortened(check.Output),
+                Notes = Shortened(check.Notes),
+                ServiceTags = null,
+                Definition = HealthCheckDefinition.Empty,
+            };
+
+    private static string Shortened(string text) =>
+        text.Length <= OutputLengthMax ? text : string.Concat(text.EnumerateRunes().Take(OutputLengthMax)) + "…";
+}

@@ -1,0 +1,63 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Model.Catalog;
+using Praetor.Model.Rpc;
+using Praetor.Model.Summaries;
+using Praetor.Server.Queries;
+using Praetor.Server.Requests;
+using Praetor.State;
+using Praetor.State.Watches;
+
+namespace Praetor.Server.Catalog;
+
+/// <summary><c>Praetor.CatalogSummary</c>. What the caller may not read is removed before anything is counted or searched.</summary>
+internal sealed class SummaryHandler(BlockingQuery queries, ServerSettings settings)
+{
+    public void AddTo(MethodTable table) =>
+        table.Add(CatalogMethods.Summary, AnsweredBy.UpToDateServer, SummarizeAsync);
+
+    private ValueTask<RpcResult<IndexedCatalogSummary>> SummarizeAsync(
+        CatalogSummaryRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    ) =>
+        ReadableCatalog.FaultOf(request) is { } fault
+            ? ValueTask.FromResult<RpcResult<IndexedCatalogSummary>>(RpcError.Invalid(fault))
+            : queries.RunAsync(
+                request,
+                caller,
+                (view, watch, rights) => Summarize(request, view, watch, rights),
+                cancellationToken
+            );
+
+    private IndexedCatalogSummary Summarize(
+        CatalogSummaryRequest request,
+        StateView view,
+        WatchSet? watch,
+        Authorizer rights
+    )
+    {
+        var (index, services) = view.InstancesByService(watch);
+        var readable = services.Select(it => rights.Readable(it, CatalogRights.CanRead)).ToList();
+        var nodes = view.Nodes(null).Value;
+        var readableNodes = rights.Readable(nodes, CatalogRights.CanRead);
+        var catalog = new ReadableCatalog(
+            readable.Where(static it => it.Count > 0),
+            readableNodes,
+            rights.Readable(view.FailingChecks(), CatalogRights.CanRead),
+            node => DumpHandlers.Readable(view.NodeDump(null, node.Name).Value[0], rights)
+        );
+        return new IndexedCatalogSummary
+        {
+            Index = index,
+            Summary = catalog.Summarize(request) with
+            {
+                ServersExpected = rights.Allows(AclResource.Operator, AclAccess.Read, "")
+                    ? settings.BootstrapExpect
+                    : 0,
+            },
+            ResultsFilteredByAcls =
+                readableNodes.Count < nodes.Count
+                || readable.Sum(static it => it.Count) < services.Sum(static it => it.Count),
+        };
+    }
+}

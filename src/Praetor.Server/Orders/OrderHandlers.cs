@@ -1,0 +1,179 @@
+using System.Text;
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Ids;
+using Praetor.Gossip.Pool;
+using Praetor.Gossip.Serf;
+using Praetor.Model.Catalog;
+using Praetor.Model.Events;
+using Praetor.Model.Membership;
+using Praetor.Model.Orders;
+using Praetor.Model.Rpc;
+using Praetor.Server.Catalog;
+using Praetor.Server.Requests;
+using Praetor.State;
+
+namespace Praetor.Server.Orders;
+
+/// <summary>Passes orders to agents, which have no port on which a server could call them.</summary>
+/// <remarks>
+/// 1. The leader checks the caller's rights and keeps the order. The caller's token goes no further.
+/// 2. A gossip event wakes the agent. It holds only the node's name, so a forged event causes one call that finds nothing.
+/// 3. The agent takes the order with its own token, and reports the result with its next call. That answers the caller.
+/// </remarks>
+internal sealed class OrderHandlers(GossipPool lan, StateStore store, IIdSource ids, TimeProvider time)
+{
+    // Of all texts of an order together; far more than a form is filled with.
+    private const int LengthMax = 8192;
+
+    // Gossip may lose an event. All attempts together stay below the timeouts of calls and of reverse proxies.
+    private const int Attempts = 10;
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(3);
+
+    private readonly PendingOrders _pending = new();
+
+    public void AddTo(MethodTable table)
+    {
+        table.Add(OrderMethods.Submit, AnsweredBy.Leader, SubmitAsync);
+        table.Add(OrderMethods.Next, AnsweredBy.Leader, NextAsync);
+    }
+
+    private async ValueTask<RpcResult<EmptyReply>> SubmitAsync(
+        OrderRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        // 1.
+        var order = request.Order with
+        {
+            ID = ids.NewUuid(),
+        };
+        if ((FaultOf(order) ?? DenialOf(order, caller.Rights) ?? FaultOfMember(order)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (order.Action == OrderActions.ForceLeave)
+        {
+            if (lan.View.Find(order.Node) is not null)
+            {
+                await lan.ForceLeaveAsync(order.Node, prune: false, cancellationToken);
+            }
+
+            return EmptyReply.Empty;
+        }
+
+        if (_pending.TryAdd(order, caller.Rights.AccessorId) is not { } result)
+        {
+            return RpcError.Invalid("Too many orders are waiting for their agents");
+        }
+
+        try
+        {
+            var error = await WakeUntilAsync(order.Node, result.Task, cancellationToken);
+            return error.Length > 0 ? RpcError.Invalid(error) : EmptyReply.Empty;
+        }
+        finally
+        {
+            _pending.Remove(order);
+        }
+    }
+
+    private static RpcError? FaultOf(Order order)
+    {
+        var isComplete = order.Action switch
+        {
+            OrderActions.Register or OrderActions.Deregister => order.ServiceID.Length > 0,
+            OrderActions.SetWeights => order is { ServiceID: not "", Weights: not null },
+            OrderActions.StartMaintenance or OrderActions.EndMaintenance or OrderActions.ForceLeave => true,
+            _ => false,
+        };
+        string[] texts =
+        [
+            order.Node,
+            order.ServiceID,
+            order.ServiceName,
+            order.Reason,
+            order.Address,
+            order.ServiceToken,
+        ];
+        return !isComplete || order is { ServiceID: not "", ServiceName: "" }
+                ? RpcError.Invalid("The order has an unknown action, or lacks a field that its action needs")
+            : texts.Concat(order.Tags ?? []).Sum(static it => it.Length + 1) > LengthMax
+                ? RpcError.Invalid($"The order has more than {LengthMax} characters")
+            : null;
+    }
+
+    /// <summary>
+    /// The rights that the agent's own API asks for. Errors say whether a node exists, so the caller must be able to read it. A new instance
+    /// stays on the node's disk and has the agent open connections, which needs the right to write the node.
+    /// </summary>
+    private RpcError? DenialOf(Order order, Authorizer rights) =>
+        order switch
+        {
+            { Action: OrderActions.ForceLeave } => rights.Require(AclResource.Operator, AclAccess.Write),
+            { Action: OrderActions.Register } => rights.RequireNodeWrite(order.Node)
+                ?? new CatalogWriteRights(rights, store.View()).WriteService(
+                    order.Node,
+                    new NodeService { ID = order.ServiceID, Service = order.ServiceName }
+                ),
+            { ServiceID: "" } => rights.RequireNodeWrite(order.Node),
+            _ => rights.RequireServiceWrite(order.ServiceName)
+                ?? rights.Require(AclResource.Node, AclAccess.Read, order.Node),
+        };
+
+    private RpcError? FaultOfMember(Order order)
+    {
+        var isLeave = order.Action == OrderActions.ForceLeave;
+        if (lan.View.Find(order.Node) is not { Status: MemberStatus.Alive } member)
+        {
+            return isLeave ? null : RpcError.Invalid("No agent is running on the node");
+        }
+
+        // The console recognizes the second text, and then shows the command to run on the node.
+        return isLeave ? RpcError.Invalid("The agent on the node is running, and would join again")
+            : MemberVersion.IsPraetor(member.Tags) ? null
+            : RpcError.Invalid("An agent of Consul takes no orders");
+    }
+
+    // 2.
+    private async ValueTask<string> WakeUntilAsync(
+        string node,
+        Task<string> result,
+        CancellationToken cancellationToken
+    )
+    {
+        var payload = Encoding.UTF8.GetBytes(node);
+        for (var attempt = 0; attempt < Attempts; attempt++)
+        {
+            if (
+                await lan.FireEventAsync(PoolEventNames.OrderWaits, payload, coalesces: false, cancellationToken) is
+                { } fault
+            )
+            {
+                return fault;
+            }
+
+            if (await Task.WhenAny(result, Task.Delay(RetryInterval, time, cancellationToken)) == result)
+            {
+                return await result;
+            }
+
+            cancellationToken.ThrowIfCancellationRequested();
+        }
+
+        return "The agent has not confirmed the order. Check that it is running, and that its own token may write its node";
+    }
+
+    // 3.
+    private ValueTask<RpcResult<NextOrderReply>> NextAsync(
+        NextOrderRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    ) =>
+        ValueTask.FromResult<RpcResult<NextOrderReply>>(
+            caller.Rights.RequireNodeWrite(request.Node) is { } denial
+                ? denial
+                : new NextOrderReply { Order = _pending.Next(request) }
+        );
+}

@@ -1,0 +1,58 @@
+using Praetor.Model.Orders;
+
+namespace Praetor.Server.Orders;
+
+/// <summary>The orders whose callers are waiting, in the leader's memory. Each is handed out at most once. From any thread.</summary>
+internal sealed class PendingOrders
+{
+    // Orders come from people, and each one sends gossip events while it waits. Further orders are refused.
+    private const int CountMax = 64;
+    private const int CountPerTokenMax = 16;
+
+    // Guards the list and its entries.
+    private readonly Lock _gate = new();
+    private readonly List<Entry> _entries = [];
+
+    /// <returns>Completes with the agent's error, which is empty after success. Null if too many orders are waiting.</returns>
+    public TaskCompletionSource<string>? TryAdd(Order order, string accessor)
+    {
+        lock (_gate)
+        {
+            if (_entries.Count >= CountMax || _entries.Count(it => it.Accessor == accessor) >= CountPerTokenMax)
+            {
+                return null;
+            }
+
+            _entries.Add(new Entry(order, accessor));
+            return _entries[^1].Result;
+        }
+    }
+
+    /// <summary>Completes the order that the agent has finished, and takes the oldest one that waits for it.</summary>
+    public Order? Next(NextOrderRequest request)
+    {
+        lock (_gate)
+        {
+            var own = _entries.FindAll(it => it.Order.Node == request.Node);
+            own.Find(it => it.Order.ID == request.FinishedID)?.Result.TrySetResult(request.Error);
+            var next = own.Find(static it => !it.IsTaken);
+            next?.IsTaken = true;
+            return next?.Order;
+        }
+    }
+
+    public void Remove(Order order)
+    {
+        lock (_gate)
+        {
+            _entries.RemoveAll(it => it.Order.ID == order.ID);
+        }
+    }
+
+    private sealed record Entry(Order Order, string Accessor)
+    {
+        public TaskCompletionSource<string> Result { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public bool IsTaken { get; set; }
+    }
+}

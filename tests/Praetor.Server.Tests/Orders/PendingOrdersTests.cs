@@ -1,0 +1,53 @@
+using Praetor.Model.Orders;
+using Praetor.Server.Orders;
+using Xunit;
+
+namespace Praetor.Server.Tests.Orders;
+
+public sealed class PendingOrdersTests
+{
+    private readonly PendingOrders _pending = new();
+
+    [Fact]
+    public async Task Order_is_taken_once_and_finished_only_by_its_own_node()
+    {
+        var order = new Order { ID = "1", Node = "a" };
+        var result = _pending.TryAdd(order, "caller");
+
+        Assert.NotNull(result);
+        Assert.Null(_pending.Next(new() { Node = "b", FinishedID = "1" }));
+        Assert.Same(order, _pending.Next(new() { Node = "a" }));
+        Assert.Null(
+            _pending.Next(
+                new()
+                {
+                    Node = "a",
+                    FinishedID = "1",
+                    Error = "disk full",
+                }
+            )
+        );
+        Assert.Equal("disk full", await result.Task);
+    }
+
+    [Fact]
+    public void Order_whose_caller_has_gone_is_not_handed_out()
+    {
+        var order = new Order { ID = "1", Node = "a" };
+        _pending.TryAdd(order, "caller");
+        _pending.Remove(order);
+
+        Assert.Null(_pending.Next(new() { Node = "a" }));
+    }
+
+    [Fact]
+    public void Orders_are_limited_for_each_token_and_in_sum()
+    {
+        string[] callers = ["a", "b", "c", "d", "e"];
+
+        Assert.Equal([16, 16, 16, 16, 0], callers.Select(Accepted).ToList());
+
+        int Accepted(string caller) =>
+            Enumerable.Range(0, 100).Count(_ => _pending.TryAdd(Order.Empty, caller) is not null);
+    }
+}
