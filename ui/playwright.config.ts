@@ -10,6 +10,8 @@ export default defineConfig({
   retries: 0,
   // With a broken estate, every remaining test would wait for its timeout.
   maxFailures: 5,
+  // These take too long for every push.
+  grepInvert: process.env.PRAETOR_TESTS === 'full' ? undefined : /@full/,
   forbidOnly: true,
   timeout: 300_000,
   expect: { timeout: 90_000 },

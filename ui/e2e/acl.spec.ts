@@ -101,7 +101,10 @@ test('a read-only token is offered no change, and its deletion is reported', asy
 test('a login by OIDC returns to its page, and signing out destroys its token', async ({ page, estate }) => {
   await logIn(page, estate);
   await expect(page).toHaveURL(/dc1\/services\?filter=w$/);
-  expect(await page.evaluate(() => localStorage.length + sessionStorage.length)).toBe(0);
+  expect(await page.evaluate(() => [localStorage.length, ...Object.keys(sessionStorage)])).toEqual([
+    0,
+    'praetor.token',
+  ]);
   expect(await loginCount(estate)).toBe(1);
   await press(page, 'Signed in');
   await press(page, 'Sign out');
@@ -151,7 +154,7 @@ test('a token is created, explained, changed, cloned and deleted', async ({ page
   await press(page, 'Show secret');
   await expect(main(page)).toContainText(SecretID);
 
-  const explain = card(page, 'May this token');
+  const explain = card(page, 'Test a permission');
   await explain.getByLabel('Name').fill('web/private/a');
   await press(page, 'Explain');
   await expect(explain).toContainText(

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { registerFleet, setFleetCheck } from './estate/fleet';
-import { test } from './fixtures';
+import { openSecured, test } from './fixtures';
 import { load, react, report } from './timing';
 
 test('bundle', () => {
@@ -43,4 +43,33 @@ test('5,000 instances', async ({ page, estate }) => {
     react(page, () => estate.transact([setFleetCheck(n, 'critical')]), `${n + 1} critical`),
   );
   await remove();
+});
+
+test('172,000 instances of 2,000 services on 17,200 nodes', async ({ page, estate }) => {
+  test.setTimeout(1_200_000);
+  const { secured } = estate;
+  await registerFleet(secured, 172_000, (n) => `app-${n % 2000}`);
+  await openSecured(page, estate, 'dc1/overview');
+  const pages = [
+    ['overview', 'app-0'],
+    ['services', 'app-0'],
+    ['nodes', 'host-0'],
+  ] as const;
+  let failed = 0;
+  for (const [section, text] of pages) {
+    await report(section, () => load(page, `${secured.url}/ui/dc1/${section}`, text));
+    await report(`${section}: a failure right after another`, () => {
+      const n = 171_990 - 10 * failed++;
+      const Check = {
+        ...setFleetCheck(n, 'critical').Check.Check,
+        ...(section === 'nodes' && { CheckID: 'disk', ServiceID: '' }),
+      };
+      const fail = () => secured.transact([{ Check: { Verb: 'set', Check: { ...Check, Output: Check.Node } } }]);
+      return react(page, fail, Check.Node);
+    });
+  }
+  await report('a service', () => load(page, `${secured.url}/ui/dc1/services/app-7`, 'fleet-7'));
+  await report('search by address', () =>
+    load(page, `${secured.url}/ui/dc1/services?filter=10.2.3.4:9001`, 'app-1721'),
+  );
 });

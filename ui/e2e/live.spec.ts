@@ -3,14 +3,10 @@ import { registerFleet, setFleetCheck } from './estate/fleet';
 import { expect, test } from './fixtures';
 import { card, connection, firstColumn, link, row } from './locators';
 
-test('a check that fails shows in two open pages, and in the timeline after it passes again', async ({
-  page,
-  context,
-  estate,
-}) => {
+test('a check that fails shows in two open pages', async ({ page, context, estate }) => {
   const overview = await context.newPage();
   await overview.goto('dc1/overview');
-  await expect(card(overview, 'Changed lately')).toBeVisible();
+  await expect(card(overview, 'Recent changes')).toBeVisible();
   await page.goto('dc1/services/web');
   await page.getByRole('searchbox').fill('canary');
   await expect(row(page, 'web-4')).toContainText('Passing');
@@ -18,10 +14,9 @@ test('a check that fails shows in two open pages, and in the timeline after it p
   await estate.put('/v1/agent/check/fail/service:web-4?note=out+of+memory');
   await expect(row(page, 'web-4')).toContainText(/Critical.*out of memory/);
   await expect(card(overview, 'Needs attention')).toContainText('out of memory');
-  await expect(card(overview, 'Changed lately')).toContainText(/Criticalweb-4on app-1seen/);
 
   await estate.put('/v1/agent/check/pass/service:web-4');
-  await expect(card(page, 'Health since')).toContainText(/\d changes/);
+  await expect(card(page, 'Health')).toContainText('4 passing');
   await expect(page.getByRole('searchbox')).toBeFocused();
 });
 
@@ -51,7 +46,7 @@ test('a page that was left and a hidden tab hold no blocking query', async ({ pa
     }, isHidden);
 
   await page.goto('dc1/services');
-  await expect.poll(blocked).toEqual(['/v1/internal/ui/nodes']);
+  await expect.poll(blocked).toEqual(['/v1/praetor/summary']);
   await link(page, 'redis').click();
   await expect.poll(blocked).toEqual(['/v1/health/service/redis']);
   await setHidden(true);

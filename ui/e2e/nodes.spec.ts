@@ -39,19 +39,6 @@ for (const [node, kind] of [
   });
 }
 
-test("for another agent's node the console gives the command and a link to that agent", async ({ page, context }) => {
-  await page.goto('dc2/nodes/dr-1');
-  await button(page, 'Start maintenance').click();
-  await expect(page.getByRole('dialog')).toContainText('praetor maint -enable');
-  await expect(submit(page)).toHaveCount(0);
-  const [other] = await Promise.all([
-    context.waitForEvent('page'),
-    page.getByRole('link', { name: 'Open this page on' }).click(),
-  ]);
-  await button(other, 'Start maintenance').click();
-  await expect(submit(other)).toBeEnabled();
-});
-
 test('invalidating a session says that its keys are deleted, and deletes them', async ({ page, estate }) => {
   const { ID } = JSON.parse(
     await estate.put('/v1/session/create', { Name: 'nightly', Node: 'db-2', NodeChecks: ['disk'], Behavior: 'delete' }),

@@ -1,6 +1,8 @@
-import { until } from './estate/Estate';
+import { until, urlOf } from './estate/Estate';
 import { expect, expectAccessible, test } from './fixtures';
-import { card, connection, link, row } from './locators';
+import { button, card, connection, link, row, submit } from './locators';
+
+const lastQuorum = /^2 of 3 servers: one more failure stops dc1/;
 
 // These tests kill agents, so they run after all others.
 
@@ -11,27 +13,55 @@ test('a datacenter whose servers are gone is shown as unreachable', async ({ pag
   await expect(row(page, 'dc2')).toContainText('Unreachable');
   await link(page, 'dc2').click();
   await expect(page.getByRole('heading', { name: 'Datacenter unreachable' })).toBeVisible();
+  await page.goto('dc1/overview');
+  await expect(card(page, 'Needs attention')).toContainText('Datacenter dc2 is unreachable');
 });
 
-test('the console follows a killed leader, and still shows the catalog when the quorum is lost', async ({
-  page,
-  estate,
-}) => {
+test('the console follows a killed leader, and says first that no other server may fail', async ({ page, estate }) => {
   await page.goto('dc1/servers');
   await expect(card(page, 'Servers')).toContainText('Tolerates the failure of 1 server');
   const first = await estate.leader();
+  for (const Name of ['cron', 'ntp'])
+    await estate.put(`${urlOf(first)}/v1/agent/service/register`, { Name, Check: { TTL: '1h', Status: 'passing' } });
   process.kill(first.pid, 'SIGKILL');
   await expect(card(page, 'Gossip pool')).toContainText(first.name);
   await expect(row(page, first.name)).toContainText('Unhealthy');
   await expect(row(page, 'Leader')).not.toContainText(first.name);
   await expect(card(page, 'Servers')).toContainText('Tolerates no failure');
   await expect(connection(page)).toHaveText('Live');
+  await link(page, 'Overview').press('Enter');
+  await expect(card(page, 'Needs attention')).toHaveText(lastQuorum);
+});
 
+test('a dead instance and its node are removed, and the missing server stays the first line', { tag: '@full' }, async ({
+  page,
+  estate,
+}) => {
+  await page.goto('dc1/services/cron');
+  await link(page, 'cron').press('Enter');
+  await expect(card(page, 'Health checks')).toContainText('Unknown: the agent is down');
+  await button(page, 'Deregister').press('Enter');
+  await submit(page).press('Enter');
+  await expect(page.getByRole('main')).toContainText('cron has no instances');
+
+  await link(page, 'Overview').press('Enter');
+  await page.getByRole('link', { name: /^Node server-\d is failing/ }).press('Enter');
+  await button(page, 'Remove node').press('Enter');
+  await submit(page).press('Enter');
+  await expect.poll(() => estate.get('/v1/status/peers')).toHaveLength(2);
+  await expect.poll(() => estate.get('/v1/catalog/service/ntp')).toEqual([]);
+  await page.goto('dc1/overview');
+  await expect(row(page, 'server-')).toHaveCount(2);
+  await expect(card(page, 'Needs attention')).toHaveText(lastQuorum);
+});
+
+test('without a leader the console says since when, and still shows the catalog', async ({ page, estate }) => {
+  await page.goto('dc1/servers');
   await until('the second leader is killed', async () => process.kill((await estate.leader()).pid, 'SIGKILL'));
   await expect(connection(page)).toHaveText('No leader');
   await expect(card(page, 'Servers')).toContainText('2 of these servers must run');
   await page.goto('dc1/services');
   await expect(row(page, 'payments')).toBeVisible();
-  await expect(page.getByRole('alert')).toContainText('elect a leader');
+  await expect(page.getByRole('alert')).toContainText(/dc1 has had no leader since .*\d\d:\d\d.*elect a leader/);
   await expectAccessible(page);
 });

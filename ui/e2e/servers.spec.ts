@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
 import { expect, test } from './fixtures';
 import { button, card, row, submit } from './locators';
 
@@ -23,7 +25,7 @@ test('the servers page shows the age of the last backup, and when it is overdue'
   await estate.send('DELETE', key);
 });
 
-test('a saved snapshot restores its datacenter, and a broken one is refused', async ({ page, estate }) => {
+test('a restore compares the file with the present state, and saves that state first', async ({ page, estate }) => {
   await estate.put('/v1/kv/release?dc=dc2', '1');
   await page.goto('dc2/servers');
   const [saved] = await Promise.all([page.waitForEvent('download'), button(page, 'Save a snapshot').press('Enter')]);
@@ -33,14 +35,20 @@ test('a saved snapshot restores its datacenter, and a broken one is refused', as
   await page
     .getByLabel('Snapshot file')
     .setInputFiles({ name: 'broken.snap', mimeType: 'text/plain', buffer: Buffer.from('not a snapshot') });
-  await expect(submit(page)).toBeDisabled();
   await page.getByLabel('Type “dc2”').fill('dc2');
-  await submit(page).click();
-  await expect(page.getByRole('dialog').getByRole('alert')).toContainText('The request failed');
-  expect(await estate.get('/v1/kv/release?dc=dc2&raw')).toBe(2);
+  const dialog = page.getByRole('dialog');
+  await expect(dialog.getByRole('alert')).toContainText('not a snapshot');
+  await expect(submit(page)).toBeDisabled();
 
+  const buffer = Buffer.from(await (await fetch(`${estate.url}/v1/snapshot`)).arrayBuffer());
+  await page.getByLabel('Snapshot file').setInputFiles({ name: 'dc1.snap', mimeType: 'application/gzip', buffer });
+  await expect(dialog.getByRole('alert')).toHaveText('This snapshot is of dc1, not of dc2.');
+
+  await estate.put('/v1/kv/later?dc=dc2', '1');
   await page.getByLabel('Snapshot file').setInputFiles(await saved.path());
-  await submit(page).click();
+  await expect(dialog.getByRole('row', { name: 'Keys' }).getByRole('cell')).toHaveText(['2', '1 −1']);
+  const [before] = await Promise.all([page.waitForEvent('download'), submit(page).click()]);
+  expect(gunzipSync(readFileSync(await before.path())).includes('later')).toBe(true);
   await expect(page.getByRole('dialog')).toHaveCount(0);
   expect(await estate.get('/v1/kv/release?dc=dc2&raw')).toBe(1);
   await estate.send('DELETE', '/v1/kv/release?dc=dc2');

@@ -5,8 +5,8 @@ import { button, card, firstColumn, link, row, submit } from './locators';
 test('the first page leads to the failing instance and says why it fails', async ({ page }) => {
   await page.goto('/');
   await expect(page).toHaveURL(/\/ui\/dc1\/overview$/);
-  await expect(page.getByRole('link', { name: /^Instances 23 1 critical 1 warning 21 passing/ })).toBeVisible();
-  await card(page, 'Needs attention').getByRole('link').first().click();
+  await expect(page.getByRole('link', { name: /^23 Instances 1 critical 1 warning 21 passing/ })).toBeVisible();
+  await card(page, 'Needs attention').getByRole('link', { name: 'payments-2' }).click();
   await expect(page.locator('h1')).toHaveText('payments-2');
   await expect(card(page, 'Health checks').getByRole('listitem').first()).toContainText('connection refused');
   await expect(card(page, 'Registration')).toContainText('10.0.1.11:9100');
@@ -18,13 +18,13 @@ test('services are searched, filtered and sorted, and the address keeps the choi
   await expect(firstColumn(page).first()).toHaveText('payments');
   await expect(row(page, 'payments')).toContainText('2/3 passing');
   const filters = [
-    ['State', 'warning', 'postgres'],
+    ['State', 'warning', 'payments', 'postgres'],
     ['Tag', 'cache', 'redis'],
     ['Kind', 'ingress-gateway', 'ingress'],
   ] as const;
-  for (const [name, choice, service] of filters) {
+  for (const [name, choice, ...services] of filters) {
     await page.getByRole('combobox', { name }).selectOption(choice);
-    await expect(firstColumn(page)).toHaveText([service]);
+    await expect(firstColumn(page)).toHaveText(services);
     await page.getByRole('combobox', { name }).selectOption('');
   }
   await page.getByLabel('Source').selectOption('nomad');
@@ -50,7 +50,7 @@ test('the curl and dig commands of a page run, and a DNS name is copied', async 
       stdio: 'pipe',
       env: { ...process.env, no_proxy: '*' },
     });
-  await button(page, 'curl').click();
+  await button(page, 'curl').press('Enter');
   expect(JSON.parse(await run(/^curl/))).toHaveLength(2);
   expect(await run(/^dig/)).toContain('6379 db-1.node.dc1.consul');
 

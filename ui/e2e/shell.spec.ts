@@ -32,17 +32,17 @@ test('another datacenter opens in the same section', async ({ page }) => {
   await expect(firstColumn(page)).toHaveText(['backup', 'consul']);
 });
 
-test('a name that the agent would redirect does not show another service', async ({ page, estate }) => {
-  const Node = 'edge-1';
-  await estate.put('/v1/catalog/register', {
-    Node,
-    SkipNodeUpdate: true,
-    Service: { ID: 'dots', Service: 'x/../redis' },
-  });
+test('a name that the agent would redirect or refuse opens its own service', async ({ page, estate }) => {
+  const Name = 'x\u202e/../redis';
+  await estate.put('/v1/agent/service/register', { Name });
   await page.goto('dc1/services');
-  await link(page, 'x/../redis').click();
-  await expect(page.getByRole('main')).toContainText('cannot be requested');
-  await estate.put('/v1/catalog/deregister', { Node, ServiceID: 'dots' });
+  await link(page, Name).click();
+  await expect(firstColumn(page)).toHaveText([Name]);
+  await link(page, Name).click();
+  await page.reload();
+  await button(page, 'Deregister').click();
+  await submit(page).click();
+  await expect(page.getByRole('main')).toContainText('has no instances');
 });
 
 test('theme and language are kept', async ({ page }) => {
@@ -50,14 +50,16 @@ test('theme and language are kept', async ({ page }) => {
   await button(page, 'Switch to dark theme').click();
   await button(page, '切换到中文').click();
   await page.reload();
-  await expect(row(page, 'payments')).toContainText('故障');
+  await expect(row(page, 'payments')).toContainText('部分异常');
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans');
   await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
 });
 
 // A proxy may demand a token although the agent has no access control. acl.spec.ts tests an agent that has it.
-test('a missing permission asks for a token, which is stored only on request', async ({ page }) => {
-  await page.route('**/v1/internal/ui/nodes*', (route) =>
+test('a missing permission asks for a token, which survives a reload, and the tab only on request', async ({
+  page,
+}) => {
+  await page.route('**/v1/praetor/summary*', (route) =>
     route.request().headers()['x-consul-token'] === 's3cret'
       ? route.continue()
       : route.fulfill({ status: 403, body: "Permission denied: token lacks permission 'node:read'" }),
@@ -71,15 +73,13 @@ test('a missing permission asks for a token, which is stored only on request', a
     await page.getByLabel('Remember').setChecked(isRemembered);
     await submit(page).click();
     await expect(row(page, 'payments')).toBeVisible();
-    expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]).includes('s3cret'))).toBe(
-      isRemembered,
-    );
+    expect(await page.evaluate(() => JSON.stringify(localStorage).includes('s3cret'))).toBe(isRemembered);
     await page.reload();
+    await expect(row(page, 'payments')).toBeVisible();
+    await button(page, 'Token in use').click();
+    await button(page, 'Forget').click();
+    await expect(button(page, 'Enter a token')).toBeVisible();
   }
-  await expect(row(page, 'payments')).toBeVisible();
-  await button(page, 'Token in use').click();
-  await button(page, 'Forget').click();
-  await expect(button(page, 'Enter a token')).toBeVisible();
 });
 
 test('a remembered token that one tab forgets is forgotten in the others', async ({ page, context }) => {

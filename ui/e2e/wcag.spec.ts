@@ -2,7 +2,10 @@ import { expectAccessible, test } from './fixtures';
 import { pages, visit } from './pages';
 
 for (const entry of pages) {
-  test(`${entry.name} is accessible, light on a desktop and dark on a phone`, async ({ page, estate }) => {
+  test(`${entry.name} is accessible, light on a desktop and dark on a phone`, { tag: entry.tag }, async ({
+    page,
+    estate,
+  }) => {
     await visit(page, estate, entry);
     await expectAccessible(page);
 

@@ -1,7 +1,7 @@
 import type { Estate } from './Estate';
 
-/** Registers the service `fleet` with ten checked instances on each node. Returns the function that removes them. */
-export async function registerFleet(estate: Estate, instances: number) {
+/** Registers ten checked instances on each node, by default all of the service `fleet`. Returns the function that removes them. */
+export async function registerFleet(estate: Estate, instances: number, nameOf = (_: number) => 'fleet') {
   const nodes = Array.from({ length: instances / 10 }, (_, n) => ({
     Node: `host-${n}`,
     Address: `10.2.${n >> 8}.${n & 255}`,
@@ -13,7 +13,7 @@ export async function registerFleet(estate: Estate, instances: number) {
         Service: {
           Verb: 'set',
           Node: nodeOf(n),
-          Service: { ID: `fleet-${n}`, Service: 'fleet', Port: 9000 + (n % 10), Tags: ['v1'] },
+          Service: { ID: `fleet-${n}`, Service: nameOf(n), Port: 9000 + (n % 10), Tags: ['v1'] },
         },
       },
       setFleetCheck(n, 'passing'),

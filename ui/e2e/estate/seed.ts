@@ -26,6 +26,8 @@ export async function seed(estate: Estate, metricsUrl: string) {
   await seedNodes(estate);
   await seedServices(estate);
   await seedKeys(estate);
+  await estate.send('POST', '/v1/query', { Name: 'cache', Service: { Service: 'redis' } });
+  await estate.put('/v1/event/fire/deploy', 'release 42');
   await until('the coordinates are written', () => seedCoordinates(estate));
 }
 

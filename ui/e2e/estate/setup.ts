@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { randomInt } from 'node:crypto';
+import { randomBytes, randomInt } from 'node:crypto';
 import { mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type Agent, Estate, managementSecret, until } from './Estate';
@@ -33,6 +33,7 @@ export default async function setup() {
     startAgent('secure-1', 6, {
       server: true,
       bootstrap_expect: 1,
+      encrypt: randomBytes(32).toString('base64'),
       acl: {
         enabled: true,
         default_policy: 'deny',

@@ -8,6 +8,7 @@ import { ListPage } from './objects/ListPage';
 import { MayWrite } from './objects/mayWrite';
 import { ObjectPage, type Place } from './objects/ObjectPage';
 import { Related } from './objects/Related';
+import { RuleMatches } from './rules/RuleMatches';
 import { RulesEditor } from './rules/RulesEditor';
 
 export function PoliciesPage({ dc }: Place) {
@@ -63,6 +64,7 @@ export function PolicyPage({ dc, id }: Place) {
               <pre>{policy.Rules.trim()}</pre>
             )}
           </fieldset>
+          <RuleMatches dc={dc} text={policy.Rules} />
           {!isBuiltIn(policy.ID) && (
             <DatacentersField value={policy.Datacenters} onChange={(Datacenters) => change({ Datacenters })} />
           )}

@@ -6,7 +6,7 @@ import { settings } from './settings';
 const storedName = `token${settings.ProxyPrefix}`;
 
 /** The ACL token of every request; empty for none. */
-export const token = createStore(recall(storedName) ?? '');
+export const token = createStore(recall(storedName, 'sessionStorage') ?? recall(storedName) ?? '');
 
 /** A remembered token that another tab forgets or replaces is no longer used in this one. */
 export function forgetTokenWithOtherTabs() {
@@ -17,5 +17,6 @@ export function forgetTokenWithOtherTabs() {
 
 export function setToken(secret: string, isRemembered: boolean) {
   remember(storedName, isRemembered && secret ? secret : null);
+  remember(storedName, !isRemembered && secret ? secret : null, 'sessionStorage');
   token.set(secret);
 }

@@ -1,16 +1,12 @@
 import type { ReactNode } from 'react';
 import { settings } from '../api/settings';
+import { totalOf } from '../health/health';
 import type { Live } from '../live/follow';
 import { Loaded, NothingVisible } from '../live/Loaded';
-import type { NodeDump } from './types';
+import { countsOf, type Summary } from './summary';
 
 /** Every catalog has its servers, so an empty one was filtered. The agent does not say so to a request without a token. */
-export function LoadedCatalog({
-  live,
-  children,
-}: {
-  live: Live<NodeDump[]>;
-  children: (nodes: NodeDump[]) => ReactNode;
-}) {
-  return settings.AclsEnabled && live.data?.length === 0 ? <NothingVisible /> : <Loaded live={live}>{children}</Loaded>;
+export function LoadedCatalog({ live, children }: { live: Live<Summary>; children: (summary: Summary) => ReactNode }) {
+  const isHidden = settings.AclsEnabled && live.data && totalOf(countsOf(live.data.NodeCounts)) === 0;
+  return isHidden ? <NothingVisible /> : <Loaded live={live}>{children}</Loaded>;
 }

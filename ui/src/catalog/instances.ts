@@ -32,5 +32,11 @@ export const checkKey = (check: Check) => JSON.stringify([check.Node, check.Chec
 /** The leader gives this check to every member of the gossip pool. */
 export const hasAgent = (checks: readonly Check[]) => checks.some((check) => check.CheckID === 'serfHealth');
 
+export const isAgentFailure = (check: Check) => check.CheckID === 'serfHealth' && check.Status !== 'passing';
+
+export const hasFailedAgent = (checks: readonly Check[]) => checks.some(isAgentFailure);
+
+export const hasLiveAgent = (checks: readonly Check[]) => hasAgent(checks) && !hasFailedAgent(checks);
+
 /** The service under which the leader registers the servers. */
 export const serversService = 'consul';

@@ -1,16 +1,29 @@
+import { useMemo } from 'react';
 import { path } from '../api/url';
+import { fitsInPath } from '../kv/store/names';
+import type { Live } from '../live/follow';
 import { useLive } from '../live/useLive';
+import { instancesOf } from './instances';
 import type { Instance, NodeDump } from './types';
 
-/**
- * The overview and the lists of services and nodes share this query, so they agree and open without a wait.
- * The smaller /v1/internal/ui/services counts checks, and cannot say how many instances are healthy.
- * What is imported from peers is left out: it would pass for nodes and services of this datacenter.
- */
-export const useCatalog = (dc: string) =>
-  useLive<NodeDump[]>('/v1/internal/ui/nodes', { dc, filter: 'PeerName == ""' });
+export const useNode = (dc: string, name: string) => useNamed(dc, '/v1/internal/ui/node/', name, nodeIn);
 
-export const useNode = (dc: string, name: string) => useLive<NodeDump>(path`/v1/internal/ui/node/${name}`, { dc });
+export const useInstances = (dc: string, service: string) => useNamed(dc, '/v1/health/service/', service, instancesIn);
 
-export const useInstances = (dc: string, service: string) =>
-  useLive<Instance[]>(path`/v1/health/service/${service}`, { dc });
+const nodeIn = (nodes: NodeDump[], name: string) => nodes.find(({ Node }) => Node === name) ?? null;
+
+const instancesIn = (nodes: NodeDump[], name: string): Instance[] =>
+  nodes.flatMap(instancesOf).filter(({ Service }) => Service.Service === name);
+
+/** The rare name that the agent would refuse or redirect in a path is looked for in the whole catalog. */
+function useNamed<T>(dc: string, prefix: string, name: string, find: (nodes: NodeDump[], name: string) => T | null) {
+  const fits = fitsInPath(name);
+  const live = useLive(fits ? prefix + path`${name}` : '/v1/internal/ui/nodes', {
+    dc,
+    filter: !fits && 'PeerName == ""',
+  });
+  return useMemo(
+    () => (fits || !live.data ? live : { ...live, data: find(live.data as NodeDump[], name) }) as Live<T>,
+    [fits, live, find, name],
+  );
+}

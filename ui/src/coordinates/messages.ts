@@ -17,6 +17,6 @@ export const useText = defineMessages(
     relative: '与最长时间相比',
     median: (time) => `中位数 ${time}`,
     farthest: '服务器及最远的节点',
-    none: '暂无估算值。至少需要两个代理，加入集群后一分钟内即可显示。',
+    none: '暂无估算值。至少需要两个 Agent，加入集群后一分钟内即可显示。',
   },
 );

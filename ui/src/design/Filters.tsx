@@ -37,7 +37,8 @@ export function Filter({
   onChange,
   choices,
   names,
-}: Props & { choices: readonly string[]; names?: Map<string, string> }) {
+  unset,
+}: Props & { choices: readonly string[]; names?: Map<string, string>; unset?: string }) {
   const t = useText();
   const offered = [...new Set([...choices.slice(0, choicesMax), value])].filter(Boolean);
   if (offered.length === 0) return null;
@@ -48,7 +49,7 @@ export function Filter({
       value={value}
       onChange={(event) => onChange(event.target.value)}
     >
-      <option value="">{t.all(label)}</option>
+      <option value="">{unset ?? t.all(label)}</option>
       {offered.map((choice) => (
         <option key={choice} value={choice}>
           {names?.get(choice) ?? choice}

@@ -39,12 +39,14 @@ export function Page({ title, badges, summary, crumbs, actions, question, childr
           </div>
           {summary && <p className="muted">{summary}</p>}
         </div>
-        <div className="row">
-          {actions}
-          {question && <SameQuestion question={question} />}
-        </div>
+        {actions && <div className="row">{actions}</div>}
       </header>
       {children}
+      {question && (
+        <div>
+          <SameQuestion question={question} />
+        </div>
+      )}
     </div>
   );
 }

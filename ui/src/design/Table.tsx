@@ -1,5 +1,5 @@
 import { ArrowDown, ArrowUp } from 'lucide-react';
-import { type ReactNode, useMemo } from 'react';
+import { type ReactNode, useMemo, useSyncExternalStore } from 'react';
 import { useSearchParam } from '../routing/location';
 import { useSteadyRows } from './useSteadyRows';
 import { useVisibleRows } from './useVisibleRows';
@@ -24,10 +24,19 @@ interface Props<T> {
   sortedBy?: string;
 }
 
-const rowHeight = 44;
+const phone = matchMedia('(width < 760px)');
+
+function watchPhone(listener: () => void) {
+  phone.addEventListener('change', listener);
+  return () => phone.removeEventListener('change', listener);
+}
+
+/** On a phone a row has two lines and no columns. */
+const useIsPhone = () => useSyncExternalStore(watchPhone, () => phone.matches);
 
 /** A table of any length: only the rows near the window are rendered. The order is kept in the address. */
 export function Table<T>({ label, rows, columns, keyOf, sortedBy }: Props<T>) {
+  const isPhone = useIsPhone();
   const [chosen, setSort] = useSearchParam('sort');
   const [id, direction] = (chosen || sortedBy || '').split(':');
   const compare = columns.find((column) => column.id === id)?.compare;
@@ -41,7 +50,7 @@ export function Table<T>({ label, rows, columns, keyOf, sortedBy }: Props<T>) {
             <th
               key={column.id}
               className={classOf(column)}
-              style={{ width: column.width }}
+              style={{ width: isPhone ? undefined : column.width }}
               aria-sort={column.id === id ? (isDescending ? 'descending' : 'ascending') : undefined}
             >
               {column.compare ? (
@@ -66,6 +75,7 @@ export function Table<T>({ label, rows, columns, keyOf, sortedBy }: Props<T>) {
 
 /** A component of its own, so that scrolling does not sort again. */
 function Rows<T>({ rows, columns, keyOf }: Omit<Props<T>, 'label'>) {
+  const rowHeight = useIsPhone() ? 64 : 44;
   const { ref, start, end, before, after } = useVisibleRows<HTMLTableSectionElement>(rows.length, rowHeight);
   const keys = useMemo(() => rows.map(keyOf), [rows, keyOf]);
   useSteadyRows(ref, keys, rowHeight);

@@ -11,6 +11,7 @@ interface Props {
   label: string;
   text: string;
   language: Extension;
+  isReadOnly?: boolean;
   onChange: (text: string) => void;
 }
 
@@ -33,7 +34,7 @@ const extensions = [
   options.of([]),
 ];
 
-export function CodeEditor({ label, text, language, onChange }: Props) {
+export function CodeEditor({ label, text, language, isReadOnly = false, onChange }: Props) {
   const parent = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(undefined);
   const hasWindowsLines = text.includes('\r\n') && !/(?<!\r)\n/.test(text);
@@ -52,8 +53,10 @@ export function CodeEditor({ label, text, language, onChange }: Props) {
 
   useLayoutEffect(() => {
     const attributes = EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' });
-    view.current?.dispatch({ effects: options.reconfigure([language, attributes, placeholder(label)]) });
-  }, [language, label]);
+    view.current?.dispatch({
+      effects: options.reconfigure([language, attributes, placeholder(label), EditorState.readOnly.of(isReadOnly)]),
+    });
+  }, [language, label, isReadOnly]);
 
   useLayoutEffect(() => {
     if (!view.current || view.current.state.sliceDoc() === shown) return;

@@ -1,17 +1,18 @@
-import { checkKey, hasAgent } from '../catalog/instances';
+import { checkKey, hasAgent, hasFailedAgent } from '../catalog/instances';
 import type { Check } from '../catalog/types';
 import { Card } from '../design/Card';
 import { Items } from '../design/Items';
 import { FailingSince } from '../journal/FailingSince';
+import { CheckOutput } from './CheckOutput';
 import { CheckSubject } from './CheckSubject';
-import { compareStates, countStates, stateOfCheck } from './health';
+import { compareStates, stateOfCheck } from './health';
 import { useText } from './messages';
 import { StateBadge } from './StateBadge';
-import { Timeline } from './Timeline';
 
 /** Checks of one node with their output, the failing ones first. */
 export function Checks({ dc, checks }: { dc: string; checks: readonly Check[] }) {
   const t = useText();
+  const isUnreported = hasFailedAgent(checks);
   const sorted = checks.toSorted((a, b) => compareStates(stateOfCheck(a), stateOfCheck(b)));
   return (
     <Card
@@ -22,7 +23,11 @@ export function Checks({ dc, checks }: { dc: string; checks: readonly Check[] })
         {(check) => (
           <div className="stack tight">
             <div className="row">
-              <StateBadge state={stateOfCheck(check)} />
+              {isUnreported && check.Status === 'passing' ? (
+                <span className="badge">{t.unknown}</span>
+              ) : (
+                <StateBadge state={stateOfCheck(check)} />
+              )}
               {check.Status !== 'passing' && <FailingSince dc={dc} check={check} />}
               <h3>{check.Name || check.CheckID}</h3>
               <CheckSubject dc={dc} check={check} />
@@ -32,8 +37,7 @@ export function Checks({ dc, checks }: { dc: string; checks: readonly Check[] })
               </span>
             </div>
             {check.Notes && <p>{check.Notes}</p>}
-            {check.Output && <pre>{check.Output}</pre>}
-            <Timeline counts={countStates([stateOfCheck(check)])} isThin />
+            {check.Output && <CheckOutput dc={dc} output={check.Output} />}
           </div>
         )}
       </Items>

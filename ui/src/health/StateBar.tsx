@@ -1,9 +1,10 @@
 import './health.css';
 import { type Counts, states } from './health';
 import { useText } from './messages';
+import { useStateNames } from './StateBadge';
 
 /** One block for each state, sized by its count. */
-export function Shares({ counts }: { counts: Counts }) {
+function Shares({ counts }: { counts: Counts }) {
   return states.map(
     (state) => counts[state] > 0 && <i key={state} className={`share ${state}`} style={{ flexGrow: counts[state] }} />,
   );
@@ -17,7 +18,8 @@ export function StateBar({ counts }: { counts: Counts }) {
   );
 }
 
-export function StateLegend({ counts }: { counts: Counts }) {
+export function StateLegend({ counts, isOfServices }: { counts: Counts; isOfServices?: boolean }) {
+  const names = useStateNames(isOfServices);
   const t = useText();
   return (
     <span className="state-legend muted small">
@@ -25,7 +27,7 @@ export function StateLegend({ counts }: { counts: Counts }) {
         (state) =>
           counts[state] > 0 && (
             <span key={state}>
-              <i className={`dot ${state}`} /> {t.count(counts[state], t[state])}
+              <i className={`dot ${state}`} /> {t.count(counts[state], names[state])}
             </span>
           ),
       )}

@@ -1,4 +1,6 @@
+import { isAgentFailure } from '../catalog/instances';
 import type { Check } from '../catalog/types';
+import { reasonIn } from './output';
 
 /** In the order in which they need attention. */
 export const states = ['critical', 'warning', 'maintenance', 'passing'] as const;
@@ -20,7 +22,7 @@ export function stateOfCheck(check: Check): State {
 /** The check that explains why something is not passing. Maintenance comes first: failures are expected during it. */
 export function decidingCheck(checks: readonly Check[]): Check | undefined {
   const first = (state: State) => checks.find((check) => stateOfCheck(check) === state);
-  return first('maintenance') ?? first('critical') ?? first('warning');
+  return first('maintenance') ?? checks.find(isAgentFailure) ?? first('critical') ?? first('warning');
 }
 
 /** Without checks the state is passing, as it is for DNS. */
@@ -29,7 +31,7 @@ export function stateOf(checks: readonly Check[]): State {
   return check ? stateOfCheck(check) : 'passing';
 }
 
-export const reasonOf = (check: Check) => check.Output || check.Notes || check.Name;
+export const reasonOf = (check: Check) => reasonIn(check.Output) || check.Notes || check.Name;
 
 export function countStates(all: readonly State[]): Counts {
   const counts = { critical: 0, warning: 0, maintenance: 0, passing: 0 };
@@ -39,4 +41,8 @@ export function countStates(all: readonly State[]): Counts {
 
 export const totalOf = (counts: Counts) => states.reduce((sum, state) => sum + counts[state], 0);
 
-export const worstOf = (counts: Counts): State => states.find((state) => counts[state] > 0) ?? 'passing';
+/** Critical only if the service is down: an instance has failed, and DNS has none left to answer with. The servers rank by the same rule. */
+export function stateOfService(counts: Counts): State {
+  if (counts.critical > 0 && counts.passing + counts.warning > 0) return 'warning';
+  return states.find((state) => counts[state] > 0) ?? 'passing';
+}

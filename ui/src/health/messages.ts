@@ -1,4 +1,4 @@
-import { formatNumber, plural } from '../i18n/format';
+import { formatNumber } from '../i18n/format';
 import { defineMessages } from '../i18n/messages';
 
 export const useText = defineMessages(
@@ -14,10 +14,11 @@ export const useText = defineMessages(
     reportedBy: (node: string) => `Reported by the agent on ${node}`,
     reportedExternally: 'Reported through the catalog API',
     every: (interval: string) => `every ${interval}`,
-    now: 'now',
-    unobserved: 'not observed',
-    noChanges: 'No change',
-    changes: (count: number, time: string) => `${plural(count, 'change')}, last at ${time}`,
+    down: 'Down',
+    degraded: 'Degraded',
+    unknown: 'Unknown: the agent is down',
+    onlyWorst: (count: number) =>
+      `The first ${formatNumber(count)} are listed and filtered here, the worst first. The search finds the others.`,
   },
   {
     state: '状态',
@@ -28,12 +29,12 @@ export const useText = defineMessages(
     count: (count, state) => `${formatNumber(count)} ${state}`,
     checks: '健康检查',
     noChecks: '没有健康检查，因此始终视为正常。可在注册信息中添加检查。',
-    reportedBy: (node) => `由 ${node} 上的代理上报`,
+    reportedBy: (node) => `由 ${node} 上的 Agent 上报`,
     reportedExternally: '通过服务目录 API 上报',
     every: (interval) => `每 ${interval}`,
-    now: '现在',
-    unobserved: '未观测',
-    noChanges: '没有变化',
-    changes: (count, time) => `${count} 次变化，最近一次在 ${time}`,
+    down: '不可用',
+    degraded: '部分异常',
+    unknown: '未知：Agent 已失联',
+    onlyWorst: (count) => `此处仅列出并筛选前 ${formatNumber(count)} 项，状态最差的在前。其余可通过搜索找到。`,
   },
 );

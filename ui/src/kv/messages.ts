@@ -21,6 +21,10 @@ export const useText = defineMessages(
     folderValue: 'This folder is also a key. Show its value',
     badName:
       'Clients could not read this name. Remove a leading or doubled slash, a part that is “.” or “..”, and invisible characters.',
+    searchValues: 'Search in values',
+    valuesWith: (text: string) => `Values that contain “${text}”`,
+    noValue: 'None. The search is case-sensitive.',
+    onlyFirst: 'Only the first matches are listed.',
   },
   {
     title: '键值',
@@ -40,5 +44,9 @@ export const useText = defineMessages(
     emptyAdvice: '点击上方的“新建键”或“导入”，或在终端中写入：',
     folderValue: '此文件夹本身也是一个键，查看它的值',
     badName: '客户端无法读取此名称。请去掉开头或连续的斜杠、“.”或“..”路径段以及不可见字符。',
+    searchValues: '在值中搜索',
+    valuesWith: (text) => `包含“${text}”的值`,
+    noValue: '没有结果。搜索区分大小写。',
+    onlyFirst: '仅列出最前面的匹配项。',
   },
 );

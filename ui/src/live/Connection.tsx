@@ -24,7 +24,8 @@ function useConnection(dc: string) {
 export function ConnectionState({ dc }: { dc: string }) {
   const t = useText();
   const state = useConnection(dc);
-  const tone = state === 'live' ? 'passing' : state === 'connecting' ? '' : 'warning';
+  const tone =
+    state === 'live' ? 'passing' : state === 'connecting' ? '' : state === 'outdated' ? 'warning' : 'critical';
   return (
     <span className={`connection ${tone}`} role="status" aria-label={t.connection}>
       <i className="dot" />
@@ -40,7 +41,7 @@ export function ConnectionBanner({ dc }: { dc: string }) {
   const hasOldAnswers = useStore(isOutdated);
   const isWell = state === 'live' || state === 'connecting';
   const since = useMemo(() => (isWell ? 0 : Date.now()), [isWell]);
-  if (isWell || !hasOldAnswers) return null;
+  if (isWell || state === 'noLeader' || !hasOldAnswers) return null;
   return (
     <p className="notice warning connection-banner" role="alert">
       <strong>{t.outdatedSince(formatTime(since))}</strong> {t[`${state}Advice`]}

@@ -30,6 +30,8 @@ export const useText = defineMessages(
       'A proxy answered instead of the agent. Reload the page to sign in again, or check that the proxy passes requests of this size to /v1/.',
     other: 'The request failed',
     otherAdvice: 'If the reason below does not help, look at the log of the agent.',
+    leaderless: (dc: string) => `${dc} has no leader`,
+    leaderlessSince: (dc: string, time: string) => `${dc} has had no leader since ${time}`,
   },
   {
     loading: '加载中…',
@@ -46,7 +48,7 @@ export const useText = defineMessages(
     outdatedSince: (time) => `自 ${time} 起未能更新。`,
     outdatedAdvice: '本页显示最后一次获取的数据，并会持续重试。',
     disconnected: '连接已断开',
-    disconnectedAdvice: '代理没有响应。请确认代理正在运行且网络可达。',
+    disconnectedAdvice: 'Agent 没有响应。请确认 Agent 正在运行且网络可达。',
     denied: '权限不足',
     deniedAdvice: '请输入具有下述权限的令牌，或向管理员申请。',
     unreachable: '数据中心不可达',
@@ -56,6 +58,8 @@ export const useText = defineMessages(
     proxy: '被反向代理拦截',
     proxyAdvice: '响应来自反向代理。请刷新页面重新登录，或确认反向代理会将此大小的请求转发到 /v1/。',
     other: '请求失败',
-    otherAdvice: '如果下述原因不足以定位问题，请查看代理日志。',
+    otherAdvice: '如果下述原因不足以定位问题，请查看 Agent 日志。',
+    leaderless: (dc) => `${dc} 没有领导者`,
+    leaderlessSince: (dc, time) => `${dc} 自 ${time} 起没有领导者`,
   },
 );

@@ -1,7 +1,7 @@
 import { SearchX } from 'lucide-react';
 import { path, withQuery } from '../api/url';
 import { dnsName, dnsQuestion } from '../catalog/dns';
-import { instancesOf, nodeChecksOf } from '../catalog/instances';
+import { hasLiveAgent, instancesOf, nodeChecksOf } from '../catalog/instances';
 import { useNode } from '../catalog/queries';
 import type { NodeDump } from '../catalog/types';
 import { NodeRoundTrips } from '../coordinates/NodeRoundTrips';
@@ -14,14 +14,15 @@ import { stateOf, stateOfCheck } from '../health/health';
 import { StateBadge } from '../health/StateBadge';
 import { Events } from '../journal/Events';
 import { Loaded } from '../live/Loaded';
+import { Sessions } from '../locks/Sessions';
 import { Maintenance } from '../registration/Maintenance';
+import { RemoveNode } from '../registration/RemoveNode';
 import { Link } from '../routing/Link';
 import { paths } from '../routing/paths';
 import { HowToRegister } from '../services/HowToRegister';
 import { InstanceList } from '../services/InstanceList';
 import { useText } from './messages';
 import { roleOf, versionOf } from './role';
-import { Sessions } from './Sessions';
 
 interface TabProps {
   dc: string;
@@ -53,11 +54,7 @@ export function NodePage({ dc, name, segment }: { dc: string; name: string; segm
           .filter(Boolean)
           .join(' · ')
       }
-      actions={
-        node && (
-          <Maintenance subject={{ dc, node, checks: nodeChecksOf(node) }} instances={node.Services?.length ?? 0} />
-        )
-      }
+      actions={node && <Actions dc={dc} node={node} />}
       question={{ http: withQuery(open.api + path`${name}`, { dc }), dns: dnsQuestion(dc, 'node', name) }}
     >
       <Loaded
@@ -77,7 +74,7 @@ export function NodePage({ dc, name, segment }: { dc: string; name: string; segm
               {tabs.map((tab) => (
                 <Link
                   key={tab.segment}
-                  to={`${paths.node(dc, name)}/${tab.segment}`}
+                  to={paths.node(dc, name, tab.segment)}
                   aria-current={tab === open ? 'page' : undefined}
                 >
                   {t[tab.text]}
@@ -89,6 +86,17 @@ export function NodePage({ dc, name, segment }: { dc: string; name: string; segm
         )}
       </Loaded>
     </Page>
+  );
+}
+
+/** A running agent would register its node again at once, so only other nodes can be removed. */
+function Actions({ dc, node }: TabProps) {
+  const props = { subject: { dc, node, checks: nodeChecksOf(node) }, instances: node.Services?.length ?? 0 };
+  return (
+    <>
+      <Maintenance {...props} />
+      {!hasLiveAgent(props.subject.checks) && <RemoveNode {...props} />}
+    </>
   );
 }
 

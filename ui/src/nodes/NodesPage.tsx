@@ -1,43 +1,43 @@
 import { Server } from 'lucide-react';
 import { useMemo } from 'react';
 import { path } from '../api/url';
-import { instancesOf, nodeChecksOf } from '../catalog/instances';
 import { LoadedCatalog } from '../catalog/LoadedCatalog';
-import { useCatalog } from '../catalog/queries';
-import { distinct, matches, pairsOf } from '../catalog/search';
-import type { NodeDump } from '../catalog/types';
+import { distinct, pairsOf } from '../catalog/search';
+import { countsOf, type NodeRow, rowsMax, useSummary } from '../catalog/summary';
 import { Empty } from '../design/Empty';
 import { Filter, NoMatch, SearchField } from '../design/Filters';
 import { Page } from '../design/Page';
 import { type Column, Table } from '../design/Table';
 import { Tags } from '../design/Tags';
-import { countStates, stateOf, totalOf } from '../health/health';
+import { stateOf, totalOf } from '../health/health';
 import { StateBar } from '../health/StateBar';
-import { StateFilter, useStateColumn } from '../health/stateControls';
-import { compareNames } from '../i18n/format';
+import { OnlyWorst, StateFilter, useStateColumn } from '../health/stateControls';
+import { compareNames, formatAddress } from '../i18n/format';
 import { useLeader } from '../live/Connection';
 import { Link } from '../routing/Link';
 import { useSearchParam } from '../routing/location';
 import { paths } from '../routing/paths';
 import { LeaderBadge } from '../servers/ServerTable';
 import { useText } from './messages';
-import { leads, roleOf, roles, versionOf } from './role';
+import { roleFrom, roles, versionOf } from './role';
 
 type Row = ReturnType<typeof rowOf>;
 
 export function NodesPage({ dc }: { dc: string }) {
   const t = useText();
-  const catalog = useCatalog(dc);
+  const [search] = useSearchParam('filter');
+  const catalog = useSummary(dc, { nodes: rowsMax }, search);
+  const count = catalog.data ? totalOf(countsOf(catalog.data.NodeCounts)) : 0;
   return (
     <Page
       title={t.nodes}
-      summary={catalog.data && t.nodesIn(catalog.data.length, dc)}
+      summary={catalog.data && t.nodesIn(count, dc)}
       question={{ http: path`/v1/catalog/nodes?dc=${dc}` }}
     >
       <LoadedCatalog live={catalog}>
-        {(nodes) =>
-          nodes.length > 0 ? (
-            <NodeList dc={dc} nodes={nodes} />
+        {({ Nodes }) =>
+          count > 0 ? (
+            <NodeList dc={dc} nodes={Nodes} />
           ) : (
             <Empty icon={Server} title={t.noNodes}>
               {t.howToJoin}
@@ -49,7 +49,7 @@ export function NodesPage({ dc }: { dc: string }) {
   );
 }
 
-function NodeList({ dc, nodes }: { dc: string; nodes: NodeDump[] }) {
+function NodeList({ dc, nodes }: { dc: string; nodes: NodeRow[] }) {
   const t = useText();
   const columns = useColumns(dc);
   const [search, setSearch] = useSearchParam('filter');
@@ -58,11 +58,7 @@ function NodeList({ dc, nodes }: { dc: string; nodes: NodeDump[] }) {
   const [version, setVersion] = useSearchParam('version');
   const rows = useMemo(() => nodes.map(rowOf).sort((a, b) => compareNames(a.name, b.name)), [nodes]);
   const shown = rows.filter(
-    (row) =>
-      matches(search, [row.name, row.node.Address, ...row.meta]) &&
-      (!state || row.state === state) &&
-      (!role || row.role === role) &&
-      (!version || row.version === version),
+    (row) => (!state || row.state === state) && (!role || row.role === role) && (!version || row.version === version),
   );
   return (
     <>
@@ -83,6 +79,7 @@ function NodeList({ dc, nodes }: { dc: string; nodes: NodeDump[] }) {
           choices={distinct(rows.map((row) => row.version))}
         />
       </div>
+      <OnlyWorst count={rows.length} />
       <div className="card">
         {shown.length === 0 ? (
           <NoMatch />
@@ -94,15 +91,15 @@ function NodeList({ dc, nodes }: { dc: string; nodes: NodeDump[] }) {
   );
 }
 
-function rowOf(node: NodeDump) {
+function rowOf(node: NodeRow) {
   return {
     node,
-    name: node.Node,
-    state: stateOf(nodeChecksOf(node)),
-    role: roleOf(node),
+    name: node.Name,
+    state: stateOf(node.Cause ? [node.Cause] : []),
+    role: roleFrom(node.ServerPort > 0, node.HasAgent),
     version: versionOf(node),
     meta: pairsOf(node.Meta),
-    counts: countStates(instancesOf(node).map((instance) => stateOf(instance.Checks))),
+    counts: countsOf(node.Instances),
   };
 }
 
@@ -126,7 +123,7 @@ function useColumns(dc: string): Column<Row>[] {
       title: t.role,
       width: 104,
       compare: (a, b) => roles.indexOf(a.role) - roles.indexOf(b.role),
-      cell: ({ node, role }) => (leads(node, leader) ? <LeaderBadge /> : t[role]),
+      cell: ({ node, role }) => (formatAddress(node.Address, node.ServerPort) === leader ? <LeaderBadge /> : t[role]),
     },
     {
       id: 'address',
@@ -154,7 +151,7 @@ function useColumns(dc: string): Column<Row>[] {
       only: 'desktop',
       width: 104,
       compare: (a, b) => compareNames(a.version, b.version),
-      cell: ({ version }) => <span className="muted">{version || '–'}</span>,
+      cell: ({ version }) => <span className="muted">{version}</span>,
     },
     { id: 'meta', title: t.metadata, only: 'desktop', cell: ({ meta }) => <Tags tags={meta} shownMax={2} /> },
   ];

@@ -1,18 +1,16 @@
 import { hasAgent, serversService } from '../catalog/instances';
 import type { NodeDump } from '../catalog/types';
-import { formatAddress } from '../i18n/format';
 
 export const roles = ['server', 'client', 'external'] as const;
 
-const serverOn = (node: NodeDump) => node.Services?.find((service) => service.ID === serversService);
+export const roleFrom = (isServer: boolean, isMember: boolean): (typeof roles)[number] =>
+  isServer ? 'server' : isMember ? 'client' : 'external';
 
-export function roleOf(node: NodeDump): (typeof roles)[number] {
-  if (serverOn(node)) return 'server';
-  return hasAgent(node.Checks ?? []) ? 'client' : 'external';
-}
-
-export const leads = (node: NodeDump, leader: string | null | undefined) =>
-  !!leader && formatAddress(node.Address, serverOn(node)?.Port) === leader;
+export const roleOf = ({ Services, Checks }: NodeDump) =>
+  roleFrom(
+    (Services ?? []).some(({ ID }) => ID === serversService),
+    hasAgent(Checks ?? []),
+  );
 
 /** The version of Consul that the agent is, or is compatible with. Empty for a node without an agent. */
-export const versionOf = (node: NodeDump) => node.Meta?.['consul-version'] ?? '';
+export const versionOf = (node: Pick<NodeDump, 'Meta'>) => node.Meta?.['consul-version'] ?? '';

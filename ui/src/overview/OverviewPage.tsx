@@ -1,13 +1,13 @@
+import './overview.css';
 import { path } from '../api/url';
 import { LoadedCatalog } from '../catalog/LoadedCatalog';
-import { useCatalog } from '../catalog/queries';
+import { useSummary } from '../catalog/summary';
 import { Page } from '../design/Page';
-import { StateBadge } from '../health/StateBadge';
-import { useAutopilot } from '../servers/autopilot';
+import { Events } from '../journal/Events';
 import { RaftGroup } from '../servers/RaftGroup';
-import { Attention } from './Attention';
+import { Damage } from './Damage';
 import { useText } from './messages';
-import { RecentChanges } from './RecentChanges';
+import { ServiceTiles } from './ServiceTiles';
 import { Totals } from './Totals';
 
 export function OverviewPage({ dc }: { dc: string }) {
@@ -15,28 +15,20 @@ export function OverviewPage({ dc }: { dc: string }) {
   return (
     <Page
       title={t.title}
-      badges={<ServerAlarm dc={dc} />}
-      summary={t.datacenter(dc)}
+      badges={<span className="muted">{t.datacenter(dc)}</span>}
       question={{ http: path`/v1/health/state/any?dc=${dc}` }}
     >
-      <LoadedCatalog live={useCatalog(dc)}>
-        {(nodes) => (
+      <LoadedCatalog live={useSummary(dc, { services: 100, nodes: 100 })}>
+        {(summary) => (
           <>
-            <div className="columns">
-              <Attention dc={dc} nodes={nodes} />
-              <RecentChanges dc={dc} nodes={nodes} />
-            </div>
-            <Totals dc={dc} nodes={nodes} />
+            <Damage dc={dc} summary={summary} />
+            <Totals dc={dc} summary={summary} />
+            <ServiceTiles dc={dc} services={summary.Services} />
             <RaftGroup dc={dc} />
+            <Events dc={dc} of={{}} title={t.changes} limit={5} />
           </>
         )}
       </LoadedCatalog>
     </Page>
   );
-}
-
-/** A server that lags fails no check, and its table may be below the window. */
-function ServerAlarm({ dc }: { dc: string }) {
-  const t = useText();
-  return useAutopilot(dc).data?.Healthy === false && <StateBadge state="critical" label={t.unhealthyServer} />;
 }

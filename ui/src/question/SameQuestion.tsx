@@ -16,7 +16,7 @@ export function SameQuestion({ question }: { question: Question }) {
   const url = apiRoot + question.http;
   return (
     <>
-      <button type="button" className="button" title={t.title} onClick={() => setOpen(true)}>
+      <button type="button" className="button small quiet" title={t.title} onClick={() => setOpen(true)}>
         <Terminal />
         curl · C# · dig
       </button>

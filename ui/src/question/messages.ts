@@ -9,6 +9,6 @@ export const useText = defineMessages(
   {
     title: '在脚本或程序中执行相同的查询',
     noDns: 'DNS 无法回答此查询，它只能查询名称符合 DNS 规则的单个服务或节点。',
-    dnsOff: '此代理已关闭 DNS（ports.dns）。',
+    dnsOff: '此 Agent 已关闭 DNS（ports.dns）。',
   },
 );

@@ -1,15 +1,14 @@
 import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
-import { Confirm } from '../design/Confirm';
 import { toast } from '../design/Toasts';
-import { deregisterInstance, ownerOf, type Subject } from './changes';
+import { ConfirmChange } from './ConfirmChange';
+import { deregisterInstance, type Subject } from './changes';
 import { useText } from './messages';
-import { OtherAgentDialog } from './OtherAgentDialog';
 
 export function Deregister({ subject, onDone }: { subject: Required<Subject>; onDone: () => void }) {
   const t = useText();
   const [isOpen, setOpen] = useState(false);
-  const name = t.instanceOn(subject.serviceId, subject.node.Node);
+  const name = t.instanceOn(subject.service.ID, subject.node.Node);
   const dialog = { title: t.deregisterTitle(name), onClose: () => setOpen(false) };
 
   async function apply() {
@@ -24,18 +23,18 @@ export function Deregister({ subject, onDone }: { subject: Required<Subject>; on
         <Trash2 />
         {t.deregister}
       </button>
-      {isOpen &&
-        (ownerOf(subject) === 'otherAgent' ? (
-          <OtherAgentDialog
-            {...dialog}
-            node={subject.node}
-            command={['services', 'deregister', `-id=${subject.serviceId}`]}
-          />
-        ) : (
-          <Confirm {...dialog} action={t.deregister} isDestructive onConfirm={apply}>
-            <p>{t.deregisterEffect}</p>
-          </Confirm>
-        ))}
+      {isOpen && (
+        <ConfirmChange
+          {...dialog}
+          subject={subject}
+          command={['services', 'deregister', `-id=${subject.service.ID}`]}
+          action={t.deregister}
+          isDestructive
+          onConfirm={apply}
+        >
+          <p>{t.deregisterEffect}</p>
+        </ConfirmChange>
+      )}
     </>
   );
 }

@@ -1,17 +1,16 @@
 import { Wrench } from 'lucide-react';
 import { useState } from 'react';
-import { Confirm } from '../design/Confirm';
 import { toast } from '../design/Toasts';
 import { maintenanceCheckId } from '../health/health';
-import { ownerOf, type Subject, setMaintenance } from './changes';
+import { ConfirmChange } from './ConfirmChange';
+import { type Subject, setMaintenance } from './changes';
 import { useText } from './messages';
-import { OtherAgentDialog } from './OtherAgentDialog';
 
 type Change = 'start' | 'end';
 
 export function Maintenance({ subject, instances }: { subject: Subject; instances: number }) {
   const t = useText();
-  const offered = subject.checks.some((check) => check.CheckID === maintenanceCheckId(subject.serviceId))
+  const offered = subject.checks.some((check) => check.CheckID === maintenanceCheckId(subject.service?.ID))
     ? 'end'
     : 'start';
   // Fixed when the dialog opens, so that a live update cannot turn the question into its opposite.
@@ -42,15 +41,11 @@ function MaintenanceDialog({
 }) {
   const t = useText();
   const [reason, setReason] = useState('');
-  const { node, serviceId } = subject;
-  const name = serviceId ? t.instanceOn(serviceId, node.Node) : node.Node;
+  const { node, service } = subject;
+  const name = service ? t.instanceOn(service.ID, node.Node) : node.Node;
   const title = t[`${change}Title`](name);
   const isStart = change === 'start';
-
-  if (ownerOf(subject) === 'otherAgent') {
-    const command = ['maint', isStart ? '-enable' : '-disable', ...(serviceId ? [`-service=${serviceId}`] : [])];
-    return <OtherAgentDialog title={title} node={node} command={command} onClose={onClose} />;
-  }
+  const command = ['maint', isStart ? '-enable' : '-disable', ...(service ? [`-service=${service.ID}`] : [])];
 
   async function apply() {
     await setMaintenance(subject, isStart, reason);
@@ -58,7 +53,14 @@ function MaintenanceDialog({
   }
 
   return (
-    <Confirm title={title} action={t[change]} onConfirm={apply} onClose={onClose}>
+    <ConfirmChange
+      subject={subject}
+      command={command}
+      title={title}
+      action={t[change]}
+      onConfirm={apply}
+      onClose={onClose}
+    >
       <p>{t[`${change}Effect`](instances)}</p>
       {isStart && (
         <label className="field">
@@ -66,6 +68,6 @@ function MaintenanceDialog({
           <input value={reason} maxLength={500} onChange={(event) => setReason(event.target.value)} />
         </label>
       )}
-    </Confirm>
+    </ConfirmChange>
   );
 }

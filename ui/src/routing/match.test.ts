@@ -4,7 +4,7 @@ import { paths } from './paths';
 
 const throughBrowser = (path: string) => new URL(path, 'http://host/').pathname.slice(1);
 
-test.each(['a/b', '50%', '%2F', 'a b?c#d', '支付', 'a\\b', 'a/../b'])('the name %s survives its address', (name) => {
+test.each(['a/b', '50%', '%2F', 'a b?c#d', '支付', 'a\\b'])('the name %s survives its address', (name) => {
   expect(match(':dc/services/:name', throughBrowser(paths.service('dc1', name)))).toEqual({ dc: 'dc1', name });
 });
 

@@ -1,9 +1,10 @@
 import { Card } from '../design/Card';
 import { Facts } from '../design/Facts';
+import { StateBadge } from '../health/StateBadge';
 import { useLeader } from '../live/Connection';
 import { Loaded } from '../live/Loaded';
 import { useLive } from '../live/useLive';
-import { useAutopilot } from './autopilot';
+import { serversOf, useAutopilot } from './autopilot';
 import { useText } from './messages';
 import { ServerTable, Verdict } from './ServerTable';
 
@@ -18,11 +19,15 @@ function WithLeader({ dc }: { dc: string }) {
     <Card
       title={t.servers}
       aside={
-        live.data && (
-          <>
-            {t.tolerates(live.data.FailureTolerance)}
-            <Verdict isHealthy={live.data.Healthy} />
-          </>
+        live.data && live.data.FailureTolerance === 0 && serversOf(live.data).length > 1 ? (
+          <StateBadge state="critical" label={t.tolerates(0)} />
+        ) : (
+          live.data && (
+            <>
+              {t.tolerates(live.data.FailureTolerance)}
+              <Verdict isHealthy={live.data.Healthy} />
+            </>
+          )
         )
       }
     >

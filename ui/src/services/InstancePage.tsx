@@ -17,8 +17,9 @@ import { WithHistory } from '../journal/WithHistory';
 import { Loaded } from '../live/Loaded';
 import { Deregister } from '../registration/Deregister';
 import { Maintenance } from '../registration/Maintenance';
+import { Weight } from '../registration/Weight';
 import { Link } from '../routing/Link';
-import { navigate, useSearchParam } from '../routing/location';
+import { navigate } from '../routing/location';
 import { paths } from '../routing/paths';
 import { useText } from './messages';
 
@@ -32,13 +33,7 @@ interface Props {
 /** A string in a filter cannot escape a quotation mark with a backslash alone. */
 const filterString = (text: string) => `"${text.replaceAll('\\', '\\\\').replaceAll('"', '\\x22')}"`;
 
-/** An id that the agent would redirect in a path is given as a parameter. */
-export function InstancePage(props: Props) {
-  const id = useSearchParam('id')[0] || props.id;
-  return <InstanceDetails key={id} {...props} id={id} />;
-}
-
-function InstanceDetails({ dc, name, node, id }: Props) {
+export function InstancePage({ dc, name, node, id }: Props) {
   const t = useText();
   const live = useNode(dc, node);
   const instance = live.data && instancesOf(live.data).find(({ Service }) => Service.ID === id);
@@ -75,9 +70,10 @@ function InstanceDetails({ dc, name, node, id }: Props) {
 }
 
 function Actions({ dc, instance }: { dc: string; instance: Instance }) {
-  const subject = { dc, node: instance.Node, serviceId: instance.Service.ID, checks: instance.Checks };
+  const subject = { dc, node: instance.Node, service: instance.Service, checks: instance.Checks };
   return (
     <>
+      <Weight subject={subject} />
       <Maintenance subject={subject} instances={1} />
       <Deregister subject={subject} onDone={() => navigate(paths.service(dc, instance.Service.Service))} />
     </>

@@ -2,13 +2,13 @@ import { useMemo } from 'react';
 import { path } from '../api/url';
 import { dnsName, dnsQuestion } from '../catalog/dns';
 import { useInstances } from '../catalog/queries';
+import { distinct } from '../catalog/search';
+import type { Instance } from '../catalog/types';
 import { Card } from '../design/Card';
 import { Copyable } from '../design/Copyable';
 import { Page } from '../design/Page';
-import { totalOf } from '../health/health';
+import { countStates, stateOf, stateOfService, totalOf } from '../health/health';
 import { StateBadge } from '../health/StateBadge';
-import { StateLegend } from '../health/StateBar';
-import { Timeline } from '../health/Timeline';
 import { WithHistory } from '../journal/WithHistory';
 import { Loaded, NothingVisible } from '../live/Loaded';
 import { DashboardLink } from '../metrics/DashboardLink';
@@ -17,18 +17,18 @@ import { paths } from '../routing/paths';
 import { HowToRegister } from './HowToRegister';
 import { InstanceList } from './InstanceList';
 import { useText } from './messages';
-import { summarize } from './summary';
+import { ServiceHealth } from './ServiceHealth';
 
 export function ServicePage({ dc, name }: { dc: string; name: string }) {
   const t = useText();
   const live = useInstances(dc, name);
-  const { counts, state, nodeCount, tags } = useMemo(() => summarize(name, live.data ?? []), [name, live.data]);
+  const { counts, state, nodeCount, tags } = useMemo(() => summarize(live.data ?? []), [live.data]);
   const total = totalOf(counts);
   return (
     <Page
       title={name}
       crumbs={[{ label: t.services, to: paths.section(dc, 'services') }]}
-      badges={total > 0 && <StateBadge state={state} />}
+      badges={total > 0 && <StateBadge state={state} isOfServices />}
       summary={total > 0 && t.instancesOn(total, nodeCount)}
       actions={<DashboardLink dc={dc} service={name} />}
       question={{ http: path`/v1/health/service/${name}?dc=${dc}`, dns: dnsQuestion(dc, 'service', name) }}
@@ -45,11 +45,7 @@ export function ServicePage({ dc, name }: { dc: string; name: string }) {
             ) : (
               <>
                 <div className="columns">
-                  <Card title={t.timeline} aside={<StateLegend counts={counts} />}>
-                    <div className="padded">
-                      <Timeline counts={counts} />
-                    </div>
-                  </Card>
+                  <ServiceHealth dc={dc} instances={instances} counts={counts} />
                   <DnsNames dc={dc} name={name} tags={tags} />
                 </div>
                 <InstanceList dc={dc} instances={instances} beside="node" />
@@ -61,6 +57,16 @@ export function ServicePage({ dc, name }: { dc: string; name: string }) {
       </WithHistory>
     </Page>
   );
+}
+
+function summarize(instances: readonly Instance[]) {
+  const counts = countStates(instances.map(({ Checks }) => stateOf(Checks)));
+  return {
+    counts,
+    state: stateOfService(counts),
+    nodeCount: new Set(instances.map(({ Node }) => Node.Node)).size,
+    tags: distinct(instances.flatMap(({ Service }) => Service.Tags ?? [])),
+  };
 }
 
 /** The name of the service, and the name that selects by its first tag as an example for the others. */

@@ -1,39 +1,43 @@
 import { useMemo } from 'react';
 import { path } from '../api/url';
-import { instancesOf, serversService } from '../catalog/instances';
+import { serversService } from '../catalog/instances';
 import { LoadedCatalog } from '../catalog/LoadedCatalog';
-import { useCatalog } from '../catalog/queries';
-import { distinct, matches } from '../catalog/search';
+import { distinct } from '../catalog/search';
+import { countsOf, rowsMax, type ServiceRow, useSummary } from '../catalog/summary';
 import { Filter, NoMatch, SearchField } from '../design/Filters';
 import { Page } from '../design/Page';
 import { type Column, Table } from '../design/Table';
 import { Tags } from '../design/Tags';
-import { totalOf } from '../health/health';
+import { reasonOf, stateOfService, totalOf } from '../health/health';
 import { StateBar } from '../health/StateBar';
-import { StateFilter, useStateColumn } from '../health/stateControls';
+import { OnlyWorst, StateFilter, useStateColumn } from '../health/stateControls';
 import { compareNames, formatNumber } from '../i18n/format';
+import { Register } from '../registration/Register';
 import { Link } from '../routing/Link';
 import { useSearchParam } from '../routing/location';
 import { paths } from '../routing/paths';
 import { HowToRegister } from './HowToRegister';
 import { useText } from './messages';
-import { type ServiceSummary, summarizeAll } from './summary';
+
+type Row = ReturnType<typeof rowOf>;
 
 export function ServicesPage({ dc }: { dc: string }) {
   const t = useText();
-  const catalog = useCatalog(dc);
-  const services = useMemo(() => summarizeAll(catalog.data?.flatMap(instancesOf) ?? []), [catalog.data]);
+  const [search] = useSearchParam('filter');
+  const live = useSummary(dc, { services: rowsMax }, search);
+  const count = live.data ? totalOf(countsOf(live.data.ServiceCounts)) : 0;
   return (
     <Page
       title={t.services}
-      summary={catalog.data && t.servicesIn(services.length, dc)}
+      summary={live.data && t.servicesIn(count, dc)}
+      actions={<Register dc={dc} />}
       question={{ http: path`/v1/catalog/services?dc=${dc}` }}
     >
-      <LoadedCatalog live={catalog}>
-        {() => (
+      <LoadedCatalog live={live}>
+        {({ Services }) => (
           <>
-            {services.length > 0 && <ServiceList dc={dc} services={services} />}
-            {!catalog.isFiltered && services.every(({ name }) => name === serversService) && (
+            {count > 0 && <ServiceList dc={dc} services={Services} />}
+            {!live.isFiltered && count === Services.length && Services.every(({ Name }) => Name === serversService) && (
               <HowToRegister title={t.noServices} name="web" />
             )}
           </>
@@ -43,83 +47,104 @@ export function ServicesPage({ dc }: { dc: string }) {
   );
 }
 
-function ServiceList({ dc, services }: { dc: string; services: ServiceSummary[] }) {
+function ServiceList({ dc, services }: { dc: string; services: ServiceRow[] }) {
   const t = useText();
-  const columns = useColumns(dc);
   const [search, setSearch] = useSearchParam('filter');
   const [state, setState] = useSearchParam('status');
   const [tag, setTag] = useSearchParam('tag');
   const [source, setSource] = useSearchParam('source');
   const [kind, setKind] = useSearchParam('kind');
-  const all = (field: 'tags' | 'sources' | 'kinds') => distinct(services.flatMap((service) => service[field]));
-  const shown = services.filter(
-    (service) =>
-      matches(search, [service.name, ...service.tags]) &&
-      (!state || service.state === state) &&
-      (!tag || service.tags.includes(tag)) &&
-      (!source || service.sources.includes(source)) &&
-      (!kind || service.kinds.includes(kind)),
+  const [group, setGroup] = useSearchParam('group');
+  const columns = useColumns(dc, group);
+  const rows = useMemo(() => services.map((service) => rowOf(service, group)), [services, group]);
+  const all = (field: 'Tags' | 'Sources' | 'Kinds') => distinct(rows.flatMap((row) => row[field]));
+  const metaKeys = distinct(rows.flatMap(({ Meta }) => Meta.flatMap((pair) => pair.split('=', 1))));
+  const shown = rows.filter(
+    (row) =>
+      (!state || row.state === state) &&
+      (!tag || row.Tags.includes(tag)) &&
+      (!source || row.Sources.includes(source)) &&
+      (!kind || (row.Kinds.length > 0 ? row.Kinds.includes(kind) : kind === 'service')),
   );
   return (
     <>
       <div className="row">
         <SearchField label={t.searchServices} value={search} onChange={setSearch} />
-        <StateFilter value={state} onChange={setState} />
-        <Filter label={t.tag} value={tag} onChange={setTag} choices={all('tags')} />
-        <Filter label={t.source} value={source} onChange={setSource} choices={all('sources')} />
-        <Filter label={t.kind} value={kind} onChange={setKind} choices={all('kinds')} />
+        <StateFilter value={state} onChange={setState} isOfServices />
+        <Filter label={t.tag} value={tag} onChange={setTag} choices={all('Tags')} />
+        <Filter label={t.source} value={source} onChange={setSource} choices={all('Sources')} />
+        <Filter label={t.kind} value={kind} onChange={setKind} choices={['service', ...all('Kinds')]} />
+        <Filter label={t.groupBy} unset={t.groupBy} value={group} onChange={setGroup} choices={metaKeys} />
       </div>
+      <OnlyWorst count={rows.length} />
       <div className="card">
         {shown.length === 0 ? (
           <NoMatch />
         ) : (
-          <Table label={t.services} rows={shown} columns={columns} keyOf={({ name }) => name} sortedBy="state" />
+          <Table
+            label={t.services}
+            rows={shown}
+            columns={columns}
+            keyOf={({ Name }) => Name}
+            sortedBy={group ? 'group' : 'state'}
+          />
         )}
       </div>
     </>
   );
 }
 
-function useColumns(dc: string): Column<ServiceSummary>[] {
+function rowOf(service: ServiceRow, groupKey: string) {
+  const counts = countsOf(service.Instances);
+  const group = service.Meta.find((pair) => pair.startsWith(`${groupKey}=`))?.slice(groupKey.length + 1) ?? '';
+  return { ...service, counts, group, state: stateOfService(counts) };
+}
+
+function useColumns(dc: string, groupKey: string): Column<Row>[] {
   const t = useText();
+  const group: Column<Row> = {
+    id: 'group',
+    title: groupKey,
+    width: 140,
+    compare: (a, b) => Number(!a.group) - Number(!b.group) || compareNames(a.group, b.group),
+    cell: (row) => row.group,
+  };
   return [
     {
       id: 'name',
       title: t.service,
-      compare: (a, b) => compareNames(a.name, b.name),
-      cell: ({ name }) => (
-        <Link className="name" title={name} to={paths.service(dc, name)}>
-          {name}
+      compare: (a, b) => compareNames(a.Name, b.Name),
+      cell: ({ Name }) => (
+        <Link className="name" title={Name} to={paths.service(dc, Name)}>
+          {Name}
         </Link>
       ),
     },
-    useStateColumn(),
+    ...(groupKey ? [group] : []),
+    useStateColumn({ isOfServices: true }),
     {
       id: 'instances',
       title: t.instances,
+      width: 220,
       compare: (a, b) => totalOf(a.counts) - totalOf(b.counts),
       cell: ({ counts }) => (
         <>
           <StateBar counts={counts} />
-          {formatNumber(counts.passing)}/{formatNumber(totalOf(counts))}{' '}
-          <span className="muted wide-only">{t.passing}</span>
+          {formatNumber(counts.passing)}/{formatNumber(totalOf(counts))} <span className="muted">{t.passing}</span>
         </>
       ),
     },
-    { id: 'tags', title: t.tags, only: 'desktop', cell: ({ tags }) => <Tags tags={tags} /> },
     {
-      id: 'kind',
-      title: t.kind,
+      id: 'details',
+      title: t.reasonOrTags,
       only: 'desktop',
-      width: 150,
-      cell: ({ kinds }) => <span className="muted">{kinds.join(', ')}</span>,
-    },
-    {
-      id: 'source',
-      title: t.source,
-      only: 'desktop',
-      width: 120,
-      cell: ({ sources }) => <span className="muted">{sources.join(', ') || '–'}</span>,
+      width: '36%',
+      cell: ({ Cause, Kinds, Sources, Tags: tags }) =>
+        Cause ? (
+          <span className="reason mono">{reasonOf(Cause)}</span>
+        ) : (
+          <Tags tags={[...Kinds, ...tags, ...Sources]} />
+        ),
     },
   ];
 }

@@ -5,6 +5,7 @@ import { Toasts } from '../design/Toasts';
 import { language } from '../i18n/messages';
 import { ConnectionBanner } from '../live/Connection';
 import { Loading } from '../live/Loaded';
+import { NoLeaderAlarm } from '../live/NoLeaderAlarm';
 import { navigate, useLocation } from '../routing/location';
 import { match } from '../routing/match';
 import { paths } from '../routing/paths';
@@ -21,7 +22,7 @@ import { theme } from './theme';
 
 export function App() {
   const t = useText();
-  const { path } = useLocation();
+  const { path, search } = useLocation();
   const dc = match(':dc/*', path)?.dc ?? settings.LocalDatacenter;
   const section = match(':dc/:section/*', path)?.section ?? '';
   const main = useFocusAfterNavigation(path);
@@ -38,9 +39,10 @@ export function App() {
       <Sidebar dc={dc} section={section} />
       <TopBar dc={dc} />
       <main ref={main} tabIndex={-1}>
+        <NoLeaderAlarm dc={dc} />
         {settings.AclsEnabled && <AccessNotice />}
         <PageBoundary key={`${dc}/${section}`}>
-          <Suspense fallback={<Loading />}>{pageAt(path)}</Suspense>
+          <Suspense fallback={<Loading />}>{pageAt(path, search)}</Suspense>
         </PageBoundary>
         <ConnectionBanner key={dc} dc={dc} />
       </main>

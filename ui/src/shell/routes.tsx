@@ -1,10 +1,14 @@
 import { lazy, type ReactNode } from 'react';
 import { settings } from '../api/settings';
 import { DatacentersPage } from '../datacenters/DatacentersPage';
+import { EncryptionPage } from '../encryption/EncryptionPage';
+import { EventsPage } from '../events/EventsPage';
 import { TimelinePage } from '../journal/TimelinePage';
+import { LocksPage } from '../locks/LocksPage';
 import { NodePage } from '../nodes/NodePage';
 import { NodesPage } from '../nodes/NodesPage';
 import { OverviewPage } from '../overview/OverviewPage';
+import { QueriesPage } from '../queries/QueriesPage';
 import { match } from '../routing/match';
 import { ServersPage } from '../servers/ServersPage';
 import { InstancePage } from '../services/InstancePage';
@@ -20,7 +24,7 @@ type Values = Record<'dc' | 'name' | 'node' | 'id' | 'rest', string>;
 
 /** The first pattern that matches gives the page. */
 const routes: Record<string, (values: Values) => ReactNode> = {
-  // The catalog. A key keeps the timeline and the dialogs of one subject from continuing on the page of the next.
+  // The catalog. A key keeps the dialogs of one subject from continuing on the page of the next.
   ':dc/services': ({ dc }) => <ServicesPage dc={dc} />,
   ':dc/services/:name/instances/:node/:id/*': ({ dc, name, node, id }) => (
     <InstancePage key={`${node}/${id}`} dc={dc} name={name} node={node} id={id} />
@@ -33,10 +37,16 @@ const routes: Record<string, (values: Values) => ReactNode> = {
   ':dc/overview/*': ({ dc }) => <OverviewPage dc={dc} />,
   ':dc/timeline': ({ dc }) => <TimelinePage dc={dc} />,
   ':dc/servers/*': ({ dc }) => <ServersPage dc={dc} />,
+  ':dc/encryption': () => <EncryptionPage />,
   ':dc/datacenters/*': ({ dc }) => <DatacentersPage dc={dc} />,
 
   // The key/value store
   ':dc/kv/*': ({ dc, rest }) => <KvPage dc={dc} rest={rest} />,
+
+  // Coordination
+  ':dc/locks': ({ dc }) => <LocksPage dc={dc} />,
+  ':dc/queries': ({ dc }) => <QueriesPage dc={dc} />,
+  ':dc/events': () => <EventsPage />,
 
   // Access control
   ':dc/acls/*': ({ dc }) => (settings.AclsEnabled ? <AclPages dc={dc} /> : <NoPage dc={dc} section="acls" />),
@@ -45,10 +55,16 @@ const routes: Record<string, (values: Values) => ReactNode> = {
   ':dc/:name/*': ({ dc, name }) => <NoPage dc={dc} section={name} />,
 };
 
-export function pageAt(path: string): ReactNode {
+export function pageAt(path: string, search: string): ReactNode {
   for (const [pattern, page] of Object.entries(routes)) {
     const values = match(pattern, path);
-    if (values) return page(values as Values);
+    if (values) return page(withParameters(values as Values, new URLSearchParams(search)));
   }
   return null;
+}
+
+/** A name that the agent would refuse or redirect in a path is `-` there, and is given as a parameter. */
+function withParameters(values: Values, parameters: URLSearchParams): Values {
+  const real = (key: keyof Values) => (values[key] === '-' && parameters.get(key)) || values[key];
+  return { ...values, name: real('name'), node: real('node'), id: real('id') };
 }

@@ -1,12 +1,16 @@
 import {
   ArrowRightLeft,
+  BadgeCheck,
   Boxes,
   Crown,
   FolderTree,
   Globe,
   History,
   LayoutDashboard,
+  Lock,
+  Megaphone,
   Network,
+  Route,
   Server,
   ShieldCheck,
 } from 'lucide-react';
@@ -18,10 +22,14 @@ const all = [
   { id: 'services', icon: Boxes, isShown: true },
   { id: 'nodes', icon: Server, isShown: true },
   { id: 'kv', icon: FolderTree, isShown: true },
+  { id: 'locks', icon: Lock, isShown: true },
+  { id: 'queries', icon: Route, isShown: true },
+  { id: 'events', icon: Megaphone, isShown: true },
   { id: 'servers', icon: Crown, isShown: true },
   { id: 'datacenters', icon: Globe, isShown: true },
   { id: 'intentions', icon: ArrowRightLeft, isShown: settings.MeshEnabled },
   { id: 'peers', icon: Network, isShown: settings.MeshEnabled },
+  { id: 'encryption', icon: BadgeCheck, isShown: true },
   { id: 'acls', icon: ShieldCheck, isShown: settings.AclsEnabled },
 ] as const;
 

@@ -1,16 +1,40 @@
 import { useState } from 'react';
+import { Interruption } from '../api/ApiError';
 import { Confirm } from '../design/Confirm';
+import { download } from '../design/download';
 import { toast } from '../design/Toasts';
+import { ActionError } from '../live/ActionError';
+import { Comparison } from './Comparison';
+import { type Contents, inspect } from './inspect';
 import { useText } from './messages';
-import { transferSnapshot } from './transfer';
+import { snapshotName, transferSnapshot } from './transfer';
+
+/** Neither `contents` nor `error` while the file is read. */
+interface Choice {
+  file: File;
+  contents?: { present: Contents; file: Contents };
+  error?: unknown;
+}
 
 export function RestoreDialog({ dc, onClose }: { dc: string; onClose: () => void }) {
   const t = useText();
-  const [file, setFile] = useState<File>();
+  const [choice, setChoice] = useState<Choice>();
   const [bytesSent, setBytesSent] = useState<number>();
 
+  async function choose(file: File | undefined) {
+    setChoice(file && { file });
+    if (!file) return;
+    const result = await compare(dc, file, t.unreadable).then(
+      (contents) => ({ contents }),
+      (error) => ({ error }),
+    );
+    setChoice((latest) => (latest?.file === file ? { file, ...result } : latest));
+  }
+
   async function restore() {
-    await transferSnapshot({ dc }, file, setBytesSent).finally(() => setBytesSent(undefined));
+    // Taken anew: the snapshot of the comparison lacks what was written while the dialog was open.
+    download(snapshotName(`${dc}-before-restore`), await transferSnapshot({ dc }));
+    await transferSnapshot({ dc }, choice?.file, setBytesSent).finally(() => setBytesSent(undefined));
     toast(t.restored(dc));
   }
 
@@ -20,16 +44,25 @@ export function RestoreDialog({ dc, onClose }: { dc: string; onClose: () => void
       action={t.restore}
       word={dc}
       isDestructive
-      isDisabled={!file}
+      isDisabled={!choice?.contents}
       onConfirm={restore}
       onClose={onClose}
     >
-      <p className="notice critical">{t.restoreEffect(dc)}</p>
+      <p>{t.restoreEffect(dc)}</p>
       <label className="field">
         {t.file}
-        <input type="file" onChange={(event) => setFile(event.target.files?.[0])} />
+        <input type="file" onChange={(event) => choose(event.target.files?.[0])} />
       </label>
-      {bytesSent !== undefined && <progress aria-label={t.upload} value={bytesSent} max={file?.size} />}
+      {choice?.contents && <Comparison dc={dc} {...choice.contents} />}
+      {choice &&
+        !choice.contents &&
+        (choice.error ? <ActionError error={choice.error} /> : <progress aria-label={t.comparing} />)}
+      {bytesSent !== undefined && <progress aria-label={t.upload} value={bytesSent} max={choice?.file.size} />}
     </Confirm>
   );
+}
+
+async function compare(dc: string, chosen: File, unreadable: string) {
+  const file = await inspect(chosen).catch((cause) => Promise.reject(new Interruption(unreadable, { cause })));
+  return { file, present: await inspect(await transferSnapshot({ dc })) };
 }

@@ -9,7 +9,7 @@ import { useLeader } from '../live/Connection';
 import { LastBackup } from './LastBackup';
 import { useText } from './messages';
 import { RestoreDialog } from './RestoreDialog';
-import { transferSnapshot } from './transfer';
+import { snapshotName, transferSnapshot } from './transfer';
 
 export function Snapshots({ dc }: { dc: string }) {
   const t = useText();
@@ -19,7 +19,7 @@ export function Snapshots({ dc }: { dc: string }) {
   const [isRestoring, setRestoring] = useState(false);
 
   async function save() {
-    const name = `${dc}-${new Date().toISOString().replace(/[-:]|\.\d+/g, '')}.snap`;
+    const name = snapshotName(dc);
     setError(undefined);
     setBytesSaved(0);
     try {

@@ -4,17 +4,13 @@ import { apiRoot } from '../api/settings';
 import { type Query, withQuery } from '../api/url';
 
 /** Downloads a snapshot or, given a file, restores it. Not by `fetch`, which reports no progress of an upload. */
-export async function transferSnapshot(
-  query: Query,
-  file: File | undefined,
-  onProgress: (bytes: number) => void,
-): Promise<Blob> {
+export async function transferSnapshot(query: Query, file?: File, onProgress?: (bytes: number) => void): Promise<Blob> {
   const request = new XMLHttpRequest();
   request.open(file ? 'PUT' : 'GET', withQuery(`${apiRoot}/v1/snapshot`, query));
   for (const [name, value] of Object.entries(authorization())) request.setRequestHeader(name, value);
   request.responseType = 'blob';
   (file ? request.upload : request).addEventListener('progress', (event) =>
-    onProgress((event as ProgressEvent).loaded),
+    onProgress?.((event as ProgressEvent).loaded),
   );
   await new Promise((resolve) => {
     request.onloadend = resolve;
@@ -25,3 +21,5 @@ export async function transferSnapshot(
   if (request.status !== 200) throw new ApiError(request.status, await answer.text());
   return answer;
 }
+
+export const snapshotName = (prefix: string) => `${prefix}-${new Date().toISOString().replace(/[-:]|\.\d+/g, '')}.snap`;

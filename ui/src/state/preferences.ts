@@ -1,8 +1,11 @@
 import { createStore, type Store } from './store';
 
-export function recall(name: string): string | null {
+/** `sessionStorage` belongs to one tab, and survives its reload. */
+type Place = 'localStorage' | 'sessionStorage';
+
+export function recall(name: string, place: Place = 'localStorage'): string | null {
   try {
-    return localStorage.getItem(`praetor.${name}`);
+    return globalThis[place].getItem(`praetor.${name}`);
   } catch {
     // The browser's policy forbids storage, so nothing was stored.
     return null;
@@ -10,10 +13,10 @@ export function recall(name: string): string | null {
 }
 
 /** Stores a value in the browser; null removes it. */
-export function remember(name: string, value: string | null) {
+export function remember(name: string, value: string | null, place: Place = 'localStorage') {
   try {
-    if (value === null) localStorage.removeItem(`praetor.${name}`);
-    else localStorage.setItem(`praetor.${name}`, value);
+    if (value === null) globalThis[place].removeItem(`praetor.${name}`);
+    else globalThis[place].setItem(`praetor.${name}`, value);
   } catch {
     // The browser's policy forbids storage. The value then lasts as long as the tab.
   }

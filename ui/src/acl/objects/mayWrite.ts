@@ -1,19 +1,22 @@
 import { createContext, useCallback } from 'react';
 import { requestJson } from '../../api/client';
+import { settings } from '../../api/settings';
 import { useAnswer } from '../../live/useAnswer';
 
 /** Whether the pages offer changes. */
 export const MayWrite = createContext(false);
 
-/** True unless the servers have said that the token lacks acl:write. */
-export function useWritePermission(dc: string): boolean {
+/** True unless the servers have said that the token may not write the resource. */
+export function useWritePermission(dc: string, Resource = 'acl', Segment = ''): boolean {
   const ask = useCallback(
-    () =>
-      requestJson<{ Allow: boolean }[]>('POST', '/v1/internal/acl/authorize', {
-        query: { dc },
-        json: [{ Resource: 'acl', Access: 'write' }],
-      }),
-    [dc],
+    async () =>
+      !settings.AclsEnabled
+        ? null
+        : requestJson<{ Allow: boolean }[]>('POST', '/v1/internal/acl/authorize', {
+            query: { dc },
+            json: [{ Resource, Segment, Access: 'write' }],
+          }),
+    [dc, Resource, Segment],
   );
   return useAnswer(ask).data?.[0]?.Allow !== false;
 }

@@ -1,3 +1,4 @@
+import { plural } from '../../i18n/format';
 import { defineMessages } from '../../i18n/messages';
 
 export const useText = defineMessages(
@@ -17,6 +18,12 @@ export const useText = defineMessages(
     noProblem: 'No problem found.',
     example: 'HCL or JSON, such as key_prefix "app/" { policy = "read" }.',
     completion: 'Ctrl-Space shows what can follow.',
+    matches: 'Matching names',
+    matchesIn: (dc: string) => `Of those that you can read in ${dc}`,
+    noRules: 'Rules about keys, services and nodes appear here with what they match.',
+    matchCount: (count: number) => plural(count, 'name'),
+    beside: (count: number, prefix: string, example: string) =>
+      `Also matches ${plural(count, 'key')} outside the folder, such as ${example}. For the folder alone, write "${prefix}/".`,
   },
   {
     line: (line) => `第 ${line} 行：`,
@@ -34,5 +41,11 @@ export const useText = defineMessages(
     noProblem: '未发现问题。',
     example: 'HCL 或 JSON，例如 key_prefix "app/" { policy = "read" }。',
     completion: '按 Ctrl-Space 显示补全。',
+    matches: '匹配的名称',
+    matchesIn: (dc) => `仅限你在 ${dc} 中可读的内容`,
+    noRules: '关于键、服务和节点的规则及其匹配项会显示在这里。',
+    matchCount: (count) => `${count} 项`,
+    beside: (count, prefix, example) =>
+      `还匹配该文件夹之外的 ${count} 个键，例如 ${example}。如果只想匹配该文件夹，请写成 "${prefix}/"。`,
   },
 );

@@ -82,7 +82,7 @@ export const useText = defineMessages(
     moveDone: (what) => `已移动 ${what}`,
     deleteDone: (what) => `已删除 ${what}`,
     importDone: (what) => `已导入 ${what}`,
-    unconfirmedDone: (what) => `代理未确认写入：${what} 可能已更改。`,
+    unconfirmedDone: (what) => `Agent 未确认写入：${what} 可能已更改。`,
     undo: '撤销',
     undone: '更改已撤销。',
     dismiss: '关闭提示',

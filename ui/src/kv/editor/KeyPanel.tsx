@@ -1,11 +1,16 @@
 import { SearchX } from 'lucide-react';
 import { useState } from 'react';
+import { useWritePermission } from '../../acl/objects/mayWrite';
+import { KeyAccess } from '../../acl/tokens/KeyAccess';
+import { settings } from '../../api/settings';
+import { token } from '../../api/token';
 import { Card } from '../../design/Card';
 import { Empty } from '../../design/Empty';
 import { Facts } from '../../design/Facts';
 import { formatBytes } from '../../i18n/format';
 import { Failed, Loading } from '../../live/Loaded';
 import { useLeaveGuard } from '../../routing/location';
+import { useStore } from '../../state/store';
 import { Actions } from '../actions/Actions';
 import { sizeOf } from '../store/bytes';
 import { type Content, type Entry, isSameContent } from '../store/entry';
@@ -22,6 +27,8 @@ export default function KeyPanel({ dc, name }: { dc: string; name: string }) {
   const [{ data: entry, error }, show] = useEntry(dc, name);
   const [draft, setDraft] = useState<{ base: Entry; content: Content }>();
   const [review, setReview] = useState<{ problem: string }>();
+  const mayWrite = useWritePermission(dc, 'key', name);
+  const secret = useStore(token);
   useLeaveGuard(draft && t.leave);
 
   const base = draft?.base ?? entry;
@@ -46,6 +53,8 @@ export default function KeyPanel({ dc, name }: { dc: string; name: string }) {
         aside={
           draft ? (
             <span className="badge warning">{t.unsaved}</span>
+          ) : !mayWrite ? (
+            <span className="badge">{t.readOnly}</span>
           ) : (
             !isFolder(name) && <Actions dc={dc} names={[name]} />
           )
@@ -55,6 +64,7 @@ export default function KeyPanel({ dc, name }: { dc: string; name: string }) {
           name={name}
           content={draft?.content ?? base}
           original={base.value}
+          isReadOnly={!mayWrite && !draft}
           canSave={Boolean(draft)}
           onChange={(content) => setDraft(isSameContent(content, base) ? undefined : { base, content })}
           onDiscard={draft && (() => setDraft(undefined))}
@@ -79,6 +89,7 @@ export default function KeyPanel({ dc, name }: { dc: string; name: string }) {
           />
         </Card>
       )}
+      {settings.AclsEnabled && <KeyAccess key={secret} dc={dc} name={name} />}
       {review && draft && (
         <SaveDialog dc={dc} name={name} {...draft} {...review} onDone={finish} onClose={() => setReview(undefined)} />
       )}

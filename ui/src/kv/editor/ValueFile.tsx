@@ -18,14 +18,15 @@ export function ValueFile({
 }: {
   name: string;
   value: string;
-  onChange: (value: string) => void;
+  /** Absent for a value that cannot be changed. */
+  onChange?: (value: string) => void;
 }) {
   const t = useText();
   const input = useRef<HTMLInputElement>(null);
   async function read(chooser: HTMLInputElement) {
     const file = chooser.files?.[0];
     if (file && file.size > fileBytesMax) toast(t.fileTooLarge(formatBytes(fileBytesMax)), 'critical');
-    else if (file) onChange(base64Of(new Uint8Array(await file.arrayBuffer())));
+    else if (file) onChange?.(base64Of(new Uint8Array(await file.arrayBuffer())));
     chooser.value = '';
   }
   return (
@@ -39,15 +40,17 @@ export function ValueFile({
       >
         <Download />
       </button>
-      <button
-        type="button"
-        className="icon-button"
-        title={t.upload}
-        aria-label={t.upload}
-        onClick={() => input.current?.click()}
-      >
-        <Upload />
-      </button>
+      {onChange && (
+        <button
+          type="button"
+          className="icon-button"
+          title={t.upload}
+          aria-label={t.upload}
+          onClick={() => input.current?.click()}
+        >
+          <Upload />
+        </button>
+      )}
       <input ref={input} type="file" hidden onChange={(event) => read(event.target)} />
     </div>
   );

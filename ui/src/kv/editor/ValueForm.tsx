@@ -16,6 +16,7 @@ interface Props {
   content: Content;
   /** The value before editing. It decides the format, so that a typing error at the beginning does not end validation. */
   original?: string;
+  isReadOnly?: boolean;
   canSave: boolean;
   onChange: (content: Content) => void;
   onDiscard?: () => void;
@@ -23,7 +24,7 @@ interface Props {
   onReview: (problem: string) => void;
 }
 
-export function ValueForm({ name, content, original, canSave, onChange, onDiscard, onReview }: Props) {
+export function ValueForm({ name, content, original, isReadOnly, canSave, onChange, onDiscard, onReview }: Props) {
   const t = useText();
   const text = useMemo(() => decodeText(content.value), [content.value]);
   const originalText = useMemo(() => decodeText(original ?? ''), [original]);
@@ -61,6 +62,7 @@ export function ValueForm({ name, content, original, canSave, onChange, onDiscar
         <CodeEditor
           label={t.value}
           text={text}
+          isReadOnly={isReadOnly}
           language={languages[format]}
           onChange={(edited) => setValue(encodeText(edited))}
         />
@@ -96,12 +98,13 @@ export function ValueForm({ name, content, original, canSave, onChange, onDiscar
             className="mono"
             inputMode="numeric"
             maxLength={20}
+            readOnly={isReadOnly}
             size={Math.max(3, content.flags.length)}
             value={content.flags}
             onChange={(event) => onChange({ ...content, flags: event.target.value })}
           />
         </label>
-        <ValueFile name={name} value={content.value} onChange={setValue} />
+        <ValueFile name={name} value={content.value} onChange={isReadOnly ? undefined : setValue} />
         <div className="row kv-submit">
           {onDiscard && (
             <button type="button" className="button" onClick={onDiscard}>

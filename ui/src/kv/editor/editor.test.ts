@@ -48,3 +48,7 @@ test('a diff has the changed lines, three around them, and one gap for the other
     'gap 1⋯,same 3c,same 4d,same 5e,removed 6f,added 6X,same 7g',
   );
 });
+
+test('JSON with a byte order mark is valid', () => {
+  expect(problemOf('JSON', '\uFEFF{}')).toBeUndefined();
+});

@@ -28,7 +28,9 @@ const checkedLengthMax = 64 * 1024;
 export const isCheckable = (format: Format, text: string) =>
   format === 'JSON' || (format !== 'text' && text.length <= checkedLengthMax);
 
-export function problemOf(format: Format, text: string): Problem | undefined {
+export function problemOf(format: Format, value: string): Problem | undefined {
+  // Editors on Windows write a byte order mark, which parsers may ignore (RFC 8259, section 8.1).
+  const text = value.replace(/^\uFEFF/, '');
   if (!isCheckable(format, text)) return undefined;
   const at = (offset: number, detail: string) => ({ line: text.slice(0, offset).split('\n').length, detail });
   if (format === 'HCL') {

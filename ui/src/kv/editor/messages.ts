@@ -60,6 +60,7 @@ export const useText = defineMessages(
     invalidate: 'Invalidate session',
     invalidateTitle: (name: string) => `Invalidate the session ${name}`,
     noUndo: 'This cannot be undone.',
+    readOnly: 'Read-only for your token',
   },
   {
     newKey: '新建键',
@@ -117,5 +118,6 @@ export const useText = defineMessages(
     invalidate: '作废会话',
     invalidateTitle: (name) => `作废会话 ${name}`,
     noUndo: '此操作无法撤销。',
+    readOnly: '你的令牌只有读取权限',
   },
 );

@@ -10,12 +10,14 @@ import { outermost, shownFoldersIn } from '../store/names';
 import { searchRows, treeRows } from './rows';
 import { Tree } from './Tree';
 import { useNameSet } from './useNameSet';
+import { ValueSearch } from './ValueSearch';
 
 /** The tree with its search field and the actions on selected rows. */
 export function TreePanel({ dc, keys, current }: { dc: string; keys: string[]; current: string }) {
   const t = useText();
   const [typed, setTyped] = useState('');
   const search = useDeferredValue(typed.trim());
+  const [searchesValues, setSearchesValues] = useState(false);
   const open = useNameSet();
   const selected = useNameSet();
   useLayoutEffect(() => open.add(shownFoldersIn(current)), [open.add, current]);
@@ -48,7 +50,13 @@ export function TreePanel({ dc, keys, current }: { dc: string; keys: string[]; c
           onShow={(name) => navigate(paths.key(dc, name))}
         />
       )}
+      {searchesValues && <ValueSearch dc={dc} text={search} onClose={() => setSearchesValues(false)} />}
       <footer className="stack tight small">
+        {search && (
+          <button type="button" className="button small" onClick={() => setSearchesValues(true)}>
+            {t.searchValues}
+          </button>
+        )}
         <div className="row">
           <span className="grow muted" role="status">
             {names.length > 0 ? t.selected(names.length) : t.keyCount((search ? rows : keys).length)}

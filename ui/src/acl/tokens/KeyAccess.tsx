@@ -1,0 +1,67 @@
+import { useState } from 'react';
+import { requestJson } from '../../api/client';
+import { groupBy } from '../../catalog/instances';
+import { Card } from '../../design/Card';
+import { Items } from '../../design/Items';
+import { ActionError } from '../../live/ActionError';
+import type { Live } from '../../live/follow';
+import { Link } from '../../routing/Link';
+import { paths } from '../../routing/paths';
+import { useText } from '../messages';
+import type { Token } from '../types';
+
+interface Holder {
+  token: Token;
+  reason: string;
+}
+
+/** The tokens that may read a key. Asked on request, because it reads all tokens. */
+export function KeyAccess({ dc, name }: { dc: string; name: string }) {
+  const t = useText();
+  const [answer, setAnswer] = useState<Live<Holder[]>>();
+  function ask() {
+    setAnswer({});
+    holdersOf(dc, name).then(
+      (data) => setAnswer({ data }),
+      (error) => setAnswer({ error }),
+    );
+  }
+  const isBusy = answer && !answer.data && !answer.error;
+  return (
+    <Card
+      title={t.whoCanRead}
+      aside={
+        <button type="button" className="button small" disabled={isBusy} onClick={ask}>
+          {t.checkTokens}
+        </button>
+      }
+    >
+      {answer?.error !== undefined && <ActionError error={answer.error} />}
+      {answer?.data && (
+        <Items items={answer.data} keyOf={({ token }) => token.AccessorID} first={10} empty={t.nobodyCanRead}>
+          {({ token, reason }) => (
+            <>
+              <Link className="name" to={paths.aclObject(dc, 'tokens', token.AccessorID)}>
+                {token.Description || token.AccessorID}
+              </Link>
+              <p className="muted small">{reason}</p>
+            </>
+          )}
+        </Items>
+      )}
+    </Card>
+  );
+}
+
+/** The servers decide, once for all tokens with the same grants. The identities of services and nodes have no rules about keys. */
+async function holdersOf(dc: string, name: string): Promise<Holder[]> {
+  const tokens = await requestJson<Token[]>('GET', '/v1/acl/tokens', { query: { dc } });
+  const holders: Holder[][] = [];
+  for (const alike of groupBy(tokens, (it) => JSON.stringify([it.Policies, it.Roles, it.TemplatedPolicies])).values()) {
+    const { Allow, Reason } = await requestJson<{ Allow: boolean; Reason: string }>('GET', '/v1/acl/explain', {
+      query: { dc, accessor: alike[0]?.AccessorID, resource: 'key', access: 'read', name },
+    });
+    if (Allow) holders.push(alike.map((token) => ({ token, reason: Reason })));
+  }
+  return holders.flat();
+}

@@ -1,0 +1,59 @@
+import { useState } from 'react';
+import type { Counts } from '../health/health';
+import { useLive } from '../live/useLive';
+import type { Check } from './types';
+
+export type StateCounts = Record<'Critical' | 'Warning' | 'Maintenance' | 'Passing', number>;
+
+export interface ServiceRow {
+  Name: string;
+  Instances: StateCounts;
+  Cause: Check | null;
+  Tags: string[];
+  Kinds: string[];
+  Sources: string[];
+  /** What all instances have in common, as `key=value`. */
+  Meta: string[];
+}
+
+export interface NodeRow {
+  Name: string;
+  Address: string;
+  Meta: Record<string, string> | null;
+  HasAgent: boolean;
+  ServerPort: number;
+  Instances: StateCounts;
+  Cause: Check | null;
+}
+
+/** The rows are ordered by damage. */
+export interface Summary {
+  ServiceCounts: StateCounts;
+  InstanceCounts: StateCounts;
+  NodeCounts: StateCounts;
+  Services: ServiceRow[];
+  Nodes: NodeRow[];
+  ServersExpected: number;
+}
+
+export const summaryPath = '/v1/praetor/summary';
+
+/** The limits of the servers. */
+export const rowsMax = 2000;
+export const searchLengthMax = 256;
+
+export const countsOf = (counts: StateCounts): Counts => ({
+  critical: counts.Critical,
+  warning: counts.Warning,
+  maintenance: counts.Maintenance,
+  passing: counts.Passing,
+});
+
+/** The rows of one search stay until those of the next have arrived, so that the list does not flicker while the reader types. */
+export function useSummary(dc: string, rows: { services?: number; nodes?: number }, search = '') {
+  const live = useLive<Summary>(summaryPath, { dc, ...rows, search: search.slice(0, searchLengthMax) || undefined });
+  const [shown, setShown] = useState({ live, search });
+  const isWaiting = search !== shown.search && live.data === undefined && !live.error;
+  if (!isWaiting && shown.live !== live) setShown({ live, search });
+  return isWaiting ? shown.live : live;
+}

@@ -1,0 +1,99 @@
+import { messageOf } from '../api/ApiError';
+import { settings } from '../api/settings';
+import { Card } from '../design/Card';
+import { Items } from '../design/Items';
+import { Page } from '../design/Page';
+import type { State } from '../health/health';
+import { StateBadge } from '../health/StateBadge';
+import { formatDate } from '../i18n/format';
+import { Loaded } from '../live/Loaded';
+import { useOnce } from '../live/useOnce';
+import { useText } from './messages';
+
+interface Keyring {
+  WAN: boolean;
+  Datacenter: string;
+  Keys: Record<string, number> | null;
+  PrimaryKeys: Record<string, number> | null;
+  NumNodes: number;
+}
+
+interface AgentStatus {
+  Node: string;
+  Failure?: string;
+  ReportError?: string;
+  Report?: { Certificates: { Subject: string; NotAfter: string; Status: State }[] | null } | null;
+}
+
+/** Enough to tell keys apart, and of no use to someone who sees the screen. */
+const shownKeyLength = 6;
+
+export function EncryptionPage() {
+  return (
+    <Page title={useText().title} question={{ http: '/v1/operator/keyring' }}>
+      <GossipKeys />
+      <Certificates />
+    </Page>
+  );
+}
+
+function GossipKeys() {
+  const t = useText();
+  const live = useOnce<Keyring[]>('/v1/operator/keyring');
+  const poolOf = (ring: Keyring) => (ring.WAN ? 'WAN' : `LAN ${ring.Datacenter}`);
+  return (
+    <Card title={t.keys}>
+      {/keyring is empty/i.test(messageOf(live.error)) ? (
+        <p className="padded muted">{t.noKeys}</p>
+      ) : (
+        <Loaded live={live}>
+          {(rings) => (
+            <Items items={rings} keyOf={poolOf} first={30} empty={t.noKeys}>
+              {(ring) =>
+                Object.entries(ring.Keys ?? {}).map(([key, count]) => (
+                  <div key={key} className="row">
+                    <h3>{poolOf(ring)}</h3>
+                    <code>{key.slice(0, shownKeyLength)}…</code>
+                    <StateBadge
+                      state={count === ring.NumNodes ? 'passing' : 'warning'}
+                      label={t.installed(count, ring.NumNodes)}
+                    />
+                    <span className="muted">{t.primary(ring.PrimaryKeys?.[key] ?? 0)}</span>
+                  </div>
+                ))
+              }
+            </Items>
+          )}
+        </Loaded>
+      )}
+    </Card>
+  );
+}
+
+function Certificates() {
+  const t = useText();
+  return (
+    <Card title={t.certificates} aside={t.certificatesOf(settings.LocalDatacenter)}>
+      <Loaded live={useOnce<{ Agents: AgentStatus[] }>('/v1/praetor/status')}>
+        {({ Agents }) => (
+          <Items items={Agents} keyOf={({ Node }) => Node} first={30} empty={t.noCertificate}>
+            {({ Node, Report, ReportError, Failure }) => (
+              <>
+                <h3>{Node}</h3>
+                {!Report?.Certificates?.length && (
+                  <p className="muted">{Report ? t.noCertificate : Failure || ReportError}</p>
+                )}
+                {Report?.Certificates?.map(({ Subject, NotAfter, Status }) => (
+                  <div key={Subject + NotAfter} className="row">
+                    <code>{Subject}</code>
+                    <StateBadge state={Status} label={t.validUntil(formatDate(NotAfter))} />
+                  </div>
+                ))}
+              </>
+            )}
+          </Items>
+        )}
+      </Loaded>
+    </Card>
+  );
+}

@@ -1,0 +1,37 @@
+import { CircleX } from 'lucide-react';
+import { useCallback } from 'react';
+import { request } from '../api/client';
+import { summaryPath } from '../catalog/summary';
+import { formatDate, formatTime } from '../i18n/format';
+import { useLeader } from './Connection';
+import { useText } from './messages';
+import { useAnswer } from './useAnswer';
+
+export function NoLeaderAlarm({ dc }: { dc: string }) {
+  return useLeader(dc).data === '' && <Alarm key={dc} dc={dc} />;
+}
+
+function Alarm({ dc }: { dc: string }) {
+  const t = useText();
+  const since = useAnswer(useCallback(() => readLastContact(dc), [dc])).data;
+  return (
+    <div className="finding headline card critical access-notice" role="alert">
+      <CircleX />
+      <div className="grow">
+        <h2>{since ? t.leaderlessSince(dc, since) : t.leaderless(dc)}</h2>
+        <p>{t.noLeaderAdvice}</p>
+      </div>
+    </div>
+  );
+}
+
+/** When the server that answers last heard from a leader, however much later the page was opened. Null if it never has. */
+async function readLastContact(dc: string): Promise<string | null> {
+  const response = await request('GET', summaryPath, { query: { dc, stale: true } });
+  const milliseconds = Number(response.headers.get('X-Consul-LastContact'));
+  if (!milliseconds) return null;
+  const time = new Date(Date.now() - milliseconds);
+  return time.toDateString() === new Date().toDateString()
+    ? formatTime(time.getTime())
+    : formatDate(time.toISOString());
+}

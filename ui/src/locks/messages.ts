@@ -1,0 +1,38 @@
+import { defineMessages } from '../i18n/messages';
+
+export const useText = defineMessages(
+  {
+    title: 'Locks and sessions',
+    search: 'Search by key, session or node',
+    checks: 'Checks',
+    noMatch: 'No session matches.',
+    incomplete: 'Not all locked keys could be listed.',
+    noSessions: 'No sessions. Programs create them to hold locks, as “praetor lock” does.',
+    unnamed: 'Unnamed session',
+    lockDelay: 'Lock delay',
+    behavior: 'Behavior',
+    index: 'Created at index',
+    invalidate: 'Invalidate',
+    invalidateTitle: (name: string) => `Invalidate the session ${name}`,
+    invalidated: (name: string) => `The session ${name} is invalidated.`,
+    releasesKeys: 'Every lock that this session holds is released. The keys stay.',
+    deletesKeys: 'Every key that this session has locked is deleted.',
+  },
+  {
+    title: '锁与会话',
+    search: '按键、会话或节点搜索',
+    checks: '检查',
+    noMatch: '没有匹配的会话。',
+    incomplete: '未能列出全部被锁定的键。',
+    noSessions: '没有会话。程序通过创建会话来持有锁，例如“praetor lock”。',
+    unnamed: '未命名会话',
+    lockDelay: '锁延迟',
+    behavior: '行为',
+    index: '创建索引',
+    invalidate: '作废',
+    invalidateTitle: (name) => `作废会话 ${name}`,
+    invalidated: (name) => `会话 ${name} 已作废。`,
+    releasesKeys: '此会话持有的所有锁将被释放，键会保留。',
+    deletesKeys: '此会话锁定的所有键将被删除。',
+  },
+);

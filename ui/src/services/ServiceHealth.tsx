@@ -1,0 +1,26 @@
+import type { Instance } from '../catalog/types';
+import { Card } from '../design/Card';
+import { type Counts, compareStates, decidingCheck, reasonOf, stateOfCheck } from '../health/health';
+import { StateBar, StateLegend } from '../health/StateBar';
+import { FailingSince } from '../journal/FailingSince';
+import { useText } from './messages';
+
+/** The instances by state, and why the worst one fails. */
+export function ServiceHealth({ dc, instances, counts }: { dc: string; instances: Instance[]; counts: Counts }) {
+  const [cause] = instances
+    .flatMap(({ Checks }) => decidingCheck(Checks) ?? [])
+    .sort((a, b) => compareStates(stateOfCheck(a), stateOfCheck(b)));
+  return (
+    <Card title={useText().health} aside={<StateLegend counts={counts} />}>
+      <div className="padded stack tight state-figure">
+        <StateBar counts={counts} />
+        {cause && (
+          <p className="row">
+            <span className="grow truncate mono">{reasonOf(cause)}</span>
+            <FailingSince dc={dc} check={cause} />
+          </p>
+        )}
+      </div>
+    </Card>
+  );
+}
