@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Praetor.EndToEnd.Processes;
 using Praetor.Model.Rpc;
 
@@ -8,7 +9,7 @@ namespace Praetor.EndToEnd.Enforcement;
 /// one and a local one of another datacenter, after which nothing may have changed; then one with only the needed rights, and a management token.
 /// </summary>
 [Collection(nameof(GuardedEstate))]
-public sealed class PermissionTableTests(GuardedEstate estate)
+public sealed partial class PermissionTableTests(GuardedEstate estate)
 {
     private static readonly string[] Writable =
     [
@@ -183,6 +184,14 @@ public sealed class PermissionTableTests(GuardedEstate estate)
         Task.WhenAll(
             Writable
                 .Append($"event/list?name={run}")
-                .Select(async path => (await agent.ManageAsync($"GET /v1/{path}")).Text)
+                .Select(async path => VirtualAddress().Replace((await agent.ManageAsync($"GET /v1/{path}")).Text, ""))
         );
+
+    // An agent copies this address of a sidecar from the catalog at its next comparison, which can come at any time.
+    [GeneratedRegex(
+        """
+            "TaggedAddresses":\{"consul-virtual":\{[^}]*\}\},
+            """
+    )]
+    private static partial Regex VirtualAddress();
 }
