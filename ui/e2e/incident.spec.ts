@@ -19,7 +19,9 @@ async function act(page: Page, action: string, fields: Record<string, string> = 
 }
 
 test('the first line names the service that is down, why and since when', async ({ page, estate }) => {
-  const till = createServer((_, response) => response.end('\u001b[32m{"db":"up"}')).listen(0, '127.0.0.1');
+  const till = createServer((_, response) =>
+    response.setHeader('Connection', 'close').end('\u001b[32m{"db":"up"}'),
+  ).listen(0, '127.0.0.1');
   await once(till, 'listening');
   const { port } = till.address() as AddressInfo;
   const HTTP = `http://127.0.0.1:${port}/ready`;
@@ -33,13 +35,15 @@ test('the first line names the service that is down, why and since when', async 
   await expect(card(page, 'Health checks')).toContainText('Output: { "db": "up" }');
   await expect(link(page, HTTP)).toHaveAttribute('href', HTTP);
 
-  till.close().closeAllConnections();
+  // Between two checks: one that is under way would fail for another reason, and the agent defers a change of output.
+  await once(till, 'request');
+  till.close();
   await link(page, 'Overview').press('Enter');
   const lines = card(page, 'Needs attention').getByRole('listitem');
   await expect(lines.first()).toHaveText(/^till is down: 0 of 1 passingconnection refused.*since .*\d\d:\d\d/);
   await expect(lines.nth(1)).toContainText('payments is degraded: 2 of 3');
 
-  await lines.first().getByRole('link').last().press('Enter');
+  await lines.getByRole('link', { name: 'till', exact: true }).press('Enter');
   await link(page, `127.0.0.1:${port}`).press('Enter');
   await expect(firstColumn(page)).toHaveText(['till']);
   await expect(row(page, 'till')).toContainText('Down');
@@ -104,7 +108,7 @@ test('for an agent of Consul the console gives the command', { tag: '@full' }, a
   }
 });
 
-test('a rule lists what it matches, a key who can read it, and a reader cannot edit', async ({
+test('a rule lists what it matches, a key who can read it, and a reader cannot edit', { tag: '@full' }, async ({
   page,
   context,
   estate,
@@ -144,7 +148,10 @@ test('a lock is found by its holder, and a key by its value', async ({ page }) =
   await expect(page.getByRole('dialog').getByRole('listitem')).toHaveText(['config/web/settings.json']);
 });
 
-test('a long name is whole on a phone, and the Chinese words have one meaning', async ({ page, estate }) => {
+test('a long name is whole on a phone, and the Chinese words have one meaning', { tag: '@full' }, async ({
+  page,
+  estate,
+}) => {
   const name = 'checkout-notification-worker-eu-west';
   await estate.put('/v1/agent/service/register', { Name: name, Meta: { team: 'alerts' } });
   await page.setViewportSize({ width: 390, height: 844 });

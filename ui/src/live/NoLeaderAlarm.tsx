@@ -19,7 +19,9 @@ function Alarm({ dc }: { dc: string }) {
       <CircleX />
       <div className="grow">
         <h2>{since ? t.leaderlessSince(dc, since) : t.leaderless(dc)}</h2>
-        <p>{t.noLeaderAdvice}</p>
+        <p>
+          {t.lastKnown} {t.noLeaderAdvice}
+        </p>
       </div>
     </div>
   );

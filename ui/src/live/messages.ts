@@ -32,6 +32,7 @@ export const useText = defineMessages(
     otherAdvice: 'If the reason below does not help, look at the log of the agent.',
     leaderless: (dc: string) => `${dc} has no leader`,
     leaderlessSince: (dc: string, time: string) => `${dc} has had no leader since ${time}`,
+    lastKnown: 'Pages show the last known state.',
   },
   {
     loading: '加载中…',
@@ -61,5 +62,6 @@ export const useText = defineMessages(
     otherAdvice: '如果下述原因不足以定位问题，请查看 Agent 日志。',
     leaderless: (dc) => `${dc} 没有领导者`,
     leaderlessSince: (dc, time) => `${dc} 自 ${time} 起没有领导者`,
+    lastKnown: '页面显示的是最后已知的状态。',
   },
 );
