@@ -11,6 +11,7 @@ using Praetor.Cli.Journal;
 using Praetor.Cli.Kv;
 using Praetor.Cli.Locks;
 using Praetor.Cli.Login;
+using Praetor.Cli.Machines;
 using Praetor.Cli.Operators;
 using Praetor.Cli.Peerings;
 using Praetor.Cli.Running;
@@ -42,6 +43,7 @@ public static class Commands
             .. ConnectCommands.All(Group),
             .. IntentionCommands.All(Group),
             .. KvCommands.All(Group),
+            .. MachineCommands.All(Group),
             .. OperatorCommands.All(Group),
             .. PeeringCommands.All(Group),
             .. ServicesCommands.All(Group),

@@ -46,6 +46,8 @@ public sealed record AgentConfig
     /// <summary>Certificates that clients get from servers.</summary>
     public required AutoEncryptConfig AutoEncrypt { get; init; }
 
+    public required MachinesConfig Machines { get; init; }
+
     /// <summary>Configuration that clients get from servers.</summary>
     public required AutoConfigConfig AutoConfig { get; init; }
 

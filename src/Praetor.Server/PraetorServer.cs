@@ -248,6 +248,9 @@ public sealed record ServerSeams
     public Func<string, CancellationToken, ValueTask<RpcResult<AgentReport>>> MakeReport { get; init; } =
         static (_, _) => new(RpcError.Invalid("this server runs in no agent"));
 
+    /// <summary>The key of the servers' authority in PEM, for servers that join; null if join tokens are refused.</summary>
+    public string? AuthorityKey { get; init; }
+
     /// <summary>The place of <see cref="ServerSettings.Backups"/>; null without them.</summary>
     public IBackupStore? BackupStore { get; init; }
 

@@ -14,6 +14,7 @@ using Praetor.Server.Group;
 using Praetor.Server.Intentions;
 using Praetor.Server.Journal;
 using Praetor.Server.Kv;
+using Praetor.Server.Machines;
 using Praetor.Server.Mesh;
 using Praetor.Server.Orders;
 using Praetor.Server.Peerings;
@@ -129,6 +130,7 @@ internal sealed partial class ServerParts
         new StateHashHandlers(Raft, _local, _proposals, Hashes, _directory, _seams.Remote, _seams.Time).AddTo(methods);
         var introTokens = IntroTokens is { Error: null } valid ? valid.Value : null;
         new AutoConfigHandlers(_authority.Leaves, _acl.Writer, introTokens, _store, _settings, _seams).AddTo(methods);
+        new MachineHandlers(_acl.Writer, _store, _settings, _seams).AddTo(methods);
         LogChecksums.AddTo(methods, Raft);
         DowngradeHandler.AddTo(methods, _queries);
         FollowerReads.AddTo(methods);

@@ -126,7 +126,7 @@ public sealed class EveryKeyTests
             key =>
                 Assert.True(
                     known.Exists(path => Covers(key, path))
-                        || key.Path.Split('.')[0] is "audit" or "backups" or "journal"
+                        || key.Path.Split('.')[0] is "audit" or "backups" or "journal" or "machines"
                         || key.Path
                             is "cloud.node_id"
                                 or "cloud.node_name"

@@ -16,7 +16,7 @@ internal sealed class JoinCommand : AgentAskingCommand
     protected override string Usage => "consul join [options] ADDRESS...";
 
     protected override string Description =>
-        "Makes the agent join the cluster of the agents at these addresses. It is enough if one of them can be reached.";
+        "Makes the agent join the cluster of the agents at these addresses. It is enough if one of them can be reached.\nWith a join token in place of an address, this is short for praetor machine join.";
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

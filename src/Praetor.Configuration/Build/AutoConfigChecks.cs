@@ -2,12 +2,13 @@ using System.Net;
 
 namespace Praetor.Configuration.Build;
 
-/// <summary>What must hold of the keys under <c>auto_encrypt</c> and <c>auto_config</c>. A server checks its rules for JWTs when it starts.</summary>
+/// <summary>What must hold of the keys under <c>auto_encrypt</c>, <c>auto_config</c> and <c>machines</c>. A server checks its rules for JWTs when it starts.</summary>
 internal static class AutoConfigChecks
 {
     private const string Encrypts = "auto_encrypt.tls";
     private const string Configures = "auto_config.enabled";
     private const string Authorizes = "auto_config.authorization.enabled";
+    private const string Admits = "machines.ca_key_file";
 
     public static IEnumerable<ConfigProblem> All(AgentConfig config)
     {
@@ -22,6 +23,7 @@ internal static class AutoConfigChecks
             (Encrypts, config.AutoEncrypt.Tls ? FaultOfEncrypting(config) : null),
             (Configures, config.AutoConfig.Enabled ? FaultOfConfiguring(config) : null),
             (Authorizes, config.AutoConfig.Authorizes ? FaultOfAuthorizing(config) : null),
+            (Admits, config.Machines.AuthorityKeyFile.Length > 0 ? FaultOfAdmitting(config) : null),
         ];
         return from it in faults where it.Fault is not null select new ConfigProblem(it.Fault, it.Key);
     }
@@ -50,6 +52,19 @@ internal static class AutoConfigChecks
             { Tls.Rpc.HasAuthorities: false } =>
                 $"{Configures} cannot be set without configuring TLS for server communications",
             { AutoConfig.ServerAddresses: [] } => $"{Configures} is set without providing a list of addresses",
+            _ => null,
+        };
+
+    private static string? FaultOfAdmitting(AgentConfig config) =>
+        config switch
+        {
+            not { Node.Server: true, AutoEncrypt.AllowTls: true, Acl.Settings.Enabled: true } =>
+                $"{Admits} needs server, acl.enabled and auto_encrypt.allow_tls",
+            // A follower forwards join tokens to the leader, and gets the key back.
+            { Tls.Rpc: not { VerifiesIncoming: true, VerifiesServerName: true, AuthorityFile.Length: > 0 } } =>
+                $"{Admits} needs ca_file, verify_incoming and verify_server_hostname in tls.internal_rpc",
+            { Tls.Rpc: var tls } when !tls.HasCertificate || tls.CertificateFile != tls.KeyFile =>
+                $"{Admits} needs cert_file and key_file in tls.internal_rpc to be one file, which the server replaces",
             _ => null,
         };
 

@@ -86,6 +86,7 @@ internal static class ConfigBuild
             Tls = TlsBuild.Read(read),
             Encryption = EncryptionConfig.Read(read),
             AutoEncrypt = AutoEncryptConfig.Read(read),
+            Machines = MachinesConfig.Read(read),
             AutoConfig = AutoConfigConfig.Read(read),
             Dns = DnsConfig.Read(read),
             Http = HttpConfig.Read(read),

@@ -20,6 +20,7 @@ internal static class AgentKeys
             TlsKeys.Group,
             EncryptionKeys.Group,
             AutoEncryptKeys.Group,
+            MachineKeys.Group,
             AutoConfigKeys.Group,
             DnsKeys.Group,
             HttpKeys.Group,

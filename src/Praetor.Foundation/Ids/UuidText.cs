@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text;
 
 namespace Praetor.Foundation.Ids;
@@ -32,4 +33,8 @@ public static class UuidText
 
     private static bool IsForeign(Rune letter) =>
         letter.Value != '-' && !(letter.IsAscii && char.IsAsciiHexDigit((char)letter.Value));
+
+    /// <summary>The UUID that belongs to a text: the first half of its SHA-256.</summary>
+    public static string Derive(string text) =>
+        new Guid(SHA256.HashData(Encoding.UTF8.GetBytes(text)).AsSpan(0, 16), bigEndian: true).ToString();
 }

@@ -5,7 +5,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.AutoConfig;
 
-/// <summary>The methods by which a client agent gets its first certificate. They alone are offered to a caller without one.</summary>
+/// <summary>The methods by which a client agent gets its first certificate. They are offered to a caller without one.</summary>
 public static class AutoConfigMethods
 {
     internal static readonly MethodFamily Family = new();

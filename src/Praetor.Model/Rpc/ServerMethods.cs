@@ -8,6 +8,7 @@ using Praetor.Model.Events;
 using Praetor.Model.Journal;
 using Praetor.Model.Keyrings;
 using Praetor.Model.Kv;
+using Praetor.Model.Machines;
 using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
 using Praetor.Model.Orders;
@@ -41,6 +42,7 @@ public static class ServerMethods
         .. JournalMethods.Family.Methods,
         .. KeyringMethods.Family.Methods,
         .. KvMethods.Family.Methods,
+        .. MachineMethods.Family.Methods,
         .. OperatorMethods.Family.Methods,
         .. OrderMethods.Family.Methods,
         .. PeeringMethods.Family.Methods,

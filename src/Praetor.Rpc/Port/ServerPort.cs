@@ -6,6 +6,7 @@ using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Wire;
 using Praetor.Model.AutoConfig;
+using Praetor.Model.Machines;
 using Praetor.Rpc.Calls;
 using Praetor.Rpc.Yamux;
 
@@ -127,7 +128,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
             using var deadline = HandshakeDeadline(stopping);
             var calls = new CallServer(
                 options.LinkFor(client),
-                AutoConfigMethods.Has,
+                static method => AutoConfigMethods.Has(method) || MachineMethods.Has(method),
                 AdmissionOf(client),
                 _metrics.Answered
             )

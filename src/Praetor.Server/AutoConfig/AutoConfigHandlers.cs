@@ -1,6 +1,7 @@
 using System.Net;
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Text;
+using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Mesh.Spiffe;
 using Praetor.Model.AutoConfig;
@@ -43,6 +44,13 @@ internal sealed class AutoConfigHandlers(
             resolvesToken: false
         );
     }
+
+    /// <summary>The gossip addresses of the servers that are alive.</summary>
+    public static IEnumerable<string> ServersIn(GossipPool lan) =>
+        from member in lan.View.Members
+        where member.Status == MemberStatus.Alive
+        where ServerMember.Of(member.Name, member.Address, member.Tags) is not null
+        select new IPEndPoint(member.Address, member.Port).ToString();
 
     private static string NodeOf(LeafRequest request) =>
         (request.Id as AgentSpiffeId)?.Node ?? throw new AuthorityException("SPIFFE ID is not an Agent ID");
@@ -162,12 +170,6 @@ internal sealed class AutoConfigHandlers(
                     VerifyOutgoing = own.VerifiesOutgoingGossip,
                 }
                 : null,
-            RetryJoinLAN =
-            {
-                from member in seams.Lan.View.Members
-                where member.Status == MemberStatus.Alive
-                where ServerMember.Of(member.Name, member.Address, member.Tags) is not null
-                select new IPEndPoint(member.Address, member.Port).ToString(),
-            },
+            RetryJoinLAN = { ServersIn(seams.Lan) },
         };
 }

@@ -1,5 +1,7 @@
 using Praetor.Cli.Running;
 using Praetor.Configuration.Build;
+using Praetor.Machines;
+using Praetor.Model.Machines;
 using Praetor.Platform.Login;
 using Praetor.Platform.Network;
 using Praetor.Platform.ObjectStores;
@@ -23,6 +25,8 @@ internal static class CommandLine
                 "Runs the built-in proxy as a sidecar or gateway",
                 () => new ProxyCommand()
             ),
+            new CommandEntry("init", "Makes the first server of a secured cluster", () => new InitCommand()),
+            new CommandEntry("machine join", "Sets up this machine with a join token", () => new MachineJoinCommand()),
             new CommandEntry("registrator", "Registers the services of containers", () => new RegistratorCommand()),
             new CommandEntry("template", "Keeps files up to date from templates", () => new TemplateCommand()),
             new CommandEntry("validate", "Checks configuration files and folders", () => new ValidateCommand()),
@@ -59,12 +63,18 @@ internal static class CommandLine
         return await new CommandRunner(table).RunAsync(context, LineOf(args), CancellationToken.None);
     }
 
-    /// <summary>Under the name of a program that it replaces, the executable runs the command that replaces it.</summary>
+    /// <summary>Under the name of a program that it replaces, the executable runs the command that replaces it. <c>join TOKEN</c> is <c>machine join</c>.</summary>
     private static string[] LineOf(string[] args) =>
         ProgramName.Read() switch
         {
             "registrator" => ["registrator", .. args],
             "consul-template" => ["template", .. args],
+            _ when args is ["join", ..]
+                    && args.Any(static it => it.StartsWith(JoinToken.Prefix, StringComparison.Ordinal)) =>
+            [
+                "machine",
+                .. args,
+            ],
             _ => args,
         };
 }

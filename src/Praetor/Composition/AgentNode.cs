@@ -102,15 +102,17 @@ internal sealed partial class AgentNode : IAsyncDisposable
         NodeId = await NodeIdentity.ResolveAsync(_config.Node, _data.Disk, _ids);
 
         // Before anything listens: certificates that cannot be used must not leave an agent without TLS.
+        var machine = new NodeMachine(_config, _data.Disk, _loggers);
+        await machine.StartAsync();
         var certificates = LoadCertificates();
-        await EnrollAsync(certificates, _data);
+        await EnrollAsync(certificates, _data, machine.Servers);
         _access = new AccessLogs(_config.Audit, _ids, _loggers);
         _access.Run(_background, _stopping.Token);
         _telemetry.Observe(certificates);
         await _telemetry.StartAsync(_loggers, _background, _stopping.Token);
 
         // 2. The sockets of the gossip pools, so that a port in use is reported before anything else happens.
-        var pools = new NodePools(_config, _loggers, _telemetry.Metrics);
+        var pools = new NodePools(machine.Servers.AddTo(_config), _loggers, _telemetry.Metrics);
         _pools = await pools.OpenAsync(NodeId, _data.Disk);
 
         // 3. The role: a server reads its log and state, then its loops start.
@@ -136,6 +138,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
 
         // 4. The loops of the pools: from now on other members see this agent.
         _pools.Run(_background, _stopping.Token);
+        machine.Run(_pools, _background, _stopping.Token);
 
         // 5. The local agent. It loads its services before it receives events, which may be addressed to one of them.
         _agent = new LocalAgent(_config, NodeId, AgentSeams(_data, _role, _pools, certificates));
@@ -272,9 +275,9 @@ internal sealed partial class AgentNode : IAsyncDisposable
         new(TlsProfiles.Load(_config.Tls), TimeProvider.System, _loggers.CreateLogger<AgentCertificates>());
 
     /// <summary>With <c>auto_encrypt</c> or <c>auto_config</c>, waits until the agent has its certificate and the rest of its configuration.</summary>
-    private async Task EnrollAsync(AgentCertificates certificates, DataDirectory data)
+    private async Task EnrollAsync(AgentCertificates certificates, DataDirectory data, KnownServers servers)
     {
-        _enrollment = new NodeEnrollment(_config, certificates).Create(data.Disk, _loggers);
+        _enrollment = new NodeEnrollment(servers.AddTo(_config), certificates).Create(data.Disk, _loggers);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(_signals.Stop, _signals.Leave);
         // The log is held back for the banner, but an operator must see why the agent does not start.
         await (_enrollment?.StartAsync(() => _log.Open(banner: ""), ended.Token) ?? Task.CompletedTask);

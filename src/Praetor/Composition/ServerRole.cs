@@ -85,6 +85,7 @@ internal sealed class ServerRole : IAgentRole
             {
                 Tls = tls.Facts,
                 MakeReport = report.MakeAsync,
+                AuthorityKey = NodeMachine.AuthorityKeyOf(config),
             }
         );
         _federation = GatewayFederation.Install(config, _server.Gateways, _outgoing.Dialer, pools.Wan, tls, loggers);

@@ -6,6 +6,7 @@ using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Storage;
+using Praetor.Gossip.Encryption;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Links;
@@ -128,6 +129,18 @@ internal sealed class RunningServer : IAsyncDisposable
     public static async Task<RunningServer> StartAsync(ServerSettings settings, ILoggerFactory? loggers = null)
     {
         var server = new RunningServer(settings, static () => [], loggers: loggers);
+        await server.StartAsync();
+        return server;
+    }
+
+    /// <summary>Starts one with a gossip key, and with seams of a test's making.</summary>
+    public static async Task<RunningServer> StartEncryptedAsync(
+        ServerSettings settings,
+        Func<ServerSeams, ServerSeams> changed
+    )
+    {
+        var lan = LonePool.Of("alpha", Tags("dc1"), TimeProvider.System, Keyring.Create(new byte[32], []).Ring);
+        var server = new RunningServer(settings, static () => [], lan, changed: changed);
         await server.StartAsync();
         return server;
     }

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using Praetor.Acl.Rules;
 using Praetor.Foundation.Ids;
 using Praetor.Foundation.Text;
@@ -66,8 +64,7 @@ internal sealed class TokenWriter(
     /// </summary>
     public async ValueTask<RpcResult<AclToken>> OfNodeAsync(string node, CancellationToken cancellationToken)
     {
-        var seed = SHA256.HashData(Encoding.UTF8.GetBytes($"auto-config/{settings.Datacenter}/{NameCase.Lower(node)}"));
-        var accessor = new Guid(seed.AsSpan(0, 16), bigEndian: true).ToString();
+        var accessor = UuidText.Derive($"auto-config/{settings.Datacenter}/{NameCase.Lower(node)}");
         var wanted = new AclToken
         {
             Description = $"Auto Config Token for Node {GoQuote.Quote(node)}",

@@ -1,0 +1,81 @@
+using System.Net;
+using System.Text;
+using Microsoft.Extensions.Logging;
+using Praetor.Configuration;
+using Praetor.Foundation.Storage;
+using Praetor.Gossip.Pool;
+using Praetor.Gossip.Serf;
+using Praetor.Model.Membership;
+
+namespace Praetor.Agent.Membership;
+
+/// <summary>
+/// Keeps the gossip addresses of the servers in the data directory, for a start at which all those in <c>retry_join</c> are gone. Gossip's own
+/// snapshot does not say which members are servers, and a client of <c>auto_encrypt</c> needs one before it gossips.
+/// </summary>
+public sealed partial class KnownServers(IDisk disk, TimeProvider time, ILogger<KnownServers> logger)
+{
+    private const string FileName = "known-servers";
+
+    // More than a group has. Each that is gone can delay a start by the timeout of a connection.
+    private const int CountMax = 16;
+    private const int LineLengthMax = 64;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+
+    /// <summary>The configuration, with the servers of the last run in <c>retry_join</c> if it asks for that.</summary>
+    /// <exception cref="StorageException">The disk fails.</exception>
+    public AgentConfig AddTo(AgentConfig config)
+    {
+        if (!config.Machines.RemembersServers || !disk.FileExists(FileName))
+        {
+            return config;
+        }
+
+        using var file = disk.OpenRead(FileName);
+        var bytes = new byte[CountMax * LineLengthMax];
+        var known = Encoding
+            .UTF8.GetString(bytes, 0, file.ReadAt(0, bytes))
+            .Split('\n')
+            .Where(static line => IPEndPoint.TryParse(line, out _));
+        return config with
+        {
+            Join = config.Join with { RetryJoin = [.. config.Join.RetryJoin.Union(known, StringComparer.Ordinal)] },
+        };
+    }
+
+    /// <summary>Writes the file whenever the servers have changed, until stopping.</summary>
+    public async Task RunAsync(GossipPool lan, CancellationToken stopping)
+    {
+        var written = "";
+        while (true)
+        {
+            await Task.Delay(Interval, time, stopping);
+            var lines =
+                from member in lan.View.Members
+                where member.Status is MemberStatus.Alive or MemberStatus.Failed
+                where ServerMember.Of(member.Name, member.Address, member.Tags) is not null
+                orderby member.Status != MemberStatus.Alive
+                select $"{new IPEndPoint(member.Address, member.Port)}\n";
+            if (string.Concat(lines.Take(CountMax)) is { Length: > 0 } text && text != written)
+            {
+                try
+                {
+                    await ReplacedFile.WriteAsync(disk, FileName, Encoding.UTF8.GetBytes(text));
+                    written = text;
+                }
+                catch (StorageException failure)
+                {
+                    LogNotWritten(logger, failure.Message);
+                }
+            }
+        }
+    }
+
+    [LoggerMessage(
+        EventId = 11660,
+        Level = LogLevel.Warning,
+        Message = "could not write the addresses of the servers, will retry: error={Error}"
+    )]
+    private static partial void LogNotWritten(ILogger logger, string error);
+}

@@ -1,0 +1,47 @@
+using Praetor.Certificates.Trust;
+using Praetor.Cli.Running;
+using Praetor.Client;
+using Praetor.Foundation.Text;
+using Praetor.Model.Machines;
+
+namespace Praetor.Cli.Machines;
+
+/// <summary>Makes join tokens through an agent's API.</summary>
+/// <param name="client">Its token needs <c>acl:write</c> and <c>agent:read</c>.</param>
+/// <param name="authorities">The text of the servers' <c>ca_file</c>.</param>
+public sealed class Invitations(ApiClient client, string authorities)
+{
+    /// <summary>Where <c>init</c> and <c>join</c> write by default, and the packages' service reads.</summary>
+    public const string ConfigFolder = "/etc/consul.d";
+
+    /// <summary>The path of the <c>ca_file</c> in that folder.</summary>
+    public const string AuthorityFile = "tls/servers-ca.pem";
+
+    public static readonly GoDuration DefaultLifetime = GoDuration.FromSeconds(3600);
+
+    /// <exception cref="ApiException">The agent refuses.</exception>
+    public async Task<JoinToken> CreateAsync(
+        bool isForServers,
+        GoDuration lifetime,
+        CancellationToken cancellationToken
+    )
+    {
+        var trust =
+            CertificateTrust.FromPem(authorities)
+            ?? throw new CommandException("The file of the servers' authority has no certificate.");
+        var token = new JoinToken
+        {
+            IsForServers = isForServers,
+            Datacenter = (await client.Agent.SelfAsync(cancellationToken)).Config.Datacenter,
+            // .NET takes its 122 bits from the system's cryptographic generator.
+            Secret = Guid.NewGuid().ToString(),
+            Pin = JoinToken.PinOf(string.Concat(trust.Pems)),
+            Servers = await client.Status.PeersAsync(cancellationToken),
+        };
+        await client.Acl.Tokens.CreateAsync(
+            MachineTokens.OfJoin(token.Secret, isForServers, lifetime),
+            cancellationToken
+        );
+        return token;
+    }
+}

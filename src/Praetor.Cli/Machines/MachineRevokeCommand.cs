@@ -1,0 +1,84 @@
+using Praetor.Cli.Running;
+using Praetor.Client;
+using Praetor.Foundation.Text;
+using Praetor.Model.Machines;
+
+namespace Praetor.Cli.Machines;
+
+/// <summary>Deletes a join token, or the token and the records of a machine: <c>machine revoke</c>.</summary>
+internal sealed class MachineRevokeCommand() : AgentAskingCommand(HttpFlagKinds.Client)
+{
+    protected override string Usage => "consul machine revoke [options] NAME|TOKEN";
+
+    protected override string Description =>
+        """
+            Revokes a join token; the machines that have joined with it stay. Or revokes a
+            machine: deletes its agent's token, and removes it from the members and the
+            catalog. That needs acl:write, operator:write and node:write.
+            """;
+
+    protected override Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    ) =>
+        arguments is not [var subject]
+            ? Task.FromResult(FailWithHelp(context, "Name one machine or one join token."))
+            : AskAsync(
+                context,
+                "Error revoking",
+                async client =>
+                {
+                    context.Output.WriteLine(
+                        JoinToken.Parse(subject) is { } token
+                            ? await RevokeAsync(client, token, cancellationToken)
+                            : await RevokeAsync(client, NameCase.Lower(subject), cancellationToken)
+                    );
+                    return ExitCodes.Success;
+                }
+            );
+
+    private static async Task<string> RevokeAsync(
+        ApiClient client,
+        JoinToken token,
+        CancellationToken cancellationToken
+    )
+    {
+        await client.Acl.Tokens.DeleteAsync(
+            MachineTokens.AccessorOfJoin(token.Secret, token.IsForServers),
+            cancellationToken
+        );
+        return "Revoked the join token.";
+    }
+
+    /// <summary>Each step is skipped if it is done, so that the command can be repeated once the machine is stopped.</summary>
+    private static async Task<string> RevokeAsync(ApiClient client, string node, CancellationToken cancellationToken)
+    {
+        var accessor = MachineTokens.AccessorOfMachine(node);
+        var hasToken = (await client.Acl.Tokens.ListAsync(new(), cancellationToken)).Any(it =>
+            it.AccessorID == accessor
+        );
+        if (hasToken)
+        {
+            await client.Acl.Tokens.DeleteAsync(accessor, cancellationToken);
+        }
+
+        if (
+            (await client.Agent.MembersAsync(segment: "", ofWan: false, filter: "", cancellationToken)).Any(it =>
+                it.Name == node
+            )
+        )
+        {
+            await client.Agent.ForceLeaveAsync(node, forgets: true, ofWan: false, cancellationToken);
+        }
+        else if (!hasToken)
+        {
+            throw new CommandException("This is neither the name of a machine nor a whole join token.");
+        }
+
+        await client.Catalog.DeregisterAsync(new() { Node = node }, cancellationToken);
+        return hasToken
+            ? $"Revoked {node}. It still has the gossip key, and a server also the authority's key:\nif it was stolen, see \"Revoke\" in docs/howto/start-a-secure-cluster.md."
+            : $"Removed {node}. It had no token from a join, so none was deleted.";
+    }
+}

@@ -1,0 +1,13 @@
+using Praetor.Configuration.Build;
+using Praetor.Configuration.Keys;
+
+namespace Praetor.Configuration;
+
+/// <summary>What <c>init</c> and <c>join TOKEN</c> configure beyond Consul's keys.</summary>
+/// <param name="AuthorityKeyFile">The key of the servers' authority; empty if this agent does not have it.</param>
+/// <param name="RemembersServers">Whether the servers of the last run are added to <c>retry_join</c>.</param>
+public sealed record MachinesConfig(string AuthorityKeyFile, bool RemembersServers)
+{
+    internal static MachinesConfig Read(ConfigReader read) =>
+        new(read.Get(MachineKeys.AuthorityKeyFile), read.Get(MachineKeys.RememberServers));
+}

@@ -1,0 +1,57 @@
+using System.Security.Cryptography;
+using System.Text;
+using Praetor.Foundation.Ids;
+
+namespace Praetor.Model.Machines;
+
+/// <summary>The one word that an operator carries to a new machine: docs/internals/machines.md.</summary>
+public sealed record JoinToken
+{
+    /// <summary>No address begins so, which tells <c>join TOKEN</c> from <c>join ADDRESS</c>.</summary>
+    public const string Prefix = "praetor1+";
+
+    /// <summary>The role that its bearer asks for. The servers decide by <see cref="MachineTokens.AccessorOfJoin"/>.</summary>
+    public required bool IsForServers { get; init; }
+
+    public required string Datacenter { get; init; }
+
+    /// <summary>The secret of an ACL token that has no rights, and expires.</summary>
+    public required string Secret { get; init; }
+
+    /// <summary>From <see cref="PinOf"/>.</summary>
+    public required string Pin { get; init; }
+
+    /// <summary>The addresses of the server ports when the token was made.</summary>
+    public required IReadOnlyList<string> Servers { get; init; }
+
+    public string Text =>
+        $"{Prefix}{MachineTokens.RoleOf(IsForServers)}+{Datacenter}+{Secret}+{Pin}+{string.Join('+', Servers)}";
+
+    /// <summary>The hash of the whole text of the authorities, so that an attacker cannot add one.</summary>
+    public static string PinOf(string authorities) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(authorities)));
+
+    /// <summary>Null if the text is not a whole token.</summary>
+    public static JoinToken? Parse(string text) =>
+        text.StartsWith(Prefix, StringComparison.Ordinal)
+        && text.Split('+')
+            is [
+                _,
+                ("server" or "client")
+                and var role,
+                var datacenter,
+                var secret,
+                { Length: 64 } pin,
+                .. { Length: > 0 } servers,
+            ]
+        && UuidText.IsValid(secret)
+            ? new JoinToken
+            {
+                IsForServers = role == "server",
+                Datacenter = datacenter,
+                Secret = secret,
+                Pin = pin,
+                Servers = servers,
+            }
+            : null;
+}

@@ -1,0 +1,60 @@
+using Praetor.Foundation.Wire;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Model.Machines;
+
+/// <summary>The methods of <c>join TOKEN</c>, which a caller without a certificate may use. Consul does not have them.</summary>
+public static class MachineMethods
+{
+    internal static readonly MethodFamily Family = new();
+
+    /// <summary>The authorities of the servers' certificates, which are public.</summary>
+    public static readonly RpcMethod<MachineRequest, MachineAuthorities> Authorities = Family.Add<
+        MachineRequest,
+        MachineAuthorities
+    >("Machine.Authorities");
+
+    /// <summary>Gives the bearer of a join token what a new agent needs.</summary>
+    public static readonly RpcMethod<MachineRequest, Admission> Join = Family.Add<MachineRequest, Admission>(
+        "Machine.Join"
+    );
+
+    /// <summary>Whether a method is one of these.</summary>
+    public static bool Has(RpcMethod method) => Family.Methods.Contains(method);
+}
+
+/// <summary>What a new machine asks to be. Its token is the secret of a <see cref="JoinToken"/>. Empty for <c>Machine.Authorities</c>.</summary>
+[WireRecord]
+public sealed partial record MachineRequest : WriteRequest
+{
+    public string Node { get; init; } = "";
+
+    public bool IsServer { get; init; }
+}
+
+/// <summary>Answers <c>Machine.Authorities</c>.</summary>
+[WireRecord]
+public sealed partial record MachineAuthorities
+{
+    public string Pem { get; init; } = "";
+}
+
+/// <summary>The secrets and settings of a new agent.</summary>
+[WireRecord]
+public sealed partial record Admission
+{
+    public string Datacenter { get; init; } = "";
+
+    public string Domain { get; init; } = "";
+
+    public string GossipKey { get; init; } = "";
+
+    /// <summary>The gossip addresses of the servers.</summary>
+    public IReadOnlyList<string>? Servers { get; init; }
+
+    /// <summary>The secret of a token with only the identity of the node.</summary>
+    public string AgentToken { get; init; } = "";
+
+    /// <summary>The private key of the servers' authority, in PEM; empty for a client.</summary>
+    public string AuthorityKey { get; init; } = "";
+}

@@ -1,0 +1,112 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using System.Text;
+using Microsoft.Extensions.Logging;
+using Praetor.Certificates.Issuing;
+using Praetor.Certificates.Pem;
+using Praetor.Certificates.Trust;
+using Praetor.Foundation.Network;
+using Praetor.Foundation.Storage;
+using Praetor.Platform.Storage;
+
+namespace Praetor.Platform.Tls;
+
+/// <summary>
+/// Issues and renews the certificate of a server that has the key of its authority. It needs no other server, so a cluster whose certificates have
+/// all expired still starts. Certificate and key are one file, which is replaced at once; <see cref="AgentCertificates"/> then loads it.
+/// </summary>
+/// <param name="files">Names the authority and the file to write.</param>
+/// <param name="authorityKey">The key of the first authority, in PEM.</param>
+/// <param name="names">The DNS names of the certificate.</param>
+/// <param name="time">The clock.</param>
+/// <param name="logger">Gets each renewal and failure.</param>
+public sealed partial class ServerCertificate(
+    TlsProtocolSettings files,
+    string authorityKey,
+    IReadOnlyList<string> names,
+    TimeProvider time,
+    ILogger<ServerCertificate> logger
+)
+{
+    /// <summary>A certificate begins this much earlier, for machines whose clocks are behind.</summary>
+    public static readonly TimeSpan ClockMargin = TimeSpan.FromHours(1);
+
+    private const int Days = 90;
+    private static readonly TimeSpan RemainderMin = TimeSpan.FromDays(60);
+    private static readonly TimeSpan Interval = TimeSpan.FromHours(1);
+
+    /// <summary>Renews the certificate whenever it is due, until stopping.</summary>
+    public async Task RunAsync(CancellationToken stopping)
+    {
+        while (true)
+        {
+            await Task.Delay(Interval, time, stopping);
+            await RenewIfDueAsync();
+        }
+    }
+
+    /// <summary>Writes a new certificate if the present one is missing, would be refused, or ends soon. A failure is logged.</summary>
+    public async Task RenewIfDueAsync()
+    {
+        try
+        {
+            var (authorities, now) = (await File.ReadAllTextAsync(files.AuthorityFile), time.GetUtcNow());
+            using var authority = new AgentAuthority(KeyPair.FromPem(authorities, authorityKey));
+            if (IsDue(authority, now))
+            {
+                await IssueAsync(authority, now);
+                LogIssued(logger, files.CertificateFile);
+            }
+        }
+        catch (Exception failure)
+            when (failure is IOException or UnauthorizedAccessException or StorageException or CryptographicException)
+        {
+            LogFailed(logger, failure.Message);
+        }
+    }
+
+    private bool IsDue(AgentAuthority authority, DateTimeOffset now)
+    {
+        try
+        {
+            using var present = MeshCertificates.FromPem(File.ReadAllText(files.CertificateFile));
+            return present.NotAfter.ToUniversalTime() - now < RemainderMin
+                || CertificateTrust.FromPem(authority.Certificate.ExportCertificatePem()) is not { } trust
+                || names.Any(name => trust.FaultOf(present, [], CertificatePurpose.Server, name, now) is not null);
+        }
+        catch (Exception unusable) when (unusable is FileNotFoundException or CryptographicException)
+        {
+            return true;
+        }
+    }
+
+    private async Task IssueAsync(AgentAuthority authority, DateTimeOffset now)
+    {
+        var options = new CertificateOptions
+        {
+            Days = Days,
+            CommonName = "Praetor server",
+            DnsNames = names,
+            Purposes = [CertificatePurpose.Server, CertificatePurpose.Client],
+        };
+        using var issued = authority.Issue(options, now - ClockMargin);
+        using var key = issued.GetECDsaPrivateKey();
+        var file = new FileInfo(files.CertificateFile);
+        var text = $"{issued.ExportCertificatePem()}\n{key?.ExportECPrivateKeyPem()}\n";
+        await ReplacedFile.WriteAsync(new FileDisk(file.DirectoryName ?? "."), file.Name, Encoding.UTF8.GetBytes(text));
+    }
+
+    [LoggerMessage(
+        EventId = 15006,
+        Level = LogLevel.Information,
+        Message = "This server has issued itself a new certificate: file={File}"
+    )]
+    private static partial void LogIssued(ILogger logger, string file);
+
+    [LoggerMessage(
+        EventId = 15007,
+        Level = LogLevel.Error,
+        Message = "This server cannot issue its certificate, will retry in an hour; check ca_file, cert_file and machines.ca_key_file: error={Error}"
+    )]
+    private static partial void LogFailed(ILogger logger, string error);
+}

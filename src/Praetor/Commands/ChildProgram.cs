@@ -1,0 +1,108 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using Praetor.Cli.Running;
+using Praetor.Client;
+
+namespace Praetor.Commands;
+
+/// <summary>This executable with another command, as a child process that is killed when it is disposed. Its output is shown only if it fails.</summary>
+internal sealed class ChildProgram : IDisposable
+{
+    private const int LinesMax = 15;
+
+    // Enough for a debug build on a busy machine.
+    private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+
+    private readonly ConcurrentQueue<string> _lines = new();
+    private readonly Process _process;
+
+    public ChildProgram(params string[] arguments)
+    {
+        var line = LineOf(arguments);
+        _process = new Process
+        {
+            StartInfo = new(line[0], line[1..]) { RedirectStandardOutput = true, RedirectStandardError = true },
+        };
+        // The user's variables may name another cluster.
+        var variables = _process.StartInfo.Environment;
+        variables
+            .Keys.Where(static name => name.StartsWith("CONSUL_", StringComparison.Ordinal))
+            .ToList()
+            .ForEach(name => variables.Remove(name));
+        // A runtime that is killed would leave the sockets for debuggers in the temporary folder.
+        variables["DOTNET_EnableDiagnostics"] = "0";
+        _process.OutputDataReceived += Keep;
+        _process.ErrorDataReceived += Keep;
+        _process.Start();
+        _process.BeginOutputReadLine();
+        _process.BeginErrorReadLine();
+    }
+
+    /// <summary>The program and its arguments, also if this process is <c>dotnet praetor.dll</c>.</summary>
+    public static string[] LineOf(params string[] arguments) =>
+        (Environment.ProcessPath ?? "praetor") is var path && Path.GetFileNameWithoutExtension(path) == "dotnet"
+            ? [path, Environment.GetCommandLineArgs()[0], .. arguments]
+            : [path, .. arguments];
+
+    /// <summary>Repeats a request to agents that are starting, until it is answered.</summary>
+    /// <exception cref="CommandException">One of them has ended, or the time is over.</exception>
+    public static async Task RetryAsync(
+        IReadOnlyList<ChildProgram> agents,
+        Func<Task> ask,
+        CancellationToken cancellationToken
+    )
+    {
+        var waited = Stopwatch.StartNew();
+        while (true)
+        {
+            try
+            {
+                await ask();
+                return;
+            }
+            catch (ApiException refused)
+            {
+                await Task.Delay(Pause, cancellationToken);
+                var fault = agents.Select(static it => it.Fault()).OfType<string>().FirstOrDefault();
+                if (fault is not null || waited.Elapsed > WaitMax)
+                {
+                    throw new CommandException(fault ?? $"The agent did not become ready: {refused.Message}");
+                }
+            }
+        }
+    }
+
+    /// <summary>The end of its output if it has ended; null while it runs.</summary>
+    public string? Fault()
+    {
+        if (!_process.HasExited)
+        {
+            return null;
+        }
+
+        // For the rest of the output.
+        _process.WaitForExit();
+        return $"`{string.Join(' ', _process.StartInfo.ArgumentList)}` has ended:\n{string.Join('\n', _lines)}";
+    }
+
+    public void Dispose()
+    {
+        _process.Kill();
+        _process.WaitForExit();
+        _process.Dispose();
+    }
+
+    private void Keep(object sender, DataReceivedEventArgs line)
+    {
+        if (line.Data is { } text)
+        {
+            _lines.Enqueue(text);
+        }
+
+        if (_lines.Count > LinesMax)
+        {
+            _lines.TryDequeue(out _);
+        }
+    }
+}

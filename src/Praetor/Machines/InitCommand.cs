@@ -1,0 +1,156 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Praetor.Certificates.Issuing;
+using Praetor.Cli.Machines;
+using Praetor.Cli.Running;
+using Praetor.Client;
+using Praetor.Commands;
+using Praetor.Configuration;
+using Praetor.Foundation.Flags;
+using Praetor.Foundation.Text;
+using Praetor.Model.Machines;
+using Praetor.Platform.Ids;
+using Praetor.Platform.Tls;
+
+namespace Praetor.Machines;
+
+/// <summary>Makes the first server of a secured cluster: <c>init</c>.</summary>
+internal sealed class InitCommand : SetUpCommand
+{
+    private const int AuthorityDays = 20 * 365;
+    private const int GossipKeyBytes = 32;
+
+    private readonly RandomIdSource _ids = new();
+    private readonly GoFlag<string> _datacenter;
+
+    public InitCommand() =>
+        _datacenter = Flags.AddString(
+            "datacenter",
+            "",
+            "The name of the datacenter; by default the configured one, or dc1."
+        );
+
+    protected override string Usage => "consul init [options]";
+
+    protected override string Description =>
+        """
+            Makes this machine the first server of a new cluster with TLS, encrypted gossip
+            and access control that denies by default. Prints the management token, and
+            the commands with which other machines join.
+            """;
+
+    protected override async Task WriteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        MachineFiles files,
+        AgentConfig present,
+        CancellationToken cancellationToken
+    )
+    {
+        if (arguments.Count > 0)
+        {
+            throw new CommandException("Should have no non-flag arguments.");
+        }
+
+        using var signal = new EndSignal(context, cancellationToken);
+        using var authority = AgentAuthority.Create(
+            new() { Days = AuthorityDays },
+            context.Clock.GetUtcNow() - ServerCertificate.ClockMargin
+        );
+        using var key = authority.Certificate.GetECDsaPrivateKey();
+        var authorities = authority.Certificate.ExportCertificatePem() + "\n";
+        var admission = new Admission
+        {
+            Datacenter = _datacenter.Value.Length > 0 ? NameCase.Lower(_datacenter.Value) : present.Node.Datacenter,
+            Domain = present.Node.Domain,
+            GossipKey = Convert.ToBase64String(RandomNumberGenerator.GetBytes(GossipKeyBytes)),
+            AgentToken = _ids.NewUuid(),
+            AuthorityKey = $"{key?.ExportECPrivateKeyPem()}\n",
+        };
+        try
+        {
+            await files.WriteAsync(admission, authorities);
+            context.Output.WriteLine(await BootstrapAsync(files, admission, authorities, signal.Token));
+        }
+        catch (Exception failure) when (failure is CommandException or ApiException or OperationCanceledException)
+        {
+            files.Delete();
+            throw new CommandException($"{failure.Message}\nNo cluster was made, and its files are removed.");
+        }
+    }
+
+    /// <summary>
+    /// Runs the server once to write the first tokens, so that neither <c>bootstrap</c> nor the management token stays in the configuration.
+    /// Meanwhile its API is a socket in a folder that other users cannot enter.
+    /// </summary>
+    private async Task<string> BootstrapAsync(
+        MachineFiles files,
+        Admission admission,
+        string authorities,
+        CancellationToken cancellationToken
+    )
+    {
+        var (folder, management) = (Directory.CreateTempSubdirectory("praetor-"), _ids.NewUuid());
+        try
+        {
+            var (path, address) = (
+                Path.Combine(folder.FullName, "init.hcl"),
+                $"unix://{Path.Combine(folder.FullName, "api")}"
+            );
+            var settings = $$"""
+                bootstrap_expect = 1
+                addresses { http = {{GoQuote.Quote(address)}} }
+                ports { http = 8500 }
+                performance { raft_multiplier = 1 }
+                acl { tokens { initial_management = "{{management}}" } }
+                """;
+            await File.WriteAllTextAsync(path, settings, cancellationToken);
+            using var server = new ChildProgram("agent", "-config-dir", files.ConfigFolder, "-config-file", path);
+            using var client = new ApiClient(new ClientSettings { Address = address, Token = management });
+            await ChildProgram.RetryAsync(
+                [server],
+                () => client.Acl.Tokens.ReadAsync("self", new(), cancellationToken),
+                cancellationToken
+            );
+            var own = MachineTokens.OfMachine(
+                new() { NodeName = files.Node, Datacenter = admission.Datacenter },
+                "Machine that ran init"
+            );
+            await client.Acl.Tokens.CreateAsync(own with { SecretID = admission.AgentToken }, cancellationToken);
+            return await ReportAsync(files, management, new Invitations(client, authorities), cancellationToken);
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+
+    private static async Task<string> ReportAsync(
+        MachineFiles files,
+        string management,
+        Invitations invitations,
+        CancellationToken cancellationToken
+    )
+    {
+        var servers = await invitations.CreateAsync(isForServers: true, Invitations.DefaultLifetime, cancellationToken);
+        var clients = await invitations.CreateAsync(
+            isForServers: false,
+            Invitations.DefaultLifetime,
+            cancellationToken
+        );
+        return $"""
+            {files.Node} is the first server of {servers.Datacenter}. Its configuration is in {files.ConfigFolder}.
+
+            The management token may do everything. It is shown only now, so put it in a secret store:
+                export CONSUL_HTTP_TOKEN={management}
+
+            On two more servers:
+                praetor join {servers.Text}
+
+            On every other machine:
+                praetor join {clients.Text}
+
+            These two tokens expire in an hour; `praetor machine invite` makes others.
+            """;
+    }
+}

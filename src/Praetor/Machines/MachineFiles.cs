@@ -1,0 +1,166 @@
+using System.Text;
+using Praetor.Cli.Machines;
+using Praetor.Cli.Running;
+using Praetor.Configuration;
+using Praetor.Configuration.Sources;
+using Praetor.Foundation.Storage;
+using Praetor.Model.Machines;
+using Praetor.Platform.Files;
+using Praetor.Platform.Network;
+using Praetor.Platform.Storage;
+using static Praetor.Foundation.Text.GoQuote;
+
+namespace Praetor.Machines;
+
+/// <summary>The configuration that <c>init</c> and <c>join TOKEN</c> write. Only their user can read the files.</summary>
+internal sealed record MachineFiles
+{
+    private const string Settings = "praetor.hcl";
+    private const string Role = "praetor-role.hcl";
+    private const string Secrets = "praetor-secrets.hcl";
+    private const string AuthorityKey = "tls/servers-ca-key.pem";
+
+    private static readonly string[] Names = [Settings, Role, Secrets, AuthorityKey, Invitations.AuthorityFile];
+
+    public required string ConfigFolder { get; init; }
+
+    public required string DataFolder { get; init; }
+
+    public required string Node { get; init; }
+
+    public required string Bind { get; init; }
+
+    private string OwnSettings =>
+        $"""
+            node_name  = {Quote(Node)}
+            data_dir   = {Quote(DataFolder)}
+            bind_addr  = {Quote(Bind)}
+            """;
+
+    /// <summary>Finds what would fail on this machine before the servers are asked, since they give each name only once.</summary>
+    /// <returns>The operator's own configuration, with this machine's name, folder and address.</returns>
+    /// <exception cref="CommandException">An agent has been set up here, or its configuration would be refused.</exception>
+    public async Task<AgentConfig> PrepareAsync()
+    {
+        if (
+            Names.Select(PathOf).Concat(DataEntries().Select(static it => it.FullName)).FirstOrDefault(Path.Exists) is
+            { } found
+        )
+        {
+            throw new CommandException(
+                $"This machine seems to be set up already: {found} exists. Nothing was changed."
+            );
+        }
+
+        foreach (var disk in new FileDisk[] { new(ConfigFolder), new(DataFolder) })
+        {
+            disk.CreateDirectory("");
+            disk.Delete(await ReplacedFile.PrepareAsync(disk, Settings, "\n"u8.ToArray()));
+        }
+
+        return Load(OwnSettings);
+    }
+
+    /// <exception cref="CommandException">Other files of the folder contradict these.</exception>
+    public async Task WriteAsync(Admission admission, string authorities)
+    {
+        // An agent warns of files beside its configuration.
+        new FileDisk(ConfigFolder).CreateDirectory("tls");
+        await WriteAsync(Invitations.AuthorityFile, authorities);
+        if (admission.AuthorityKey.Length > 0)
+        {
+            await WriteAsync(AuthorityKey, admission.AuthorityKey);
+        }
+
+        await WriteAsync(
+            Secrets,
+            $"encrypt = {Quote(admission.GossipKey)}\nacl {{ tokens {{ agent = {Quote(admission.AgentToken)} }} }}\n"
+        );
+        await WriteAsync(Settings, SettingsOf(admission));
+        await WriteAsync(
+            Role,
+            admission.AuthorityKey.Length > 0 ? ServerSettings() : "server = false\nauto_encrypt { tls = true }\n"
+        );
+        var config = Load();
+        if (
+            config.Node.DataDirectory != DataFolder
+            || config.Node.Name != Node
+            || config.Node.Datacenter != admission.Datacenter
+            || config.Acl.Settings.DefaultPolicy != "deny"
+        )
+        {
+            throw new CommandException(
+                $"Another file in {ConfigFolder} overrides data_dir, node_name, datacenter or acl.default_policy of {Settings}."
+            );
+        }
+    }
+
+    /// <summary>Undoes a failed attempt. <see cref="PrepareAsync"/> has seen that none of this was there before.</summary>
+    public void Delete()
+    {
+        Array.ForEach(Names, name => File.Delete(PathOf(name)));
+        DataEntries().OfType<DirectoryInfo>().ToList().ForEach(static folder => folder.Delete(recursive: true));
+        DataEntries().ForEach(static file => file.Delete());
+    }
+
+    private List<FileSystemInfo> DataEntries() =>
+        Directory.Exists(DataFolder)
+            ? [.. new DirectoryInfo(DataFolder).GetFileSystemInfos().Where(static it => it.Name != "lost+found")]
+            : [];
+
+    private AgentConfig Load(params string[] fragments)
+    {
+        var outcome = AgentConfigLoader.Load(
+            new ConfigInput { Paths = [ConfigFolder], Fragments = fragments },
+            new ConfigFiles(),
+            new MachineNetwork()
+        );
+        return outcome.Config ?? throw new CommandException(outcome.ErrorText);
+    }
+
+    private string SettingsOf(Admission admission) =>
+        $$"""
+            # Written once, by `praetor init` or `praetor join`. Edit it like any other configuration.
+            {{OwnSettings}}
+            datacenter = {{Quote(admission.Datacenter)}}
+            domain     = {{Quote(admission.Domain)}}
+            retry_join = [{{string.Join(", ", (admission.Servers ?? []).Select(static it => Quote(it)))}}]
+            machines { remember_servers = true }
+            ui_config { enabled = true }
+            ports { grpc = 8502 }
+            acl {
+              enabled                  = true
+              default_policy           = "deny"
+              enable_token_persistence = true
+            }
+            tls {
+              internal_rpc {
+                ca_file                = {{Quote(PathOf(Invitations.AuthorityFile))}}
+                verify_outgoing        = true
+                verify_server_hostname = true
+              }
+            }
+
+            """;
+
+    private string ServerSettings() =>
+        $$"""
+            server = true
+            auto_encrypt { allow_tls = true }
+            machines { ca_key_file = {{Quote(PathOf(AuthorityKey))}} }
+            tls {
+              internal_rpc {
+                # The server writes and renews this file.
+                cert_file       = {{Quote(Path.Combine(DataFolder, "server.pem"))}}
+                key_file        = {{Quote(Path.Combine(DataFolder, "server.pem"))}}
+                verify_incoming = true
+              }
+            }
+
+            """;
+
+    private ValueTask WriteAsync(string name, string text) =>
+        ReplacedFile.WriteAsync(new FileDisk(ConfigFolder), name, Encoding.UTF8.GetBytes(text));
+
+    private string PathOf(string name) => Path.Combine(ConfigFolder, name);
+}

@@ -1,0 +1,78 @@
+using System.Net;
+using System.Net.Security;
+using System.Security.Authentication;
+using Praetor.Certificates.Connections;
+using Praetor.Certificates.Trust;
+using Praetor.Composition;
+using Praetor.Model.Machines;
+using Praetor.Model.Membership;
+using Praetor.Model.Rpc;
+using Praetor.Rpc.Pool;
+using Praetor.Rpc.Port;
+
+namespace Praetor.Machines;
+
+/// <summary>Asks one server to admit this machine. The token's secret is sent only to a server of the authorities that the token pins.</summary>
+internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
+{
+    public async Task<RpcResult<(Admission Admission, string Authorities)>> JoinAsync(
+        string node,
+        CancellationToken cancellationToken
+    )
+    {
+        // Anyone may answer this call, so the request is empty.
+        var offer = await LinkWith(trust: null).CallAsync(MachineMethods.Authorities, new(), cancellationToken);
+        if (!offer.TryGet(out var offered, out var error))
+        {
+            return error;
+        }
+
+        if (JoinToken.PinOf(offered.Pem) != token.Pin || CertificateTrust.FromPem(offered.Pem) is not { } trust)
+        {
+            return RpcError.Invalid("its certificate authority is not the one that the token pins");
+        }
+
+        var request = new MachineRequest
+        {
+            Token = token.Secret,
+            Node = node,
+            IsServer = token.IsForServers,
+        };
+        var answer = await LinkWith(trust).CallAsync(MachineMethods.Join, request, cancellationToken);
+        return answer.TryGet(out var admission, out error) ? RpcResult.Of((admission, offered.Pem)) : error;
+    }
+
+    private FirstCallLink LinkWith(CertificateTrust? trust)
+    {
+        var options = new TlsClient { Trust = trust }.Options(NodeMachine.NameForJoins(token.Datacenter));
+        var tls = new PortTls
+        {
+            IsRequiredOutgoing = true,
+            Connect = (connection, _, ended) => ConnectAsync(connection, options, ended),
+        };
+        return new(
+            new ServerDialer(() => tls, TimeProvider.System),
+            new ServerAddress("", token.Datacenter, address.ToString(), UsesTls: true),
+            TimeProvider.System
+        );
+    }
+
+    private static async ValueTask<SslStream> ConnectAsync(
+        Stream connection,
+        SslClientAuthenticationOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        var tls = new SslStream(connection);
+        try
+        {
+            await tls.AuthenticateAsClientAsync(options, cancellationToken);
+            return tls;
+        }
+        catch (AuthenticationException refused)
+        {
+            await tls.DisposeAsync();
+            throw new IOException($"TLS handshake failed: {refused.Message}", refused);
+        }
+    }
+}

@@ -1,0 +1,152 @@
+using System.ComponentModel;
+using System.Diagnostics;
+using Praetor.Cli.Machines;
+using Praetor.Cli.Running;
+using Praetor.Commands;
+using Praetor.Configuration;
+using Praetor.Foundation.Flags;
+using Praetor.Foundation.Storage;
+using Praetor.Foundation.Text;
+
+namespace Praetor.Machines;
+
+/// <summary>What <c>init</c> and <c>join TOKEN</c> share: they write a machine's configuration, and then start its agent.</summary>
+internal abstract class SetUpCommand : Command
+{
+    // The name of the packages' unit, and of its user.
+    private const string Service = "consul";
+
+    // Set for the child that writes the files as that user.
+    private const string ChildVariable = "PRAETOR_WRITES_FOR_SERVICE";
+
+    private static readonly string[] UnitRoots = ["/etc", "/lib", "/usr/lib"];
+
+    private readonly GoFlag<string> _configFolder;
+    private readonly GoFlag<string> _dataFolder;
+    private readonly GoFlag<string> _node;
+    private readonly GoFlag<string> _bind;
+    private readonly GoFlag<bool> _starts;
+
+    protected SetUpCommand()
+    {
+        _configFolder = Flags.AddString(
+            "config-dir",
+            Invitations.ConfigFolder,
+            "The folder to which the configuration is written."
+        );
+        _dataFolder = Flags.AddString("data-dir", "/opt/consul", "The agent's data directory. It must be empty.");
+        _node = Flags.AddString("node", "", "The name of this machine; by default its host name without the domain.");
+        _bind = Flags.AddString(
+            "bind",
+            "{{ GetPrivateIP }}",
+            "The address at which the other machines reach this one."
+        );
+        _starts = Flags.AddBool(
+            "start",
+            true,
+            "Starts the agent: as the package's service of systemd, or without one in the foreground."
+        );
+    }
+
+    private bool IsForService =>
+        Environment.IsPrivilegedProcess
+        && Path.TrimEndingDirectorySeparator(_configFolder.Value) == Invitations.ConfigFolder
+        && Directory.Exists("/run/systemd/system")
+        && UnitRoots.Any(static root => File.Exists($"{root}/systemd/system/{Service}.service"));
+
+    protected sealed override async Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return IsForService
+                ? await SetUpServiceAsync(cancellationToken)
+                : await SetUpHereAsync(context, arguments, cancellationToken);
+        }
+        catch (Exception failure)
+            when (failure is IOException or UnauthorizedAccessException or StorageException or Win32Exception)
+        {
+            throw new CommandException($"Error setting up this machine: {failure.Message}");
+        }
+    }
+
+    /// <summary>Gets or makes the secrets of this machine, and writes its files.</summary>
+    /// <param name="context">Gets the report.</param>
+    /// <param name="arguments">What follows the flags.</param>
+    /// <param name="files">They are prepared.</param>
+    /// <param name="present">What the folder's other files configure.</param>
+    /// <param name="cancellationToken">Ends the attempt.</param>
+    protected abstract Task WriteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        MachineFiles files,
+        AgentConfig present,
+        CancellationToken cancellationToken
+    );
+
+    /// <summary>The service's user writes the files: it must own them, and root must not follow links in that user's folders.</summary>
+    private async Task<int> SetUpServiceAsync(CancellationToken cancellationToken)
+    {
+        var line = ChildProgram.LineOf(Environment.GetCommandLineArgs()[1..]);
+        var code = await ExitCodeOfAsync(
+            new(line[0], line[1..])
+            {
+                UserName = Service,
+                WorkingDirectory = "/",
+                Environment = { [ChildVariable] = "1" },
+            },
+            cancellationToken
+        );
+        return code == ExitCodes.Success && _starts.Value
+            ? await ExitCodeOfAsync(new("systemctl", ["enable", "--now", Service]), cancellationToken)
+            : code;
+    }
+
+    private static async Task<int> ExitCodeOfAsync(ProcessStartInfo program, CancellationToken cancellationToken)
+    {
+        using var process = new Process { StartInfo = program };
+        process.Start();
+        await process.WaitForExitAsync(cancellationToken);
+        return process.ExitCode;
+    }
+
+    private async Task<int> SetUpHereAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        var files = new MachineFiles
+        {
+            ConfigFolder = FullPathOf(_configFolder),
+            DataFolder = FullPathOf(_dataFolder),
+            Node = _node.Value.Length > 0 ? _node.Value : NameCase.Lower(Environment.MachineName),
+            Bind = _bind.Value,
+        };
+        await WriteAsync(context, arguments, files, await files.PrepareAsync(), cancellationToken);
+        context.Output.Flush();
+        if (context.Environment(ChildVariable) is not null)
+        {
+            // The unit starts only if this file is not empty.
+            await File.AppendAllTextAsync(
+                Path.Combine(files.ConfigFolder, "consul.hcl"),
+                "\n# praetor.hcl has the settings of the cluster.\n",
+                cancellationToken
+            );
+            return ExitCodes.Success;
+        }
+
+        // The agent replaces this process, so that the list of processes no longer shows a join token.
+        return _starts.Value
+            ? context.HandOver(_ => ChildProgram.LineOf("agent", "-config-dir", files.ConfigFolder), [])
+            : ExitCodes.Success;
+    }
+
+    private static string FullPathOf(GoFlag<string> folder) =>
+        folder.Value.Length > 0
+            ? Path.GetFullPath(folder.Value)
+            : throw new CommandException($"-{folder.Name} cannot be empty.");
+}

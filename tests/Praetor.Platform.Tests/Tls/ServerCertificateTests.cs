@@ -1,0 +1,74 @@
+using System.Security.Cryptography.X509Certificates;
+using Microsoft.Extensions.Logging;
+using Praetor.Certificates.Issuing;
+using Praetor.Certificates.Pem;
+using Praetor.Foundation.Network;
+using Praetor.Platform.Tls;
+using Praetor.TestKit.Clocks;
+using Praetor.TestKit.Logging;
+using Xunit;
+
+namespace Praetor.Platform.Tests.Tls;
+
+/// <summary>When a server replaces its own certificate.</summary>
+public sealed class ServerCertificateTests : IDisposable
+{
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory();
+    private readonly ManualClock _clock = new();
+
+    private TlsProtocolSettings Files =>
+        new()
+        {
+            AuthorityFile = Path.Combine(_folder.FullName, "ca.pem"),
+            CertificateFile = Path.Combine(_folder.FullName, "server.pem"),
+        };
+
+    [Theory]
+    [InlineData(29, "server.dc1.consul", false)]
+    [InlineData(31, "server.dc1.consul", true)]
+    [InlineData(400, "server.dc1.consul", true)]
+    [InlineData(0, "server.dc1.example", true)]
+    public async Task Certificate_is_renewed_after_a_month_or_for_another_name(int days, string name, bool isRenewed)
+    {
+        var key = NewAuthority();
+        var first = await RenewAsync(key);
+        _clock.Advance(TimeSpan.FromDays(days));
+
+        Assert.Equal(isRenewed, first != await RenewAsync(key, name));
+    }
+
+    [Fact]
+    public async Task New_authority_signs_only_once_its_key_is_there()
+    {
+        var old = NewAuthority();
+        var first = await RenewAsync(old);
+        var next = NewAuthority();
+
+        Assert.Equal(first, await RenewAsync(old));
+        Assert.NotEqual(first, await RenewAsync(next));
+    }
+
+    public void Dispose() => _folder.Delete(recursive: true);
+
+    private string NewAuthority()
+    {
+        using var authority = AgentAuthority.Create(new() { Days = 1000 }, _clock.GetUtcNow());
+        using var key = authority.Certificate.GetECDsaPrivateKey()!;
+        File.WriteAllText(Files.AuthorityFile, authority.Certificate.ExportCertificatePem());
+        return key.ExportECPrivateKeyPem();
+    }
+
+    private async Task<string> RenewAsync(string key, string name = "server.dc1.consul")
+    {
+        await new ServerCertificate(
+            Files,
+            key,
+            [name],
+            _clock,
+            new LogRecorder().CreateLogger<ServerCertificate>()
+        ).RenewIfDueAsync();
+        var text = File.ReadAllText(Files.CertificateFile);
+        using var pair = KeyPair.FromPem(text, text);
+        return pair.SerialNumber;
+    }
+}

@@ -1,0 +1,158 @@
+using Praetor.Foundation.Text;
+using Praetor.Model.Acl;
+using Praetor.Model.Catalog;
+using Praetor.Model.Machines;
+using Praetor.Model.Rpc;
+using Praetor.Server.Tests.Running;
+using Praetor.TestKit.Fuzzing;
+using Xunit;
+
+namespace Praetor.Server.Tests.Machines;
+
+/// <summary>Who is admitted with a join token, and what a machine gets.</summary>
+public sealed class MachineTests : IAsyncLifetime
+{
+    private const string Management = "11111111-2222-4333-8444-555555555555";
+    private const string ForClients = "22222222-2222-4333-8444-555555555555";
+    private const string ForServers = "33333333-2222-4333-8444-555555555555";
+
+    private readonly ShiftedClock _clock = new();
+    private RunningServer _server = null!; // Set before each test.
+
+    [Theory]
+    [InlineData(ForClients, false, "")]
+    [InlineData(ForServers, true, "the key")]
+    public async Task Machine_gets_its_own_identity_and_only_a_server_the_key(string token, bool isServer, string key)
+    {
+        var admission = (await JoinAsync(token, "new", isServer)).Value;
+
+        Assert.Equal(key, admission.AuthorityKey);
+        Assert.Null(await RegisterAsync("new", admission.AgentToken));
+        Assert.NotNull(await RegisterAsync("other", admission.AgentToken));
+        Assert.NotNull(await RegisterAsync("other", token));
+        Assert.NotNull((await JoinAsync(admission.AgentToken, "other", isServer)).Error);
+    }
+
+    [Theory]
+    [InlineData(ForClients, true)]
+    [InlineData(Management, false)]
+    [InlineData("anonymous", false)]
+    [InlineData("", false)]
+    public async Task Other_token_is_denied_and_learns_no_name(string token, bool isServer) =>
+        Assert.StartsWith(
+            "Permission denied",
+            (await JoinAsync(token, "alpha", isServer)).Error?.Text,
+            StringComparison.Ordinal
+        );
+
+    [Fact]
+    public async Task Expired_token_is_denied_before_the_leader_has_deleted_it()
+    {
+        _clock.Shift = TimeSpan.FromHours(2);
+        Assert.Contains("expired", (await JoinAsync(ForClients, "new")).Error?.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("alpha")]
+    [InlineData("ALPHA")]
+    [InlineData("external")]
+    [InlineData("a\" {} acl = \"write")]
+    [InlineData("")]
+    public async Task Name_that_is_taken_or_malformed_is_refused(string node)
+    {
+        Assert.Null(await RegisterAsync("External", Management));
+        Assert.Contains("name", (await JoinAsync(ForClients, node)).Error?.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Only_one_of_many_gets_a_name() =>
+        Assert.Single(
+            await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => JoinAsync(ForClients, "new"))),
+            static it => it.Error is null
+        );
+
+    [Fact]
+    public async Task Token_admits_a_thousand_machines()
+    {
+        foreach (var batch in Enumerable.Range(0, 1000).Chunk(50))
+        {
+            Assert.All(
+                await Task.WhenAll(batch.Select(it => JoinAsync(ForClients, $"n{it}"))),
+                static it => Assert.Null(it.Error)
+            );
+        }
+
+        Assert.Contains("make another", (await JoinAsync(ForClients, "new")).Error?.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [FuzzTarget(typeof(JoinToken))]
+    public void Broken_join_token_is_refused()
+    {
+        var text = $"praetor1+client+dc1+{ForClients}+{JoinToken.PinOf("")}+10.0.0.1:8300+[::1]:8300";
+        Assert.Equal(text, JoinToken.Parse(text)?.Text);
+        DecoderFuzz.RunTexts([text], static broken => JoinToken.Parse(broken) is not null);
+    }
+
+    public async ValueTask InitializeAsync()
+    {
+        _server = await RunningServer.StartEncryptedAsync(
+            RunningServer.Settings with
+            {
+                Acl = new()
+                {
+                    Enabled = true,
+                    DefaultPolicy = "deny",
+                    InitialManagement = Management,
+                },
+            },
+            seams => seams with { AuthorityKey = "the key", Time = _clock }
+        );
+        foreach (var secret in new[] { ForClients, ForServers })
+        {
+            var token = MachineTokens.OfJoin(secret, secret == ForServers, GoDuration.FromSeconds(3600));
+            await _server.CallAsync(
+                AclMethods.TokenSet,
+                new()
+                {
+                    Token = Management,
+                    AclToken = token,
+                    Create = true,
+                }
+            );
+        }
+    }
+
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
+
+    private async Task<RpcResult<Admission>> JoinAsync(string token, string node, bool isServer = false) =>
+        await _server.TryAsync(
+            MachineMethods.Join,
+            new()
+            {
+                Token = token,
+                Node = node,
+                IsServer = isServer,
+            }
+        );
+
+    private async Task<RpcError?> RegisterAsync(string node, string token) =>
+        (
+            await _server.TryAsync(
+                CatalogMethods.Register,
+                new()
+                {
+                    Token = token,
+                    Node = node,
+                    Address = "10.0.0.1",
+                }
+            )
+        ).Error;
+
+    private sealed class ShiftedClock : TimeProvider
+    {
+        public TimeSpan Shift { get; set; }
+
+        public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + Shift;
+    }
+}
