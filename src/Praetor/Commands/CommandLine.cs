@@ -1,5 +1,6 @@
 using Praetor.Cli.Running;
 using Praetor.Configuration.Build;
+using Praetor.Demo;
 using Praetor.Machines;
 using Praetor.Model.Machines;
 using Praetor.Platform.Login;
@@ -25,6 +26,7 @@ internal static class CommandLine
                 "Runs the built-in proxy as a sidecar or gateway",
                 () => new ProxyCommand()
             ),
+            new CommandEntry("demo", "Runs a cluster with a shop in its mesh", () => new DemoCommand()),
             new CommandEntry("init", "Makes the first server of a secured cluster", () => new InitCommand()),
             new CommandEntry("machine join", "Sets up this machine with a join token", () => new MachineJoinCommand()),
             new CommandEntry("registrator", "Registers the services of containers", () => new RegistratorCommand()),

@@ -1,0 +1,161 @@
+using Praetor.Client;
+using Praetor.Commands;
+using Praetor.Foundation.Text;
+
+namespace Praetor.Demo;
+
+/// <summary>The processes of the demo and their temporary folder: three servers, a client agent on the default ports, and the sidecars. From any thread.</summary>
+internal sealed class DemoCluster : IDisposable
+{
+    private const string Entries = """
+        config_entries { bootstrap = [
+          { kind = "service-defaults", name = "storefront", protocol = "http" },
+          { kind = "service-defaults", name = "catalog", protocol = "http" },
+          { kind = "service-defaults", name = "checkout", protocol = "http" },
+          { kind = "service-defaults", name = "payments", protocol = "http" },
+          { kind = "service-resolver", name = "catalog", default_subset = "v1",
+            subsets { v1 { filter = "v1 in Service.Tags" }, v2 { filter = "v2 in Service.Tags" } } },
+          { kind = "service-intentions", name = "catalog", sources = [{ name = "storefront", action = "allow" }] },
+          { kind = "service-intentions", name = "checkout", sources = [{ name = "storefront", action = "allow" }] },
+          { kind = "service-intentions", name = "payments", sources = [{ name = "checkout", action = "allow" }] },
+        ] }
+        """;
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("praetor-demo-");
+
+    // Guards the processes, by name.
+    private readonly Lock _gate = new();
+    private readonly SortedList<string, ChildProgram> _running = new(StringComparer.Ordinal);
+
+    /// <summary>Their names and server ports; the two pools and HTTP have the next three.</summary>
+    public static IReadOnlyList<(string Name, int Port)> Servers { get; } =
+    [("server-1", 18310), ("server-2", 18320), ("server-3", 18330)];
+
+    /// <summary>Asks the client agent.</summary>
+    public ApiClient Client { get; } = new(new ClientSettings());
+
+    /// <summary>Whether the start is complete. Before that, port 8500 may belong to another agent.</summary>
+    public bool IsStarted => IsRunning("sidecars");
+
+    public async Task StartAsync(CancellationToken cancellationToken)
+    {
+        StartServers();
+        using var server = new ApiClient(new ClientSettings { Address = $"127.0.0.1:{Servers[0].Port + 3}" });
+        await AwaitEntriesAsync(server, cancellationToken);
+
+        // Only now, so that there is a leader as soon as port 8500 is open.
+        var services = string.Concat(ShopInstance.All.Select(static it => it.Definition));
+        StartAgent("shop", "ui_config { enabled = true }\nports { grpc = 8502 }\n" + services);
+        await AwaitEntriesAsync(Client, cancellationToken);
+        Start("sidecars", ["connect", "proxy", .. ShopInstance.All.Select(static it => $"-sidecar-for={it.Id}")]);
+    }
+
+    /// <summary>Starts those that do not run. Autopilot keeps a dead one, so that the console goes on showing it.</summary>
+    public void StartServers()
+    {
+        foreach (var (name, port) in Servers)
+        {
+            var settings = $$"""
+                server = true, bootstrap_expect = {{Servers.Count}}
+                ports { server = {{port}}, serf_lan = {{port + 1}}, serf_wan = {{port + 2}}, http = {{port
+                    + 3}}, dns = -1, grpc_tls = -1 }
+                performance { raft_multiplier = 1 }
+                autopilot { cleanup_dead_servers = false }
+                {{Entries}}
+                """;
+            StartAgent(name, settings);
+        }
+    }
+
+    /// <summary>Null during an election.</summary>
+    public Task<string?> LeaderAsync(CancellationToken cancellationToken) => LeaderAsync(Client, cancellationToken);
+
+    public bool IsRunning(string name)
+    {
+        lock (_gate)
+        {
+            return _running.ContainsKey(name);
+        }
+    }
+
+    /// <summary>Kills a server, unless one is dead already: the group keeps its majority.</summary>
+    public void Kill(string name)
+    {
+        lock (_gate)
+        {
+            if (Servers.All(it => _running.ContainsKey(it.Name)) && _running.Remove(name, out var server))
+            {
+                server.Dispose();
+            }
+        }
+    }
+
+    /// <summary>The output of a process that has ended by itself; null if none has.</summary>
+    public string? Fault()
+    {
+        lock (_gate)
+        {
+            return _running.Values.Select(static it => it.Fault()).OfType<string>().FirstOrDefault();
+        }
+    }
+
+    public void Dispose()
+    {
+        Processes().ForEach(static it => it.Dispose());
+        Client.Dispose();
+        _folder.Delete(recursive: true);
+    }
+
+    /// <summary>Waits until an agent belongs to the demo's servers, and has the last of their entries.</summary>
+    private Task AwaitEntriesAsync(ApiClient agent, CancellationToken cancellationToken) =>
+        ChildProgram.RetryAsync(
+            Processes(),
+            async () =>
+                _ = await LeaderAsync(agent, cancellationToken) is null
+                    ? throw new ApiException("none of the demo's servers leads")
+                    : await agent.ConfigEntries.GetAsync("service-intentions", "payments", new(), cancellationToken),
+            cancellationToken
+        );
+
+    private static async Task<string?> LeaderAsync(ApiClient agent, CancellationToken cancellationToken)
+    {
+        var address = await agent.Status.LeaderAsync(cancellationToken);
+        return Servers.FirstOrDefault(it => address == $"127.0.0.1:{it.Port}").Name;
+    }
+
+    private void StartAgent(string name, string settings)
+    {
+        var path = Path.Combine(_folder.FullName, name);
+        var text = $"""
+            node_name = "{name}", data_dir = {GoQuote.Quote(path)}, bind_addr = "127.0.0.1"
+            retry_join = [{string.Join(
+                ", ",
+                Servers.Where(it => it.Name != name).Select(static it => $"\"127.0.0.1:{it.Port + 1}\"")
+            )}]
+            retry_interval = "300ms"
+            {settings}
+            """;
+        if (!File.Exists(path + ".hcl"))
+        {
+            File.WriteAllText(path + ".hcl", text);
+        }
+
+        Start(name, ["agent", "-config-file", path + ".hcl"]);
+    }
+
+    private void Start(string name, string[] arguments)
+    {
+        lock (_gate)
+        {
+            _running[name] = _running.GetValueOrDefault(name) ?? new ChildProgram(arguments);
+        }
+    }
+
+    private List<ChildProgram> Processes()
+    {
+        lock (_gate)
+        {
+            return [.. _running.Values];
+        }
+    }
+}

@@ -1,0 +1,87 @@
+using System.Runtime.InteropServices;
+using Praetor.Cli.Running;
+
+namespace Praetor.Demo;
+
+/// <summary>Runs a cluster with a shop in its mesh until a signal, and then removes it: <c>demo</c>.</summary>
+internal sealed class DemoCommand : Command
+{
+    protected override string Usage => "consul demo";
+
+    protected override string Description =>
+        """
+            Runs three servers, a client agent and a small shop in the service mesh, with
+            traffic and with buttons that cause failures. As with agent -dev, all ports are
+            on loopback and nothing is secured. Ctrl-C removes all of it.
+            """;
+
+    protected override async Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        if (arguments.Count > 0)
+        {
+            throw new CommandException("Should have no non-flag arguments.");
+        }
+
+        using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        using var signals = context.OnEndSignal(stopping.Cancel);
+        // The terminal was closed. The agents would only reload, and stay.
+        using var hangUp = PosixSignalRegistration.Create(
+            PosixSignal.SIGHUP,
+            signal =>
+            {
+                signal.Cancel = true;
+                stopping.Cancel();
+            }
+        );
+        try
+        {
+            await RunAsync(context, stopping.Token);
+        }
+        catch (Exception ended)
+            when (ended is OperationCanceledException or CommandException && stopping.IsCancellationRequested)
+        {
+            // Ctrl-C reaches the children too, so one of them may have ended first.
+        }
+        catch (IOException failure)
+        {
+            throw new CommandException($"The demo cannot run: {failure.Message}");
+        }
+
+        return ExitCodes.Success;
+    }
+
+    private static async Task RunAsync(CommandContext context, CancellationToken stopping)
+    {
+        context.Output.WriteLine("Starting three servers, a client agent and the shop...");
+        context.Output.Flush();
+        using var cluster = new DemoCluster();
+        using var shop = new Shop(context.Clock);
+        var panel = new DemoPanel(cluster, shop);
+        using var web = new LoopbackServer(
+            [DemoPanel.Port, .. ShopInstance.All.Select(static it => it.Port)],
+            http => http.Connection.LocalPort == DemoPanel.Port ? panel.ServeAsync(http) : shop.ServeAsync(http)
+        );
+        await web.StartAsync(stopping);
+        await cluster.StartAsync(stopping);
+        context.Output.WriteLine(
+            $"""
+
+                Open        http://127.0.0.1:{DemoPanel.Port}      the shop's traffic, and buttons that break things
+                Console     http://127.0.0.1:8500/ui
+                API, DNS    127.0.0.1:8500, 127.0.0.1:8600
+
+            Ctrl-C stops the demo and removes its data.
+            """
+        );
+        context.Output.Flush();
+        using var visits = new PeriodicTimer(Shop.VisitInterval, context.Clock);
+        while (await visits.WaitForNextTickAsync(stopping))
+        {
+            await (cluster.Fault() is { } fault ? throw new CommandException(fault) : shop.VisitAsync(stopping));
+        }
+    }
+}

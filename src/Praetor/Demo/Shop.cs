@@ -1,0 +1,79 @@
+using System.Collections.Concurrent;
+using Microsoft.AspNetCore.Http;
+using Praetor.Certificates.Connections;
+
+namespace Praetor.Demo;
+
+/// <summary>One call to a service, as its caller saw it.</summary>
+/// <param name="Time">When it ended.</param>
+/// <param name="Service">The service that was called.</param>
+/// <param name="Status">The HTTP status; 0 without an answer.</param>
+/// <param name="Answer">The ID of the instance that has answered, or the error.</param>
+internal sealed record ShopCall(DateTimeOffset Time, string Service, int Status, string Answer);
+
+/// <summary>The services of the demo and their visitor. The services call each other only through their sidecars. From any thread.</summary>
+internal sealed class Shop : IDisposable
+{
+    public static readonly TimeSpan VisitInterval = TimeSpan.FromMilliseconds(100);
+
+    // A minute of visits, each with four calls.
+    private const int CallsMax = 2400;
+
+    private readonly ConcurrentQueue<ShopCall> _calls = new();
+    private readonly TimeProvider _time;
+    private readonly HttpClient _http;
+
+    public Shop(TimeProvider time)
+    {
+        var handler = TlsClient.Default.Handler();
+        handler.UseProxy = false;
+        (_time, _http) = (time, new HttpClient(handler) { Timeout = TimeSpan.FromSeconds(5) });
+    }
+
+    /// <summary>Whether <c>payments</c> fails its requests and its health check.</summary>
+    public bool IsBroken { get; set; }
+
+    /// <summary>The latest calls, oldest first.</summary>
+    public IEnumerable<ShopCall> Calls => _calls;
+
+    public Task VisitAsync(CancellationToken cancellationToken) =>
+        CallAsync(ShopInstance.All[0].Service, ShopInstance.All[0].Port, cancellationToken);
+
+    /// <summary>Answers as the instance whose port was called.</summary>
+    public async Task ServeAsync(HttpContext http)
+    {
+        var instance = ShopInstance.All.First(it => it.Port == http.Connection.LocalPort);
+        var upstreams = http.Request.Path == "/health" ? [] : instance.Upstreams;
+        var calls = await Task.WhenAll(upstreams.Select(it => CallAsync(it, instance.PortOf(it), http.RequestAborted)));
+        (http.Response.StatusCode, var text) =
+            IsBroken && instance.Service == "payments" ? (500, "the bank does not answer")
+            : Array.Find(calls, static it => it.Status != 200) is { } failed ? (502, $"{failed.Service} failed")
+            : (200, instance.Id);
+        await http.Response.WriteAsync(text, http.RequestAborted);
+    }
+
+    public void Dispose() => _http.Dispose();
+
+    private async Task<ShopCall> CallAsync(string service, int port, CancellationToken cancellationToken)
+    {
+        var (status, text) = (0, "no answer");
+        try
+        {
+            using var answer = await _http.GetAsync($"http://127.0.0.1:{port}/", cancellationToken);
+            (status, text) = ((int)answer.StatusCode, await answer.Content.ReadAsStringAsync(cancellationToken));
+        }
+        catch (Exception failure) when (failure is HttpRequestException or OperationCanceledException)
+        {
+            // The sidecar does not listen yet, or the call timed out. That counts as a failed call.
+        }
+
+        var call = new ShopCall(_time.GetUtcNow(), service, status, text.Trim());
+        _calls.Enqueue(call);
+        if (_calls.Count > CallsMax)
+        {
+            _calls.TryDequeue(out _);
+        }
+
+        return call;
+    }
+}

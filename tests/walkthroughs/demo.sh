@@ -1,0 +1,50 @@
+#!/usr/bin/env bash
+# `praetor demo`: each button changes the shop's real traffic, and no process or file is left at the end.
+source "$(dirname "$0")/lib.sh"
+hosts laptop=10.0.0.11
+mkdir "$work/tmp"
+export TMPDIR=$work/tmp
+
+press() { on laptop curl -fsS -X PUT "localhost:8550/$1"; }
+state() { on laptop curl -fsS localhost:8550/state | jq -e "$1"; }
+# answers SERVICE TEXT: whether all calls of the last two seconds had this answer.
+answers() { state "[.calls[] | select(.service == \"$1\" and .second > now - 3) | .answer] | unique == [\"$2\"]"; }
+nothing_is_left() {
+  count 0 . ip netns pids "$prefix-laptop"
+  count 0 . ls -A "$work/tmp"
+}
+
+on laptop consul demo >"$work/laptop.log" 2>&1 &
+echo $! >"$work/laptop.pid"
+# After a failure too, the demo ends its own children.
+trap 'status=$?; stop laptop TERM 2>/dev/null || true; set +e; (exit $status); finish' EXIT
+eventually "the demo has started" grep Ctrl-C "$work/laptop.log"
+eventually "the shop works" answers storefront storefront-v1
+count 4 alive on laptop consul members
+on laptop curl -fsS -o /dev/null localhost:8500/ui/
+output 403 on laptop curl -si -X PUT -H 'Host: attacker.example' localhost:8550/servers/kill
+
+press servers/kill
+eventually "another server leads" state '[.servers[].role] | sort == ["follower", "killed", "leader"]'
+eventually "the catalog is version 1" answers catalog catalog-v1
+press canary/100
+eventually "the catalog is version 2" answers catalog catalog-v2
+press checkout/deny
+eventually "the call is denied" answers checkout 'RBAC: access denied'
+press checkout/allow
+press payments/break
+eventually "payments has left the mesh" answers payments 'no healthy upstream'
+press payments/repair
+press servers/start
+eventually "the shop works again" answers storefront storefront-v1
+eventually "the server is back" count 4 alive on laptop consul members
+stop laptop INT
+nothing_is_left
+
+# Beside another agent it fails, and changes nothing there.
+start laptop -dev
+eventually "another agent has the ports" on laptop consul kv put a b
+output 'in use' bash -c '! on laptop consul demo'
+count 0 . on laptop consul config list -kind service-intentions
+stop laptop INT
+nothing_is_left
