@@ -30,6 +30,7 @@ expiring=$(admin s1 machine invite -ttl 1m)
 at s3 praetor machine join - <<<"$for_servers"
 eventually "three servers vote" output 'Failure Tolerance: +1' admin s1 operator autopilot state
 output '\[4/4\]' admin c1 keyring -list
+eventually "status finds nothing" admin c1 status
 output 'Permission denied' fails at c1 praetor kv put a b
 output 'Successfully joined' admin c1 join 10.0.0.12
 fails at c1 grep -r 'PRIVATE KEY' /etc/consul.d /opt/consul

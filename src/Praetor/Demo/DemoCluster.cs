@@ -61,6 +61,7 @@ internal sealed class DemoCluster : IDisposable
                     + 3}}, dns = -1, grpc_tls = -1 }
                 performance { raft_multiplier = 1 }
                 autopilot { cleanup_dead_servers = false }
+                journal { keep_values = [""] }
                 {{Entries}}
                 """;
             StartAgent(name, settings);

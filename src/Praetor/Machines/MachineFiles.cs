@@ -147,6 +147,7 @@ internal sealed record MachineFiles
         $$"""
             server = true
             auto_encrypt { allow_tls = true }
+            journal { keep_values = [""] }
             machines { ca_key_file = {{Quote(PathOf(AuthorityKey))}} }
             tls {
               internal_rpc {
