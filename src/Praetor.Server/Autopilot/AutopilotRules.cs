@@ -37,6 +37,9 @@ internal sealed record AutopilotInput
 /// <summary>The rules of autopilot: which servers are healthy, which may vote, and which are removed. Pure.</summary>
 internal static class AutopilotRules
 {
+    // With the highest raft_multiplier.
+    private static readonly TimeSpan HeartbeatIntervalMax = TimeSpan.FromSeconds(1);
+
     /// <summary>The health of the group now.</summary>
     /// <param name="input">What is known.</param>
     /// <param name="before">The last result, from which a server keeps the time since when it is stable; null in the first round.</param>
@@ -120,8 +123,10 @@ internal static class AutopilotRules
     private static bool IsCurrent(AutopilotInput input, RaftProgress progress)
     {
         var leader = input.Progress[input.Leader];
+        // The only voter confirms a read by itself, so the round has sent no heartbeat, and the last contact is a regular one.
+        var pause = input.Group.VoterCount == 1 ? HeartbeatIntervalMax : TimeSpan.Zero;
         return progress.LastContact is { } contact
-            && contact <= input.Config.LastContactThreshold
+            && contact.ToTimeSpan() - pause <= input.Config.LastContactThreshold.ToTimeSpan()
             && progress.LastTerm == leader.LastTerm
             && progress.LastIndex + input.Config.MaxTrailingLogs >= leader.LastIndex;
     }

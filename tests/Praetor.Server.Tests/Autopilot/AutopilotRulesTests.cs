@@ -43,6 +43,18 @@ public sealed class AutopilotRulesTests
         Assert.Equal(expected, health.Servers[1].IsHealthy);
     }
 
+    /// <summary>Bug: servers that joined a single one got no vote while each round came late between two heartbeats.</summary>
+    [Theory]
+    [InlineData(435, true)]
+    [InlineData(1201, false)]
+    public void Follower_of_the_only_voter_may_wait_for_a_regular_heartbeat(int contact, bool expected)
+    {
+        var progress = new RaftProgress(GoDuration.FromMilliseconds(contact), 2, 100);
+        var health = AutopilotRules.Health(Input(3, voters: 1, change: it => it[Id(2)] = progress), before: null);
+
+        Assert.Equal(expected, health.Servers[1].IsHealthy);
+    }
+
     [Fact]
     public void A_server_that_does_not_answer_is_not_healthy_and_keeps_what_was_known()
     {
