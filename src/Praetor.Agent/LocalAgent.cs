@@ -19,6 +19,7 @@ using Praetor.Agent.Telemetry;
 using Praetor.Agent.Tokens;
 using Praetor.Configuration;
 using Praetor.Foundation.Loops;
+using Praetor.Foundation.Signing;
 using Praetor.Links;
 using Praetor.Model;
 using Praetor.Model.Catalog;
@@ -139,6 +140,14 @@ public sealed class LocalAgent
 
     /// <summary>The certificates of services in the mesh, with their keys.</summary>
     public LeafCache Leaves { get; }
+
+    /// <summary>Parses certificates, for projects that may not use cryptography themselves.</summary>
+    public ICertificateIssuer Certificates => _seams.Certificates;
+
+    /// <summary>The secret for the agent's own requests.</summary>
+    public string OwnToken => Tokens.OwnToken;
+
+    public TimeProvider Time => _seams.Time;
 
     /// <summary>The services and checks that are registered with this agent.</summary>
     public LocalState Local { get; } = new();

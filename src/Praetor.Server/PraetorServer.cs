@@ -251,6 +251,9 @@ public sealed record ServerSeams
     /// <summary>The key of the servers' authority in PEM, for servers that join; null if join tokens are refused.</summary>
     public string? AuthorityKey { get; init; }
 
+    /// <summary>The last hour of the agent in which the server runs. From any thread.</summary>
+    public Func<AgentLoad> ReadLoad { get; init; } = static () => AgentLoad.Empty;
+
     /// <summary>The place of <see cref="ServerSettings.Backups"/>; null without them.</summary>
     public IBackupStore? BackupStore { get; init; }
 

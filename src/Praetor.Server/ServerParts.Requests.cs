@@ -103,6 +103,7 @@ internal sealed partial class ServerParts
         new OverviewHandlers(_store, _seams.Time).AddTo(methods);
         new DiscoveryChainHandlers(_queries, _settings).AddTo(methods);
         new TopologyHandlers(_queries, _proposals, _settings).AddTo(methods);
+        new ProxyReportHandlers(_seams.Lan, _seams.Time).AddTo(methods);
         new ExportHandlers(_queries, _settings).AddTo(methods);
         _authority.AddTo(methods, _queries);
         new CoordinateHandlers(_coordinates, _queries, _store, _seams.Servers).AddTo(methods);
@@ -131,6 +132,7 @@ internal sealed partial class ServerParts
         var introTokens = IntroTokens is { Error: null } valid ? valid.Value : null;
         new AutoConfigHandlers(_authority.Leaves, _acl.Writer, introTokens, _store, _settings, _seams).AddTo(methods);
         new MachineHandlers(_acl.Writer, _store, _settings, _seams).AddTo(methods);
+        LoadHandler.AddTo(methods, _seams.ReadLoad);
         LogChecksums.AddTo(methods, Raft);
         DowngradeHandler.AddTo(methods, _queries);
         FollowerReads.AddTo(methods);

@@ -8,6 +8,7 @@ using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Grpc.Serving;
 using Praetor.Model.Catalog;
+using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Delta;
 using Praetor.Xds.Snapshots;
@@ -35,7 +36,7 @@ public sealed record XdsSeams
 }
 
 /// <summary>
-/// Configures proxies over xDS: those of this agent, and in a server those of the catalog. Until the first stream it runs nothing and loads none
+/// Configures proxies over xDS: those of this agent, and in a server those of the catalog. Until the first stream it runs no query and loads none
 /// of Envoy's messages. From any thread.
 /// </summary>
 public sealed class XdsServer
@@ -98,6 +99,7 @@ public sealed class XdsServer
     public void Run(Background background, CancellationToken stopping)
     {
         background.Run("xds-queries", Facts.RunAsync, stopping);
+        background.Run("proxy-reports", new ProxyReporter(_agent, Proxies, Time).RunAsync, stopping);
         if (Sessions is { } sessions)
         {
             background.Run("xds-sessions", sessions.RunAsync, stopping);
@@ -136,6 +138,8 @@ public sealed class XdsServer
                 .ThenBy(static it => it.ID, StringComparer.Ordinal),
         ];
     }
+
+    internal string SigningKeyOf(IssuedCert leaf) => _agent.Certificates.FactsOf(leaf.CertPEM).AuthorityKeyId;
 
     internal void Add(ProxyStream stream)
     {

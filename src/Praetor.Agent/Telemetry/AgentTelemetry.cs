@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using Praetor.Configuration;
+using Praetor.Model.Diagnosis;
 
 namespace Praetor.Agent.Telemetry;
 
@@ -28,6 +29,7 @@ public sealed class AgentTelemetry : IMeterFactory
     // Guards the fields below.
     private readonly Lock _gate = new();
     private readonly MetricCollector _collector;
+    private readonly LoadHistory _load;
     private TaskCompletionSource<MetricReport?> _next = NewCompletion();
     private DateTimeOffset _began;
     private MetricReport? _last;
@@ -44,9 +46,13 @@ public sealed class AgentTelemetry : IMeterFactory
             metric => metric.IsOfProcess || _names.Of(metric).Any()
         );
         _collector = new MetricCollector(_registry);
+        _load = new LoadHistory(_registry, Interval);
         _started = time.GetUtcNow();
         _began = BeginOf(_started);
     }
+
+    /// <summary>Measures memory and disk at the end of each interval.</summary>
+    public Func<LoadSample> MeasureMachine { get; init; } = static () => LoadSample.Empty;
 
     /// <inheritdoc/>
     public Meter Create(MeterOptions options) => _registry.Create(options);
@@ -85,6 +91,20 @@ public sealed class AgentTelemetry : IMeterFactory
 
             _collector.Read();
             return _collector.Report(_names, _began, Interval);
+        }
+    }
+
+    /// <summary>The intervals of the last hour, under the name of the agent's node.</summary>
+    public AgentLoad LoadOf(NodeConfig node)
+    {
+        lock (_gate)
+        {
+            return new AgentLoad
+            {
+                Node = node.Name,
+                Server = node.Server,
+                Samples = _load.Copy(),
+            };
         }
     }
 
@@ -167,10 +187,12 @@ public sealed class AgentTelemetry : IMeterFactory
     {
         // Outside the lock: it calls the functions that know the levels.
         _registry.Observe();
+        var machine = MeasureMachine();
         lock (_gate)
         {
             _collector.Read();
             var report = _collector.Report(_names, _began, Interval);
+            _load.Add(machine with { Time = (_began + Interval).ToUnixTimeSeconds() });
             _collector.BeginInterval((int)(Max(IdleMin, _config.PrometheusRetention) / Interval));
             // A timer may be due a moment early, which must not repeat the interval.
             (_last, _began) = (report, BeginOf(_time.GetUtcNow() + TimeSpan.FromSeconds(1)));

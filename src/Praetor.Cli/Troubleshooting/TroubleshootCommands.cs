@@ -10,8 +10,9 @@ internal static class TroubleshootCommands
             group(
                 "troubleshoot",
                 "Finds out why a connection fails",
-                "Examines an Envoy on this machine, or the ports of an agent."
+                "Examines a call through the mesh, an Envoy on this machine, or the ports of an agent."
             ),
+            new("troubleshoot call", "Says why one service cannot reach another", () => new CallCommand()),
             new("troubleshoot ports", "Tries the TCP ports of an agent", () => new PortsCommand()),
             new("troubleshoot proxy", "Checks Envoy's way to an upstream", () => new ProxyCommand()),
             new("troubleshoot upstreams", "Lists the upstreams that Envoy has", () => new UpstreamsCommand()),

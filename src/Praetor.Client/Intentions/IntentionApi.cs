@@ -60,6 +60,18 @@ public sealed class IntentionApi
         return (await _transport.SendAsync(request, cancellationToken)).Record<IntentionCheckResponse>().Value.Allowed;
     }
 
+    /// <summary>All that a call between two services depends on. Only Praetor's agents tell.</summary>
+    public async Task<CallExplanation> ExplainAsync(
+        string source,
+        string destination,
+        ReadOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        var request = Between(ApiRequest.Get("/v1/praetor/mesh/explain", options), source, destination);
+        return (await _transport.SendAsync(request, cancellationToken)).Record<CallExplanation>().Value;
+    }
+
     /// <summary>Adds an intention, which gets an ID.</summary>
     public Task CreateAsync(Intention intention, CancellationToken cancellationToken) =>
         ChangeAsync(

@@ -22,25 +22,8 @@ internal sealed class ProxyEndpoints(ApiAgent agent)
             return;
         }
 
-        var json = exchange.BeginJson();
-        json.WriteStartArray();
-        foreach (var proxy in agent.Proxies())
-        {
-            // A stream whose proxy is not known could be that of any service.
-            if (
-                rights.CanReadNode(proxy.Node)
-                && (
-                    proxy.Service.Length > 0
-                        ? rights.CanReadService(proxy.Service)
-                        : rights.AllowsPrefix(AclResource.Service, AclAccess.Read, [])
-                )
-            )
-            {
-                proxy.WriteJson(json);
-            }
-        }
-
-        json.WriteEndArray();
-        await exchange.EndJsonAsync(json);
+        await exchange.AnswerJsonListAsync(
+            agent.Proxies().Where(it => rights.CanReadProxy(it, agent.NodeName)).ToList()
+        );
     }
 }

@@ -59,7 +59,7 @@ internal static class ConsolePage
             ["DnsDomain"] = config.Node.Domain.Trim('.'),
             ["DnsPort"] = config.Ports.Dns,
             ["AclsEnabled"] = config.Acl.Enabled,
-            ["MeshEnabled"] = false,
+            ["MeshEnabled"] = config.Connect.Enabled,
             ["MetricsProvider"] = config.Ui.MetricsProvider,
             ["MetricsProxyEnabled"] = config.Ui.MetricsProxyUrl.Length > 0,
             ["DashboardUrlTemplates"] = Dashboards(config.Ui),

@@ -17,6 +17,7 @@ using Praetor.Http.Orders;
 using Praetor.Http.Peerings;
 using Praetor.Http.PreparedQueries;
 using Praetor.Http.Profiles;
+using Praetor.Http.Readers;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Http.Sessions;
@@ -54,6 +55,7 @@ public static class HttpApi
     /// <summary>Every route of the API.</summary>
     internal static IEnumerable<Route> RoutesOf(ApiSettings settings, ApiAgent agent)
     {
+        var readers = new ReaderEndpoints(agent);
         IEnumerable<IEnumerable<Route>> groups =
         [
             new KvEndpoints(settings, agent).Routes,
@@ -77,6 +79,7 @@ public static class HttpApi
             new AuthorizationEndpoints(agent).Routes,
             new AgentMonitorEndpoints(agent).Routes,
             new AgentMetricsEndpoints(agent).Routes,
+            new LoadEndpoints(agent).Routes,
             new AgentMembershipEndpoints(agent).Routes,
             new TokenEndpoints(settings, agent).Routes,
             new PolicyEndpoints(settings, agent).Routes,
@@ -102,6 +105,7 @@ public static class HttpApi
             new AuthorizeEndpoint(settings, agent).Routes,
             new GossipEndpoints(agent).Routes,
             new ProxyEndpoints(agent).Routes,
+            new MeshOverviewEndpoints(agent).Routes,
             new DiscoveryChainEndpoints(settings, agent).Routes,
             new FederationEndpoints(agent).Routes,
             new CARootEndpoints(agent).Routes,
@@ -110,7 +114,8 @@ public static class HttpApi
             new ConsoleEndpoints(agent).Routes,
             new TopologyEndpoints(agent).Routes,
             new MetricsProxyEndpoints(settings, agent).Routes,
+            readers.Routes,
         ];
-        return groups.SelectMany(static group => group);
+        return groups.SelectMany(static group => group).Select(readers.Recording);
     }
 }

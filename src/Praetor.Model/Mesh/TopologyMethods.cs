@@ -1,4 +1,5 @@
 using Praetor.Model.Catalog;
+using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Mesh;
@@ -59,4 +60,15 @@ public static class TopologyMethods
         ServiceDumpRequest,
         IndexedServiceList
     >("Internal.ExportedServicesForPeer");
+
+    /// <summary>Tells the leader the states of an agent's proxies. Praetor's own.</summary>
+    public static readonly RpcMethod<ProxyReport, EmptyReply> ReportProxies = Family.Add<ProxyReport, EmptyReply>(
+        "Praetor.ReportProxies"
+    );
+
+    /// <summary>The reported proxies of a service, or of all if the request names none. Praetor's own.</summary>
+    public static readonly RpcMethod<ServiceSpecificRequest, ReportedProxies> ListProxies = Family.Add<
+        ServiceSpecificRequest,
+        ReportedProxies
+    >("Praetor.ListProxies");
 }

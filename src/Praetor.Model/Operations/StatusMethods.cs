@@ -36,6 +36,11 @@ public static class StatusMethods
         AgentReport
     >("Praetor.AgentReport");
 
+    /// <summary>The leader's last hour. Praetor's own.</summary>
+    public static readonly RpcMethod<DCSpecificRequest, AgentLoad> Load = Family.Add<DCSpecificRequest, AgentLoad>(
+        "Praetor.Load"
+    );
+
     /// <summary>The IDs of the Raft group that one server remembers. Needs no token, as <see cref="Peers"/>.</summary>
     public static readonly RpcMethod<DCSpecificRequest, IReadOnlyList<string>?> RaftServerIds = Family.Add<
         DCSpecificRequest,

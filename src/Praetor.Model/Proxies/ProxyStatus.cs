@@ -3,6 +3,7 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Proxies;
 
 /// <summary>How one proxy stands with its configuration: a row of <c>/v1/praetor/proxies</c>.</summary>
+[WireRecord]
 [JsonRecord]
 public sealed partial record ProxyStatus
 {
@@ -39,4 +40,16 @@ public sealed partial record ProxyStatus
 
     /// <summary>Why it waits, what it has rejected and what its configuration lacks, for people.</summary>
     public IReadOnlyList<string>? Notes { get; init; }
+
+    /// <summary>The key that has signed the last leaf certificate which a sidecar has acknowledged; empty before that, and for gateways.</summary>
+    public string SigningKeyID { get; init; } = "";
+
+    /// <summary>When that certificate expires.</summary>
+    public GoTime ValidBefore { get; init; } = GoTime.Zero;
+
+    /// <summary>Its characters, and an allowance for each text: about half of its bytes in memory.</summary>
+    public long Size() =>
+        new[] { ID, Node, Service, Kind, Build, State, SigningKeyID }
+            .Concat(Notes ?? [])
+            .Sum(static it => it.Length + 32L);
 }

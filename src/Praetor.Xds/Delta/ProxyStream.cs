@@ -156,6 +156,10 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
                     server.Metrics.Started(server.Time.GetElapsedTime(_began));
                 }
             }
+            else if (_hasSent && !_session.IsPending && !_session.Rejections.Any())
+            {
+                proxy.Acknowledged(resources);
+            }
         }
 
         Report(proxy, proxy.IsWaiting);

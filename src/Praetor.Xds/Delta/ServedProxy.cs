@@ -3,6 +3,7 @@ using Grpc.Core;
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
+using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Resources;
 using Praetor.Xds.Snapshots;
@@ -41,6 +42,7 @@ internal sealed class ServedProxy : IDisposable
     private SessionLimit.Session? _session;
     private bool _wasComplete;
     private bool _isRegistered;
+    private (IssuedCert Leaf, string SigningKeyId) _acknowledged = (IssuedCert.Empty, "");
 
     /// <exception cref="RpcException">The node is not served.</exception>
     public ServedProxy(XdsServer server, ProxyNode node, TokenLease caller, Action wake)
@@ -147,6 +149,15 @@ internal sealed class ServedProxy : IDisposable
             : StreamEnds.RightsChanged;
     }
 
+    /// <summary>The proxy has accepted all of these resources.</summary>
+    public void Acknowledged(ResourceSet resources)
+    {
+        if (resources.Leaf is { } leaf && leaf.CertPEM != _acknowledged.Leaf.CertPEM)
+        {
+            _acknowledged = (leaf, _server.SigningKeyOf(leaf));
+        }
+    }
+
     public ProxyStatus Describe() =>
         new()
         {
@@ -155,6 +166,8 @@ internal sealed class ServedProxy : IDisposable
             Service = _registration?.Identity ?? "",
             Kind = _registration?.Service.Kind ?? "",
             Build = _build,
+            SigningKeyID = _acknowledged.SigningKeyId,
+            ValidBefore = _acknowledged.Leaf.ValidBefore,
         };
 
     public void Dispose()

@@ -22,8 +22,16 @@ internal sealed record ProxyResources(ProxyRegistration Proxy) : Part<ResourceSe
 
     public override Omission Omits => IsOverdue ? Omission.ExcessAndLate : Omission.Excess;
 
-    protected override ResourceSet? Render(Snapshot snapshot) =>
-        snapshot.Require(new ProxyPlan(Proxy, EnvoyVersion, Omits))?.WithAssignments(snapshot);
+    protected override ResourceSet? Render(Snapshot snapshot)
+    {
+        var resources = snapshot.Require(new ProxyPlan(Proxy, EnvoyVersion, Omits))?.WithAssignments(snapshot);
+        if (resources is not null && Proxy.Service.Kind == ServiceKinds.ConnectProxy)
+        {
+            resources.Leaf = snapshot.Read(new ServiceLeafQuery(Proxy.Identity));
+        }
+
+        return resources;
+    }
 }
 
 /// <summary>The clusters, listeners and routes of a proxy, by its kind, and which load assignments it needs.</summary>

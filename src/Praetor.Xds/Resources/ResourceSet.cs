@@ -3,6 +3,7 @@ using Envoy.Config.Listener.V3;
 using Envoy.Config.Route.V3;
 using Envoy.Extensions.TransportSockets.Tls.V3;
 using Praetor.Foundation.Text;
+using Praetor.Model.Mesh;
 using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Resources;
@@ -40,6 +41,9 @@ internal sealed class ResourceSet(RenderBudget budget)
 
     /// <summary>What the clusters, listeners and routes carry that are added from now on. Those of a part keep their own.</summary>
     public Traffic? Traffic { private get; set; }
+
+    /// <summary>In the set of a whole sidecar, the certificate that its resources hold; for its status.</summary>
+    public IssuedCert? Leaf { get; set; }
 
     /// <summary>The load assignments, which are rendered apart: instances change far more often than anything else.</summary>
     public IReadOnlyList<Assignment> Assignments => _assignments;

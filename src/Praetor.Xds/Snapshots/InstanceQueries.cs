@@ -1,4 +1,5 @@
 using Praetor.Foundation.Text;
+using Praetor.Mesh.Chains;
 using Praetor.Model.Catalog;
 using Praetor.Model.Mesh;
 using Praetor.Model.PreparedQueries;
@@ -43,18 +44,12 @@ internal sealed record MeshInstancesQuery(string Service, string Datacenter, str
                 Datacenter = DatacenterFor(asking),
                 ServiceName = Service,
                 Connect = !IsBehindGateway,
-                Filter = FilterWithGateways(),
+                Filter = IsBehindGateway ? Filter : SubsetFilter.WithGateways(Filter),
                 AllowStale = true,
             },
             reply => Instances.Of(Service, DatacenterFor(asking), asking, reply.Nodes),
             cancellationToken
         );
-
-    /// <summary>A terminating gateway belongs to every subset: it has its own tags and meta, and applies the filter to the instances behind it.</summary>
-    private string FilterWithGateways() =>
-        IsBehindGateway || string.IsNullOrWhiteSpace(Filter)
-            ? Filter
-            : $"Service.Kind == \"{ServiceKinds.TerminatingGateway}\" or {Filter}";
 }
 
 /// <summary>The instances of all mesh gateways of a datacenter.</summary>

@@ -14,7 +14,7 @@ internal static class MachineFacts
 {
     public static AgentReport Read(AgentConfig config, TlsProfiles tls, bool hasGossipKey)
     {
-        var disk = (config.DevMode ? null : DiskUsage.Of(config.Node.DataDirectory)) ?? default;
+        var disk = DiskOf(config);
         ChainExpiry?[] ends = [tls.Rpc.Expiry, tls.Https.Expiry, tls.Grpc.Expiry];
         return new AgentReport
         {
@@ -24,6 +24,12 @@ internal static class MachineFacts
             MissingSettings = OpenSettings.MissingIn(config, hasGossipKey),
         };
     }
+
+    public static LoadSample Measure(AgentConfig config) =>
+        new() { MemoryBytes = Environment.WorkingSet, DiskBytesFree = DiskOf(config).BytesAvailable };
+
+    private static DiskUsage DiskOf(AgentConfig config) =>
+        (config.DevMode ? null : DiskUsage.Of(config.Node.DataDirectory)) ?? default;
 
     private static CertificateEnd EndOf(ChainExpiry expiry) =>
         new()

@@ -33,7 +33,10 @@ internal sealed class NodeTelemetry : IDisposable
         var otlp = OtlpConfig.Read(Environment.GetEnvironmentVariable);
         _config = config.Telemetry with { OtlpAddress = otlp.Metrics };
         var hostName = new MachineNetwork().HostName;
-        Metrics = new AgentTelemetry(_config, hostName, TimeProvider.System);
+        Metrics = new AgentTelemetry(_config, hostName, TimeProvider.System)
+        {
+            MeasureMachine = () => MachineFacts.Measure(config),
+        };
         Metrics
             .Create(new MeterOptions("praetor.agent"))
             .CreateObservableGauge(

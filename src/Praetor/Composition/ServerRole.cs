@@ -9,6 +9,7 @@ using Praetor.Agent.Diagnosis;
 using Praetor.Agent.Membership;
 using Praetor.Agent.Persistence;
 using Praetor.Agent.Streaming;
+using Praetor.Agent.Telemetry;
 using Praetor.Configuration;
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
@@ -71,7 +72,7 @@ internal sealed class ServerRole : IAgentRole
         AccessLogs access,
         OwnReport report,
         ILoggerFactory loggers,
-        IMeterFactory meters
+        AgentTelemetry meters
     )
     {
         _id = new ServerId(nodeId);
@@ -86,6 +87,7 @@ internal sealed class ServerRole : IAgentRole
                 Tls = tls.Facts,
                 MakeReport = report.MakeAsync,
                 AuthorityKey = NodeMachine.AuthorityKeyOf(config),
+                ReadLoad = () => meters.LoadOf(config.Node),
             }
         );
         _federation = GatewayFederation.Install(config, _server.Gateways, _outgoing.Dialer, pools.Wan, tls, loggers);

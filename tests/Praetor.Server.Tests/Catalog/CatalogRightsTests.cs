@@ -1,6 +1,7 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Rules;
 using Praetor.Model.Catalog;
+using Praetor.Model.Proxies;
 using Xunit;
 
 namespace Praetor.Server.Tests.Catalog;
@@ -21,6 +22,25 @@ public sealed class CatalogRightsTests
         Node[] nodes = [new() { Name = "a" }];
 
         Assert.Same(nodes, RightsOf("""node "a" { policy = "read" }""").Readable(nodes, CatalogRights.CanRead));
+    }
+
+    [Theory]
+    [InlineData("a", "n", "web", true)]
+    [InlineData("other", "n", "web", false)]
+    [InlineData("a", "other", "web", false)]
+    [InlineData("a", "n", "other", false)]
+    [InlineData("a", "n", "", false)]
+    public void State_of_a_proxy_needs_its_agent_node_and_service(string agent, string node, string service, bool reads)
+    {
+        var rights = RightsOf(
+            """
+            agent "a" { policy = "read" }
+            node "n" { policy = "read" }
+            service "web" { policy = "read" }
+            """
+        );
+
+        Assert.Equal(reads, rights.CanReadProxy(new ProxyStatus { Node = node, Service = service }, agent));
     }
 
     private static Authorizer RightsOf(string policy)

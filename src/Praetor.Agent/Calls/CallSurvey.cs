@@ -1,0 +1,199 @@
+using Praetor.Mesh.Calls;
+using Praetor.Mesh.Chains;
+using Praetor.Mesh.Intentions;
+using Praetor.Model.Catalog;
+using Praetor.Model.Chains;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Agent.Calls;
+
+/// <summary>
+/// Explains one call through the mesh: asks the servers what the proxies would ask, and lets <see cref="CallSteps"/> judge the answers.
+/// Every query has the client's token, so the explanation holds nothing that the client could not read itself.
+/// </summary>
+/// <param name="agent">Its default for intentions is taken for that of the destination's agents.</param>
+/// <param name="source">The calling service, with the datacenter and the token.</param>
+/// <param name="aborted">The client has disconnected.</param>
+public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, CancellationToken aborted)
+{
+    // Each target costs up to three queries, and a chain may have thousands.
+    private const int TargetsMax = 16;
+
+    private readonly List<CallStep> _steps = [];
+    private readonly List<(string Service, string Datacenter, CheckServiceNode Instance)> _involved = [];
+
+    public async ValueTask<RpcResult<CallExplanation>> ExplainAsync(string destination)
+    {
+        if (!(await CallersAsync()).TryGet(out var callers, out var error))
+        {
+            return error;
+        }
+
+        if (!(await TargetsAsync(callers, destination)).TryGet(out var resolvers, out error))
+        {
+            return error;
+        }
+
+        _involved.AddRange(callers.Select(it => (source.ServiceName, source.Datacenter, it)));
+        _steps.Add(CallSteps.OfCallers(source.ServiceName, callers, destination));
+        _steps.Add(CallSteps.OfRoute(destination, resolvers.Take(TargetsMax).Select(static it => it[0])));
+        var left = TargetsMax;
+        foreach (var targets in resolvers)
+        {
+            await ExamineResolverAsync(targets.Take(left));
+            left -= targets.Count;
+        }
+
+        if (left < 0)
+        {
+            _steps.Add(CallSteps.Unexamined(destination, "the route has too many targets"));
+        }
+
+        await ExamineProxiesAsync();
+        return new CallExplanation { Steps = [.. _steps.Distinct()] };
+    }
+
+    private async ValueTask<RpcResult<List<CheckServiceNode>>> CallersAsync()
+    {
+        var sidecars = await InstancesAsync(
+            source with
+            {
+                Connect = true,
+                MergeCentralConfig = true,
+            },
+            static it => it.Service?.Kind != ServiceKinds.TerminatingGateway
+        );
+        return sidecars.TryGet(out var found, out _) && found.Count == 0
+            ? await InstancesAsync(source, CallSteps.IsGateway)
+            : sidecars;
+    }
+
+    private async ValueTask<RpcResult<List<CheckServiceNode>>> InstancesAsync(
+        ServiceSpecificRequest request,
+        Func<CheckServiceNode, bool> counts
+    ) =>
+        (await agent.Server.CallAsync(HealthMethods.ServiceNodes, request, aborted)).TryGet(
+            out var reply,
+            out var error
+        )
+            ? (reply.Nodes ?? []).Where(counts).ToList()
+            : error;
+
+    private async ValueTask<RpcResult<List<List<ChainTarget>>>> TargetsAsync(
+        List<CheckServiceNode> callers,
+        string destination
+    )
+    {
+        var upstream = callers
+            .Select(it => CallSteps.UpstreamOf(it, destination))
+            .FirstOrDefault(static it => it is not null);
+        if (upstream is { DestinationPeer: { Length: > 0 } peer })
+        {
+            return RpcResult.Of<List<List<ChainTarget>>>([
+                [new ChainTarget { Service = destination, Peer = peer }],
+            ]);
+        }
+
+        var request = new DiscoveryChainRequest
+        {
+            Datacenter = source.Datacenter,
+            Token = source.Token,
+            Name = destination,
+            EvaluateInDatacenter = upstream?.Datacenter ?? "",
+            EvaluateInNamespace = "default",
+            EvaluateInPartition = "default",
+        };
+        var result = await agent.Server.CallAsync(DiscoveryChainMethods.Get, request, aborted);
+        return result.TryGet(out var reply, out var error)
+            ? CallSteps.TargetsOf(reply.Chain ?? DiscoveryChain.Empty)
+            : error;
+    }
+
+    /// <summary>The first healthy target takes the call, and the intentions of its service decide. Those before it are only warnings then.</summary>
+    private async ValueTask ExamineResolverAsync(IEnumerable<ChainTarget> targets)
+    {
+        List<(ChainTarget Target, CallStep Step)> failed = [];
+        foreach (var target in targets)
+        {
+            var step = await ExamineInstancesAsync(target);
+            if (step.Status == HealthStatus.Passing)
+            {
+                _steps.Add(await ExamineIntentionsAsync(target));
+                _steps.AddRange(
+                    failed.Select(static it => it.Step with { Status = HealthStatus.Warning }).Append(step)
+                );
+                return;
+            }
+
+            failed.Add((target, step));
+        }
+
+        if (failed is [var first, ..])
+        {
+            _steps.Add(await ExamineIntentionsAsync(first.Target));
+            _steps.AddRange(failed.Select(static it => it.Step));
+        }
+    }
+
+    private async ValueTask<CallStep> ExamineInstancesAsync(ChainTarget target)
+    {
+        var request = source with
+        {
+            Datacenter = target.Peer.Length > 0 ? source.Datacenter : target.Datacenter,
+            PeerName = target.Peer,
+            ServiceName = target.Service,
+            Connect = true,
+            Filter = SubsetFilter.WithGateways(target.Subset.Filter),
+        };
+        if (!(await InstancesAsync(request, static _ => true)).TryGet(out var instances, out var error))
+        {
+            return CallSteps.Unexamined(target.Service, error.Text);
+        }
+
+        if (target.Peer.Length == 0)
+        {
+            _involved.AddRange(instances.Select(it => (target.Service, target.Datacenter, it)));
+        }
+
+        return CallSteps.OfInstances(target, instances);
+    }
+
+    private async ValueTask<CallStep> ExamineIntentionsAsync(ChainTarget target)
+    {
+        if (target.Peer.Length > 0)
+        {
+            return CallSteps.Unexamined(target.Service, $"the intentions of the peer {target.Peer} decide");
+        }
+
+        var request = new IntentionQueryRequest
+        {
+            Datacenter = source.Datacenter,
+            Token = source.Token,
+            Match = IntentionQueryMatch.OfDestination(target.Service),
+        };
+        var result = await agent.Server.CallAsync(IntentionMethods.Match, request, aborted);
+        if (!result.TryGet(out var reply, out var error))
+        {
+            return CallSteps.Unexamined(target.Service, error.Text);
+        }
+
+        var deciding = IntentionSet.Deciding(reply.Matches is [{ } all] ? all : [], source.ServiceName, target.Service);
+        return CallSteps.OfIntention(deciding, target.Service, agent.Config.Acl.Settings.AllowsWithoutIntention);
+    }
+
+    private async ValueTask ExamineProxiesAsync()
+    {
+        foreach (var instances in _involved.GroupBy(static it => (it.Service, it.Datacenter), static it => it.Instance))
+        {
+            var (service, datacenter) = instances.Key;
+            var request = source with { Datacenter = datacenter, ServiceName = service };
+            var result = await agent.Server.CallAsync(TopologyMethods.ListProxies, request, aborted);
+            _steps.AddRange(
+                result.TryGet(out var reply, out var error)
+                    ? CallSteps.OfProxies(service, instances, reply.Proxies ?? [], agent.Time.GetUtcNow())
+                    : [CallSteps.Unexamined(service, error.Text)]
+            );
+        }
+    }
+}

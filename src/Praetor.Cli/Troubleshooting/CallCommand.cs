@@ -1,0 +1,64 @@
+using Praetor.Cli.Output;
+using Praetor.Cli.Running;
+using Praetor.Model.Json;
+using Praetor.Model.Mesh;
+
+namespace Praetor.Cli.Troubleshooting;
+
+/// <summary>Prints the agent's explanation of a call through the mesh: <c>troubleshoot call</c>.</summary>
+internal sealed class CallCommand : AgentAskingCommand
+{
+    private readonly TableFormat _format;
+
+    public CallCommand()
+        : base(HttpFlagKinds.Server) => _format = new TableFormat(Flags);
+
+    protected override string Usage => "consul troubleshoot call [options] SRC DST";
+
+    protected override string Description =>
+        """
+            Says why the service SRC cannot reach DST: examines upstream, route, intentions, instances, certificates and proxies.
+            The exit code is 0 if all is in order, 2 with warnings, 3 if a step is broken, and 1 if the agent cannot be asked.
+            """;
+
+    protected override async Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        if (arguments is not [var source, var destination])
+        {
+            return Fail(context, "Error: command requires exactly two arguments: src and dst");
+        }
+
+        return await AskAsync(
+            context,
+            "Error examining the call",
+            async client =>
+            {
+                var explanation = await client.Intentions.ExplainAsync(source, destination, Reading, cancellationToken);
+                Write(context.Output, explanation);
+                return ExitCodes.OfWorst((explanation.Steps ?? []).Select(static it => it.Status));
+            }
+        );
+    }
+
+    private void Write(CommandOutput output, CallExplanation explanation)
+    {
+        if (_format.IsJson)
+        {
+            output.Write([.. GoJson.Encode(explanation, GoJson.Pretty), (byte)'\n']);
+            return;
+        }
+
+        foreach (var step in explanation.Steps ?? [])
+        {
+            output.WriteLine(Columns.Printable($"{step.Status.ToUpperInvariant(), -8}  {step.Service}: {step.Text}"));
+            foreach (var line in new[] { step.Detail, step.Remedy }.Where(static it => it.Length > 0))
+            {
+                output.WriteLine($"          {Columns.Printable(line)}");
+            }
+        }
+    }
+}

@@ -1,0 +1,44 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Http.Agent;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Requests;
+using Praetor.Http.Routing;
+using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Http.Diagnosis;
+
+/// <summary>The last hour of this agent or of the leader: <c>/v1/praetor/load</c>.</summary>
+internal sealed class LoadEndpoints(ApiAgent agent)
+{
+    private readonly AgentRights _rights = new(agent);
+
+    public IEnumerable<Route> Routes =>
+        [
+            new Route("/v1/praetor/load/agent", ["GET"], OwnAsync),
+            new Route("/v1/praetor/load/leader", ["GET"], LeaderAsync),
+        ];
+
+    private async ValueTask OwnAsync(ApiExchange exchange)
+    {
+        if (await _rights.MayAsync(exchange, AclResource.Agent, AclAccess.Read))
+        {
+            await exchange.AnswerJsonAsync(agent.Agent.Telemetry.LoadOf(agent.Agent.Config.Node));
+        }
+    }
+
+    private async ValueTask LeaderAsync(ApiExchange exchange)
+    {
+        var request = new DCSpecificRequest
+        {
+            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Token = exchange.Token,
+        };
+        var result = await agent.Server.CallAsync(StatusMethods.Load, request, exchange.Aborted);
+        await (
+            result.TryGet(out var load, out var error)
+                ? exchange.AnswerJsonAsync(load)
+                : exchange.AnswerErrorAsync(error)
+        );
+    }
+}

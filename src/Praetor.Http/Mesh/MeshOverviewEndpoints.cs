@@ -1,0 +1,117 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Agent.Calls;
+using Praetor.Http.Agent;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Requests;
+using Praetor.Http.Routing;
+using Praetor.Mesh.Calls;
+using Praetor.Model.Catalog;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Http.Mesh;
+
+/// <summary>The mesh of a datacenter as a whole: <c>/v1/praetor/mesh/</c>.</summary>
+internal sealed class MeshOverviewEndpoints(ApiAgent agent)
+{
+    // A name is repeated in many queries and steps. Four times what DNS allows.
+    private const int NameLengthMax = 1024;
+
+    private readonly AgentRights _rights = new(agent);
+
+    public IEnumerable<Route> Routes =>
+        [
+            new Route("/v1/praetor/mesh/explain", ["GET"], ExplainAsync),
+            new Route("/v1/praetor/mesh/proxies", ["GET"], ProxiesAsync),
+            new Route("/v1/praetor/mesh/topology", ["GET"], TopologyAsync),
+        ];
+
+    private async ValueTask ExplainAsync(ApiExchange exchange)
+    {
+        var (source, destination) = (exchange.Query.Get("source"), exchange.Query.Get("destination"));
+        if (source.Length is 0 or > NameLengthMax || destination.Length is 0 or > NameLengthMax)
+        {
+            await exchange.AnswerBadRequestAsync("The parameters source and destination must each name a service");
+        }
+        else if (
+            await _rights.MayAsync(exchange, AclResource.Service, AclAccess.Read, source)
+            && await _rights.MayAsync(exchange, AclResource.Service, AclAccess.Read, destination)
+        )
+        {
+            var survey = new CallSurvey(agent.Agent, RequestFor(exchange, source), exchange.Aborted);
+            var result = await survey.ExplainAsync(destination);
+            await (
+                result.TryGet(out var steps, out var error)
+                    ? exchange.AnswerJsonAsync(steps)
+                    : exchange.AnswerErrorAsync(error)
+            );
+        }
+    }
+
+    private ServiceSpecificRequest RequestFor(ApiExchange exchange, string service) =>
+        new()
+        {
+            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Token = exchange.Token,
+            ServiceName = service,
+        };
+
+    private async ValueTask ProxiesAsync(ApiExchange exchange)
+    {
+        var result = await agent.Server.CallAsync(
+            TopologyMethods.ListProxies,
+            RequestFor(exchange, ""),
+            exchange.Aborted
+        );
+        await (
+            result.TryGet(out var reply, out var error)
+                ? exchange.AnswerJsonListAsync(reply.Proxies ?? [])
+                : exchange.AnswerErrorAsync(error)
+        );
+    }
+
+    private async ValueTask TopologyAsync(ApiExchange exchange)
+    {
+        if (await _rights.ResolveAsync(exchange) is { } rights)
+        {
+            var result = await ReadTopologyAsync(exchange, rights);
+            await (
+                result.TryGet(out var topology, out var error)
+                    ? exchange.AnswerJsonAsync(topology)
+                    : exchange.AnswerErrorAsync(error)
+            );
+        }
+    }
+
+    private async ValueTask<RpcResult<MeshTopology>> ReadTopologyAsync(ApiExchange exchange, Authorizer rights)
+    {
+        var datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter);
+        var list = new IntentionListRequest
+        {
+            Datacenter = datacenter,
+            Token = exchange.Token,
+            AllowStale = true,
+        };
+        var listed = await agent.Server.CallAsync(IntentionMethods.List, list, exchange.Aborted);
+        if (!listed.TryGet(out var intentions, out var error))
+        {
+            return error;
+        }
+
+        var dump = new ServiceDumpRequest
+        {
+            Datacenter = datacenter,
+            Token = exchange.Token,
+            AllowStale = true,
+            UseServiceKind = true,
+            ServiceKind = ServiceKinds.ConnectProxy,
+        };
+        var graph = new CallGraph(
+            intentions.Intentions ?? [],
+            agent.Agent.Config.Acl.Settings.AllowsWithoutIntention,
+            service => rights.Allows(AclResource.Intention, AclAccess.Read, service)
+        );
+        var dumped = await agent.Server.CallAsync(CatalogMethods.ServiceDump, dump, exchange.Aborted);
+        return dumped.TryGet(out var sidecars, out error) ? graph.Of(sidecars, datacenter) : error;
+    }
+}

@@ -1,0 +1,87 @@
+using Praetor.Mesh.Intentions;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries.Intentions;
+using Praetor.Model.Mesh;
+
+namespace Praetor.Mesh.Calls;
+
+/// <summary>Makes the topology of a datacenter from its sidecars, gateways and intentions. Pure.</summary>
+/// <param name="intentions">In the order in which they decide.</param>
+/// <param name="allowsByDefault">What holds without an intention.</param>
+/// <param name="isKnown">Whether the intentions of a destination are all there; the caller's rights may have removed some.</param>
+public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsByDefault, Func<string, bool> isKnown)
+{
+    private const string Any = ServiceIntentions.Wildcard;
+
+    private readonly ILookup<(string Source, string Destination), Intention> _byEnds = intentions
+        .Where(static it => it.SourcePeer.Length == 0)
+        .ToLookup(static it => (it.SourceName, it.DestinationName));
+
+    public MeshTopology Of(ServiceDump sidecars, string datacenter)
+    {
+        var byService = (sidecars.Nodes ?? []).ToLookup(
+            static it => it.Service?.Proxy.DestinationServiceName ?? "",
+            StringComparer.Ordinal
+        );
+        var declared = DeclaredIn(sidecars, datacenter).ToHashSet();
+        var edges = declared
+            .Union(_byEnds.Select(static it => it.Key))
+            .Where(static it => it is (not Any, not Any))
+            .OrderBy(static it => it.Source, StringComparer.Ordinal)
+            .ThenBy(static it => it.Destination, StringComparer.Ordinal)
+            .Select(it => new MeshEdge
+            {
+                Source = it.Source,
+                Destination = it.Destination,
+                Declared = declared.Contains(it),
+                Action = ActionOf(it),
+            })
+            .ToList();
+        var services = byService
+            .Select(static it => it.Key)
+            .Union(edges.SelectMany(static it => new[] { it.Source, it.Destination }), StringComparer.Ordinal)
+            .Order(StringComparer.Ordinal)
+            .Select(name => new MeshService
+            {
+                Name = name,
+                Sidecars = byService[name].Count(),
+                Healthy = byService[name].Count(InstanceFilter.IsNotCritical),
+            });
+        return new MeshTopology { Services = [.. services], Edges = edges };
+    }
+
+    /// <summary>Whether the deciding intention looks at each request: its path, method, headers or JWT.</summary>
+    internal static bool IsConditional(Intention? deciding) =>
+        deciding is { Permissions.Count: > 0 } or { Action: "allow", Jwt: not null };
+
+    private static IEnumerable<(string Source, string Destination)> DeclaredIn(
+        ServiceDump sidecars,
+        string datacenter
+    ) =>
+        (
+            from instance in sidecars.Nodes ?? []
+            let proxy = (instance.Service ?? NodeService.Empty).Proxy
+            from upstream in proxy.Upstreams ?? []
+            where upstream is { DestinationPeer: "", DestinationType: "" or "service", CentrallyConfigured: false }
+            where upstream.Datacenter.Length == 0 || upstream.Datacenter == datacenter
+            select (proxy.DestinationServiceName, upstream.DestinationName)
+        ).Concat(
+            from link in sidecars.Gateways ?? []
+            where link.GatewayKind != ServiceKinds.TerminatingGateway
+            select (link.Gateway.Name, link.Service.Name)
+        );
+
+    private string ActionOf((string Source, string Destination) ends)
+    {
+        (string, string)[] covering = [ends, (Any, ends.Destination), (ends.Source, Any), (Any, Any)];
+        var deciding = IntentionSet.Deciding(
+            IntentionSet.Ordered(covering.SelectMany(it => _byEnds[it])),
+            ends.Source,
+            ends.Destination
+        );
+        return !isKnown(ends.Destination) || deciding is { SourceSamenessGroup.Length: > 0 } ? "unknown"
+            : IsConditional(deciding) ? "conditional"
+            : IntentionSet.AllowsConnection(deciding, allowsByDefault) ? "allow"
+            : "deny";
+    }
+}

@@ -1,0 +1,148 @@
+using Praetor.Mesh.Intentions;
+using Praetor.Model.Catalog;
+using Praetor.Model.Chains;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Mesh;
+using Praetor.Model.Proxies;
+using static System.FormattableString;
+
+namespace Praetor.Mesh.Calls;
+
+/// <summary>Judges each condition of a call through the mesh, from what the servers have answered. Pure.</summary>
+public static class CallSteps
+{
+    public static CallStep Unexamined(string service, string cause) => StepKinds.Unexamined.About(service, cause);
+
+    public static Upstream? UpstreamOf(CheckServiceNode caller, string destination) =>
+        caller.Service?.Proxy.Upstreams?.FirstOrDefault(it =>
+            it is { CentrallyConfigured: false, DestinationType: "" or "service" } && it.DestinationName == destination
+        );
+
+    public static CallStep OfCallers(string source, IReadOnlyList<CheckServiceNode> callers, string destination)
+    {
+        var lacking = callers.FirstOrDefault(it =>
+            it.Service is { Kind: ServiceKinds.ConnectProxy, Proxy.Mode: not CentralConfig.Transparent }
+            && UpstreamOf(it, destination) is null
+        );
+        return callers.Count == 0 ? StepKinds.CallerMissing.About(source)
+            : lacking is not null ? StepKinds.CallerUndeclared.About(source, NameOf(lacking))
+            : callers.Any(IsGateway) ? StepKinds.CallerGateway.About(source)
+            : StepKinds.CallerDeclared.About(source);
+    }
+
+    public static bool IsGateway(CheckServiceNode caller) =>
+        caller.Service?.Kind is ServiceKinds.IngressGateway or ServiceKinds.ApiGateway;
+
+    /// <summary>For each resolver that gets requests, its target and then those of its failover. A split of 0 % gets none.</summary>
+    public static List<List<ChainTarget>> TargetsOf(DiscoveryChain chain)
+    {
+        var nodes = chain.Nodes?.Values ?? [];
+        var used = nodes
+            .SelectMany(static it => it.Splits ?? [])
+            .Where(static it => it.Weight > 0)
+            .Select(static it => it.NextNode)
+            .Concat(nodes.SelectMany(static it => it.Routes ?? []).Select(static it => it.NextNode))
+            .Append(chain.StartNode);
+        return
+        [
+            .. used.Distinct(StringComparer.Ordinal)
+                .Order(StringComparer.Ordinal)
+                .Select(name => chain.Nodes?.GetValueOrDefault(name)?.Resolver)
+                .OfType<ChainResolver>()
+                .Select(static it => (it.Failover?.Targets ?? []).Prepend(it.Target))
+                .Select(ids => ids.Select(id => chain.Targets?.GetValueOrDefault(id) ?? ChainTarget.Empty).ToList()),
+        ];
+    }
+
+    public static CallStep OfRoute(string destination, IEnumerable<ChainTarget> targets) =>
+        StepKinds.RouteFound.About(destination, string.Join(", ", targets.Select(NameOf)));
+
+    public static CallStep OfIntention(Intention? deciding, string service, bool allowsByDefault)
+    {
+        if (deciding is null)
+        {
+            return (allowsByDefault ? StepKinds.IntentionDefaultAllows : StepKinds.IntentionDefaultDenies).About(
+                service
+            );
+        }
+
+        var kind =
+            CallGraph.IsConditional(deciding) ? StepKinds.IntentionConditional
+            : IntentionSet.AllowsConnection(deciding, allowsByDefault) ? StepKinds.IntentionAllows
+            : StepKinds.IntentionDenies;
+        return kind.About(service, Join($"{deciding.SourceName} => {deciding.DestinationName}", deciding.Description));
+    }
+
+    public static CallStep OfInstances(ChainTarget target, IReadOnlyList<CheckServiceNode> instances)
+    {
+        if (instances.Count == 0)
+        {
+            var kind = target.Subset.Filter.Length > 0 ? StepKinds.InstancesSubsetEmpty : StepKinds.InstancesMissing;
+            return kind.About(target.Service, Join(NameOf(target), target.Subset.Filter));
+        }
+
+        var healthy = instances.Count(it =>
+            target.Subset.OnlyPassing ? InstanceFilter.IsPassing(it) : InstanceFilter.IsNotCritical(it)
+        );
+        var counted = Invariant($"{NameOf(target)}: {healthy}/{instances.Count}");
+        var failing = instances[0].Checks?.FirstOrDefault(static it => it.Status != HealthStatus.Passing);
+        return healthy > 0
+            ? StepKinds.InstancesHealthy.About(target.Service, counted)
+            : StepKinds.InstancesUnhealthy.About(target.Service, Join(counted, failing?.Name, failing?.Output));
+    }
+
+    /// <summary>The certificates and the configuration of a service's proxies. Only reports about instances of the catalog count.</summary>
+    public static IEnumerable<CallStep> OfProxies(
+        string service,
+        IEnumerable<CheckServiceNode> instances,
+        IEnumerable<ProxyStatus> reported,
+        DateTimeOffset now
+    )
+    {
+        var byName = reported.ToLookup(static it => $"{it.Node}/{it.ID}", StringComparer.Ordinal);
+        var proxies = (
+            from instance in instances
+            where instance.Service?.Kind == ServiceKinds.ConnectProxy || IsGateway(instance)
+            from status in byName[NameOf(instance)].DefaultIfEmpty(ProxyStatus.Empty)
+            select (Name: NameOf(instance), Status: status)
+        ).ToList();
+        var certified = proxies.Where(static it => it.Status.SigningKeyID.Length > 0).ToList();
+        if (certified.Count > 0)
+        {
+            var expired = certified.Find(it => it.Status.ValidBefore.ToDateTimeOffset() <= now).Name;
+            yield return expired is null
+                ? StepKinds.CertificateValid.About(service)
+                : StepKinds.CertificateExpired.About(service, expired);
+        }
+
+        var faults = proxies.Where(static it => it.Status.State != ProxyStatus.Current).ToList();
+        foreach (var (name, status) in faults.DistinctBy(static it => it.Status.State, StringComparer.Ordinal))
+        {
+            yield return KindOfFault(status).About(service, Join([name, .. status.Notes ?? []]));
+        }
+
+        if (proxies.Count > 0 && faults.Count == 0)
+        {
+            yield return StepKinds.ProxyCurrent.About(service);
+        }
+    }
+
+    private static CallStep KindOfFault(ProxyStatus proxy) =>
+        proxy.State switch
+        {
+            ProxyStatus.Rejecting => StepKinds.ProxyRejecting,
+            ProxyStatus.Disconnected => StepKinds.ProxyDisconnected,
+            ProxyStatus.Waiting or ProxyStatus.Updating => StepKinds.ProxyBehind,
+            _ => StepKinds.ProxyUnreported,
+        };
+
+    private static string NameOf(CheckServiceNode instance) => $"{instance.Node?.Name}/{instance.Service?.ID}";
+
+    private static string NameOf(ChainTarget target) =>
+        $"{target.ServiceSubset}.{target.Service} ({(target.Peer.Length > 0 ? target.Peer : target.Datacenter)})".TrimStart(
+            '.'
+        );
+
+    private static string Join(params string?[] parts) =>
+        string.Join(": ", parts.Where(static it => !string.IsNullOrEmpty(it)));
+}

@@ -1,0 +1,128 @@
+using Praetor.Model.Catalog;
+using Praetor.Model.Mesh;
+
+namespace Praetor.Mesh.Calls;
+
+/// <summary>Every kind of step of an explanation, with its texts. The console translates them by kind (<c>ui/src/mesh/explain</c>).</summary>
+internal static class StepKinds
+{
+    public static readonly CallStep CallerMissing = Critical(
+        "caller-missing",
+        "The caller has no sidecar in the catalog that the token may read",
+        "Register it with connect.sidecar_service, and start the proxy"
+    );
+    public static readonly CallStep CallerUndeclared = Critical(
+        "caller-undeclared",
+        "A sidecar of the caller has no upstream for the destination",
+        "Add the destination to proxy.upstreams in the caller's registration"
+    );
+    public static readonly CallStep CallerDeclared = Passing(
+        "caller-declared",
+        "The caller has the destination as an upstream, or needs none"
+    );
+    public static readonly CallStep CallerGateway = Warning(
+        "caller-gateway",
+        "The caller is a gateway, whose listeners and routes are not examined",
+        "Check that its config entry or a route names the destination"
+    );
+    public static readonly CallStep RouteFound = Passing("route-found", "The route leads to these targets");
+    public static readonly CallStep IntentionAllows = Passing("intention-allows", "An intention allows the call");
+    public static readonly CallStep IntentionDefaultAllows = Passing(
+        "intention-default-allows",
+        "No intention applies, and the default allows the call"
+    );
+    public static readonly CallStep IntentionConditional = Warning(
+        "intention-conditional",
+        "An intention decides each request by its path, method, headers or JWT",
+        "Compare the request with the service-intentions entry"
+    );
+    public static readonly CallStep IntentionDenies = Critical(
+        "intention-denies",
+        "An intention denies the call",
+        "Allow the call with an intention that names both services"
+    );
+    public static readonly CallStep IntentionDefaultDenies = Critical(
+        "intention-default-denies",
+        "No intention applies, and the default denies the call",
+        "Allow the call with an intention that names both services"
+    );
+    public static readonly CallStep InstancesHealthy = Passing("instances-healthy", "Healthy instances take the call");
+    public static readonly CallStep InstancesMissing = Critical(
+        "instances-missing",
+        "The service has no instance in the mesh that the token may read",
+        "Register it with connect.sidecar_service, and start the proxy"
+    );
+    public static readonly CallStep InstancesSubsetEmpty = Critical(
+        "instances-subset-empty",
+        "No instance matches the filter of the subset",
+        "Correct the filter in the service-resolver, or the tags and metadata of the sidecars"
+    );
+    public static readonly CallStep InstancesUnhealthy = Critical(
+        "instances-unhealthy",
+        "No instance is healthy",
+        "Repair what the failing check reports"
+    );
+    public static readonly CallStep CertificateValid = Passing(
+        "certificate-valid",
+        "The sidecars have valid certificates"
+    );
+    public static readonly CallStep CertificateExpired = Critical(
+        "certificate-expired",
+        "The certificate of a sidecar has expired",
+        "Look in its agent's log for why the servers sign no new one"
+    );
+    public static readonly CallStep ProxyCurrent = Passing(
+        "proxy-current",
+        "The proxies have their current configuration"
+    );
+    public static readonly CallStep ProxyRejecting = Critical(
+        "proxy-rejecting",
+        "A proxy rejects its configuration",
+        "Remove what the proxy names from the config entry or the registration"
+    );
+    public static readonly CallStep ProxyDisconnected = Warning(
+        "proxy-disconnected",
+        "A proxy has no xDS stream to its agent",
+        "Check that it runs, and that it can reach the agent's gRPC port"
+    );
+    public static readonly CallStep ProxyBehind = Warning(
+        "proxy-behind",
+        "A proxy is waiting for its current configuration",
+        "If this lasts, look in its agent's log"
+    );
+    public static readonly CallStep ProxyUnreported = Warning(
+        "proxy-unreported",
+        "The state of a proxy is not known",
+        "It needs agent:read, and an agent and servers of Praetor; a new leader knows it after 30 seconds"
+    );
+    public static readonly CallStep Unexamined = Warning("unexamined", "A part of the call could not be examined", "");
+
+    public static CallStep About(this CallStep kind, string service, string detail = "") =>
+        kind with
+        {
+            Service = service,
+            Detail = detail,
+        };
+
+    private static CallStep Passing(string kind, string text) =>
+        new()
+        {
+            Status = HealthStatus.Passing,
+            Kind = kind,
+            Text = text,
+        };
+
+    private static CallStep Warning(string kind, string text, string remedy) =>
+        Passing(kind, text) with
+        {
+            Status = HealthStatus.Warning,
+            Remedy = remedy,
+        };
+
+    private static CallStep Critical(string kind, string text, string remedy) =>
+        Passing(kind, text) with
+        {
+            Status = HealthStatus.Critical,
+            Remedy = remedy,
+        };
+}

@@ -1,0 +1,28 @@
+using Praetor.Foundation.Wire;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Model.Proxies;
+
+/// <summary>All proxies that one agent serves or should serve. It replaces the agent's previous report.</summary>
+[WireRecord]
+public sealed partial record ProxyReport : WriteRequest, IServerRequest
+{
+    /// <summary>The largest sum of <see cref="ProxyStatus.Size"/>: that of about 5,000 proxies.</summary>
+    public const int SizeMax = 2 * 1024 * 1024;
+
+    /// <summary>How often an unchanged report is sent again, for a new leader. 5,000 agents make 170 calls a second.</summary>
+    public static readonly TimeSpan RepeatInterval = TimeSpan.FromSeconds(30);
+
+    public string Datacenter { get; init; } = "";
+
+    public string Node { get; init; } = "";
+
+    public IReadOnlyList<ProxyStatus>? Proxies { get; init; }
+}
+
+/// <summary>Answers <c>Praetor.ListProxies</c>.</summary>
+[WireRecord]
+public sealed partial record ReportedProxies : QueryMeta
+{
+    public IReadOnlyList<ProxyStatus>? Proxies { get; init; }
+}

@@ -1,0 +1,21 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Model.Diagnosis;
+using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
+using Praetor.Server.Requests;
+
+namespace Praetor.Server.Diagnosis;
+
+/// <summary><c>Praetor.Load</c>: the leader's last hour, for a console on any agent.</summary>
+internal static class LoadHandler
+{
+    public static void AddTo(MethodTable table, Func<AgentLoad> read) =>
+        table.Add(
+            StatusMethods.Load,
+            AnsweredBy.LeaderWithoutState,
+            (_, caller, _) =>
+                ValueTask.FromResult<RpcResult<AgentLoad>>(
+                    caller.Rights.Require(AclResource.Operator, AclAccess.Read) is { } denial ? denial : read()
+                )
+        );
+}

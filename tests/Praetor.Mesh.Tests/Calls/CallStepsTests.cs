@@ -1,0 +1,105 @@
+using Praetor.Foundation.Wire;
+using Praetor.Mesh.Calls;
+using Praetor.Model.Catalog;
+using Praetor.Model.Chains;
+using Praetor.Model.Mesh;
+using Praetor.Model.Proxies;
+using Xunit;
+
+namespace Praetor.Mesh.Tests.Calls;
+
+public sealed class CallStepsTests
+{
+    [Theory]
+    [InlineData("", "api", "caller-declared")]
+    [InlineData("", "db", "caller-undeclared")]
+    [InlineData("transparent", "db", "caller-declared")]
+    public void Only_a_transparent_proxy_needs_no_upstream(string mode, string destination, string kind) =>
+        Assert.Equal(kind, CallSteps.OfCallers("web", [Sidecar(mode)], destination).Kind);
+
+    [Theory]
+    [InlineData("warning", false, "instances-healthy")]
+    [InlineData("warning", true, "instances-unhealthy")]
+    [InlineData("critical", false, "instances-unhealthy")]
+    public void Subset_decides_whether_a_warning_is_healthy(string status, bool onlyPassing, string kind)
+    {
+        var target = new ChainTarget { Subset = new() { OnlyPassing = onlyPassing } };
+
+        Assert.Equal(
+            kind,
+            CallSteps.OfInstances(target, [Sidecar() with { Checks = [new() { Status = status }] }]).Kind
+        );
+    }
+
+    [Theory]
+    [InlineData("n", "current", 1, "certificate-valid proxy-current")]
+    [InlineData("n", "waiting", -1, "certificate-expired proxy-behind")]
+    [InlineData("other", "rejecting", -1, "proxy-unreported")]
+    public void Proxy_is_judged_by_the_report_about_its_node(string node, string state, int hoursLeft, string kinds)
+    {
+        var now = DateTimeOffset.UnixEpoch.AddYears(50);
+        var status = new ProxyStatus
+        {
+            Node = node,
+            ID = "p",
+            State = state,
+            SigningKeyID = "k",
+            ValidBefore = GoTime.From(now.AddHours(hoursLeft)),
+        };
+
+        Assert.Equal(
+            kinds,
+            string.Join(' ', CallSteps.OfProxies("web", [Sidecar()], [status], now).Select(it => it.Kind))
+        );
+    }
+
+    [Theory]
+    [InlineData(true, "deny")]
+    [InlineData(false, "unknown")]
+    public void Wildcard_decides_an_edge_and_is_no_service(bool isReadable, string action)
+    {
+        Intention[] intentions =
+        [
+            new()
+            {
+                SourceName = "web",
+                SourcePeer = "east",
+                DestinationName = "api",
+                Action = "allow",
+                Precedence = 9,
+            },
+            new()
+            {
+                SourceName = "*",
+                DestinationName = "api",
+                Action = "deny",
+                Precedence = 8,
+            },
+        ];
+
+        var topology = new CallGraph(intentions, allowsByDefault: true, _ => isReadable).Of(
+            new() { Nodes = [Sidecar()] },
+            "dc1"
+        );
+
+        Assert.Equal(action, Assert.Single(topology.Edges ?? []).Action);
+        Assert.Equal(["api", "web"], (topology.Services ?? []).Select(it => it.Name));
+    }
+
+    private static CheckServiceNode Sidecar(string mode = "") =>
+        new()
+        {
+            Node = new() { Name = "n" },
+            Service = new()
+            {
+                ID = "p",
+                Kind = ServiceKinds.ConnectProxy,
+                Proxy = new()
+                {
+                    DestinationServiceName = "web",
+                    Mode = mode,
+                    Upstreams = [new() { DestinationName = "api" }],
+                },
+            },
+        };
+}
