@@ -41,6 +41,16 @@ export const pages = [
   { name: 'datacenters', path: 'dc1/datacenters', text: 'dc2' },
   { name: 'unreachable', path: 'dc9/services', text: 'Datacenter unreachable' },
   { name: 'not-found', path: 'dc1/nothing', text: 'Page not found' },
+  { name: 'mesh-topology', path: 'dc1/mesh', text: 'web → api' },
+  { name: 'mesh-explain', path: 'dc1/mesh/explain?source=web&destination=db', text: 'Allow this call', tag: '@full' },
+  { name: 'mesh-intentions', tag: '@full', path: 'dc1/mesh/intentions', text: 'web → api' },
+  { name: 'mesh-routing', tag: '@full', path: 'dc1/mesh/routing?service=api', text: '1 of 1 healthy' },
+  { name: 'mesh-entries', tag: '@full', path: 'dc1/mesh/entries?kind=service-resolver&name=api', text: 'Subsets' },
+  { name: 'mesh-certificates', tag: '@full', path: 'dc1/mesh/certificates', text: '3 of 3 sidecars' },
+  { name: 'mesh-proxies', tag: '@full', path: 'dc1/mesh/proxies', text: '3 of 3 proxies' },
+  { name: 'mesh-peers', tag: '@full', path: 'dc1/mesh/peers', text: 'PENDING' },
+  { name: 'load', tag: '@full', path: 'dc1/load', text: 'Longest' },
+  { name: 'load-log', tag: '@full', path: 'dc1/load/log?level=debug', text: 'Log of app-1' },
   { name: 'acl-anonymous', secret: '', path: 'dc1/overview', text: 'Nothing here is visible' },
   { name: 'acl-account', secret, path: 'dc1/services', button: 'Signed in', text: 'Company account' },
   { name: 'acl-tokens', secret, path: 'dc1/acls', text: 'Web deployments' },
@@ -59,7 +69,8 @@ export const pages = [
 ];
 
 export async function visit(page: Page, estate: Estate, entry: (typeof pages)[number]) {
-  await (entry.secret === undefined ? page.goto(entry.path) : openSecured(page, estate, entry.path, entry.secret));
+  const url = entry.name.startsWith('mesh-') ? `${estate.mesh.url}/ui/${entry.path}` : entry.path;
+  await (entry.secret === undefined ? page.goto(url) : openSecured(page, estate, entry.path, entry.secret));
   if (entry.link) await page.getByRole('link', { name: entry.link }).press('Enter');
   if (entry.button) await page.getByRole('button', { name: entry.button }).press('Enter');
   await expect(page.locator('body')).toContainText(entry.text);

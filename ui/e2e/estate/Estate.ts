@@ -10,7 +10,7 @@ export const urlOf = (agent: Agent) => `http://${agent.address}:8500`;
 
 export const managementSecret = '5ec00000-0000-4000-8000-000000000001';
 
-/** The running agents: server-1 to server-3 and the client app-1 in dc1, dr-1, the server of dc2, and secure-1, a cluster by itself. */
+/** The running agents: server-1 to server-3 and the client app-1 in dc1, dr-1, the server of dc2, and the clusters `secured` and `mesh`. */
 export class Estate {
   constructor(
     readonly agents: Agent[],
@@ -20,6 +20,11 @@ export class Estate {
   /** Sends to secure-1, which denies by default, with the management token. */
   get secured() {
     return new Estate(this.agents, { name: 'secure-1', secret: managementSecret });
+  }
+
+  /** Sends to mesh-1, the server of another cluster, in which proxies carry real calls. */
+  get mesh() {
+    return new Estate(this.agents, { name: 'mesh-1', secret: '' });
   }
 
   /** The agent that serves the console in the tests. */

@@ -3,6 +3,7 @@ import { randomBytes, randomInt } from 'node:crypto';
 import { mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type Agent, Estate, managementSecret, until } from './Estate';
+import { seedMesh } from './mesh';
 import { seedSecured } from './secured';
 import { seed } from './seed';
 
@@ -30,6 +31,8 @@ export default async function setup() {
     ),
     startAgent('app-1', 4, { retry_join: servers }),
     startAgent('dr-1', 5, { datacenter: 'dc2', server: true, bootstrap_expect: 1, retry_join_wan: servers }),
+    startAgent('mesh-1', 21, { server: true, bootstrap_expect: 1, ports: { grpc: 8502 } }),
+    startAgent('mesh-2', 22, { retry_join: [`${network}.21`], ports: { grpc: 8502 } }),
     startAgent('secure-1', 6, {
       server: true,
       bootstrap_expect: 1,
@@ -56,6 +59,7 @@ export default async function setup() {
   await until('the metrics server answers', () => fetch(`http://${metricsAddress}/health`));
   await seed(estate, `http://${metricsAddress}`);
   await seedSecured(estate.secured, await startProvider(`${estate.secured.url}/ui/oidc/callback`));
+  await seedMesh(estate.mesh, (name, parameters) => start(name, binary, parameters));
   process.env.PRAETOR_ESTATE = JSON.stringify(estate.agents);
   return stop;
 }

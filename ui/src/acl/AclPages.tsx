@@ -25,7 +25,7 @@ export default function AclPages({ dc }: { dc: string }) {
   const kind = pages.get(match(':dc/acls/:kind/*', path)?.kind ?? 'tokens');
   const id = match(':dc/acls/:kind/:id/*', path)?.id;
   const isNew = match(':dc/acls/:kind/create', path);
-  if (!kind) return <NoPage dc={dc} section="" />;
+  if (!kind) return <NoPage dc={dc} />;
   return (
     <MayWrite value={mayWrite}>
       {id ? <kind.One key={path} dc={dc} id={isNew ? undefined : id} /> : <kind.List dc={dc} />}

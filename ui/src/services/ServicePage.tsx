@@ -13,6 +13,7 @@ import { WithHistory } from '../journal/WithHistory';
 import { Loaded, NothingVisible } from '../live/Loaded';
 import { DashboardLink } from '../metrics/DashboardLink';
 import { hasMetrics, Traffic } from '../metrics/Traffic';
+import { Readers } from '../readers/Readers';
 import { paths } from '../routing/paths';
 import { HowToRegister } from './HowToRegister';
 import { InstanceList } from './InstanceList';
@@ -50,6 +51,7 @@ export function ServicePage({ dc, name }: { dc: string; name: string }) {
                 </div>
                 <InstanceList dc={dc} instances={instances} beside="node" />
                 {hasMetrics && <Traffic dc={dc} service={name} />}
+                <Readers kind="service" name={name} />
               </>
             )
           }

@@ -18,6 +18,8 @@ import { NoPage } from './NoPage';
 
 const AclPages = lazy(() => import('../acl/AclPages'));
 const KvPage = lazy(() => import('../kv/KvPage'));
+const LoadPage = lazy(() => import('../load/LoadPage'));
+const MeshPages = lazy(() => import('../mesh/MeshPages'));
 
 /** The values of a pattern; a route reads only those that its pattern names. */
 type Values = Record<'dc' | 'name' | 'node' | 'id' | 'rest', string>;
@@ -36,6 +38,7 @@ const routes: Record<string, (values: Values) => ReactNode> = {
   // The cluster
   ':dc/overview/*': ({ dc }) => <OverviewPage dc={dc} />,
   ':dc/timeline': ({ dc }) => <TimelinePage dc={dc} />,
+  ':dc/load/*': ({ dc, rest }) => <LoadPage dc={dc} segment={rest} />,
   ':dc/servers/*': ({ dc }) => <ServersPage dc={dc} />,
   ':dc/encryption': () => <EncryptionPage />,
   ':dc/datacenters/*': ({ dc }) => <DatacentersPage dc={dc} />,
@@ -48,11 +51,16 @@ const routes: Record<string, (values: Values) => ReactNode> = {
   ':dc/queries': ({ dc }) => <QueriesPage dc={dc} />,
   ':dc/events': () => <EventsPage />,
 
+  // The mesh, also under the addresses of Consul's console
+  ':dc/mesh/*': ({ dc, rest }) => <MeshPages dc={dc} segment={rest} />,
+  ':dc/intentions/*': ({ dc }) => <MeshPages dc={dc} segment="intentions" />,
+  ':dc/peers/*': ({ dc }) => <MeshPages dc={dc} segment="peers" />,
+
   // Access control
-  ':dc/acls/*': ({ dc }) => (settings.AclsEnabled ? <AclPages dc={dc} /> : <NoPage dc={dc} section="acls" />),
+  ':dc/acls/*': ({ dc }) => (settings.AclsEnabled ? <AclPages dc={dc} /> : <NoPage dc={dc} />),
 
   // Everything else
-  ':dc/:name/*': ({ dc, name }) => <NoPage dc={dc} section={name} />,
+  ':dc/:name/*': ({ dc }) => <NoPage dc={dc} />,
 };
 
 export function pageAt(path: string, search: string): ReactNode {

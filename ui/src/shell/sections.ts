@@ -1,5 +1,5 @@
 import {
-  ArrowRightLeft,
+  Activity,
   BadgeCheck,
   Boxes,
   Crown,
@@ -21,15 +21,15 @@ const all = [
   { id: 'timeline', icon: History, isShown: true },
   { id: 'services', icon: Boxes, isShown: true },
   { id: 'nodes', icon: Server, isShown: true },
+  { id: 'mesh', icon: Network, isShown: settings.MeshEnabled },
   { id: 'kv', icon: FolderTree, isShown: true },
   { id: 'locks', icon: Lock, isShown: true },
   { id: 'queries', icon: Route, isShown: true },
   { id: 'events', icon: Megaphone, isShown: true },
   { id: 'servers', icon: Crown, isShown: true },
   { id: 'datacenters', icon: Globe, isShown: true },
-  { id: 'intentions', icon: ArrowRightLeft, isShown: settings.MeshEnabled },
-  { id: 'peers', icon: Network, isShown: settings.MeshEnabled },
   { id: 'encryption', icon: BadgeCheck, isShown: true },
+  { id: 'load', icon: Activity, isShown: true },
   { id: 'acls', icon: ShieldCheck, isShown: settings.AclsEnabled },
 ] as const;
 

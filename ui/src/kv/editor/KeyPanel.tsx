@@ -9,6 +9,7 @@ import { Empty } from '../../design/Empty';
 import { Facts } from '../../design/Facts';
 import { formatBytes } from '../../i18n/format';
 import { Failed, Loading } from '../../live/Loaded';
+import { Readers } from '../../readers/Readers';
 import { useLeaveGuard } from '../../routing/location';
 import { useStore } from '../../state/store';
 import { Actions } from '../actions/Actions';
@@ -76,6 +77,7 @@ export default function KeyPanel({ dc, name }: { dc: string; name: string }) {
           {t.changedMeanwhile}
         </p>
       )}
+      <Readers kind="key" name={name} />
       {entry?.session && <LockCard key={entry.session} dc={dc} id={entry.session} />}
       {entry && (
         <Card title={t.details}>

@@ -1,0 +1,73 @@
+import { createServer } from 'node:http';
+import { type Estate, until, urlOf } from './Estate';
+
+const upstreamPort = 9100;
+
+/** Calls api through the sidecar of web. Gives the version that has answered, or the status of a refusal. */
+export async function callApi(mesh: Estate) {
+  const response = await fetch(`http://${mesh.agent('mesh-1').address}:${upstreamPort}`);
+  const text = await response.text();
+  return response.ok ? text : response.status;
+}
+
+/** Runs web on the server mesh-1 and two versions of api on the client mesh-2, with one built-in proxy for each agent. */
+export async function seedMesh(mesh: Estate, run: (name: string, parameters: string[]) => number) {
+  await until('the mesh has a leader', () =>
+    mesh.put('/v1/config', { Kind: 'proxy-defaults', Name: 'global', Config: { protocol: 'http' } }),
+  );
+  const Subsets = Object.fromEntries(
+    ['v1', 'v2', 'v3'].map((name) => [name, { Filter: `Service.Meta.version == ${name}` }]),
+  );
+  await mesh.put('/v1/config', { Kind: 'service-resolver', Name: 'api', DefaultSubset: 'v1', Subsets });
+  for (const [source, destination, Action] of [
+    ['*', 'api', 'deny'],
+    ['web', 'api', 'allow'],
+    ['web', 'db', 'deny'],
+    ['api', 'db', 'allow'],
+  ])
+    await until('intentions can be written', () =>
+      mesh.put(`/v1/connect/intentions/exact?source=${source}&destination=${destination}`, { Action }),
+    );
+
+  const runProxy = (agent: string, ids: string[]) =>
+    run(`${agent}-proxy`, [
+      'connect',
+      'proxy',
+      `-http-addr=${urlOf(mesh.agent(agent))}`,
+      `-grpc-addr=${mesh.agent(agent).address}:8502`,
+      ...ids.map((id) => `-sidecar-for=${id}`),
+    ]);
+  process.env.PRAETOR_WEB_PROXY = String(runProxy('mesh-1', [await serve(mesh, 'web', 1)]));
+  runProxy('mesh-2', [await serve(mesh, 'api', 1), await serve(mesh, 'api', 2)]);
+
+  await until('a peering waits', () => mesh.send('POST', '/v1/peering/token', { PeerName: 'east' }));
+}
+
+async function serve(mesh: Estate, Name: string, number: number) {
+  const agent = mesh.agent(Name === 'web' ? 'mesh-1' : 'mesh-2');
+  const [ID, version, Address, Port] = [`${Name}-${number}`, `v${number}`, agent.address, 9000 + number];
+  createServer((_, response) => response.end(version))
+    .listen(Port, Address)
+    .unref();
+  const Upstreams =
+    Name === 'web' ? [{ DestinationName: 'api', LocalBindAddress: Address, LocalBindPort: upstreamPort }] : [];
+  const SidecarService = {
+    Address,
+    Port: Port + 10,
+    Check: { TCP: `${Address}:${Port + 10}`, Interval: '1s' },
+    Proxy: { LocalServiceAddress: Address, Upstreams },
+  };
+  await until(
+    `${ID} is registered`,
+    async () =>
+      (await mesh.put(`${urlOf(agent)}/v1/agent/service/register`, {
+        ID,
+        Name,
+        Address,
+        Port,
+        Meta: { version },
+        Connect: { SidecarService },
+      })) === '',
+  );
+  return ID;
+}

@@ -1,0 +1,97 @@
+import { spawnSync } from 'node:child_process';
+import { until, urlOf } from './estate/Estate';
+import { callApi } from './estate/mesh';
+import { binary } from './estate/setup';
+import { expect, test } from './fixtures';
+import { button, card, link, row, submit } from './locators';
+
+test.use({ baseURL: ({ estate }, use) => use(`${estate.mesh.url}/ui/dc1/mesh/`) });
+
+test.beforeEach(({ estate }) => until('web reaches api', async () => (await callApi(estate.mesh)) === 'v1'));
+
+test('find why a call is denied, and allow it', async ({ page, estate: { mesh } }) => {
+  await page.goto('intentions');
+  await row(page, 'web → api').getByRole('button', { name: 'Delete' }).click();
+  await submit(page).click();
+  await until('the call is denied', async () => (await callApi(mesh)) === 403);
+  const command = spawnSync(binary, ['troubleshoot', 'call', `-http-addr=${mesh.url}`, 'web', 'api']);
+  expect([command.status, String(command.stdout)]).toEqual([
+    3,
+    expect.stringContaining('CRITICAL  api: An intention denies'),
+  ]);
+
+  await link(page, 'Topology').click();
+  await row(page, 'Denied').getByRole('link', { name: 'web → api' }).click();
+  await expect(page.getByRole('listitem').filter({ hasText: 'An intention denies' })).toContainText('* => api');
+  await button(page, 'Allow this call').press('Enter');
+  await submit(page).click();
+
+  await expect(page.getByText('Nothing keeps web from reaching api')).toBeVisible();
+  await until('the call is allowed', async () => (await callApi(mesh)) === 'v1');
+});
+
+test('shift a canary, and see that a subset is empty', { tag: '@full' }, async ({ page, estate: { mesh } }) => {
+  async function shift(subset: string, percent: string) {
+    await page.getByLabel(`Percent for ${subset}.api`).fill(percent);
+    await button(page, 'Review').press('Enter');
+    await expect(page.locator('dialog ins', { hasText: `"Weight": ${percent}` })).toBeVisible();
+    await submit(page).click();
+    await expect(card(page, 'Where requests go')).toContainText(`${percent}%${subset}.api`);
+    await expect(page.locator('dialog')).toHaveCount(0);
+  }
+  const explain = () => mesh.send('GET', '/v1/praetor/mesh/explain?source=web&destination=api');
+  await page.goto('routing');
+  await link(page, 'api').click();
+  await shift('v2', '60');
+  await until('the canary answers', async () => (await callApi(mesh)) === 'v2');
+  expect(await explain()).not.toContain('instances-subset-empty');
+
+  await page.reload();
+  await shift('v3', '10');
+  await expect(card(page, 'Where requests go')).toContainText('No instance');
+  expect(await explain()).toContain('instances-subset-empty');
+  await mesh.send('DELETE', '/v1/config/service-splitter/api');
+});
+
+test('find a proxy of another agent that refuses its configuration', { tag: '@full' }, async ({ page }) => {
+  const Arguments = { ProxyType: 'connect-proxy', Listener: 'inbound', Script: 'function envoy_on_request(r) end' };
+  const entry = { Kind: 'service-defaults', Name: 'api', EnvoyExtensions: [{ Name: 'builtin/lua', Arguments }] };
+  await page.goto('entries');
+  await page.getByRole('textbox', { name: 'Entry as JSON' }).press('ControlOrMeta+a');
+  await page.keyboard.insertText(JSON.stringify(entry));
+  await button(page, 'Review').click();
+  await submit(page).click();
+  await expect(page).toHaveURL(/name=api/);
+
+  await link(page, 'Proxies').click();
+  await expect(card(page, '1 of 3 proxies are up to date').getByRole('listitem').first()).toContainText(
+    /Rejects its configuration.*mesh-2.*Lua is not implemented/,
+  );
+  await page.goto('explain?source=web&destination=api');
+  await expect(card(page, 'What the call depends on')).toContainText('Lua is not implemented');
+
+  await page.goto('entries?name=api');
+  await button(page, 'Delete').click();
+  await submit(page).click();
+  await expect(page.getByText('No entries of this kind')).toBeVisible();
+});
+
+// Agents spread their renewals over half a minute.
+test('follow a rotation, and find the proxy that is behind', { tag: '@full' }, async ({ page, estate: { mesh } }) => {
+  const webProxy = Number(process.env.PRAETOR_WEB_PROXY);
+  await page.goto(`${urlOf(mesh.agent('mesh-2'))}/ui/dc1/mesh/certificates`);
+  await expect(card(page, 'Rotation')).toContainText('3 of 3 sidecars');
+
+  process.kill(webProxy, 'SIGSTOP');
+  await mesh.put('/v1/connect/ca/configuration', {
+    Provider: 'consul',
+    Config: { PrivateKeyType: 'ec', PrivateKeyBits: 384 },
+  });
+  await expect(card(page, 'Active root')).toContainText('EC 384');
+  await expect(card(page, 'Rotation')).toContainText(/2 of 3 sidecars.*web-1-sidecar-proxy/);
+  await expect(card(page, 'Former root')).toContainText('Sidecars1');
+
+  process.kill(webProxy, 'SIGCONT');
+  await expect(card(page, 'Rotation')).toContainText('3 of 3 sidecars');
+  await until('web reaches api', async () => (await callApi(mesh)) === 'v1');
+});

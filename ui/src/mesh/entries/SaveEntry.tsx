@@ -1,0 +1,44 @@
+import '../../kv/editor/editor.css';
+import { Interruption } from '../../api/ApiError';
+import { requestJson } from '../../api/client';
+import { Confirm } from '../../design/Confirm';
+import { Diff } from '../../kv/editor/Diff';
+import { encodeText } from '../../kv/store/bytes';
+import { refresh } from '../../live/queries';
+import { type ConfigEntry, nameOfEntry, textOfEntry } from './entry';
+import { useText } from './messages';
+
+interface Props {
+  dc: string;
+  /** What the reader has edited; null for a new entry. */
+  before: ConfigEntry | null;
+  after: ConfigEntry;
+  onSaved: () => void;
+  onClose: () => void;
+}
+
+const contentOfEntry = (entry: ConfigEntry) => ({ value: encodeText(textOfEntry(entry)), flags: '0' });
+
+/** Shows the difference, and writes with check-and-set. Under another name the entry is a new one. */
+export function SaveEntry({ dc, before, after, onSaved, onClose }: Props) {
+  const t = useText();
+  const replaced = before && before.Kind === after.Kind && before.Name === after.Name ? before : null;
+  async function save() {
+    const query = { dc, cas: replaced?.ModifyIndex ?? 0 };
+    if (!(await requestJson('PUT', '/v1/config', { query, body: textOfEntry(after) })))
+      throw new Interruption(t.conflict);
+    refresh();
+    onSaved();
+  }
+  return (
+    <Confirm
+      title={t.saveTitle(`${after.Kind}/${nameOfEntry(after)}`)}
+      action={t.save}
+      isWide
+      onConfirm={save}
+      onClose={onClose}
+    >
+      <Diff title={t.changes} before={replaced && contentOfEntry(replaced)} after={contentOfEntry(after)} />
+    </Confirm>
+  );
+}

@@ -1,0 +1,38 @@
+import { defineMessages } from '../../i18n/messages';
+
+export const useText = defineMessages(
+  {
+    kind: 'Kind',
+    name: 'Name',
+    create: 'New entry',
+    entry: 'Entry as JSON',
+    review: 'Review',
+    discard: 'Discard',
+    save: 'Save',
+    remove: 'Delete',
+    changes: 'Changes',
+    leave: 'Leave without saving?',
+    saveTitle: (name: string) => `Save ${name}?`,
+    removeTitle: (name: string) => `Delete ${name}?`,
+    removeAdvice: 'Proxies follow at once.',
+    conflict: 'Nothing was changed: someone else has created or changed this entry meanwhile. Reload it.',
+    empty: 'No entries of this kind.',
+  },
+  {
+    kind: '类型',
+    name: '名称',
+    create: '新建条目',
+    entry: '条目（JSON）',
+    review: '查看变更',
+    discard: '放弃修改',
+    save: '保存',
+    remove: '删除',
+    changes: '变更',
+    leave: '不保存就离开？',
+    saveTitle: (name) => `保存 ${name}？`,
+    removeTitle: (name) => `删除 ${name}？`,
+    removeAdvice: '网格代理会立即生效。',
+    conflict: '未做任何更改：其他人已创建或修改了此条目。请重新加载。',
+    empty: '没有此类型的条目。',
+  },
+);

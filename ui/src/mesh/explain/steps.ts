@@ -1,0 +1,51 @@
+export interface CallStep {
+  Status: 'passing' | 'warning' | 'critical';
+  Kind: string;
+  Service: string;
+  Text: string;
+  Detail: string;
+  Remedy: string;
+}
+
+const register = '请使用 connect.sidecar_service 注册该服务，并启动网格代理';
+const allow = '请创建指定这两个服务的访问意图以允许调用';
+
+/** The agent sends English texts (StepKinds.cs), which are also shown for a kind that is not here. */
+const chinese: Record<string, [text: string, remedy?: string]> = {
+  'caller-missing': ['目录中没有令牌可读取的调用方边车', register],
+  'caller-undeclared': [
+    '调用方的某个边车未将目标服务声明为上游',
+    '请在调用方注册信息的 proxy.upstreams 中添加目标服务',
+  ],
+  'caller-declared': ['调用方已将目标服务声明为上游，或无需声明'],
+  'caller-gateway': ['调用方是网关，未检查其监听器和路由', '请确认其配置条目或路由包含目标服务'],
+  'route-found': ['路由指向以下目标'],
+  'intention-allows': ['访问意图允许此调用'],
+  'intention-default-allows': ['没有适用的访问意图，默认策略允许此调用'],
+  'intention-conditional': [
+    '访问意图按路径、方法、请求头或 JWT 判定每个请求',
+    '请将请求与 service-intentions 条目对照',
+  ],
+  'intention-denies': ['访问意图拒绝此调用', allow],
+  'intention-default-denies': ['没有适用的访问意图，默认策略拒绝此调用', allow],
+  'instances-healthy': ['有健康的实例接收调用'],
+  'instances-missing': ['网格中没有令牌可读取的该服务实例', register],
+  'instances-subset-empty': ['没有实例符合子集的过滤条件', '请修正 service-resolver 的过滤条件，或边车的标签和元数据'],
+  'instances-unhealthy': ['没有健康的实例', '请修复失败的检查所报告的问题'],
+  'certificate-valid': ['边车的证书有效'],
+  'certificate-expired': ['某个边车的证书已过期', '请在其 Agent 的日志中查看未签发新证书的原因'],
+  'proxy-current': ['网格代理已获得最新配置'],
+  'proxy-rejecting': ['某个网格代理拒绝其配置', '请从配置条目或注册信息中移除网格代理指出的内容'],
+  'proxy-disconnected': ['某个网格代理与其 Agent 之间没有 xDS 流', '请确认它正在运行，且能访问 Agent 的 gRPC 端口'],
+  'proxy-behind': ['某个网格代理正在等待最新配置', '如果持续如此，请查看其 Agent 的日志'],
+  'proxy-unreported': [
+    '某个网格代理的状态未知',
+    '需要 agent:read 权限，且 Agent 和服务器均为 Praetor；新领导者在 30 秒后获知',
+  ],
+  unexamined: ['调用的某个环节无法检查'],
+};
+
+export function inChinese(step: CallStep): CallStep {
+  const [Text = step.Text, Remedy = step.Remedy] = chinese[step.Kind] ?? [];
+  return { ...step, Text, Remedy };
+}

@@ -1,0 +1,3 @@
+import { path, type Query, withQuery } from '../api/url';
+
+export const meshPath = (dc: string, tab: string, query: Query = {}) => withQuery(path`${dc}/mesh/${tab}`, query);

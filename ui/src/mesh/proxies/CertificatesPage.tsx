@@ -1,0 +1,77 @@
+import { Card } from '../../design/Card';
+import { Facts } from '../../design/Facts';
+import { formatDate } from '../../i18n/format';
+import { Loaded } from '../../live/Loaded';
+import { useLive } from '../../live/useLive';
+import { useText } from './messages';
+import { ProxyList, type ProxyStatus, useProxies } from './ProxyList';
+
+interface Root {
+  ID: string;
+  Active: boolean;
+  SigningKeyID: string;
+  NotBefore: string;
+  NotAfter: string;
+  PrivateKeyType: string;
+  PrivateKeyBits: number;
+}
+
+const isSignedBy = (root: Root | undefined, proxy: ProxyStatus) => proxy.SigningKeyID === root?.SigningKeyID;
+
+export function CertificatesPage({ dc }: { dc: string }) {
+  const t = useText();
+  const live = useLive<{ TrustDomain: string; Roots: Root[] | null }>('/v1/connect/ca/roots', { dc });
+  const roots = (live.data?.Roots ?? []).toSorted((a, b) => Number(b.Active) - Number(a.Active));
+  const proxies = useProxies(dc);
+  const sidecars = proxies.data?.filter(({ Kind }) => Kind === 'connect-proxy') ?? [];
+  const behind = sidecars.filter((proxy) => !isSignedBy(roots[0], proxy));
+  const renewed = sidecars.length - behind.length;
+  return (
+    <Loaded live={live}>
+      {({ TrustDomain }) => (
+        <>
+          <Card title={t.rotation} aside={`${t.trustDomain}: ${TrustDomain}`}>
+            <Loaded live={proxies}>
+              {() => (
+                <>
+                  <label className="padded stack tight">
+                    <strong>{t.renewed(renewed, sidecars.length)}</strong>
+                    <progress value={renewed} max={sidecars.length} />
+                  </label>
+                  <ProxyList dc={dc} proxies={behind} empty={sidecars.length ? t.noneBehind : t.empty} />
+                </>
+              )}
+            </Loaded>
+          </Card>
+          <div className="columns">
+            {roots.map((root) => (
+              <RootCard key={root.ID} root={root} sidecars={sidecars} />
+            ))}
+          </div>
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+function RootCard({ root, sidecars }: { root: Root; sidecars: ProxyStatus[] }) {
+  const t = useText();
+  const start = Date.parse(root.NotBefore);
+  return (
+    <Card title={root.Active ? t.active : t.former}>
+      <Facts
+        facts={{
+          [t.validity]: (
+            <label className="stack tight">
+              {formatDate(root.NotBefore)} – {formatDate(root.NotAfter)}
+              <progress value={Date.now() - start} max={Date.parse(root.NotAfter) - start} />
+            </label>
+          ),
+          [t.key]: `${root.PrivateKeyType.toUpperCase()} ${root.PrivateKeyBits}`,
+          [t.sidecars]: sidecars.filter((proxy) => isSignedBy(root, proxy)).length,
+          [t.fingerprint]: <code>{root.ID}</code>,
+        }}
+      />
+    </Card>
+  );
+}

@@ -1,0 +1,90 @@
+import { path } from '../../api/url';
+import type { Instance } from '../../catalog/types';
+import { stateOf } from '../../health/health';
+import { StateBadge } from '../../health/StateBadge';
+import { useLive } from '../../live/useLive';
+import { useText } from './messages';
+
+interface ChainNode {
+  Routes?: { Definition: { Match?: { HTTP?: object } }; NextNode: string }[];
+  Splits?: { Weight?: number; NextNode: string }[];
+  Resolver?: { Target: string; Failover?: { Targets?: string[] } };
+}
+
+interface ChainTarget {
+  Service: string;
+  ServiceSubset?: string;
+  Datacenter?: string;
+  Peer?: string;
+  Subset?: { Filter?: string; OnlyPassing?: boolean };
+}
+
+export interface Chain {
+  Datacenter: string;
+  Protocol: string;
+  StartNode: string;
+  Nodes: Record<string, ChainNode>;
+  Targets: Record<string, ChainTarget>;
+}
+
+/** A node of a discovery chain with all that follows it: routes, then splits, then instances. */
+export function Flow({ chain, node }: { chain: Chain; node: string }) {
+  const t = useText();
+  const { Routes = [], Splits = [], Resolver } = chain.Nodes[node] ?? {};
+  const targets = Resolver ? [Resolver.Target, ...(Resolver.Failover?.Targets ?? [])] : [];
+  const branches = [
+    ...Routes.map(({ Definition, NextNode }, at) => ({
+      label: at === Routes.length - 1 ? t.others : `${at + 1}. ${describeMatch(Definition.Match?.HTTP)}`,
+      NextNode,
+    })),
+    ...Splits.map(({ Weight = 0, NextNode }) => ({ label: `${Weight}%`, NextNode })),
+  ];
+  return (
+    <ul className="mesh-flow">
+      {branches.map(({ label, NextNode }) => (
+        <li key={label + NextNode}>
+          <strong>{label}</strong>
+          <Flow chain={chain} node={NextNode} />
+        </li>
+      ))}
+      {targets.map((id, at) => (
+        <li key={id}>
+          {at > 0 && t.failover}
+          {chain.Targets[id] && <Target dc={chain.Datacenter} target={chain.Targets[id]} />}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+const describeMatch = (match: object = {}) =>
+  Object.entries(match)
+    .map(([name, value]) => `${name} ${JSON.stringify(value)}`)
+    .join(', ') || '*';
+
+function Target({ dc, target }: { dc: string; target: ChainTarget }) {
+  const t = useText();
+  const { Service, ServiceSubset, Datacenter = dc, Peer, Subset = {} } = target;
+  // A terminating gateway belongs to every subset.
+  const filter = Subset.Filter && `Service.Kind == "terminating-gateway" or ${Subset.Filter}`;
+  const instances = useLive<Instance[]>(
+    path`/v1/health/connect/${Service}`,
+    { dc: Datacenter, peer: Peer, filter },
+    5,
+  ).data;
+  const accepted = Subset.OnlyPassing ? ['passing'] : ['passing', 'warning'];
+  const healthy = instances?.filter(({ Checks }) => accepted.includes(stateOf(Checks))).length ?? 0;
+  return (
+    <>
+      <span className="name">{ServiceSubset ? `${ServiceSubset}.${Service}` : Service}</span>
+      <span className="tag">{Peer ?? Datacenter}</span>
+      {instances && (
+        <StateBadge
+          state={healthy ? 'passing' : 'critical'}
+          label={instances.length ? t.healthy(healthy, instances.length) : t.noInstance}
+        />
+      )}
+      <code className="muted">{Subset.Filter}</code>
+    </>
+  );
+}

@@ -1,0 +1,61 @@
+import { useMemo } from 'react';
+import { Link } from '../../routing/Link';
+import { decisionTones } from '../Decision';
+import { meshPath } from '../meshPath';
+import { type MeshService, nameOfEdge, type Topology } from '../useTopology';
+import { type Place, placesOf } from './layout';
+
+const box = { width: 164, height: 36 };
+const margin = 40;
+const origin = { layer: 0, row: 0 };
+
+const leftOf = ({ layer }: Place) => margin + layer * (box.width + 84);
+const middleOf = ({ row }: Place) => margin + box.height / 2 + row * (box.height + 20);
+
+/** The table of connections has the same for phones, keyboards and screen readers. */
+export function Graph({ dc, topology }: { dc: string; topology: Topology }) {
+  const places = useMemo(() => placesOf(topology), [topology]);
+  const at = (name: string) => places.get(name) ?? origin;
+  const width = Math.max(...[...places.values()].map(leftOf)) + box.width + margin;
+  const height = Math.max(...[...places.values()].map(middleOf)) + box.height / 2 + margin;
+  return (
+    <div className="mesh-graph">
+      <div style={{ width, height }}>
+        <svg width={width} height={height} aria-hidden="true">
+          {topology.Edges.map((edge) => (
+            <path
+              key={nameOfEdge(edge)}
+              className={`${decisionTones[edge.Action]} ${edge.Declared ? '' : 'is-intended'}`}
+              d={arrow(at(edge.Source), at(edge.Destination))}
+            />
+          ))}
+        </svg>
+        {topology.Services.map((service) => (
+          <Link
+            key={service.Name}
+            to={meshPath(dc, 'topology', { focus: service.Name })}
+            title={service.Name}
+            className={toneOf(service)}
+            style={{ ...box, left: leftOf(at(service.Name)), top: middleOf(at(service.Name)) - box.height / 2 }}
+          >
+            <span className="truncate">{service.Name}</span>
+            {service.Sidecars > 0 && <small>{`${service.Healthy}/${service.Sidecars}`}</small>}
+          </Link>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+function toneOf({ Sidecars, Healthy }: MeshService) {
+  if (Sidecars === 0) return '';
+  if (Healthy === 0) return 'critical';
+  return Healthy < Sidecars ? 'warning' : 'passing';
+}
+
+/** An arrow that does not end in the next layer is bent, so that it does not hide behind those of its row. */
+function arrow(from: Place, to: Place) {
+  const [x1, y1, x2, y2] = [leftOf(from) + box.width, middleOf(from), leftOf(to) - 8, middleOf(to)];
+  const bend = to.layer === from.layer + 1 ? 0 : 40;
+  return `M${x1} ${y1}C${x1 + 44} ${y1 - bend} ${x2 - 44} ${y2 - bend} ${x2} ${y2}h7m0 0l-5 -4m5 4l-5 4`;
+}

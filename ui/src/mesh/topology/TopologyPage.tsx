@@ -1,0 +1,83 @@
+import { Network } from 'lucide-react';
+import { Card } from '../../design/Card';
+import { Empty } from '../../design/Empty';
+import { ChoiceField } from '../../design/Fields';
+import { type Column, Table } from '../../design/Table';
+import { Loaded } from '../../live/Loaded';
+import { Link } from '../../routing/Link';
+import { useSearchParam } from '../../routing/location';
+import { Decision } from '../Decision';
+import { meshPath } from '../meshPath';
+import { useText as useMeshText } from '../messages';
+import { ServiceField } from '../ServiceField';
+import { type MeshEdge, nameOfEdge, useTopology } from '../useTopology';
+import { Graph } from './Graph';
+import { around } from './layout';
+import { useText } from './messages';
+
+export function TopologyPage({ dc }: { dc: string }) {
+  const t = useText();
+  const [focus, setFocus] = useSearchParam('focus');
+  const [hops, setHops] = useSearchParam('hops');
+  return (
+    <Loaded live={useTopology(dc)}>
+      {(whole) => {
+        if (whole.Services.length === 0)
+          return (
+            <Empty icon={Network} title={t.empty}>
+              {t.emptyAdvice}
+            </Empty>
+          );
+        const topology = around(whole, focus, Math.min(Number(hops) || 1, 3));
+        return (
+          <>
+            <div className="row">
+              <ServiceField dc={dc} label={t.focus} value={focus} onChange={setFocus} />
+              {focus && <ChoiceField label={t.hops} choices={['1', '2', '3']} value={hops || '1'} onChange={setHops} />}
+            </div>
+            <div className="wide-only">
+              <Card title={t.counts(topology.Services.length, topology.Edges.length)} aside={t.legend}>
+                <Graph dc={dc} topology={topology} />
+              </Card>
+            </div>
+            <Connections dc={dc} edges={topology.Edges} />
+          </>
+        );
+      }}
+    </Loaded>
+  );
+}
+
+function Connections({ dc, edges }: { dc: string; edges: MeshEdge[] }) {
+  const t = { ...useMeshText(), ...useText() };
+  const columns: Column<MeshEdge>[] = [
+    {
+      id: 'call',
+      title: t.calls,
+      cell: (edge) => (
+        <Link className="name" to={meshPath(dc, 'explain', { source: edge.Source, destination: edge.Destination })}>
+          {nameOfEdge(edge)}
+        </Link>
+      ),
+    },
+    {
+      id: 'decision',
+      title: t.decision,
+      width: 140,
+      cell: ({ Action }) => <Decision action={Action} />,
+      compare: (a, b) => Number(b.Action === 'deny') - Number(a.Action === 'deny'),
+    },
+    {
+      id: 'origin',
+      title: t.origin,
+      width: 160,
+      only: 'wide',
+      cell: (edge) => (edge.Declared ? t.declared : t.intended),
+    },
+  ];
+  return (
+    <div className="card">
+      <Table label={t.calls} rows={edges} columns={columns} keyOf={nameOfEdge} sortedBy="decision" />
+    </div>
+  );
+}

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import type { Topology } from '../useTopology';
+import { around, placesOf } from './layout';
+
+const meshOf = (calls: string): Topology => ({
+  Services: [...new Set(calls.replaceAll(' ', ''))].map((Name) => ({ Name, Sidecars: 1, Healthy: 1 })),
+  Edges: calls
+    .split(' ')
+    .map(([Source = '', Destination = '']) => ({ Source, Destination, Declared: true, Action: 'allow' })),
+});
+
+test.each([
+  ['ac ab bc', 'a0 b1 c2'],
+  ['cb bc ab', 'a0 b1 c2'],
+  ['ab ba cc', 'a0 b1 c0'],
+])('the calls %s have the layers %s', (calls, layers) => {
+  expect(
+    [...placesOf(meshOf(calls))]
+      .map(([name, { layer }]) => name + layer)
+      .sort()
+      .join(' '),
+  ).toBe(layers);
+});
+
+test('a focus keeps callers and callees within its hops', () => {
+  expect(around(meshOf('ab bc cd de'), 'b', 2)).toEqual(meshOf('ab bc cd'));
+});

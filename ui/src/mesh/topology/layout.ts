@@ -1,0 +1,62 @@
+import { stratify, tree } from 'd3-hierarchy';
+import type { MeshEdge, Topology } from '../useTopology';
+
+/** In layers from left to right, and rows from top to bottom. */
+export interface Place {
+  layer: number;
+  row: number;
+}
+
+/**
+ * Places each service to the right of its callers; a cycle is cut where it is entered. Only the tree of each service's last
+ * caller is laid out, which takes linear time. Health and decisions have no part in it, so their changes move nothing.
+ */
+export function placesOf(topology: Topology): Map<string, Place> {
+  const callers = lastCallers(topology);
+  const root = stratify<string>()
+    .id((name) => `/${name}`)
+    .parentId((name) => name && `/${callers.get(name)}`)(['', ...callers.keys()]);
+  const nodes = tree<string>()
+    .nodeSize([1, 1])
+    .separation(() => 1)(root)
+    .descendants()
+    .slice(1);
+  const top = Math.min(...nodes.map(({ x }) => x));
+  return new Map(nodes.map(({ data, x, depth }) => [data, { layer: depth - 1, row: x - top }]));
+}
+
+/** For each service the caller that comes last in topological order; empty if it has none. */
+function lastCallers({ Services, Edges }: Topology): Map<string, string> {
+  const calls = new Map(Services.map(({ Name }): [string, MeshEdge[]] => [Name, []]));
+  for (const edge of Edges) calls.get(edge.Source)?.push(edge);
+  const waiting = new Map(Services.map(({ Name }) => [Name, new Set<string>()]));
+  for (const { Source, Destination } of Edges) waiting.get(Destination)?.add(Source);
+  const placed = new Map([...waiting].filter(([, callers]) => callers.size === 0).map(([name]) => [name, '']));
+  const reached = new Map<string, string>();
+  const order = placed.keys();
+  for (let done = 0; done < Services.length; done++) {
+    if (done === placed.size) {
+      const entrance = [...reached.keys(), ...waiting.keys()].find((name) => !placed.has(name)) ?? '';
+      placed.set(entrance, reached.get(entrance) ?? '');
+    }
+    for (const { Source, Destination } of calls.get(order.next().value ?? '') ?? []) {
+      const callers = waiting.get(Destination);
+      callers?.delete(Source);
+      if (!reached.has(Destination)) reached.set(Destination, Source);
+      if (callers?.size === 0 && !placed.has(Destination)) placed.set(Destination, Source);
+    }
+  }
+  return placed;
+}
+
+/** The services within some hops of one, in either direction; all if there is no such service. */
+export function around(topology: Topology, service: string, hops: number): Topology {
+  if (!topology.Services.some(({ Name }) => Name === service)) return topology;
+  const near = new Set([service]);
+  let Edges: MeshEdge[] = [];
+  for (let hop = 0; hop < hops; hop++) {
+    Edges = topology.Edges.filter(({ Source, Destination }) => near.has(Source) || near.has(Destination));
+    for (const { Source, Destination } of Edges) near.add(Source).add(Destination);
+  }
+  return { Services: topology.Services.filter(({ Name }) => near.has(Name)), Edges };
+}

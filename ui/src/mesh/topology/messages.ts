@@ -1,0 +1,29 @@
+import { plural } from '../../i18n/format';
+import { defineMessages } from '../../i18n/messages';
+
+export const useText = defineMessages(
+  {
+    counts: (services: number, edges: number) => `${plural(services, 'service')}, ${plural(edges, 'connection')}`,
+    focus: 'Focus on a service',
+    hops: 'Hops',
+    calls: 'Connections',
+    origin: 'Named by',
+    declared: 'Upstream',
+    intended: 'Intention only',
+    legend: 'Dashed: denied. Dotted: only an intention names it. Numbers: healthy sidecars.',
+    empty: 'No service of the mesh is visible',
+    emptyAdvice: 'Register a service with connect.sidecar_service, or sign in with a token that may read one.',
+  },
+  {
+    counts: (services, edges) => `${services} 个服务，${edges} 条连接`,
+    focus: '聚焦服务',
+    hops: '跳数',
+    calls: '连接',
+    origin: '来源',
+    declared: '上游声明',
+    intended: '仅访问意图',
+    legend: '虚线：被拒绝。点线：仅见于访问意图。数字：健康的边车。',
+    empty: '没有可见的网格服务',
+    emptyAdvice: '请使用 connect.sidecar_service 注册服务，或用有读取权限的令牌登录。',
+  },
+);
