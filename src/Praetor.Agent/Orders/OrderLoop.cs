@@ -1,8 +1,8 @@
-using System.Globalization;
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
 using Praetor.Agent.AntiEntropy;
 using Praetor.Agent.Registration;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Model.Orders;
 using Praetor.Model.Services;
@@ -93,8 +93,7 @@ internal sealed partial class OrderLoop(
         }
 
         var host = order.Address.Length > 0 ? order.Address : agent.Facts.Address;
-        var bracketed = host.Contains(':', StringComparison.Ordinal) ? $"[{host}]" : host;
-        var target = string.Create(CultureInfo.InvariantCulture, $"{bracketed}:{order.Port}");
+        var target = HostPort.Join(host, order.Port);
         var definition = new ServiceDefinition
         {
             ID = order.ServiceID,

@@ -1,4 +1,4 @@
-using System.Globalization;
+using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 
@@ -26,8 +26,7 @@ internal sealed class CatalogSearch(string search)
     {
         var service = instance.Service ?? NodeService.Empty;
         var (host, port) = InstanceAddress.Of(instance, isRemote: false);
-        var bracketed = host.Contains(':', StringComparison.Ordinal) ? $"[{host}]" : host;
-        var address = string.Create(CultureInfo.InvariantCulture, $"{bracketed}:{port}");
+        var address = HostPort.Join(host, port);
         return AreIn([service.Service, service.ID, address, .. service.Tags ?? [], .. PairsOf(service.Meta)]);
     }
 
