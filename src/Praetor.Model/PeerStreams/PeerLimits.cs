@@ -23,6 +23,9 @@ public static class PeerLimits
     /// <summary>The names in the list of exported services, and the virtual addresses of a peer: fifty times those of a large estate.</summary>
     public const int NamesMax = 50_000;
 
+    /// <summary>All names in the list together: forty characters for each.</summary>
+    public const int NamesBytesMax = 2 * 1024 * 1024;
+
     /// <summary>A root stays in the bundle for some days after a rotation; this is far more than any cluster has at once.</summary>
     public const int RootsMax = 128;
 

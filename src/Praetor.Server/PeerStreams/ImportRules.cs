@@ -93,6 +93,13 @@ internal static class ImportRules
             ? "the trust domain is that of this cluster or of another peer, and the roots are not"
         : null;
 
+    /// <summary>Why the list of exported names is refused. Each read of the peering repeats it in JSON, where an escaped character takes six bytes.</summary>
+    public static string? FaultOfNames(IReadOnlyList<string> names) =>
+        names.Sum(static name => name.Length * (name.AsSpan().ContainsAnyExcept(HostCharacters) ? 6L : 1))
+        > PeerLimits.NamesBytesMax
+            ? $"the names would take more than {PeerLimits.NamesBytesMax} bytes"
+            : null;
+
     /// <summary>Why the addresses of an acceptor are refused; null if they may be stored.</summary>
     public static string? FaultOfAddresses(IReadOnlyList<string> addresses) =>
         addresses.Count == 0 ? "the list of addresses is empty"

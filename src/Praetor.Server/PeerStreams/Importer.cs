@@ -50,6 +50,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
         response.Resource switch
         {
             InstancesResource it => await ImportAsync(response.Id, it.Instances, cancellationToken),
+            NamesResource it when ImportRules.FaultOfNames(it.Names) is { } fault => RpcError.Invalid(fault),
             NamesResource it => await RemoveUnlistedAsync(it.Names, cancellationToken),
             RootsResource it => await ImportAsync(it.Bundle, cancellationToken),
             AddressesResource it => await ImportAddressesAsync(it.Addresses, cancellationToken),

@@ -54,6 +54,21 @@ public sealed class UntrustedPeerTests
             Assert.Equal(Bundle.RootPems, (await peer.PeeringAsync()).PeerCAPems);
         });
 
+    /// <summary>Bug: such a list made each answer about the peering 47 MB long.</summary>
+    [Fact]
+    public void List_of_long_escaped_names_is_refused() =>
+        PlayedPeer.Run(static async peer =>
+        {
+            await peer.ConnectAsync();
+
+            Assert.Null(
+                await peer.OfferAsync("list", new NamesResource([.. Enumerable.Repeat(new string('a', 160), 5000)]))
+            );
+            Assert.NotNull(
+                await peer.OfferAsync("list", new NamesResource([.. Enumerable.Repeat(new string('<', 160), 5000)]))
+            );
+        });
+
     [Fact]
     public void Invalid_instances_are_refused_with_a_logged_reason_and_the_stream_goes_on() =>
         PlayedPeer.Run(static async peer =>
