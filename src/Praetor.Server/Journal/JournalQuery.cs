@@ -31,9 +31,9 @@ internal sealed class JournalQuery(JournalRequest request, JournalView journal, 
                 ? GoTime.From(now - request.Since.ToTimeSpan())
                 : expired;
         var before = request.Position();
-        var selected = NewestFirst().Where(it => it.Time >= oldest && IsSelected(it));
+        var selected = NewestFirst().Where(it => it.Time >= oldest && IsSelected(it) && disclosure.CanRead(it));
         var readable = (request.Failing ? StillFailing(selected) : selected).Where(it =>
-            before?.CompareTo((it.Index, it.Part)) > 0 && disclosure.CanRead(it)
+            before?.CompareTo((it.Index, it.Part)) > 0
         );
         var keepsValues = IsOfOneKey && journal.Kept.Includes(request.Name);
         var groups = IsOfOneKey ? [EventGroups.Of(JournalKinds.Key, keepsValues)] : Groups();

@@ -1,6 +1,7 @@
 using System.Text;
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Ids;
+using Praetor.Foundation.Limits;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Model.Catalog;
@@ -30,6 +31,9 @@ internal sealed class OrderHandlers(GossipPool lan, StateStore store, IIdSource 
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(3);
 
     private readonly PendingOrders _pending = new();
+
+    // An order that is cancelled frees its place, and has still sent an event to all members. Further orders of tokens without operator:write are refused.
+    private readonly TokenBucket _rate = new(perSecond: 5, burst: 100, time);
 
     public void AddTo(MethodTable table)
     {
@@ -63,7 +67,11 @@ internal sealed class OrderHandlers(GossipPool lan, StateStore store, IIdSource 
             return EmptyReply.Empty;
         }
 
-        if (_pending.TryAdd(order, caller.Rights.AccessorId) is not { } result)
+        var isOperator = caller.Rights.Allows(AclResource.Operator, AclAccess.Write, "");
+        if (
+            (!isOperator && !_rate.TryTake())
+            || _pending.TryAdd(order, caller.Rights.AccessorId, isOperator) is not { } result
+        )
         {
             return RpcError.Invalid("Too many orders are waiting for their agents");
         }

@@ -13,12 +13,16 @@ internal sealed class PendingOrders
     private readonly Lock _gate = new();
     private readonly List<Entry> _entries = [];
 
+    /// <param name="isOperator">Operators have as many places again, so that other tokens cannot keep them from acting.</param>
     /// <returns>Completes with the agent's error, which is empty after success. Null if too many orders are waiting.</returns>
-    public TaskCompletionSource<string>? TryAdd(Order order, string accessor)
+    public TaskCompletionSource<string>? TryAdd(Order order, string accessor, bool isOperator = false)
     {
         lock (_gate)
         {
-            if (_entries.Count >= CountMax || _entries.Count(it => it.Accessor == accessor) >= CountPerTokenMax)
+            if (
+                _entries.Count >= (isOperator ? 2 : 1) * CountMax
+                || _entries.Count(it => it.Accessor == accessor) >= CountPerTokenMax
+            )
             {
                 return null;
             }

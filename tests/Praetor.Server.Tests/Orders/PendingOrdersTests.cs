@@ -9,6 +9,13 @@ public sealed class PendingOrdersTests
     private readonly PendingOrders _pending = new();
 
     [Fact]
+    public void Operator_has_a_place_when_other_tokens_have_taken_all()
+    {
+        Assert.Equal(64, Enumerable.Range(0, 70).Count(it => _pending.TryAdd(new(), $"token{it}") is not null));
+        Assert.NotNull(_pending.TryAdd(new(), "operator", isOperator: true));
+    }
+
+    [Fact]
     public async Task Order_is_taken_once_and_finished_only_by_its_own_node()
     {
         var order = new Order { ID = "1", Node = "a" };
