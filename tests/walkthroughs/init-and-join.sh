@@ -41,6 +41,8 @@ refused 'the name s2 is in use' -node s2 "$for_clients"
 refused 'the name c1 is in use' -node c1 "$for_clients"
 
 # Another cluster, in the foreground. Then its server offers our authority, which is public, without a certificate of it.
+mkdir "$work/open" && echo 'encrypt_verify_incoming = false' >"$work/open/server.hcl"
+output 'overrides the encryption' fails on rogue consul init -config-dir "$work/open" -data-dir "$work/open-data"
 output 'files are removed' fails on rogue consul init -node 'no.name' -config-dir "$work/other" -data-dir "$work/other-data"
 on rogue consul init -config-dir "$work/other" -data-dir "$work/other-data" >>"$work/rogue.log" 2>&1 &
 started+=($!)

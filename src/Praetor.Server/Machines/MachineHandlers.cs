@@ -1,5 +1,6 @@
 using Praetor.Acl.Rules;
 using Praetor.Foundation.Text;
+using Praetor.Model.Acl;
 using Praetor.Model.Machines;
 using Praetor.Model.Rpc;
 using Praetor.Server.Acl.Objects;
@@ -102,5 +103,20 @@ internal sealed class MachineHandlers(TokenWriter tokens, StateStore store, Serv
             ? RpcError.Invalid(
                 $"the name {node} is in use: choose another with -node, or free it with `praetor machine revoke {node}`"
             )
+        : IsGranted(node, view)
+            ? RpcError.Invalid(
+                $"a token, role or policy names the node {node}: choose another name with -node, or remove that"
+            )
         : null;
+
+    /// <summary>A holder of the gossip key can remove an agent from the members and the catalog, but not the rights that were made for it.</summary>
+    private static bool IsGranted(string node, StateView view)
+    {
+        return view.AclTokens().Any(it => Names(it.NodeIdentities))
+            || view.AclRoles().Any(it => Names(it.NodeIdentities))
+            || view.AclPolicies().Any(it => it.Rules.Contains($"node \"{node}\"", StringComparison.Ordinal));
+
+        bool Names(IReadOnlyList<AclNodeIdentity>? identities) =>
+            identities?.Any(it => NameCase.Same(it.NodeName, node)) == true;
+    }
 }

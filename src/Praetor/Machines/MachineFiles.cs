@@ -81,19 +81,21 @@ internal sealed record MachineFiles
             Role,
             admission.AuthorityKey.Length > 0 ? ServerSettings() : "server = false\nauto_encrypt { tls = true }\n"
         );
-        var config = Load();
-        if (
-            config.Node.DataDirectory != DataFolder
-            || config.Node.Name != Node
-            || config.Node.Datacenter != admission.Datacenter
-            || config.Acl.Settings.DefaultPolicy != "deny"
-        )
+        if (OverriddenIn(Load(), admission) is { } key)
         {
-            throw new CommandException(
-                $"Another file in {ConfigFolder} overrides data_dir, node_name, datacenter or acl.default_policy of {Settings}."
-            );
+            throw new CommandException($"Another file in {ConfigFolder} overrides {key} of {Settings}.");
         }
     }
+
+    private string? OverriddenIn(AgentConfig config, Admission admission) =>
+        config.Node.DataDirectory != DataFolder ? "data_dir"
+        : config.Node.Name != Node ? "node_name"
+        : config.Node.Datacenter != admission.Datacenter ? "datacenter"
+        : config.Acl is not { Enabled: true, Settings.DefaultPolicy: "deny" } ? "acl"
+        : config.Encryption is not { VerifyIncoming: true, VerifyOutgoing: true } ? "the encryption of gossip"
+        : !config.Tls.Rpc.VerifiesServerName || (config.Node.Server && !config.Tls.Rpc.VerifiesIncoming)
+            ? "tls.internal_rpc"
+        : null;
 
     /// <summary>Undoes a failed attempt. <see cref="PrepareAsync"/> has seen that none of this was there before.</summary>
     public void Delete()

@@ -64,6 +64,28 @@ public sealed class MachineTests : IAsyncLifetime
         Assert.Contains("name", (await JoinAsync(ForClients, node)).Error?.Text, StringComparison.Ordinal);
     }
 
+    /// <summary>Bug: the bearer of a join token could make an agent leave by gossip, and then get its identity.</summary>
+    [Fact]
+    public async Task Name_of_an_absent_agent_with_a_token_is_refused()
+    {
+        var token = new AclToken { NodeIdentities = [new() { NodeName = "absent", Datacenter = "dc1" }] };
+        await _server.CallAsync(
+            AclMethods.TokenSet,
+            new()
+            {
+                Token = Management,
+                AclToken = token,
+                Create = true,
+            }
+        );
+
+        Assert.Contains(
+            "names the node",
+            (await JoinAsync(ForClients, "absent")).Error?.Text,
+            StringComparison.Ordinal
+        );
+    }
+
     [Fact]
     public async Task Only_one_of_many_gets_a_name() =>
         Assert.Single(
