@@ -212,9 +212,14 @@ public sealed class PoolPeersTests
                     Entropy = entropy,
                     Loggers = logs,
                 };
-                var loop = new PacketLoop(options, seams, new PoolInbox(), metrics, logs.CreateLogger("pool")).RunAsync(
-                    stopping.Token
-                );
+                var loop = new PacketLoop(
+                    options,
+                    seams,
+                    new PoolInbox(),
+                    new PortTrials(options.Layers, seams),
+                    metrics,
+                    logs.CreateLogger("pool")
+                ).RunAsync(stopping.Token);
                 var ping = new PacketCodec(new LayerOptions(), entropy).Seal(
                     [SwimMessageCodec.Encode(new SwimMessage.Ping(1, "x"))],
                     withChecksum: false
