@@ -8,7 +8,7 @@ public sealed class CommandCompletionTests : IDisposable
     private readonly DirectoryInfo _home = Directory.CreateTempSubdirectory("praetor-home-");
 
     [Theory]
-    [InlineData("consul kv ", "delete\nexport\nget\nimport\nput\n")]
+    [InlineData("consul kv ", "delete\ndiff\nexport\nget\nhistory\nimport\nput\nrestore\n")]
     [InlineData("consul kv g", "get\n")]
     [InlineData("consul kv get -ke", "-keys\n")]
     [InlineData("consul operator raft tr", "transfer-leader\n")]
