@@ -55,6 +55,7 @@ internal sealed class SimulatedServer
                     BootstrapExpect = ServerWorld.Count,
                     LogVerificationInterval = VerificationInterval,
                     SessionTtlMin = TimeSpan.FromSeconds(1),
+                    Journal = new(BytesMax: 16 << 10, TimeSpan.FromMinutes(5), new() { Keep = [""] }),
                 }
             ),
             new RaftOptions
