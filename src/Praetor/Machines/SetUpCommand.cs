@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.Diagnostics;
 using Praetor.Cli.Machines;
 using Praetor.Cli.Running;
+using Praetor.Client;
 using Praetor.Commands;
 using Praetor.Configuration;
 using Praetor.Foundation.Flags;
@@ -101,7 +102,10 @@ internal abstract class SetUpCommand : Command
             cancellationToken
         );
         return code == ExitCodes.Success && _starts.Value
-            ? await ExitCodeOfAsync(new("systemctl", ["enable", "--now", Service]), cancellationToken)
+            ? await ExitCodeOfAsync(
+                new(ProgramPath.Of("systemctl") ?? "/bin/systemctl", ["enable", "--now", Service]),
+                cancellationToken
+            )
             : code;
     }
 
