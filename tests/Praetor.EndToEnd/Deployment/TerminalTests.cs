@@ -17,7 +17,14 @@ public sealed class TerminalTests
 
     [Fact]
     public async Task Result_has_no_escape_sequence_of_the_runtime() =>
-        Assert.Equal(await Program.RunAsync(Repository.Binary, "version"), await OnTerminalAsync("", "version"));
+        Assert.Equal(await Program.RunAsync(Repository.Binary, "-help"), await OnTerminalAsync("", "-help"));
+
+    [Fact]
+    public async Task Version_begins_with_our_name_only_on_a_terminal()
+    {
+        Assert.StartsWith("Praetor v", await OnTerminalAsync("", "version"), StringComparison.Ordinal);
+        Assert.StartsWith("Consul v", await Program.RunAsync(Repository.Binary, "version"), StringComparison.Ordinal);
+    }
 
     private static Task<string> OnTerminalAsync(string variable, string line) =>
         Program.RunAsync(
