@@ -1,11 +1,12 @@
 import { expectAccessible, test } from './fixtures';
 import { pages, visit } from './pages';
 
+/** Further tabs and dialogs of these sections run only in `full`, for the time of a push. */
+const variants = /^(node-|kv-(?!key$)|acl-(?!policy$))/;
+
 for (const entry of pages) {
-  test(`${entry.name} is accessible, light on a desktop and dark on a phone`, { tag: entry.tag }, async ({
-    page,
-    estate,
-  }) => {
+  const tag = variants.test(entry.name) ? '@full' : entry.tag;
+  test(`${entry.name} is accessible, light on a desktop and dark on a phone`, { tag }, async ({ page, estate }) => {
     await visit(page, estate, entry);
     await expectAccessible(page);
 
