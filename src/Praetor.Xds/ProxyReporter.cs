@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using Praetor.Agent;
 using Praetor.Foundation.Wire;
 using Praetor.Gossip.Serf;
@@ -8,7 +9,7 @@ using Praetor.Model.Proxies;
 namespace Praetor.Xds;
 
 /// <summary>Sends the states of this agent's proxies to the leader: when they have changed, and at intervals. An agent without proxies sends nothing.</summary>
-internal sealed class ProxyReporter(LocalAgent agent, Func<IReadOnlyList<ProxyStatus>> read, TimeProvider time)
+internal sealed partial class ProxyReporter(LocalAgent agent, XdsServer server, TimeProvider time, ILogger logger)
 {
     // The first notes are the rejections and the cause of a wait. The agent's own list has all.
     private const int NotesMax = 3;
@@ -16,14 +17,19 @@ internal sealed class ProxyReporter(LocalAgent agent, Func<IReadOnlyList<ProxySt
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan PauseWithoutProxies = TimeSpan.FromSeconds(10);
 
+    private string? _lastError;
+
     public async Task RunAsync(CancellationToken stopping)
     {
         List<ProxyStatus> sent = [];
         var sentAt = time.GetTimestamp();
+        long? seen = null;
         while (true)
         {
             await Task.Delay(sent.Count > 0 ? Pause : PauseWithoutProxies, time, stopping);
-            var proxies = Shortened(read());
+            var version = server.ProxiesVersion;
+            var proxies = version == seen ? sent : Shortened(server.Proxies());
+            seen = version;
             var isDue = proxies.Count > 0 && time.GetElapsedTime(sentAt) >= ProxyReport.RepeatInterval;
             if (isDue || !ContentEquality.Lists(sent, proxies, static (one, other) => one.SameContent(other)))
             {
@@ -67,6 +73,19 @@ internal sealed class ProxyReporter(LocalAgent agent, Func<IReadOnlyList<ProxySt
         };
 
         // A report that fails is not retried before the next interval: no traffic depends on it.
-        _ = await agent.Server.CallAsync(TopologyMethods.ReportProxies, report, stopping);
+        var error = (await agent.Server.CallAsync(TopologyMethods.ReportProxies, report, stopping)).Error?.Text;
+        if (error is not null && error != _lastError)
+        {
+            LogNotReported(logger, error);
+        }
+
+        _lastError = error;
     }
+
+    [LoggerMessage(
+        EventId = 16006,
+        Level = LogLevel.Warning,
+        Message = "Could not report this agent's proxies, so the console lacks them; will retry: error={Error}"
+    )]
+    private static partial void LogNotReported(ILogger logger, string error);
 }

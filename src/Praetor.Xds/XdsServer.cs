@@ -45,12 +45,14 @@ public sealed class XdsServer
     internal const int UnclaimedBytesMax = 32 * 1024;
 
     private readonly LocalAgent _agent;
+    private readonly ProxyReporter _reporter;
 
     // Guards the field below.
     private readonly Lock _gate = new();
     private readonly HashSet<ProxyStream> _streams = [];
 
     private volatile TokenBucket? _updates;
+    private long _statusChanges;
 
     public XdsServer(LocalAgent agent, XdsSeams seams)
     {
@@ -64,6 +66,7 @@ public sealed class XdsServer
         );
         Facts = new FactGraph(SiteOf(agent, seams.HasIPv6), queries.FollowAsync, seams.MemoryBytes / 2, logger);
         Log = new ProxyLog(Time, logger);
+        _reporter = new ProxyReporter(agent, this, Time, logger);
         Kept = new KeptProxies(Time);
         Metrics = new XdsMetrics(
             agent.Telemetry.Create(new MeterOptions("praetor.xds")),
@@ -95,11 +98,14 @@ public sealed class XdsServer
 
     internal string NodeName => _agent.Config.Node.Name;
 
+    /// <summary>Grows after each event that may change <see cref="Proxies"/>.</summary>
+    internal long ProxiesVersion => Interlocked.Read(ref _statusChanges) + _agent.Local.View.Version;
+
     /// <summary>Starts the loops; they run until stopping.</summary>
     public void Run(Background background, CancellationToken stopping)
     {
         background.Run("xds-queries", Facts.RunAsync, stopping);
-        background.Run("proxy-reports", new ProxyReporter(_agent, Proxies, Time).RunAsync, stopping);
+        background.Run("proxy-reports", _reporter.RunAsync, stopping);
         if (Sessions is { } sessions)
         {
             background.Run("xds-sessions", sessions.RunAsync, stopping);
@@ -155,7 +161,11 @@ public sealed class XdsServer
         {
             _streams.Remove(stream);
         }
+
+        StatusChanged();
     }
+
+    internal void StatusChanged() => Interlocked.Increment(ref _statusChanges);
 
     /// <summary>Waits for the turn of an update, if their rate is limited.</summary>
     internal Task PaceAsync(CancellationToken cancellationToken) =>

@@ -138,11 +138,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
             if (_session.Next() is { } first)
             {
                 // The round does not end while the proxy takes nothing.
-                _status = proxy.Describe() with
-                {
-                    State = ProxyStatus.Updating,
-                    Notes = proxy.Notes,
-                };
+                Publish(proxy, ProxyStatus.Updating, proxy.Notes);
                 await server.PaceAsync(aborted);
                 for (var response = first; response is not null; response = _session.Next())
                 {
@@ -165,6 +161,12 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
         Report(proxy, proxy.IsWaiting);
     }
 
+    private void Publish(ServedProxy proxy, string state, IReadOnlyList<string> notes)
+    {
+        _status = proxy.Describe() with { State = state, Notes = notes };
+        server.StatusChanged();
+    }
+
     private void Report(ServedProxy proxy, bool isWaiting)
     {
         List<string> rejections =
@@ -177,7 +179,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
             : rejections.Count > 0 ? ProxyStatus.Rejecting
             : _session.IsPending ? ProxyStatus.Updating
             : ProxyStatus.Current;
-        _status = proxy.Describe() with { State = state, Notes = notes };
+        Publish(proxy, state, notes);
 
         if (isWaiting != _waitsSince.HasValue)
         {
