@@ -74,27 +74,10 @@ public sealed class LocalAgent
         var jitter = new Jitter(new Random(seams.Random.Next()));
         Cache = CreateCache(seams, jitter);
         Leaves = CreateLeafCache(config, seams, jitter);
-        _sidecarLeaves = new(
-            Local,
-            Leaves,
-            Cache,
-            config.Node.Datacenter,
-            entry => Tokens.Of(entry),
-            seams.Time,
-            jitter,
-            Logger<SidecarLeaves>()
-        );
+        _sidecarLeaves = CreateSidecarLeaves(config, seams, jitter);
         _aliases = CreateAliasChecks(config, seams, jitter);
         _antiEntropy = CreateAntiEntropyLoop(config, seams);
-        _proxies = new ProxyConfigLoop(
-            Local,
-            seams.Server,
-            config.Node.Datacenter,
-            entry => Tokens.Of(entry),
-            seams.Time,
-            jitter,
-            Logger<ProxyConfigLoop>()
-        );
+        _proxies = CreateProxyConfigLoop(config, seams, jitter);
         _exposed = new ExposedCheckLoop(Local, (config.Ports.ExposeMin, config.Ports.ExposeMax), seams.Time);
         Registrar = CreateRegistrar(config, seams);
         _remoteExecutor = CreateRemoteExecutor(config, seams);
@@ -321,6 +304,29 @@ public sealed class LocalAgent
             seams.Time,
             new Random(seams.Random.Next()),
             Logger<AntiEntropyLoop>()
+        );
+
+    private SidecarLeaves CreateSidecarLeaves(AgentConfig config, AgentSeams seams, Jitter jitter) =>
+        new(
+            Local,
+            Leaves,
+            Cache,
+            config.Node.Datacenter,
+            entry => Tokens.Of(entry),
+            seams.Time,
+            jitter,
+            Logger<SidecarLeaves>()
+        );
+
+    private ProxyConfigLoop CreateProxyConfigLoop(AgentConfig config, AgentSeams seams, Jitter jitter) =>
+        new(
+            Local,
+            seams.Server,
+            config.Node.Datacenter,
+            entry => Tokens.Of(entry),
+            seams.Time,
+            jitter,
+            Logger<ProxyConfigLoop>()
         );
 
     private Registrar CreateRegistrar(AgentConfig config, AgentSeams seams) =>

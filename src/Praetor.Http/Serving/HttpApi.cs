@@ -67,9 +67,6 @@ public static class HttpApi
             new CatalogReadEndpoints(agent).Routes,
             new CatalogWriteEndpoints(settings, agent).Routes,
             new HealthEndpoints(agent).Routes,
-            new ConfigEntryEndpoints(settings, agent).Routes,
-            new ExportedServicesEndpoints(agent).Routes,
-            new PeeringEndpoints(agent).Routes,
             new CoordinateEndpoints(settings, agent).Routes,
             new AgentServiceEndpoints(settings, agent).Routes,
             new AgentCheckEndpoints(settings, agent).Routes,
@@ -81,14 +78,6 @@ public static class HttpApi
             new AgentMetricsEndpoints(agent).Routes,
             new LoadEndpoints(agent).Routes,
             new AgentMembershipEndpoints(agent).Routes,
-            new TokenEndpoints(settings, agent).Routes,
-            new PolicyEndpoints(settings, agent).Routes,
-            new RoleEndpoints(settings, agent).Routes,
-            new AuthMethodEndpoints(settings, agent).Routes,
-            new BindingRuleEndpoints(settings, agent).Routes,
-            new LoginEndpoints(settings, agent).Routes,
-            new TemplateEndpoints(settings, agent).Routes,
-            new ReplicationEndpoints(agent).Routes,
             new EventEndpoints(settings, agent).Routes,
             new KeyringEndpoints(settings, agent).Routes,
             new RaftEndpoints(agent).Routes,
@@ -101,9 +90,34 @@ public static class HttpApi
             new UsageEndpoints(agent).Routes,
             new SnapshotEndpoints(agent).Routes,
             new ProfileEndpoints(agent).Routes,
+            new GossipEndpoints(agent).Routes,
+            new ConsoleEndpoints(agent).Routes,
+            .. AclRoutes(settings, agent),
+            .. MeshRoutes(settings, agent),
+            readers.Routes,
+        ];
+        return groups.SelectMany(static group => group).Select(readers.Recording);
+    }
+
+    private static IEnumerable<IEnumerable<Route>> AclRoutes(ApiSettings settings, ApiAgent agent) =>
+        [
+            new TokenEndpoints(settings, agent).Routes,
+            new PolicyEndpoints(settings, agent).Routes,
+            new RoleEndpoints(settings, agent).Routes,
+            new AuthMethodEndpoints(settings, agent).Routes,
+            new BindingRuleEndpoints(settings, agent).Routes,
+            new LoginEndpoints(settings, agent).Routes,
+            new TemplateEndpoints(settings, agent).Routes,
+            new ReplicationEndpoints(agent).Routes,
+        ];
+
+    private static IEnumerable<IEnumerable<Route>> MeshRoutes(ApiSettings settings, ApiAgent agent) =>
+        [
+            new ConfigEntryEndpoints(settings, agent).Routes,
+            new ExportedServicesEndpoints(agent).Routes,
+            new PeeringEndpoints(agent).Routes,
             new IntentionEndpoints(settings, agent).Routes,
             new AuthorizeEndpoint(settings, agent).Routes,
-            new GossipEndpoints(agent).Routes,
             new ProxyEndpoints(agent).Routes,
             new MeshOverviewEndpoints(agent).Routes,
             new DiscoveryChainEndpoints(settings, agent).Routes,
@@ -111,11 +125,7 @@ public static class HttpApi
             new CARootEndpoints(agent).Routes,
             new CAConfigurationEndpoints(settings, agent).Routes,
             new LeafEndpoints(agent).Routes,
-            new ConsoleEndpoints(agent).Routes,
             new TopologyEndpoints(agent).Routes,
             new MetricsProxyEndpoints(settings, agent).Routes,
-            readers.Routes,
         ];
-        return groups.SelectMany(static group => group).Select(readers.Recording);
-    }
 }

@@ -1,4 +1,3 @@
-using System.Net;
 using Microsoft.Extensions.Logging;
 
 namespace Praetor.Composition;
@@ -6,13 +5,6 @@ namespace Praetor.Composition;
 internal sealed partial class AgentNode
 {
     // The texts of these two are Consul's: scripts wait for them, and people search for them.
-    [LoggerMessage(
-        EventId = 12511,
-        Level = LogLevel.Information,
-        Message = "Started DNS server: address={Address} network={Network}"
-    )]
-    private static partial void LogDnsStarted(ILogger logger, IPEndPoint address, string network);
-
     [LoggerMessage(EventId = 12512, Level = LogLevel.Information, Message = "Consul agent running!")]
     private static partial void LogRunning(ILogger logger);
 

@@ -3,15 +3,13 @@ using Microsoft.Extensions.Hosting.Systemd;
 using Microsoft.Extensions.Logging;
 using Praetor.Agent;
 using Praetor.Agent.AutoConfig;
-using Praetor.Agent.Caching;
 using Praetor.Agent.Diagnosis;
 using Praetor.Agent.Membership;
 using Praetor.Agent.Servers;
 using Praetor.Configuration;
-using Praetor.Dns.Listeners;
 using Praetor.Foundation.Loops;
+using Praetor.Foundation.Storage;
 using Praetor.Http.Requests;
-using Praetor.Http.Serving;
 using Praetor.Logging;
 using Praetor.Platform.Ids;
 using Praetor.Platform.Loops;
@@ -28,9 +26,6 @@ namespace Praetor.Composition;
 /// </summary>
 internal sealed partial class AgentNode : IAsyncDisposable
 {
-    // Requests in progress get this long when the agent stops; blocking queries end at once.
-    private static readonly TimeSpan DrainMax = TimeSpan.FromSeconds(5);
-
     // A transfer of the leadership takes milliseconds, unless the other servers are behind or cannot be reached.
     private static readonly TimeSpan HandOverMax = TimeSpan.FromSeconds(2);
 
@@ -58,12 +53,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private IAgentRole? _role;
     private LocalAgent? _agent;
     private ConfigReload? _reload;
-    private GrpcPorts? _grpc;
-    private HttpServer? _http;
-
-    // Guards the settings of DNS, which a reload and a change of a token may replace at the same time.
-    private readonly Lock _dnsGate = new();
-    private DnsServer? _dns;
+    private NodeInterfaces? _interfaces;
 
     public AgentNode(AgentConfig config, ConfigSource source, AgentSignals signals, AgentLog log)
     {
@@ -116,53 +106,26 @@ internal sealed partial class AgentNode : IAsyncDisposable
         _pools = await pools.OpenAsync(NodeId, _data.Disk);
 
         // 3. The role: a server reads its log and state, then its loops start.
-        var tls = new ServerPortTls(certificates, _config.Node);
         var report = ReportOf(_pools, certificates);
-        _role = _config.Node.Server
-            ? new ServerRole(
-                _config,
-                NodeId,
-                _data.Disk,
-                _pools,
-                tls,
-                _ids,
-                _access,
-                report,
-                _loggers,
-                _telemetry.Metrics
-            )
-            : new ClientRole(_config, _pools, tls, _loggers, _telemetry.Metrics);
-        await _role.StartAsync(_signals.Stop);
-        await NodeIdentity.KeepAsync(NodeId, _data.Disk);
-        _role.Run(_background, _stopping.Token);
+        var role = await StartRoleAsync(_data.Disk, _pools, certificates, _access, report);
 
         // 4. The loops of the pools: from now on other members see this agent.
         _pools.Run(_background, _stopping.Token);
         machine.Run(_pools, _background, _stopping.Token);
 
         // 5. The local agent. It loads its services before it receives events, which may be addressed to one of them.
-        _agent = new LocalAgent(_config, NodeId, AgentSeams(_data, _role, _pools, certificates));
-        if (await _agent.StartAsync() is { } fault)
-        {
-            throw new StartException(fault.Text);
-        }
-
-        pools.RunEvents(_pools, _role, _agent, _background, _stopping.Token);
-        _agent.Run(_background, _stopping.Token);
-        RunRenewal(_role, _agent);
-        _reload = StartReloads(_agent, certificates);
+        var agent = await StartAgentAsync(AgentSeams(_data, role, _pools, certificates));
+        pools.RunEvents(_pools, role, agent, _background, _stopping.Token);
+        agent.Run(_background, _stopping.Token);
+        RunRenewal(role, agent);
+        _interfaces = new NodeInterfaces(agent, role, certificates, _access, _loggers);
+        _reload = StartReloads(agent, certificates);
         _background.Run("memory-trim", new MemoryTrim(PreciseClock.Instance).RunAsync, _stopping.Token);
 
         // 6. The interfaces.
-        var dns = StartDns(_agent, _role);
-        _grpc = new GrpcPorts(_agent, _role, dns.AnswerAsync, certificates, _loggers);
-        _grpc.Start(_background, _stopping.Token);
-        var api = new ApiAgent(_agent, Control(_reload, _role, _agent), View(_agent, _role, report), _role.Snapshots)
-        {
-            Proxies = _grpc.Xds.Proxies,
-        };
-        await StartHttpAsync(api, certificates, _access);
-        _agent.RunChecks(_background, _stopping.Token);
+        var control = new ProcessControl(_reload.ReloadAsync, LeaveAndEndAsync, () => role.Stats(agent));
+        await _interfaces.StartAsync(control, View(agent, role, report), _background, _stopping.Token);
+        agent.RunChecks(_background, _stopping.Token);
 
         // They read from the HTTP API.
         _watches.Use(_config);
@@ -207,16 +170,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         _agent?.EndWaits();
         _telemetry.Metrics.EndWaits();
         _log.Subscribers.Close();
-        if (_dns is not null)
-        {
-            await _dns.StopAsync();
-        }
-
-        if (_http is not null)
-        {
-            using var drained = new CancellationTokenSource(DrainMax);
-            await _http.StopAsync(drained.Token);
-        }
+        await (_interfaces?.StopAsync() ?? ValueTask.CompletedTask);
 
         // 5. to 2. The loops.
         _stopping.Cancel();
@@ -226,21 +180,16 @@ internal sealed partial class AgentNode : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        // First, because its loops end by a token of their own.
-        if (_dns is not null)
-        {
-            await _dns.DisposeAsync();
-        }
+        await (_interfaces?.CloseDnsAsync() ?? ValueTask.CompletedTask);
 
         // After a start that failed half way some loops still run; nothing that they use may be closed before they end.
         _stopping.Cancel();
         await _background.StoppedAsync();
-        if (_http is not null)
+        if (_interfaces is not null)
         {
-            await _http.DisposeAsync();
+            await _interfaces.DisposeAsync();
         }
 
-        _grpc?.Dispose();
         _watches.Dispose();
         _reload?.Dispose();
         if (_role is not null)
@@ -290,6 +239,30 @@ internal sealed partial class AgentNode : IAsyncDisposable
         }
     }
 
+    private async ValueTask<IAgentRole> StartRoleAsync(
+        IDisk disk,
+        AgentPools pools,
+        AgentCertificates certificates,
+        AccessLogs access,
+        OwnReport report
+    )
+    {
+        var tls = new ServerPortTls(certificates, _config.Node);
+        _role = _config.Node.Server
+            ? new ServerRole(_config, NodeId, disk, pools, tls, _ids, access, report, _loggers, _telemetry.Metrics)
+            : new ClientRole(_config, pools, tls, _loggers, _telemetry.Metrics);
+        await _role.StartAsync(_signals.Stop);
+        await NodeIdentity.KeepAsync(NodeId, disk);
+        _role.Run(_background, _stopping.Token);
+        return _role;
+    }
+
+    private async ValueTask<LocalAgent> StartAgentAsync(AgentSeams seams)
+    {
+        _agent = new LocalAgent(_config, NodeId, seams);
+        return await _agent.StartAsync() is { } fault ? throw new StartException(fault.Text) : _agent;
+    }
+
     private void RunRenewal(IAgentRole role, LocalAgent agent)
     {
         if (_enrollment is { } enrollment)
@@ -322,58 +295,13 @@ internal sealed partial class AgentNode : IAsyncDisposable
         return reload;
     }
 
-    private async ValueTask StartHttpAsync(ApiAgent agent, AgentCertificates certificates, AccessLogs access)
-    {
-        _http = HttpInterface.Create(_config, agent, certificates, access, _loggers);
-        await _http.StartAsync(_signals.Stop);
-        UnixSockets.SetAccess(_config.Addresses);
-    }
-
-    private DnsServer StartDns(LocalAgent agent, IAgentRole role)
-    {
-        _dns = DnsInterface.Create(
-            _config,
-            agent.TokenStore.DnsToken,
-            new CachedLink(role.Link, agent.Cache, () => agent.Config.Dns),
-            _loggers,
-            _telemetry.Metrics
-        );
-        agent.TokenStore.Changed += ConfigureDns;
-        // A client may have set a token in the meantime.
-        ConfigureDns();
-        _dns.Start(_background);
-        foreach (var address in _dns.BoundAddresses)
-        {
-            LogDnsStarted(_logger, address, "udp");
-            LogDnsStarted(_logger, address, "tcp");
-        }
-
-        return _dns;
-    }
-
     /// <summary>Gives a reloaded configuration to the parts that take it beside the local agent.</summary>
     private void Apply(AgentConfig config)
     {
         _role?.Apply(config);
-        _grpc?.Apply(config);
-        ConfigureDns();
-        _http?.LimitConnections(config.Limits.HttpMaxConnectionsPerClient);
+        _interfaces?.Apply(config);
         _watches.Use(config);
     }
-
-    private void ConfigureDns()
-    {
-        lock (_dnsGate)
-        {
-            if (_agent is { } agent)
-            {
-                _dns?.Apply(DnsInterface.Settings(agent.Config, agent.TokenStore.DnsToken));
-            }
-        }
-    }
-
-    private ProcessControl Control(ConfigReload reload, IAgentRole role, LocalAgent agent) =>
-        new(reload.ReloadAsync, LeaveAndEndAsync, () => role.Stats(agent));
 
     private OwnReport ReportOf(AgentPools pools, AgentCertificates certificates) =>
         new(

@@ -108,15 +108,7 @@ internal sealed class ServerRole : IAgentRole
         );
         _grpcCalls = calls with { Source = "grpc" };
         var shares = new StreamShares(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
-        _grpcServer = new GrpcServer(
-            ServerPortServices
-                .Of(_grpcCalls, _server.Dataplanes, config.Performance.ServesStreams ? _server.Subscriptions : null)
-                .Append(PeerService),
-            shares,
-            TimeProvider.System,
-            loggers,
-            meters
-        );
+        _grpcServer = new GrpcServer(ServicesOfPort(config), shares, TimeProvider.System, loggers, meters);
         _port = new ServerPort(
             PortOptionsOf(config, calls, shares, tls, loggers, meters),
             TimeProvider.System,
@@ -240,6 +232,11 @@ internal sealed class ServerRole : IAgentRole
             Loggers = loggers,
             Meters = meters,
         };
+
+    private IEnumerable<IGrpcService> ServicesOfPort(AgentConfig config) =>
+        ServerPortServices
+            .Of(_grpcCalls, _server.Dataplanes, config.Performance.ServesStreams ? _server.Subscriptions : null)
+            .Append(PeerService);
 
     private ServerPortOptions PortOptionsOf(
         AgentConfig config,

@@ -1,0 +1,125 @@
+using System.Net;
+using Microsoft.Extensions.Logging;
+using Praetor.Agent;
+using Praetor.Agent.Caching;
+using Praetor.Configuration;
+using Praetor.Dns.Listeners;
+using Praetor.Foundation.Loops;
+using Praetor.Http.Requests;
+using Praetor.Http.Serving;
+using Praetor.Platform.Tls;
+
+namespace Praetor.Composition;
+
+/// <summary>The ports on which an agent serves applications: DNS, gRPC and HTTP. For <see cref="AgentNode"/>.</summary>
+internal sealed partial class NodeInterfaces(
+    LocalAgent agent,
+    IAgentRole role,
+    AgentCertificates certificates,
+    AccessLogs access,
+    ILoggerFactory loggers
+) : IAsyncDisposable
+{
+    // Requests in progress get this long when the agent stops; blocking queries end at once.
+    private static readonly TimeSpan DrainMax = TimeSpan.FromSeconds(5);
+
+    private readonly ILogger _logger = loggers.CreateLogger<NodeInterfaces>();
+
+    // As at the start: a reload does not move a port.
+    private readonly AgentConfig _config = agent.Config;
+    private GrpcPorts? _grpc;
+    private HttpServer? _http;
+
+    // Guards the settings of DNS, which a reload and a change of a token may replace at the same time.
+    private readonly Lock _dnsGate = new();
+    private DnsServer? _dns;
+
+    public async ValueTask StartAsync(
+        ProcessControl control,
+        ProcessView view,
+        Background background,
+        CancellationToken stopping
+    )
+    {
+        _grpc = new GrpcPorts(agent, role, StartDns(background).AnswerAsync, certificates, loggers);
+        _grpc.Start(background, stopping);
+        var api = new ApiAgent(agent, control, view, role.Snapshots) { Proxies = _grpc.Xds.Proxies };
+        _http = HttpInterface.Create(_config, api, certificates, access, loggers);
+        await _http.StartAsync(stopping);
+        UnixSockets.SetAccess(_config.Addresses);
+    }
+
+    /// <summary>Takes a reloaded configuration. From any thread.</summary>
+    public void Apply(AgentConfig config)
+    {
+        _grpc?.Apply(config);
+        ConfigureDns();
+        _http?.LimitConnections(config.Limits.HttpMaxConnectionsPerClient);
+    }
+
+    /// <summary>Takes no new requests, and lets those in progress finish.</summary>
+    public async ValueTask StopAsync()
+    {
+        if (_dns is not null)
+        {
+            await _dns.StopAsync();
+        }
+
+        if (_http is not null)
+        {
+            using var drained = new CancellationTokenSource(DrainMax);
+            await _http.StopAsync(drained.Token);
+        }
+    }
+
+    /// <summary>Ends the loops of DNS, which have a token of their own. Call it before waiting for the agent's loops.</summary>
+    public ValueTask CloseDnsAsync() => _dns?.DisposeAsync() ?? ValueTask.CompletedTask;
+
+    /// <summary>Call it after the agent's loops have ended.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        if (_http is not null)
+        {
+            await _http.DisposeAsync();
+        }
+
+        _grpc?.Dispose();
+    }
+
+    private DnsServer StartDns(Background background)
+    {
+        _dns = DnsInterface.Create(
+            _config,
+            agent.TokenStore.DnsToken,
+            new CachedLink(role.Link, agent.Cache, () => agent.Config.Dns),
+            loggers,
+            agent.Telemetry
+        );
+        agent.TokenStore.Changed += ConfigureDns;
+        // A client may have set a token in the meantime.
+        ConfigureDns();
+        _dns.Start(background);
+        foreach (var address in _dns.BoundAddresses)
+        {
+            LogDnsStarted(_logger, address, "udp");
+            LogDnsStarted(_logger, address, "tcp");
+        }
+
+        return _dns;
+    }
+
+    private void ConfigureDns()
+    {
+        lock (_dnsGate)
+        {
+            _dns?.Apply(DnsInterface.Settings(agent.Config, agent.TokenStore.DnsToken));
+        }
+    }
+
+    [LoggerMessage(
+        EventId = 12511,
+        Level = LogLevel.Information,
+        Message = "Started DNS server: address={Address} network={Network}"
+    )]
+    private static partial void LogDnsStarted(ILogger logger, IPEndPoint address, string network);
+}
