@@ -55,11 +55,15 @@ internal sealed class SimulatedMesh(string binary, int count, bool isTransparent
         var before = MemoryOfAgent();
         await TimeAsync("first configuration", ".Listener", Proxies, ConnectAsync);
 
-        var used = TimeOfAgent();
-        await Task.Delay(TimeSpan.FromSeconds(10));
-        Console.WriteLine(
-            $"{Proxies} proxies, idle: {(TimeOfAgent() - used) / 100:F1} % of a core, {(MemoryOfAgent() - before) / 1024 / Proxies} KiB a proxy"
-        );
+        // The server first collects the garbage of the connects. Keep-alive messages and reports repeat every 30 s.
+        foreach (var (phase, seconds) in new[] { ("after connecting", 15), ("idle", 30) })
+        {
+            var used = TimeOfAgent();
+            await Task.Delay(TimeSpan.FromSeconds(seconds));
+            Console.WriteLine(
+                $"{Proxies} proxies, {phase}: {(TimeOfAgent() - used) / 10 / seconds:F1} % of a core, {(MemoryOfAgent() - before) / 1024 / Proxies} KiB a proxy"
+            );
+        }
 
         double[] times = [];
         foreach (var port in Enumerable.Range(20_001, Rounds))

@@ -45,7 +45,8 @@ internal sealed class MemoryTrim(TimeProvider time)
 
     /// <summary>
     /// A large heap is first collected beside the other threads. Only then is it known how much is in use; if it is little enough, the
-    /// next round compacts it and returns the rest.
+    /// next round compacts it and returns the rest. If not, it is collected again only after the next burst: the heap of 5,000 proxies takes
+    /// a second, and their keep-alive messages alone would cause that again and again.
     /// </summary>
     private void Trim()
     {
@@ -60,7 +61,6 @@ internal sealed class MemoryTrim(TimeProvider time)
             return;
         }
 
-        _isCollected = false;
         _trimAt =
             GC.GetTotalAllocatedBytes()
             + Math.Clamp(GC.GetTotalMemory(forceFullCollection: false), GarbageMin, GarbageMax);
