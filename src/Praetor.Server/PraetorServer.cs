@@ -14,6 +14,7 @@ using Praetor.Foundation.Storage;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Links;
+using Praetor.Links.Readers;
 using Praetor.Links.Snapshots;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Diagnosis;
@@ -253,6 +254,9 @@ public sealed record ServerSeams
 
     /// <summary>The last hour of the agent in which the server runs. From any thread.</summary>
     public Func<AgentLoad> ReadLoad { get; init; } = static () => AgentLoad.Empty;
+
+    /// <summary>The reads that the agent has recorded; null for a server that runs in none.</summary>
+    public RecentReads? Reads { get; init; }
 
     /// <summary>The place of <see cref="ServerSettings.Backups"/>; null without them.</summary>
     public IBackupStore? BackupStore { get; init; }

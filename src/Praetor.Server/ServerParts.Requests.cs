@@ -99,7 +99,9 @@ internal sealed partial class ServerParts
         new HealthHandlers(_queries, _settings).AddTo(methods);
         new DumpHandlers(_queries).AddTo(methods);
         new SummaryHandler(_queries, _settings).AddTo(methods);
-        new OrderHandlers(_seams.Lan, _store, _seams.Ids, _seams.Time).AddTo(methods);
+        new OrderHandlers(_seams.Lan, _store, new JournalNotes(_proposals, _settings), _seams.Ids, _seams.Time).AddTo(
+            methods
+        );
         new OverviewHandlers(_store, _seams.Time).AddTo(methods);
         new DiscoveryChainHandlers(_queries, _settings).AddTo(methods);
         new TopologyHandlers(_queries, _proposals, _settings).AddTo(methods);
@@ -133,6 +135,7 @@ internal sealed partial class ServerParts
         new AutoConfigHandlers(_authority.Leaves, _acl.Writer, introTokens, _store, _settings, _seams).AddTo(methods);
         new MachineHandlers(_acl.Writer, _store, _settings, _seams).AddTo(methods);
         LoadHandler.AddTo(methods, _seams.ReadLoad);
+        new ReadersHandler(_seams.Reads, _settings).AddTo(methods);
         LogChecksums.AddTo(methods, Raft);
         DowngradeHandler.AddTo(methods, _queries);
         FollowerReads.AddTo(methods);

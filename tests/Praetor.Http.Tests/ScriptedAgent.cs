@@ -18,6 +18,7 @@ using Praetor.Http.Routing;
 using Praetor.Http.Serving;
 using Praetor.Links;
 using Praetor.Links.Snapshots;
+using Praetor.Model.Diagnosis;
 using Praetor.Model.RemoteExecution;
 using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
@@ -79,6 +80,8 @@ internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposab
             ),
             new ProcessView(
                 static (_, _, _) => new(RpcError.NoLeader),
+                new(countMax: 16, _agent.Time),
+                static (_, _, _) => new(ReaderList.Empty),
                 static json => json.WriteNullValue(),
                 static () => [new ThreadUse(7, "raft-core", "sleeping", TimeSpan.FromSeconds(2))],
                 Log.Add

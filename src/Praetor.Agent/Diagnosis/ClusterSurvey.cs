@@ -3,7 +3,6 @@ using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Text;
 using Praetor.Gossip.Serf;
 using Praetor.Links;
-using Praetor.Model;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
@@ -158,9 +157,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         {
             Node = member.Name,
             Address = new IPEndPoint(member.Address, member.Port).ToString(),
-            Version = build[^1].StartsWith(Release.RevisionPrefix, StringComparison.Ordinal)
-                ? build[^1]
-                : $"consul-{build[0]}",
+            Version = MemberVersion.IsPraetor(member.Tags) ? build[^1] : $"consul-{build[0]}",
         };
     }
 

@@ -31,7 +31,11 @@ internal sealed class LoadHistory(MetricRegistry registry, TimeSpan interval)
                 CommitMilliseconds = commits.Count > 0 ? commits.Mean : 0,
                 CommitMillisecondsMax = commits.Count > 0 ? commits.WithExtremes().Max : 0,
                 Watchers = (long)
-                    SeriesOf("rpc.queries_blocking").Select(static it => it.Level).Where(double.IsFinite).Sum(),
+                    SeriesOf("rpc.queries_blocking")
+                        .Concat(SeriesOf("grpc.server.streams"))
+                        .Select(static it => it.Level)
+                        .Where(double.IsFinite)
+                        .Sum(),
             }
         );
     }

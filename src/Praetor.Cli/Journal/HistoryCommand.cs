@@ -40,19 +40,20 @@ internal sealed class HistoryCommand : EventListingCommand
         CommandContext context,
         IReadOnlyList<string> arguments,
         CancellationToken cancellationToken
-    ) =>
-        arguments.Count > 0
-            ? throw new CommandException($"Too many arguments (expected 0, got {arguments.Count})")
-            : ListAsync(
-                context,
-                new()
-                {
-                    Kinds = _kinds.Value,
-                    Name = _name.Value,
-                    Node = _node.Value,
-                    Service = _service.Value,
-                    Failing = _failing.Value,
-                },
-                cancellationToken
-            );
+    )
+    {
+        RefuseMoreThan(0, arguments);
+        return ListAsync(
+            context,
+            new()
+            {
+                Kinds = _kinds.Value,
+                Name = _name.Value,
+                Node = _node.Value,
+                Service = _service.Value,
+                Failing = _failing.Value,
+            },
+            cancellationToken
+        );
+    }
 }

@@ -1,5 +1,6 @@
 using Praetor.Grpc.Serving;
 using Praetor.Links;
+using Praetor.Links.Readers;
 
 namespace Praetor.Grpc.Services;
 
@@ -10,10 +11,12 @@ public static class ServerPortServices
     /// <param name="link">Answers calls, after it has checked the caller's rights.</param>
     /// <param name="dataplanes">The same for the calls that are no methods of the link.</param>
     /// <param name="subscriptions">Answers subscriptions; null: they are answered with Unimplemented (<c>rpc.enable_streaming</c>).</param>
+    /// <param name="reads">Where subscribers are recorded; null for nowhere.</param>
     public static IEnumerable<IGrpcService> Of(
         IServerLink link,
         IDataplaneCalls dataplanes,
-        ISubscriptions? subscriptions
+        ISubscriptions? subscriptions,
+        RecentReads? reads = null
     )
     {
         yield return new AclService(link);
@@ -22,7 +25,7 @@ public static class ServerPortServices
         yield return new PeeringsService(link);
         if (subscriptions is not null)
         {
-            yield return new SubscriptionService(subscriptions);
+            yield return new SubscriptionService(subscriptions, reads);
         }
     }
 }

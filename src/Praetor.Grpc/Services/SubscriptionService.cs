@@ -3,12 +3,14 @@ using Praetor.Foundation.Wire;
 using Praetor.Grpc.Messages;
 using Praetor.Grpc.Serving;
 using Praetor.Links;
+using Praetor.Links.Readers;
+using Praetor.Model.Diagnosis;
 using Praetor.Model.Subscriptions;
 
 namespace Praetor.Grpc.Services;
 
 /// <summary>Sends the events of a subscription, until the caller or the source ends it.</summary>
-internal sealed class SubscriptionService(ISubscriptions source)
+internal sealed class SubscriptionService(ISubscriptions source, RecentReads? reads)
     : Protos.StateChangeSubscription.StateChangeSubscriptionBase,
         IGrpcService
 {
@@ -34,7 +36,9 @@ internal sealed class SubscriptionService(ISubscriptions source)
         responseStream.WriteOptions = Buffered;
         var body = context.GetHttpContext().Response.BodyWriter;
         var aborted = context.CancellationToken;
-        await using var events = source.SubscribeAsync(request.ToRecord(), aborted).GetAsyncEnumerator(aborted);
+        var wanted = request.ToRecord();
+        using var recorded = Record(wanted, context);
+        await using var events = source.SubscribeAsync(wanted, aborted).GetAsyncEnumerator(aborted);
         while (true)
         {
             var next = events.MoveNextAsync();
@@ -68,6 +72,18 @@ internal sealed class SubscriptionService(ISubscriptions source)
             }
         }
     }
+
+    private IDisposable? Record(SubscribeRequest request, ServerCallContext context) =>
+        request.Topic is SubscriptionTopic.ServiceHealth or SubscriptionTopic.ServiceHealthConnect
+            ? reads?.Hold(
+                new(
+                    ReadSubject.Service,
+                    request.Key,
+                    ReaderEntry.Agent,
+                    context.GetHttpContext().Connection.RemoteIpAddress
+                )
+            )
+            : null;
 
     /// <summary>Measured before the message is made: each instance repeats the checks of its node, so a short write can change gigabytes.</summary>
     private static bool IsTooLong(SubscriptionEvent it) =>

@@ -1,20 +1,20 @@
-using System.Text.Json;
 using Praetor.Acl.Authorizer;
 using Praetor.Http.Agent;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
+using Praetor.Links.Readers;
+using Praetor.Model.Diagnosis;
 
 namespace Praetor.Http.Readers;
 
-/// <summary>Which clients of this agent's HTTP API ask for a key or a service: <c>/v1/praetor/readers</c>.</summary>
+/// <summary>Which clients ask for a key or a service: <c>/v1/praetor/readers</c>.</summary>
 internal sealed class ReaderEndpoints(ApiAgent agent)
 {
     // Enough for the name and version of a client library.
     private const int ProgramLengthMax = 64;
 
     private readonly AgentRights _rights = new(agent);
-    private readonly RecentReads _reads = new(agent.Agent.Time);
 
     public IEnumerable<Route> Routes => [new Route("/v1/praetor/readers", ["GET"], ListAsync)];
 
@@ -22,14 +22,14 @@ internal sealed class ReaderEndpoints(ApiAgent agent)
     public Route Recording(Route route) =>
         route.Pattern switch
         {
-            "/v1/kv/" => Recording(route, AclResource.Key),
+            "/v1/kv/" => Recording(route, ReadSubject.Key),
             "/v1/health/service/" or "/v1/health/connect/" or "/v1/catalog/service/" or "/v1/catalog/connect/" =>
-                Recording(route, AclResource.Service),
+                Recording(route, ReadSubject.Service),
             _ => route,
         };
 
     /// <summary>A request is recorded when it arrives, so that a blocking query is listed while it waits.</summary>
-    private Route Recording(Route route, AclResource resource) =>
+    private Route Recording(Route route, ReadSubject subject) =>
         route with
         {
             Handler = exchange =>
@@ -38,13 +38,13 @@ internal sealed class ReaderEndpoints(ApiAgent agent)
                 {
                     var program = exchange.RequestHeaders.UserAgent.ToString();
                     var read = new ClientRead(
-                        resource,
+                        subject == ReadSubject.Key && exchange.Query.Has("recurse") ? ReadSubject.Prefix : subject,
                         exchange.PathRest,
-                        resource == AclResource.Key && exchange.Query.Has("recurse"),
+                        ReaderEntry.Http,
                         exchange.ClientAddress,
                         program[..Math.Min(program.Length, ProgramLengthMax)]
                     );
-                    _reads.Add(read, exchange.Query.Has("index"));
+                    agent.Process.Reads.Add(read, exchange.Query.Has("index"));
                 }
 
                 return route.Handler(exchange);
@@ -63,32 +63,17 @@ internal sealed class ReaderEndpoints(ApiAgent agent)
         else if (
             await _rights.MayAsync(exchange, AclResource.Agent, AclAccess.Read)
             && await _rights.MayAsync(exchange, resource, AclAccess.Read, name)
+            && await _rights.ResolveAsync(exchange) is { } rights
         )
         {
-            var json = exchange.BeginJson();
-            Write(json, resource, name);
-            await exchange.EndJsonAsync(json);
+            var request = new ReaderRequest
+            {
+                IsKey = resource == AclResource.Key,
+                Name = name,
+                Token = exchange.Token,
+                AllowStale = true,
+            };
+            await exchange.AnswerJsonAsync(await agent.Process.ReadersAsync(request, rights, exchange.Aborted));
         }
-    }
-
-    private void Write(Utf8JsonWriter json, AclResource resource, string name)
-    {
-        json.WriteStartObject();
-        json.WriteString("Node", agent.NodeName);
-        json.WriteBoolean("Complete", _reads.IsComplete(name));
-        json.WriteStartArray("Readers");
-        foreach (var (read, last) in _reads.Of(resource, name))
-        {
-            json.WriteStartObject();
-            json.WriteString("Address", read.Client?.ToString() ?? "");
-            json.WriteString("Program", read.Program);
-            json.WriteString("Prefix", read.IsPrefix ? read.Name.ToString() : null);
-            json.WriteString("Time", last.Time);
-            json.WriteBoolean("Blocking", last.IsBlocking);
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-        json.WriteEndObject();
     }
 }

@@ -7,6 +7,7 @@ using Praetor.Foundation.Diagnostics;
 using Praetor.Foundation.Logging;
 using Praetor.Http.Exchanges;
 using Praetor.Links;
+using Praetor.Links.Readers;
 using Praetor.Links.Snapshots;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Proxies;
@@ -58,11 +59,15 @@ public sealed record ProcessControl(
 
 /// <summary>What an endpoint may see of the process and of its machine.</summary>
 /// <param name="SurveyAsync">Examines the agent and its servers, with a token and its rights.</param>
+/// <param name="Reads">Where the reads of clients are recorded.</param>
+/// <param name="ReadersAsync">Collects those records from the agent and its servers.</param>
 /// <param name="WriteMachine">Writes a report about the machine: one JSON object.</param>
 /// <param name="Threads">The threads of the process.</param>
 /// <param name="SubscribeToLog">Begins to read the log, from a level on; as JSON or as lines.</param>
 public sealed record ProcessView(
     Func<string, Authorizer, CancellationToken, ValueTask<RpcResult<ClusterStatus>>> SurveyAsync,
+    RecentReads Reads,
+    Func<ReaderRequest, Authorizer, CancellationToken, ValueTask<ReaderList>> ReadersAsync,
     Action<Utf8JsonWriter> WriteMachine,
     Func<IReadOnlyList<ThreadUse>> Threads,
     Func<LogLevel, bool, LogSubscription> SubscribeToLog

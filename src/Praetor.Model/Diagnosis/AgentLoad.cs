@@ -35,7 +35,7 @@ public sealed partial record LoadSample
 
     public double CommitMillisecondsMax { get; init; }
 
-    /// <summary>Blocking queries that wait on this server.</summary>
+    /// <summary>Blocking queries and gRPC streams, such as subscriptions, that are open on this server.</summary>
     public long Watchers { get; init; }
 
     /// <summary>The resident memory of the process.</summary>

@@ -41,6 +41,11 @@ public static class StatusMethods
         "Praetor.Load"
     );
 
+    /// <summary>Who has read a key or a service at one server. Praetor's own.</summary>
+    public static readonly RpcMethod<ReaderRequest, ReaderList> Readers = Family.Add<ReaderRequest, ReaderList>(
+        "Praetor.Readers"
+    );
+
     /// <summary>The IDs of the Raft group that one server remembers. Needs no token, as <see cref="Peers"/>.</summary>
     public static readonly RpcMethod<DCSpecificRequest, IReadOnlyList<string>?> RaftServerIds = Family.Add<
         DCSpecificRequest,

@@ -1,6 +1,7 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Model.Journal;
 using Praetor.Model.Operations;
+using Praetor.Model.Orders;
 using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
 
@@ -21,6 +22,25 @@ internal sealed class JournalNotes(Proposals proposals, ServerSettings settings)
                 Node = settings.NodeName,
             };
             tasks.Add("journal", term => proposals.ProposeAsync(MessageType.Journal, elected, term).AsTask());
+        }
+    }
+
+    /// <summary>Names the caller of an order: the agent writes its effects with another token.</summary>
+    public async ValueTask OrderedAsync(Order order)
+    {
+        if (settings.Journal.IsOn)
+        {
+            var isOfNode = order.ServiceID.Length == 0 || order.Action == OrderActions.ForceLeave;
+            var ordered = new JournalEvent
+            {
+                Kind = isOfNode ? JournalKinds.Node : JournalKinds.Service,
+                Action = "ordered",
+                Name = isOfNode ? order.Node : order.ServiceID,
+                Node = order.Node,
+                Service = isOfNode ? "" : order.ServiceName,
+                Detail = order.Action,
+            };
+            await proposals.ProposeAsync(MessageType.Journal, ordered, CancellationToken.None);
         }
     }
 

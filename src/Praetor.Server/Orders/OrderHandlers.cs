@@ -10,6 +10,7 @@ using Praetor.Model.Membership;
 using Praetor.Model.Orders;
 using Praetor.Model.Rpc;
 using Praetor.Server.Catalog;
+using Praetor.Server.Journal;
 using Praetor.Server.Requests;
 using Praetor.State;
 
@@ -21,7 +22,13 @@ namespace Praetor.Server.Orders;
 /// 2. A gossip event wakes the agent. It holds only the node's name, so a forged event causes one call that finds nothing.
 /// 3. The agent takes the order with its own token, and reports the result with its next call. That answers the caller.
 /// </remarks>
-internal sealed class OrderHandlers(GossipPool lan, StateStore store, IIdSource ids, TimeProvider time)
+internal sealed class OrderHandlers(
+    GossipPool lan,
+    StateStore store,
+    JournalNotes journal,
+    IIdSource ids,
+    TimeProvider time
+)
 {
     // Of all texts of an order together; far more than a form is filled with.
     private const int LengthMax = 8192;
@@ -61,6 +68,7 @@ internal sealed class OrderHandlers(GossipPool lan, StateStore store, IIdSource 
         {
             if (lan.View.Find(order.Node) is not null)
             {
+                await journal.OrderedAsync(order);
                 await lan.ForceLeaveAsync(order.Node, prune: false, cancellationToken);
             }
 
@@ -78,6 +86,7 @@ internal sealed class OrderHandlers(GossipPool lan, StateStore store, IIdSource 
 
         try
         {
+            await journal.OrderedAsync(order);
             var error = await WakeUntilAsync(order.Node, result.Task, cancellationToken);
             return error.Length > 0 ? RpcError.Invalid(error) : EmptyReply.Empty;
         }

@@ -313,6 +313,8 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private ProcessView View(LocalAgent agent, IAgentRole role, OwnReport report) =>
         new(
             new ClusterSurvey(agent, report, role.Remote, TimeProvider.System).RunAsync,
+            role.Reads,
+            new ReaderSurvey(agent.Pools.Lan, report, role.Reads, role.Remote, TimeProvider.System).RunAsync,
             static json => MachineReport.Write(json, TimeProvider.System.GetUtcNow()),
             ThreadUses.Read,
             _log.Subscribers.Add

@@ -10,6 +10,7 @@ using Praetor.Configuration;
 using Praetor.Foundation.Loops;
 using Praetor.Gossip.Serf;
 using Praetor.Links;
+using Praetor.Links.Readers;
 using Praetor.Links.Snapshots;
 using Praetor.Model.Rpc;
 using Praetor.Rpc.Pool;
@@ -77,6 +78,9 @@ internal sealed class ClientRole : IAgentRole
     public IServerLink Link { get; }
 
     public IRemoteServers Remote => _outgoing.Connections;
+
+    // For the programs of one machine.
+    public RecentReads Reads { get; } = new(countMax: 2048, TimeProvider.System);
 
     public TokenResolver Tokens { get; }
 

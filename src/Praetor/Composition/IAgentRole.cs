@@ -4,6 +4,7 @@ using Praetor.Configuration;
 using Praetor.Foundation.Loops;
 using Praetor.Gossip.Serf;
 using Praetor.Links;
+using Praetor.Links.Readers;
 using Praetor.Links.Snapshots;
 
 namespace Praetor.Composition;
@@ -19,6 +20,9 @@ internal interface IAgentRole : IAsyncDisposable
 
     /// <summary>The way to a particular server.</summary>
     IRemoteServers Remote { get; }
+
+    /// <summary>Who reads keys and services at this agent.</summary>
+    RecentReads Reads { get; }
 
     /// <summary>Resolves tokens: a server from its state, a client by asking servers.</summary>
     TokenResolver Tokens { get; }

@@ -7,6 +7,8 @@ using Praetor.Dns.Listeners;
 using Praetor.Foundation.Loops;
 using Praetor.Http.Requests;
 using Praetor.Http.Serving;
+using Praetor.Links.Readers;
+using Praetor.Model.Diagnosis;
 using Praetor.Platform.Tls;
 
 namespace Praetor.Composition;
@@ -91,7 +93,12 @@ internal sealed partial class NodeInterfaces(
         _dns = DnsInterface.Create(
             _config,
             agent.TokenStore.DnsToken,
-            new CachedLink(role.Link, agent.Cache, () => agent.Config.Dns),
+            new RecordingLink(
+                new CachedLink(role.Link, agent.Cache, () => agent.Config.Dns),
+                role.Reads,
+                ReaderEntry.Dns,
+                client: null
+            ),
             loggers,
             agent.Telemetry
         );

@@ -22,7 +22,9 @@ using Praetor.Grpc.Calling;
 using Praetor.Grpc.Services;
 using Praetor.Grpc.Serving;
 using Praetor.Links;
+using Praetor.Links.Readers;
 using Praetor.Links.Snapshots;
+using Praetor.Model.Diagnosis;
 using Praetor.Model.Operations;
 using Praetor.Platform.Files;
 using Praetor.Platform.Login;
@@ -119,6 +121,9 @@ internal sealed class ServerRole : IAgentRole
     public IServerLink Link { get; }
 
     public IRemoteServers Remote => _outgoing.Connections;
+
+    // For 500 client agents that ask this server for 16 names each, beside their subscriptions.
+    public RecentReads Reads { get; } = new(countMax: 8192, TimeProvider.System);
 
     public TokenResolver Tokens => _server.Tokens;
 
@@ -224,6 +229,7 @@ internal sealed class ServerRole : IAgentRole
             AwsLogin = AwsBearerToken.CreateAsync,
             Certificates = new X509Issuer(),
             BackupStore = config.Backups is { } plan ? BackupStores.Of(plan.Place) : null,
+            Reads = Reads,
             Remote = _outgoing.Connections,
             RemoteSubscriptions = _outgoing.Grpc,
             Peers = new PeerDialer(TimeProvider.System),
@@ -235,7 +241,7 @@ internal sealed class ServerRole : IAgentRole
 
     private IEnumerable<IGrpcService> ServicesOfPort(AgentConfig config) =>
         ServerPortServices
-            .Of(_grpcCalls, _server.Dataplanes, config.Performance.ServesStreams ? _server.Subscriptions : null)
+            .Of(_grpcCalls, _server.Dataplanes, config.Performance.ServesStreams ? _server.Subscriptions : null, Reads)
             .Append(PeerService);
 
     private ServerPortOptions PortOptionsOf(
@@ -249,7 +255,15 @@ internal sealed class ServerRole : IAgentRole
         new()
         {
             Address = Wildcards.Widen(new IPEndPoint(config.Addresses.Bind, config.Ports.Server)),
-            LinkFor = client => calls with { Source = client.ToString() },
+            LinkFor = client => new RecordingLink(
+                calls with
+                {
+                    Source = client.ToString(),
+                },
+                Reads,
+                ReaderEntry.Agent,
+                client
+            ),
             Raft = _server.ServeRaftAsync,
             Snapshot = (connection, client, stopping) =>
                 SnapshotConnection.ServeAsync(

@@ -12,9 +12,12 @@ interface Props {
 }
 
 interface Reader {
+  Node: string;
+  Via: 'http' | 'dns' | 'agent';
   Address: string;
   Program: string;
-  Prefix: string | null;
+  Recursive: boolean;
+  Name: string;
   Time: string;
   Blocking: boolean;
 }
@@ -38,7 +41,7 @@ export function Readers(props: Props) {
 
 function ReaderList({ kind, name }: Props) {
   const t = useText();
-  const live = useLive<{ Node: string; Complete: boolean; Readers: Reader[] }>(
+  const live = useLive<{ Complete: boolean; Readers: Reader[] }>(
     '/v1/praetor/readers',
     { [kind]: name },
     3,
@@ -48,19 +51,20 @@ function ReaderList({ kind, name }: Props) {
       {(answer) => (
         <>
           <p className="padded muted">
-            {t.scope(answer.Node)} {!answer.Complete && <strong>{t.incomplete}</strong>}
+            {t.scope} {!answer.Complete && <strong>{t.incomplete}</strong>}
           </p>
           <Items
             items={answer.Readers}
-            keyOf={(it) => `${it.Address} ${it.Prefix} ${it.Program}`}
+            keyOf={(it) => `${it.Node} ${it.Via} ${it.Address} ${it.Recursive} ${it.Name} ${it.Program}`}
             first={10}
             empty={t.empty}
           >
-            {({ Address, Program, Prefix, Time, Blocking }) => (
+            {({ Node, Via, Address, Program, Recursive, Name, Time, Blocking }) => (
               <div className="row">
-                <code>{Address || t.socket}</code>
-                <span className="grow">{Program}</span>
-                {Prefix !== null && <span className="tag">{Prefix}*</span>}
+                <strong>{Node}</strong>
+<code>{Via === 'dns' ? 'DNS' : Address || t.socket}</code>
+                <span className="grow">{Via === 'agent' ? t.agent : Program}</span>
+                {Recursive && <span className="tag">{Name}*</span>}
                 {Blocking && <span className="badge accent">{t.watches}</span>}
                 <span className="muted small">{formatTime(Date.parse(Time))}</span>
               </div>

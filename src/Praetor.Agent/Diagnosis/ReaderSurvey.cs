@@ -1,0 +1,84 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Gossip.Pool;
+using Praetor.Gossip.Serf;
+using Praetor.Links;
+using Praetor.Links.Readers;
+using Praetor.Model.Diagnosis;
+using Praetor.Model.Membership;
+using Praetor.Model.Operations;
+
+namespace Praetor.Agent.Diagnosis;
+
+/// <summary>
+/// Collects the readers of a key or a service from this agent and from each server. Client agents have no port on which they could be asked,
+/// but the servers know what each of them reads. From any thread.
+/// </summary>
+public sealed class ReaderSurvey(
+    GossipPool pool,
+    OwnReport own,
+    RecentReads reads,
+    IRemoteServers remote,
+    TimeProvider time
+)
+{
+    // Less than the interval at which the console asks.
+    private static readonly TimeSpan AnswerTimeMax = TimeSpan.FromSeconds(2);
+
+    /// <param name="rights">Those of the request's token, which decide which nodes are named.</param>
+    public async ValueTask<ReaderList> RunAsync(
+        ReaderRequest request,
+        Authorizer rights,
+        CancellationToken cancellationToken
+    )
+    {
+        var servers = own.Servers().Where(it => it.Member.Name != pool.Name && it.Member.Status == MemberStatus.Alive);
+        (string Node, ReaderList List)[] answers =
+        [
+            (pool.Name, reads.Of(request)),
+            .. await Task.WhenAll(servers.Select(it => AskAsync(it.Server, request, cancellationToken))),
+        ];
+        var members = pool.View.Members.ToLookup(static it => it.Address.ToString(), StringComparer.Ordinal);
+        var readers =
+            from answer in answers
+            from reader in answer.List.Readers ?? []
+            let node = reader.Via == ReaderEntry.Agent ? ClientAmong([.. members[reader.Address]]) : answer.Node
+            where node is not null
+            orderby reader.Time descending
+            select reader with
+            {
+                Node = rights.CanReadNode(node) ? node : "",
+            };
+        return new ReaderList
+        {
+            Complete = answers.All(static it => it.List.Complete),
+            Readers = [.. readers.DistinctBy(static it => it with { Time = default, Blocking = false })],
+        };
+    }
+
+    /// <summary>The list is empty and incomplete if the server is Consul's, denies the call or does not answer.</summary>
+    private async Task<(string, ReaderList)> AskAsync(
+        ServerMember server,
+        ReaderRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        var answer = server.IsPraetor
+            ? await CallDeadline.RunAsync(
+                ended => remote.CallAsync(server.Address, StatusMethods.Readers, request, ended),
+                AnswerTimeMax,
+                time,
+                cancellationToken
+            )
+            : ReaderList.Empty;
+        return (server.Name, answer.TryGet(out var list, out _) ? list : ReaderList.Empty);
+    }
+
+    /// <summary>Null if only servers have the address: they forward the reads of others, which they have recorded themselves.</summary>
+    private static string? ClientAmong(List<SerfMember> members) =>
+        members.FindAll(static it => it.Tags.GetValueOrDefault("role") != MemberRoles.Server) switch
+        {
+            [] when members.Count > 0 => null,
+            [var only] => only.Name,
+            _ => "",
+        };
+}

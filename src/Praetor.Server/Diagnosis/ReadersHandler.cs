@@ -1,0 +1,29 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Links.Readers;
+using Praetor.Model.Diagnosis;
+using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
+using Praetor.Server.Requests;
+
+namespace Praetor.Server.Diagnosis;
+
+/// <summary><c>Praetor.Readers</c>: who has asked this server for a key or a service.</summary>
+internal sealed class ReadersHandler(RecentReads? reads, ServerSettings settings)
+{
+    public void AddTo(MethodTable table) =>
+        table.Add(
+            StatusMethods.Readers,
+            AnsweredBy.AnyServer,
+            (request, caller, _) => ValueTask.FromResult(List(request, caller.Rights))
+        );
+
+    /// <summary>The rights that this server's own HTTP API asks for.</summary>
+    private RpcResult<ReaderList> List(ReaderRequest request, Authorizer rights) =>
+        (
+            rights.Require(AclResource.Agent, AclAccess.Read, settings.NodeName)
+            ?? rights.Require(request.IsKey ? AclResource.Key : AclResource.Service, AclAccess.Read, request.Name.Span)
+        )
+            is { } denial
+            ? denial
+            : reads?.Of(request) ?? ReaderList.Empty;
+}
