@@ -13,6 +13,10 @@ def must(answer):
     return answer if answer.status == 200 else sys.exit(f"WRONG {answer}")
 
 
+def expect(what, read, wanted):
+    check(until(lambda: read() == wanted), what, read())
+
+
 def entry(agent, kind, name, **fields):
     must(agent.put("/v1/config", {"Kind": kind, "Name": name, **fields}))
 
@@ -28,6 +32,14 @@ def sidecar(agent, name, upstreams=(), proxy=None, **fields):
 def gateway(agent, kind, name):
     must(agent.put("/v1/agent/service/register", {"Kind": kind, "Name": name, "Port": 8443}))
     return Envoy(agent, name)
+
+
+def run_proxy(agent, *flags):
+    """Runs the built-in proxy until the case ends. It logs to the agent's log."""
+    process = subprocess.Popen([BINARY, "connect", "proxy", *flags], stdout=open(agent.log, "ab"), stderr=subprocess.STDOUT,
+                               env={**os.environ, "CONSUL_HTTP_ADDR": f"{agent.host}:8500", "CONSUL_GRPC_ADDR": f"{agent.host}:8502"})
+    atexit.register(process.kill)
+    return process
 
 
 def find(value, key):
