@@ -41,11 +41,7 @@ export function Readers(props: Props) {
 
 function ReaderList({ kind, name }: Props) {
   const t = useText();
-  const live = useLive<{ Complete: boolean; Readers: Reader[] }>(
-    '/v1/praetor/readers',
-    { [kind]: name },
-    3,
-  );
+  const live = useLive<{ Complete: boolean; Readers: Reader[] }>('/v1/praetor/readers', { [kind]: name }, 3);
   return (
     <Loaded live={live}>
       {(answer) => (
@@ -62,7 +58,7 @@ function ReaderList({ kind, name }: Props) {
             {({ Node, Via, Address, Program, Recursive, Name, Time, Blocking }) => (
               <div className="row">
                 <strong>{Node}</strong>
-<code>{Via === 'dns' ? 'DNS' : Address || t.socket}</code>
+                <code>{Via === 'dns' ? 'DNS' : Address || t.socket}</code>
                 <span className="grow">{Via === 'agent' ? t.agent : Program}</span>
                 {Recursive && <span className="tag">{Name}*</span>}
                 {Blocking && <span className="badge accent">{t.watches}</span>}
