@@ -67,7 +67,7 @@ internal sealed partial class ServerParts
     {
         new KvHandlers(_proposals, _queries, _lockDelays, _settings.Acl).AddTo(methods);
         new JournalHandlers(_journal, _proposals, _queries, _settings, _seams.Time).AddTo(methods);
-        new KeySearchHandler(_queries, _settings).AddTo(methods);
+        new KeySearchHandler(_queries, _settings, _seams.Time).AddTo(methods);
         var serfHealth = new SerfHealthWait(_seams.Lan, _store, _seams.Time);
         new SessionHandlers(_proposals, _queries, _store, _renewals, serfHealth, _settings, _seams.Ids).AddTo(methods);
         new TxnHandlers(_proposals, _queries, _store, _catalogLimits, _recordLocks, _lockDelays, _settings).AddTo(

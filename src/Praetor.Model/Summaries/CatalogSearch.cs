@@ -10,12 +10,16 @@ internal sealed class CatalogSearch(string search)
     // Each word costs a pass over the text of the catalog. Further words are ignored.
     private const int WordsMax = 8;
 
+    // Of one node or instance, whose tags can be far longer. The text behind it is not searched.
+    private const int TextLengthMax = 2048;
+
     private readonly string[] _words =
     [
         .. NameCase.Lower(search).Split(' ', StringSplitOptions.RemoveEmptyEntries).Take(WordsMax),
     ];
 
-    public bool Matches(Node node) => _words.Length == 0 || AreIn([node.Name, node.Address, .. PairsOf(node.Meta)]);
+    public bool Matches(Node node) =>
+        _words.Length == 0 || AreIn(new[] { node.Name, node.Address }.Concat(PairsOf(node.Meta)));
 
     public bool MatchesAny(IReadOnlyList<CheckServiceNode> instances) => _words.Length == 0 || instances.Any(Matches);
 
@@ -27,12 +31,15 @@ internal sealed class CatalogSearch(string search)
         var service = instance.Service ?? NodeService.Empty;
         var (host, port) = InstanceAddress.Of(instance, isRemote: false);
         var address = HostPort.Join(host, port);
-        return AreIn([service.Service, service.ID, address, .. service.Tags ?? [], .. PairsOf(service.Meta)]);
+        return AreIn(
+            new[] { service.Service, service.ID, address }.Concat(service.Tags ?? []).Concat(PairsOf(service.Meta))
+        );
     }
 
-    private bool AreIn(ReadOnlySpan<string> texts)
+    private bool AreIn(IEnumerable<string> texts)
     {
-        var all = NameCase.Lower(string.Join(' ', texts));
+        var length = 0;
+        var all = NameCase.Lower(string.Join(' ', texts.TakeWhile(it => (length += it.Length + 1) <= TextLengthMax)));
         return Array.TrueForAll(_words, word => all.Contains(word, StringComparison.Ordinal));
     }
 }

@@ -119,7 +119,12 @@ public sealed class ReadableCatalog(
         };
 
         static List<string> Some(IEnumerable<string> values) =>
-            [.. values.Where(static it => it.Length > 0).Distinct(StringComparer.Ordinal).Take(ValuesMax)];
+            [
+                .. values
+                    .Where(static it => it.Length is > 0 and <= OutputLengthMax)
+                    .Distinct(StringComparer.Ordinal)
+                    .Take(ValuesMax),
+            ];
     }
 
     private static NodeRow RowOf(NodeDump node) =>

@@ -8,13 +8,17 @@ using Praetor.Server.Requests;
 namespace Praetor.Server.Kv;
 
 /// <summary><c>Praetor.SearchKeys</c>. Nothing in the answer depends on the value of a key that the caller may not read.</summary>
-internal sealed class KeySearchHandler(BlockingQuery queries, ServerSettings settings)
+internal sealed class KeySearchHandler(BlockingQuery queries, ServerSettings settings, TimeProvider time)
 {
     // More than a person reads. Later keys are left out.
     private const int EntriesMax = 2000;
 
     // In the worst case a search compares this many characters for each byte of the values.
     private const int TextLengthMax = 256;
+
+    // Chosen values and texts take a hundred times as long as usual ones. Small stores never fail, however busy the machine is.
+    private const long BytesWithoutLimit = 4 * 1024 * 1024;
+    private static readonly TimeSpan TimeMax = TimeSpan.FromMilliseconds(500);
 
     public void AddTo(MethodTable table) => table.Add(KvMethods.Search, AnsweredBy.UpToDateServer, SearchAsync);
 
@@ -30,7 +34,8 @@ internal sealed class KeySearchHandler(BlockingQuery queries, ServerSettings set
         }
 
         var text = Encoding.UTF8.GetBytes(request.Contains);
-        return await queries.RunAsync(
+        var isOverdue = false;
+        var result = await queries.RunAsync(
             request,
             caller,
             (view, watch, rights) =>
@@ -43,18 +48,39 @@ internal sealed class KeySearchHandler(BlockingQuery queries, ServerSettings set
                 return new IndexedDirEntries
                 {
                     Index = index,
-                    Entries =
-                    [
-                        .. readable.Where(Matches).Take(EntriesMax).Select(static it => it with { Value = null }),
-                    ],
+                    Entries = Find(
+                        readable.Where(it => !request.OnlyLocked || it.Session.Length > 0),
+                        text,
+                        out isOverdue
+                    ),
                     ResultsFilteredByAcls = readable.Count < entries.Count,
                 };
             },
             cancellationToken
         );
+        return isOverdue ? RpcError.Invalid("The search takes too long: there are too many values") : result;
+    }
 
-        bool Matches(DirEntry entry) =>
-            (!request.OnlyLocked || entry.Session.Length > 0) && entry.Value.AsSpan().IndexOf(text) >= 0;
+    private List<DirEntry> Find(IEnumerable<DirEntry> entries, byte[] text, out bool isOverdue)
+    {
+        var (found, began, bytes) = (new List<DirEntry>(), time.GetTimestamp(), 0L);
+        isOverdue = false;
+        foreach (var entry in entries.TakeWhile(_ => found.Count < EntriesMax))
+        {
+            bytes += entry.Value?.Length ?? 0;
+            isOverdue = bytes > BytesWithoutLimit && time.GetElapsedTime(began) > TimeMax;
+            if (isOverdue)
+            {
+                break;
+            }
+
+            if (entry.Value.AsSpan().IndexOf(text) >= 0)
+            {
+                found.Add(entry with { Value = null });
+            }
+        }
+
+        return found;
     }
 
     private static RpcError? FaultOf(KeySearchRequest request) =>

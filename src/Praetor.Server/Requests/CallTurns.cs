@@ -35,9 +35,9 @@ internal sealed class CallTurns(
     private readonly AsyncSlots _ofBusyMethods = new(Math.Max(1, processors / 2));
     private readonly long _began = time.GetTimestamp();
 
-    // When the debt of each account is paid. Without a lock: a lost update forgives one call.
-    private readonly TimeSpan[] _tokens = new TimeSpan[Accounts];
-    private readonly TimeSpan[] _methods = new TimeSpan[Accounts];
+    // Without a lock: a lost update forgives one call.
+    private readonly Balance[] _tokens = new Balance[Accounts];
+    private readonly Balance[] _methods = new Balance[Accounts];
 
     private TimeSpan Now => time.GetElapsedTime(_began);
 
@@ -62,10 +62,10 @@ internal sealed class CallTurns(
             HashCode.Combine(caller.Rights.AccessorId, method) & (Accounts - 1),
             method & (Accounts - 1)
         );
-        var limit = Now + DebtFree;
-        return _tokens[account.Token] > limit
+        var now = Now;
+        return _tokens[account.Token].IsBusy(now)
                 ? RunInTurnAsync(_ofBusyTokens, caller, account, arguments, work, cancellationToken)
-            : _methods[account.Method] > limit
+            : _methods[account.Method].IsBusy(now)
                 ? RunInTurnAsync(_ofBusyMethods, caller, account, arguments, work, cancellationToken)
             : RunChargedAsync(account, arguments, work);
     }
@@ -109,6 +109,8 @@ internal sealed class CallTurns(
     )
     {
         var began = Now;
+        _tokens[account.Token].Begin(began);
+        _methods[account.Method].Begin(began);
         try
         {
             return work(arguments);
@@ -121,11 +123,41 @@ internal sealed class CallTurns(
         }
     }
 
-    private void Charge(ref TimeSpan paidAt, TimeSpan began, TimeSpan took)
+    private void Charge(ref Balance balance, TimeSpan began, TimeSpan took)
     {
-        var debt = Math.Max(0, (paidAt - began).Ticks) + (took.Ticks * ShareDivisor / processors);
-        paidAt = began + TimeSpan.FromTicks(Math.Min(debt, (took + DebtMax).Ticks));
+        var debt = Math.Max(0, (balance.PaidAt - began).Ticks) + (took.Ticks * ShareDivisor / processors);
+        balance.PaidAt = began + TimeSpan.FromTicks(Math.Min(debt, (took + DebtMax).Ticks));
+        balance.End(began);
     }
 
     private readonly record struct Account(int Token, int Method);
+
+    /// <summary>A call is charged when it ends. Until then its age counts, or a burst of long calls would take all threads before the first charge.</summary>
+    private struct Balance
+    {
+        // When one of the running calls becomes long; zero if none is noted.
+        private TimeSpan _overdueAt;
+
+        /// <summary>When the debt is paid.</summary>
+        public TimeSpan PaidAt { get; set; }
+
+        public readonly bool IsBusy(TimeSpan now) =>
+            PaidAt > now + DebtFree || (_overdueAt is { Ticks: > 0 } overdueAt && now >= overdueAt);
+
+        public void Begin(TimeSpan began)
+        {
+            if (_overdueAt == TimeSpan.Zero)
+            {
+                _overdueAt = began + DebtFree;
+            }
+        }
+
+        public void End(TimeSpan began)
+        {
+            if (_overdueAt == began + DebtFree)
+            {
+                _overdueAt = TimeSpan.Zero;
+            }
+        }
+    }
 }

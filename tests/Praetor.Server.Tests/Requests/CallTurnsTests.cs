@@ -36,10 +36,30 @@ public sealed class CallTurnsTests
         Assert.True(ReadAsync(Stranger with { Rights = Authorizer.ManageAll }, static () => { }).IsCompleted);
         Assert.False(queued.IsCompleted);
 
-        _clock.Advance(TimeSpan.FromSeconds(1));
-        Assert.True(ReadAsync(Stranger, static () => { }).IsCompleted);
         mayEnd.Set();
         await Task.WhenAll(slow, queued);
+        _clock.Advance(TimeSpan.FromSeconds(1));
+        Assert.True(ReadAsync(Stranger, static () => { }).IsCompleted);
+    }
+
+    /// <summary>Bug: four searches that began together took all threads, and the cluster lost its leader.</summary>
+    [Fact]
+    public async Task Call_that_is_still_running_makes_the_next_take_a_turn()
+    {
+        var (thread, isCalling, ranAtOnce) = (Environment.CurrentManagedThreadId, true, false);
+        var next = Task.CompletedTask;
+        await ReadAsync(
+            Stranger,
+            () =>
+            {
+                _clock.Advance(TimeSpan.FromSeconds(1));
+                next = ReadAsync(Stranger, () => ranAtOnce = isCalling && Environment.CurrentManagedThreadId == thread);
+                isCalling = false;
+            }
+        );
+        await next;
+
+        Assert.False(ranAtOnce);
     }
 
     /// <summary>Bug: each of 3,000 tokens from logins stayed within its own share.</summary>

@@ -1,0 +1,49 @@
+namespace Praetor.Platform.Loops;
+
+/// <summary>
+/// Adds threads to the thread pool when long calls occupy all of them. Raft's connections need the pool, and .NET itself waits for seconds while
+/// the processors are busy, which costs a leader its lease. More threads from the start would make short calls slower.
+/// </summary>
+public static class PoolWatchdog
+{
+    // A stall is seen after two of these at most, which is well below the shortest lease of a leader, 500 ms.
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
+
+    // The added threads stay for so many intervals after the last stall.
+    private const int KeptIntervals = 100;
+
+    // For each processor. Calls of a busy method take turns, so only the first few of each method hold a thread.
+    private const int ThreadsAdded = 2;
+    private const int ThreadsMax = 16;
+
+    /// <summary>Runs on a thread of its own, until stopping.</summary>
+    public static Task RunAsync(CancellationToken stopping) =>
+        new DedicatedThreads().RunAsync("pool-watchdog", WatchAsync, stopping);
+
+    private static Task WatchAsync(CancellationToken stopping)
+    {
+        ThreadPool.GetMinThreads(out var usual, out var forIO);
+        var (threads, quiet, completed) = (usual, 0L, 0L);
+        while (!stopping.WaitHandle.WaitOne(Interval))
+        {
+            var before = completed;
+            completed = ThreadPool.CompletedWorkItemCount;
+            if (completed == before && ThreadPool.PendingWorkItemCount > 0)
+            {
+                var processors = Environment.ProcessorCount;
+                (threads, quiet) = (
+                    Math.Min(threads + (ThreadsAdded * processors), usual + (ThreadsMax * processors)),
+                    0
+                );
+                ThreadPool.SetMinThreads(threads, forIO);
+            }
+            else if (++quiet == KeptIntervals)
+            {
+                threads = usual;
+                ThreadPool.SetMinThreads(threads, forIO);
+            }
+        }
+
+        return Task.FromCanceled(stopping);
+    }
+}
