@@ -1,3 +1,4 @@
 using Praetor.Commands;
 
+ChildProgram.EndWithParent();
 return await CommandLine.RunAsync(args);

@@ -69,7 +69,8 @@ public sealed partial class ServerCertificate(
     {
         try
         {
-            using var present = MeshCertificates.FromPem(File.ReadAllText(files.CertificateFile));
+            var text = File.ReadAllText(files.CertificateFile);
+            using var present = KeyPair.FromPem(text, text);
             return present.NotAfter.ToUniversalTime() - now < RemainderMin
                 || CertificateTrust.FromPem(authority.Certificate.ExportCertificatePem()) is not { } trust
                 || names.Any(name => trust.FaultOf(present, [], CertificatePurpose.Server, name, now) is not null);

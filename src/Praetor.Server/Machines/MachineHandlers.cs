@@ -1,3 +1,4 @@
+using Praetor.Acl.Authorizer;
 using Praetor.Acl.Rules;
 using Praetor.Foundation.Text;
 using Praetor.Model.Acl;
@@ -112,11 +113,18 @@ internal sealed class MachineHandlers(TokenWriter tokens, StateStore store, Serv
     /// <summary>A holder of the gossip key can remove an agent from the members and the catalog, but not the rights that were made for it.</summary>
     private static bool IsGranted(string node, StateView view)
     {
-        return view.AclTokens().Any(it => Names(it.NodeIdentities))
-            || view.AclRoles().Any(it => Names(it.NodeIdentities))
-            || view.AclPolicies().Any(it => it.Rules.Contains($"node \"{node}\"", StringComparison.Ordinal));
+        return view.AclTokens().Any(Grants) || view.AclRoles().Any(Grants) || view.AclPolicies().Any(Names);
 
-        bool Names(IReadOnlyList<AclNodeIdentity>? identities) =>
-            identities?.Any(it => NameCase.Same(it.NodeName, node)) == true;
+        bool Grants(IAclGrants grants) =>
+            (grants.TemplatedPolicies ?? [])
+                .Where(static it => it.TemplateName == PolicyTemplate.Node.Name)
+                .Select(static it => it.TemplateVariables?.Name ?? "")
+                .Concat((grants.NodeIdentities ?? []).Select(static it => it.NodeName))
+                .Any(it => NameCase.Same(it, node));
+
+        bool Names(AclPolicy policy) =>
+            NameCase.Lower(policy.Rules).Contains(node, StringComparison.Ordinal)
+            && PolicyParser.TryParse(policy.Rules, out var rules, out _)
+            && rules.Any(it => it.Resource == AclResource.Node && NameCase.Same(it.Name.ToString(), node));
     }
 }

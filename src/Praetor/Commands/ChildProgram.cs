@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using Praetor.Cli.Running;
 using Praetor.Client;
 
@@ -9,6 +10,7 @@ namespace Praetor.Commands;
 internal sealed class ChildProgram : IDisposable
 {
     private const int LinesMax = 15;
+    private const string ChildVariable = "PRAETOR_ENDS_WITH_PARENT";
 
     // Enough for a debug build on a busy machine.
     private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(3);
@@ -22,7 +24,12 @@ internal sealed class ChildProgram : IDisposable
         var line = LineOf(arguments);
         _process = new Process
         {
-            StartInfo = new(line[0], line[1..]) { RedirectStandardOutput = true, RedirectStandardError = true },
+            StartInfo = new(line[0], line[1..])
+            {
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+            },
         };
         // The user's variables may name another cluster.
         var variables = _process.StartInfo.Environment;
@@ -32,12 +39,43 @@ internal sealed class ChildProgram : IDisposable
             .ForEach(name => variables.Remove(name));
         // A runtime that is killed would leave the sockets for debuggers in the temporary folder.
         variables["DOTNET_EnableDiagnostics"] = "0";
+        variables[ChildVariable] = "1";
         _process.OutputDataReceived += Keep;
         _process.ErrorDataReceived += Keep;
         _process.Start();
         _process.BeginOutputReadLine();
         _process.BeginErrorReadLine();
     }
+
+    /// <summary>If this process is such a child, ends it when its parent has been killed, which closes the child's standard input.</summary>
+    public static void EndWithParent()
+    {
+        if (Environment.GetEnvironmentVariable(ChildVariable) is not null)
+        {
+            // The commands of checks and watches must not inherit it.
+            Environment.SetEnvironmentVariable(ChildVariable, null);
+            new Thread(WaitForParent) { Name = "parent", IsBackground = true }.Start();
+        }
+
+        static void WaitForParent()
+        {
+            using var input = Console.OpenStandardInput();
+            using var own = Process.GetCurrentProcess();
+            input.CopyTo(Stream.Null);
+            own.Kill();
+        }
+    }
+
+    /// <summary>For a parent that must clean up when its terminal is closed: SIGHUP cancels the source, until the result is disposed.</summary>
+    public static IDisposable CancelAtHangUp(CancellationTokenSource stopping) =>
+        PosixSignalRegistration.Create(
+            PosixSignal.SIGHUP,
+            signal =>
+            {
+                signal.Cancel = true;
+                stopping.Cancel();
+            }
+        );
 
     /// <summary>The program and its arguments, also if this process is <c>dotnet praetor.dll</c>.</summary>
     public static string[] LineOf(params string[] arguments) =>

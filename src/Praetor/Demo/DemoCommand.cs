@@ -1,5 +1,5 @@
-using System.Runtime.InteropServices;
 using Praetor.Cli.Running;
+using Praetor.Commands;
 
 namespace Praetor.Demo;
 
@@ -28,15 +28,7 @@ internal sealed class DemoCommand : Command
 
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         using var signals = context.OnEndSignal(stopping.Cancel);
-        // The terminal was closed. The agents would only reload, and stay.
-        using var hangUp = PosixSignalRegistration.Create(
-            PosixSignal.SIGHUP,
-            signal =>
-            {
-                signal.Cancel = true;
-                stopping.Cancel();
-            }
-        );
+        using var hangUp = ChildProgram.CancelAtHangUp(stopping);
         try
         {
             await RunAsync(context, stopping.Token);

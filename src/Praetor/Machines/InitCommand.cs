@@ -52,7 +52,9 @@ internal sealed class InitCommand : SetUpCommand
             throw new CommandException("Should have no non-flag arguments.");
         }
 
-        using var signal = new EndSignal(context, cancellationToken);
+        using var signal = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        using var signals = context.OnEndSignal(signal.Cancel);
+        using var hangUp = ChildProgram.CancelAtHangUp(signal);
         using var authority = AgentAuthority.Create(
             new() { Days = AuthorityDays },
             context.Clock.GetUtcNow() - ServerCertificate.ClockMargin
@@ -71,10 +73,12 @@ internal sealed class InitCommand : SetUpCommand
         {
             await files.WriteAsync(admission, authorities);
             context.Output.WriteLine(await BootstrapAsync(files, admission, authorities, signal.Token));
+
+            // The attempt fails if the management token cannot be shown.
+            context.Output.Flush();
         }
         catch (Exception failure) when (failure is CommandException or ApiException or OperationCanceledException)
         {
-            files.Delete();
             throw new CommandException($"{failure.Message}\nNo cluster was made, and its files are removed.");
         }
     }

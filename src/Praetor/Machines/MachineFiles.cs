@@ -37,10 +37,46 @@ internal sealed record MachineFiles
             bind_addr  = {Quote(Bind)}
             """;
 
+    /// <summary>Runs one attempt at a time, and removes what a failed one has written.</summary>
+    /// <param name="write">Gets the result of <see cref="PrepareAsync"/>.</param>
+    /// <exception cref="StorageException">Another attempt is running, or the disk fails.</exception>
+    public async Task SetUpAsync(Func<AgentConfig, Task> write)
+    {
+        // In a folder, because an agent warns of other files beside its configuration.
+        var disk = new FileDisk(ConfigFolder);
+        disk.CreateDirectory("tls");
+        using var held = disk.Lock("tls/set-up.lock");
+        var present = await PrepareAsync();
+        try
+        {
+            await write(present);
+        }
+        catch
+        {
+            Delete();
+            throw;
+        }
+    }
+
+    /// <summary>Writes the files without secrets and removes them, to find a full disk or a contradiction before a name is spent.</summary>
+    public async Task RehearseAsync(JoinToken token, string domain)
+    {
+        await WriteAsync(
+            new Admission
+            {
+                Datacenter = token.Datacenter,
+                Domain = domain,
+                AuthorityKey = token.IsForServers ? "\n" : "",
+            },
+            "\n"
+        );
+        Delete();
+    }
+
     /// <summary>Finds what would fail on this machine before the servers are asked, since they give each name only once.</summary>
     /// <returns>The operator's own configuration, with this machine's name, folder and address.</returns>
     /// <exception cref="CommandException">An agent has been set up here, or its configuration would be refused.</exception>
-    public async Task<AgentConfig> PrepareAsync()
+    private async Task<AgentConfig> PrepareAsync()
     {
         if (
             Names.Select(PathOf).Concat(DataEntries().Select(static it => it.FullName)).FirstOrDefault(Path.Exists) is
@@ -48,7 +84,7 @@ internal sealed record MachineFiles
         )
         {
             throw new CommandException(
-                $"This machine seems to be set up already: {found} exists. Nothing was changed."
+                $"This machine seems to be set up already: {found} exists. Nothing was changed.\nIf an init or join was killed here and no agent has run since, empty {DataFolder}, and remove from {ConfigFolder}: {string.Join(' ', Names)}"
             );
         }
 
@@ -64,8 +100,6 @@ internal sealed record MachineFiles
     /// <exception cref="CommandException">Other files of the folder contradict these.</exception>
     public async Task WriteAsync(Admission admission, string authorities)
     {
-        // An agent warns of files beside its configuration.
-        new FileDisk(ConfigFolder).CreateDirectory("tls");
         await WriteAsync(Invitations.AuthorityFile, authorities);
         if (admission.AuthorityKey.Length > 0)
         {
@@ -98,7 +132,7 @@ internal sealed record MachineFiles
         : null;
 
     /// <summary>Undoes a failed attempt. <see cref="PrepareAsync"/> has seen that none of this was there before.</summary>
-    public void Delete()
+    private void Delete()
     {
         Array.ForEach(Names, name => File.Delete(PathOf(name)));
         DataEntries().OfType<DirectoryInfo>().ToList().ForEach(static folder => folder.Delete(recursive: true));

@@ -37,6 +37,7 @@ internal sealed class MachineJoinCommand : SetUpCommand
         var servers = (arguments.Count > 1 ? arguments.Skip(1) : token.Servers)
             .Select(it => AddressOf(it, present.Ports.Server))
             .ToList();
+        await files.RehearseAsync(token, present.Node.Domain);
         foreach (var address in servers)
         {
             if (

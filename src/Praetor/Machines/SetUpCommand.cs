@@ -130,7 +130,7 @@ internal abstract class SetUpCommand : Command
             Node = _node.Value.Length > 0 ? _node.Value : NameCase.Lower(Environment.MachineName),
             Bind = _bind.Value,
         };
-        await WriteAsync(context, arguments, files, await files.PrepareAsync(), cancellationToken);
+        await files.SetUpAsync(present => WriteAsync(context, arguments, files, present, cancellationToken));
         context.Output.Flush();
         if (context.Environment(ChildVariable) is not null)
         {

@@ -87,6 +87,30 @@ public sealed class MachineTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Name_in_a_templated_policy_or_in_rules_of_JSON_is_refused()
+    {
+        var role = new AclRole
+        {
+            Name = "r",
+            TemplatedPolicies =
+            [
+                new()
+                {
+                    TemplateName = "builtin/node",
+                    TemplateVariables = new() { Name = "db1" },
+                },
+            ],
+        };
+        var policy = new AclPolicy { Name = "p", Rules = """{"node": {"DB2": {"policy": "write"}}}""" };
+        await _server.CallAsync(AclMethods.RoleSet, new() { Token = Management, Role = role });
+        await _server.CallAsync(AclMethods.PolicySet, new() { Token = Management, Policy = policy });
+
+        Assert.NotNull((await JoinAsync(ForClients, "db1")).Error);
+        Assert.NotNull((await JoinAsync(ForClients, "db2")).Error);
+        Assert.Null((await JoinAsync(ForClients, "db")).Error);
+    }
+
+    [Fact]
     public async Task Only_one_of_many_gets_a_name() =>
         Assert.Single(
             await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => JoinAsync(ForClients, "new"))),
