@@ -69,6 +69,7 @@ internal sealed class ServiceRegistrations(
     /// <summary>Adds a service that was read from disk.</summary>
     public void AddPersisted(ServiceEntry entry) => local.Change(view => view.With(WithProxy(entry)));
 
+    /// <summary>Sets the weights of a service and of its sidecar, by which the mesh balances.</summary>
     /// <returns>Why it was refused; null if the weights are set.</returns>
     public async ValueTask<RegistrationFault?> SetWeightsAsync(string id, Weights? weights)
     {
@@ -90,7 +91,9 @@ internal sealed class ServiceRegistrations(
                 ? view.With(now with { Service = now.Service with { Weights = weights }, IsInSync = false })
                 : view
         );
-        return null;
+        return local.View.Service(Sidecars.IdOf(id)) is { Service.LocallyRegisteredAsSidecar: true }
+            ? await SetWeightsAsync(Sidecars.IdOf(id), weights)
+            : null;
     }
 
     /// <summary>Removes a service with its checks and its sidecar.</summary>

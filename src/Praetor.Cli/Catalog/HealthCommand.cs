@@ -60,11 +60,19 @@ internal sealed class HealthCommand : AgentAskingCommand
         );
     }
 
-    private async Task<List<HealthCheck>> FailingAsync(ApiClient client, CancellationToken cancellationToken) =>
+    private async Task<List<HealthCheck>> FailingAsync(ApiClient client, CancellationToken cancellationToken)
+    {
+        List<HealthCheck> failing =
         [
             .. (await client.Health.StateAsync(HealthStatus.Critical, Reading, cancellationToken)).Value,
             .. (await client.Health.StateAsync(HealthStatus.Warning, Reading, cancellationToken)).Value,
         ];
+
+        // Without rights the lists are empty too, and a script must not take that for health.
+        return failing.Count > 0 || (await client.Catalog.NodesAsync(Reading, cancellationToken)).Value.Count > 0
+            ? failing
+            : throw new CommandException("The token may read no node, and so no check");
+    }
 
     private async Task<List<HealthCheck>> WorstOfInstancesAsync(
         ApiClient client,

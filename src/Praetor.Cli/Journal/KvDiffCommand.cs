@@ -42,7 +42,7 @@ internal sealed class KvDiffCommand : AgentAskingCommand
                 context.Output.Write(before == after ? "" : $"Flags: {before} -> {after}\n");
                 foreach (var line in DiffOf(change).TrimEnd('\r', '\n').Split(Environment.NewLine))
                 {
-                    context.Output.WriteLine(Columns.Printable(line));
+                    context.Output.WriteLine(string.Join('\t', line.Split('\t').Select(Columns.Printable)));
                 }
 
                 return ExitCodes.Success;

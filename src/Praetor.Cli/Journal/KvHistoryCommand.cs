@@ -52,6 +52,11 @@ internal sealed class KvHistoryCommand : EventListingCommand
             );
         }
 
+        if (key.EndsWith('/') && !_recurse.Value)
+        {
+            throw new CommandException($"Error! {key} is a folder; -recurse purges it with its keys");
+        }
+
         return AskAsync(
             context,
             $"Error! Did not purge {key}",

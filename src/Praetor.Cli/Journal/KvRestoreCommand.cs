@@ -57,6 +57,18 @@ internal sealed class KvRestoreCommand : AgentAskingCommand
             return Fail(context, $"Error! {key} did not exist before index {change.Index}; \"kv delete\" removes it");
         }
 
+        if (
+            _before.Value == 0
+            && change.After?.Flags == former.Flags
+            && change.After.Value.AsSpan().SequenceEqual(former.Value)
+        )
+        {
+            return Fail(
+                context,
+                $"Error! The last change of {key} left its value as it was; name an earlier one of \"kv history\" with -before"
+            );
+        }
+
         // The last change that the journal has must also be the last one that the key has had.
         var present =
             _before.Value > 0 ? (await client.Kv.GetAsync(key, Reading, cancellationToken)).Value?.ModifyIndex ?? 0

@@ -27,6 +27,12 @@ internal sealed class OrderEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
+        if (order.Fault() is { } fault)
+        {
+            await exchange.AnswerBadRequestAsync(fault);
+            return;
+        }
+
         var request = new OrderRequest
         {
             Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),

@@ -25,10 +25,10 @@ public readonly record struct ClientRead(
 #pragma warning disable RS0030 // Each request reads the concurrent dictionary without a lock, and no protocol depends on its order.
 
 /// <summary>The reads that clients have sent to this agent lately. From any thread; a read that is repeated takes no lock.</summary>
-/// <param name="countMax">Further reads are not recorded, and the list says so. A read takes about 200 bytes, and at most 1 KB.</param>
+/// <param name="countMax">Beyond it reads are forgotten, and the list says so. A read takes about 200 bytes, and at most 1 KB.</param>
 public sealed class RecentReads(int countMax, TimeProvider time)
 {
-    // Longer names are not recorded either.
+    // Longer names are not recorded.
     private const int NameLengthMax = 512;
 
     // Longer than a blocking query can wait.
@@ -54,14 +54,12 @@ public sealed class RecentReads(int countMax, TimeProvider time)
 
         lock (_gate)
         {
-            if (_reads.ContainsKey(read) || MakeRoomLocked(now))
+            if (_reads.Count >= countMax && !_reads.ContainsKey(read))
             {
-                _reads[read] = new LastRead(now, isBlocking);
+                MakeRoomLocked(now);
             }
-            else
-            {
-                _dropped = new LastRead(now, isBlocking);
-            }
+
+            _reads[read] = new LastRead(now, isBlocking);
         }
     }
 
@@ -117,17 +115,14 @@ public sealed class RecentReads(int countMax, TimeProvider time)
             Blocking = last.IsBlocking,
         };
 
-    private bool MakeRoomLocked(DateTimeOffset now)
+    /// <summary>Forgets the older half. If that loses a read, nothing new is recorded for a second, which bounds the cost of a flood.</summary>
+    private void MakeRoomLocked(DateTimeOffset now)
     {
-        if (_reads.Count >= countMax)
+        foreach (var old in _reads.OrderByDescending(static it => it.Value.Time).Skip(countMax / 2).ToList())
         {
-            foreach (var expired in _reads.Where(it => !IsWithin(it.Value, Lifetime, now)))
-            {
-                _reads.TryRemove(expired);
-            }
+            _reads.TryRemove(old);
+            _dropped = IsWithin(old.Value, Lifetime, now) ? old.Value with { Time = now } : _dropped;
         }
-
-        return _reads.Count < countMax;
     }
 
     private static bool IsWithin(LastRead? last, TimeSpan span, DateTimeOffset now) =>

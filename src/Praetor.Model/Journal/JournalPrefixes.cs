@@ -22,7 +22,9 @@ public sealed partial record JournalPrefixes
         (Keep?.Count ?? 0) + (Except?.Count ?? 0) > CountMax
         || (Keep ?? []).Concat(Except ?? []).Any(static it => Encoding.UTF8.GetByteCount(it) > BytesMax)
             ? $"at most {CountMax} prefixes of {BytesMax} bytes each can be named"
-            : null;
+        : (Keep ?? []).Concat(Except ?? []).Any(static it => it.StartsWith('/'))
+            ? "a prefix of keys does not begin with a slash"
+        : null;
 }
 
 [WireRecord]

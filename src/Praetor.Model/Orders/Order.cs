@@ -11,6 +11,9 @@ namespace Praetor.Model.Orders;
 [JsonRecord]
 public sealed partial record Order
 {
+    // Of all texts together; far more than a form is filled with.
+    private const int LengthMax = 8192;
+
     /// <summary>Given by the leader, and known only to it and to the agent that takes the order.</summary>
     public string ID { get; init; } = "";
 
@@ -41,6 +44,26 @@ public sealed partial record Order
 
     /// <summary>The secret with which the agent keeps a new instance in the catalog; empty for the agent's default token.</summary>
     public string ServiceToken { get; init; } = "";
+
+    /// <summary>Why no agent could carry it out; null if it is well formed.</summary>
+    public string? Fault()
+    {
+        var isComplete = Action switch
+        {
+            OrderActions.Register or OrderActions.Deregister => ServiceID.Length > 0,
+            OrderActions.SetWeights => ServiceID.Length > 0 && Weights is not null,
+            OrderActions.StartMaintenance or OrderActions.EndMaintenance or OrderActions.ForceLeave => true,
+            _ => false,
+        };
+        string[] texts = [Node, ServiceID, ServiceName, Reason, Address, ServiceToken];
+        return !isComplete ? "The order has an unknown action, or lacks a field that its action needs"
+            : (ServiceID.Length == 0) != (ServiceName.Length == 0)
+                ? "An order about an instance needs both ServiceID and ServiceName"
+            : Port is < 0 or > ushort.MaxValue ? "The order has an invalid port"
+            : texts.Concat(Tags ?? []).Sum(static it => it.Length + 1) > LengthMax
+                ? $"The order has more than {LengthMax} characters"
+            : null;
+    }
 }
 
 /// <summary>The values of <see cref="Order.Action"/>.</summary>

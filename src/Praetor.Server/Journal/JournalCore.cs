@@ -1,3 +1,4 @@
+using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Journal;
 
@@ -13,10 +14,19 @@ internal sealed class JournalCore(JournalSettings settings)
     // An event that would take more than this share of the journal is kept without its values.
     private const int EventShareDivisor = 8;
 
+    // A key has no limit of its own. A longer one is listed by its start, and without its values.
+    private const int NameLengthMax = 4096;
+
+    // A longer gap between two entries may be a jump of the leader's clock.
+    private const long GapSecondsMax = 2 * 60 * 60;
+
     private readonly EventQueue[] _queues =
     [
         .. Enumerable.Range(0, EventGroups.Count).Select(static _ => new EventQueue()),
     ];
+
+    // In seconds since 1970: the time of the last entry, and the time by which events expire.
+    private (long Last, long Believed)? _clock;
 
     public KeptKeys Kept { get; private set; } = new(settings.Prefixes);
 
@@ -25,9 +35,14 @@ internal sealed class JournalCore(JournalSettings settings)
     public JournalView ViewAt(ulong index) => new(index, Array.ConvertAll(_queues, static it => it.View), Kept);
 
     /// <summary>Tells the time of a log entry, before its events are added.</summary>
+    /// <remarks>After a long gap the expiry catches up at twice the speed, so one wrong clock does not erase the journal. Reads hide what is too old.</remarks>
     public void Advance(GoTime now)
     {
-        var oldest = now.Seconds - (long)settings.AgeMax.TotalSeconds;
+        var newest = _clock is null ? _queues.Max(static it => it.View.Events.LastOrDefault()?.Time.Seconds) : null;
+        var (last, believed) = _clock ?? (newest ?? now.Seconds, newest ?? now.Seconds);
+        believed += Math.Clamp(now.Seconds - believed, 0, 2 * Math.Clamp(now.Seconds - last, 0, GapSecondsMax));
+        _clock = (now.Seconds, believed);
+        var oldest = Math.Min(believed, now.Seconds) - (long)settings.AgeMax.TotalSeconds;
         foreach (var queue in _queues)
         {
             queue.KnownSince = queue.KnownSince.IsZero ? now : queue.KnownSince;
@@ -43,6 +58,11 @@ internal sealed class JournalCore(JournalSettings settings)
         if (added is { Action: Purged or PurgedTree, Kind: JournalKinds.Key })
         {
             Purge(added);
+        }
+
+        if (added.Name.Length > NameLengthMax)
+        {
+            added = EventQueue.WithoutValues(added) with { Name = ByteString.Copy(added.Name.Span[..NameLengthMax]) };
         }
 
         var isTooLarge = added.HasValues && EventQueue.BytesOf(added) > settings.BytesMax / EventShareDivisor;

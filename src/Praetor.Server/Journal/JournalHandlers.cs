@@ -110,7 +110,8 @@ internal sealed class JournalHandlers(
             return RpcError.Invalid(fault);
         }
 
-        var command = new SystemMetadataRequest { Op = "upsert", Entry = new KeptKeys(request.Prefixes).ToMetadata() };
+        var prefixes = request.Prefixes with { Except = request.Prefixes.Except ?? settings.Journal.Prefixes.Except };
+        var command = new SystemMetadataRequest { Op = "upsert", Entry = new KeptKeys(prefixes).ToMetadata() };
         return await proposals.ProposeAsync(MessageType.SystemMetadata, command, cancellationToken);
     }
 }

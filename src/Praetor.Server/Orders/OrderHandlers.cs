@@ -30,9 +30,6 @@ internal sealed class OrderHandlers(
     TimeProvider time
 )
 {
-    // Of all texts of an order together; far more than a form is filled with.
-    private const int LengthMax = 8192;
-
     // Gossip may lose an event. All attempts together stay below the timeouts of calls and of reverse proxies.
     private const int Attempts = 10;
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(3);
@@ -96,30 +93,7 @@ internal sealed class OrderHandlers(
         }
     }
 
-    private static RpcError? FaultOf(Order order)
-    {
-        var isComplete = order.Action switch
-        {
-            OrderActions.Register or OrderActions.Deregister => order.ServiceID.Length > 0,
-            OrderActions.SetWeights => order is { ServiceID: not "", Weights: not null },
-            OrderActions.StartMaintenance or OrderActions.EndMaintenance or OrderActions.ForceLeave => true,
-            _ => false,
-        };
-        string[] texts =
-        [
-            order.Node,
-            order.ServiceID,
-            order.ServiceName,
-            order.Reason,
-            order.Address,
-            order.ServiceToken,
-        ];
-        return !isComplete || order is { ServiceID: not "", ServiceName: "" }
-                ? RpcError.Invalid("The order has an unknown action, or lacks a field that its action needs")
-            : texts.Concat(order.Tags ?? []).Sum(static it => it.Length + 1) > LengthMax
-                ? RpcError.Invalid($"The order has more than {LengthMax} characters")
-            : null;
-    }
+    private static RpcError? FaultOf(Order order) => order.Fault() is { } fault ? RpcError.Invalid(fault) : null;
 
     /// <summary>
     /// The rights that the agent's own API asks for. Errors say whether a node exists, so the caller must be able to read it. A new instance
@@ -191,6 +165,9 @@ internal sealed class OrderHandlers(
         ValueTask.FromResult<RpcResult<NextOrderReply>>(
             caller.Rights.RequireNodeWrite(request.Node) is { } denial
                 ? denial
-                : new NextOrderReply { Order = _pending.Next(request) }
+                : new NextOrderReply
+                {
+                    Order = _pending.Next(request with { Error = ChangeEvents.Shortened(request.Error) }),
+                }
         );
 }

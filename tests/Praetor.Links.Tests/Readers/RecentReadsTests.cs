@@ -9,7 +9,7 @@ namespace Praetor.Links.Tests.Readers;
 public sealed class RecentReadsTests
 {
     [Fact]
-    public void Full_table_says_so_and_has_room_when_its_reads_have_expired()
+    public void Full_table_says_so_and_makes_room_for_new_reads()
     {
         var clock = new ManualClock();
         var reads = new RecentReads(2048, clock);
@@ -20,9 +20,14 @@ public sealed class RecentReadsTests
             reads.Add(read with { Client = new IPAddress(client) }, isBlocking: false);
         }
 
-        Assert.Equal((2048, false), (reads.Of(key).Readers!.Count, reads.Of(key).Complete));
+        Assert.Equal((1025, false), (reads.Of(key).Readers!.Count, reads.Of(key).Complete));
         Assert.Empty(reads.Of(key with { Name = "b" }).Readers!);
         Assert.Empty(reads.Of(key with { IsKey = false }).Readers!);
+
+        // Bug: a flood of denied reads kept all others out for 15 minutes.
+        clock.Advance(TimeSpan.FromSeconds(1));
+        reads.Add(read with { Name = "b" }, isBlocking: false);
+        Assert.Single(reads.Of(key with { Name = "b" }).Readers!);
 
         clock.Advance(TimeSpan.FromMinutes(15));
         reads.Add(read, isBlocking: false);

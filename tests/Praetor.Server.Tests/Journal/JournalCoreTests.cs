@@ -42,6 +42,32 @@ public sealed class JournalCoreTests
         Assert.Equal(2, Assert.Single(QueueOf(EventGroup.Acl).Events)?.Time.Seconds);
     }
 
+    /// <summary>Bug: one entry from a leader whose clock was 40 days ahead erased all events.</summary>
+    [Fact]
+    public void Jump_of_the_clock_drops_no_recent_event()
+    {
+        var core = new JournalCore(new(BytesMax, TimeSpan.FromDays(30), JournalPrefixes.Empty));
+        var start = DateTimeOffset.UnixEpoch.AddYears(50);
+        core.Add(new() { Kind = JournalKinds.Policy, Time = GoTime.From(start) });
+        for (var hour = 0; hour < 16 * 24; hour++)
+        {
+            core.Advance(GoTime.From(start.AddDays(40).AddHours(hour)));
+            Assert.True(hour > 14 * 24 || core.ViewAt(0).Queues[(int)EventGroup.Acl].Events.Count == 1);
+        }
+
+        Assert.Empty(core.ViewAt(0).Queues[(int)EventGroup.Acl].Events);
+    }
+
+    /// <summary>Bug: one key with a name of 17 MiB displaced the events of all keys.</summary>
+    [Fact]
+    public void Long_name_displaces_nothing()
+    {
+        Add(1, JournalKinds.Key);
+        _core.Add(new() { Kind = JournalKinds.Key, Name = new string('a', BytesMax) });
+
+        Assert.Equal(2, QueueOf(EventGroup.Keys).Events.Count);
+    }
+
     [Fact]
     public void Value_that_would_displace_much_is_not_kept()
     {
