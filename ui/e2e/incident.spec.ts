@@ -79,7 +79,7 @@ test('the instances of a client agent are changed from the console of another da
   expect(await estate.send('GET', '/v1/agent/services')).not.toContain(id);
 });
 
-// Serf with the tags of Consul stands for its agent.
+// Serf with the tags of Consul simulates an agent of Consul.
 test('for an agent of Consul the console gives the command', { tag: '@full' }, async ({ page, estate }) => {
   const { address } = estate.agent('app-1');
   const tags = ['role=node', 'dc=dc1', 'build=1.16.4:f8cda0a9', 'vsn=2', 'id=01d00000-0000-4000-8000-000000000001'];

@@ -16,23 +16,33 @@ interface Registration {
   Check?: object;
 }
 
-const blockBytes = 512;
-
 /** Counts the records of a snapshot, in the browser. Throws if it is none. Its checksums are left to the servers. */
 export async function inspect(archive: Blob): Promise<Contents> {
+  const { createTarDecoder } = await import('modern-tar');
+  const files = archive
+    .stream()
+    .pipeThrough(new DecompressionStream('gzip'))
+    .pipeThrough(createTarDecoder())
+    .getReader();
+  const contents: Contents = { datacenter: '', index: 0, counts: {} };
+  for (const missing = new Set(['meta.json', 'state.bin']); missing.size > 0; ) {
+    const { value: file } = await files.read();
+    if (!file) throw new Error(`The archive has no ${[...missing].join(' and no ')}.`);
+    if (!missing.delete(file.header.name)) await file.body.cancel();
+    else if (file.header.name === 'state.bin') await countAll(contents, file.body);
+    else contents.index = Number((await new Response(file.body).json()).Index);
+  }
+  return contents;
+}
+
+async function countAll(contents: Contents, state: ReadableStream<Uint8Array>) {
   const { decodeMultiStream } = await import('@msgpack/msgpack');
-  const tar = await new Response(archive.stream().pipeThrough(new DecompressionStream('gzip'))).blob();
-  const index = Number(JSON.parse(await (await fileIn(tar, 'meta.json')).text()).Index);
-  const contents: Contents = { datacenter: '', index, counts: {} };
   // After a header, each record follows its type, which is one byte and so reads as a number.
   let type: unknown;
-  for await (const value of decodeMultiStream<undefined>((await fileIn(tar, 'state.bin')).stream(), {
-    rawStrings: true,
-  })) {
+  for await (const value of decodeMultiStream<undefined>(state, { rawStrings: true })) {
     if (typeof type === 'number') count(contents, type, value as Registration);
     type = value;
   }
-  return contents;
 }
 
 function count(contents: Contents, type: number, record: Registration) {
@@ -40,17 +50,4 @@ function count(contents: Contents, type: number, record: Registration) {
   const kind = type === 0 ? (record.Service ? 'instances' : 'nodes') : kindsByType[type as keyof typeof kindsByType];
   if (kind) contents.counts[kind] = (contents.counts[kind] ?? 0) + 1;
   if (type === 0) contents.datacenter ||= new TextDecoder().decode(record.Datacenter);
-}
-
-/** A tar has a header block before each file, with the name at its start and the size in octal at byte 124. */
-async function fileIn(tar: Blob, name: string): Promise<Blob> {
-  for (let at = 0; at < tar.size; ) {
-    const header = await tar.slice(at, at + blockBytes).text();
-    const size = Number.parseInt(header.slice(124, 136), 8);
-    if (!(size >= 0)) break;
-    at += blockBytes;
-    if (header.startsWith(`${name}\0`)) return tar.slice(at, at + size);
-    at += Math.ceil(size / blockBytes) * blockBytes;
-  }
-  throw new Error(`The archive has no ${name}.`);
 }
