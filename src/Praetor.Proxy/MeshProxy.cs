@@ -31,7 +31,7 @@ internal sealed class MeshProxy : IDisposable
     {
         (_source, _services, _log) = (source, services, new ProxyLog(source.Id, services.Logger, services.Time));
         (Tables, Connections) = (new ProxyTables(services, _log), new AcceptedConnections(descriptors, _log));
-        var reports = new TrafficReports(source.Service, services, _log);
+        var reports = new TrafficReports(source.Service, source.Calls, services, _log);
         _client = new UpstreamClient(services.Time);
         _requests = new RequestHandler(Tables, reports, _client, services.Time);
         _handler = new ConnectionHandler(Tables, reports, _requests, servers, services.Time);

@@ -8,11 +8,14 @@ using Praetor.Model.Proxies;
 
 namespace Praetor.Xds;
 
-/// <summary>Sends the states of this agent's proxies to the leader: when they have changed, and at intervals. An agent without proxies sends nothing.</summary>
+/// <summary>Sends the states and the traffic of this agent's proxies to the leader: when they have changed, and at intervals. An agent without proxies sends nothing.</summary>
 internal sealed partial class ProxyReporter(LocalAgent agent, XdsServer server, TimeProvider time, ILogger logger)
 {
     // The first notes are the rejections and the cause of a wait. The agent's own list has all.
     private const int NotesMax = 3;
+
+    // Of all agents together. Traffic changes all the time, so in a large datacenter each agent sends it less often.
+    private const double TrafficReportsPerSecond = 200;
 
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan PauseWithoutProxies = TimeSpan.FromSeconds(10);
@@ -22,16 +25,19 @@ internal sealed partial class ProxyReporter(LocalAgent agent, XdsServer server, 
     public async Task RunAsync(CancellationToken stopping)
     {
         List<ProxyStatus> sent = [];
+        var proxies = sent;
         var sentAt = time.GetTimestamp();
         long? seen = null;
         while (true)
         {
             await Task.Delay(sent.Count > 0 ? Pause : PauseWithoutProxies, time, stopping);
             var version = server.ProxiesVersion;
-            var proxies = version == seen ? sent : Shortened(server.Proxies());
+            proxies = version == seen ? proxies : Shortened(server.Proxies());
             seen = version;
-            var isDue = proxies.Count > 0 && time.GetElapsedTime(sentAt) >= ProxyReport.RepeatInterval;
-            if (isDue || !ContentEquality.Lists(sent, proxies, static (one, other) => one.SameContent(other)))
+
+            // The list of members is built when it is first read, so it is read only after a change.
+            var agents = proxies == sent || proxies.Count == 0 ? 0 : agent.Pools.Lan.View.Members.Length;
+            if (IsDue((sent, time.GetElapsedTime(sentAt)), proxies, agents))
             {
                 (sent, sentAt) = (proxies, time.GetTimestamp());
                 await SendAsync(proxies, stopping);
@@ -39,14 +45,27 @@ internal sealed partial class ProxyReporter(LocalAgent agent, XdsServer server, 
         }
     }
 
-    private static List<ProxyStatus> Shortened(IEnumerable<ProxyStatus> proxies)
+    internal static bool IsDue((List<ProxyStatus> Proxies, TimeSpan Age) sent, List<ProxyStatus> proxies, int agents) =>
+        (proxies.Count > 0 && sent.Age >= ProxyReport.RepeatInterval)
+        || !ContentEquality.Lists(
+            sent.Proxies,
+            proxies,
+            sent.Age.TotalSeconds >= agents / TrafficReportsPerSecond
+                ? static (one, other) => one.SameContent(other)
+                : static (one, other) => one.WithoutTraffic().SameContent(other.WithoutTraffic())
+        );
+
+    internal static List<ProxyStatus> Shortened(IEnumerable<ProxyStatus> proxies)
     {
-        var size = 0L;
+        var (size, trafficSize) = (0L, 0L);
         return
         [
             .. proxies
                 .Select(static it => it with { Notes = [.. (it.Notes ?? []).Take(NotesMax)] })
-                .TakeWhile(it => (size += it.Size()) <= ProxyReport.SizeMax),
+                .TakeWhile(it => (size += it.WithoutTraffic().Size()) <= ProxyReport.SizeMax)
+                .Select(it =>
+                    it.Traffic is null || (trafficSize += it.Size()) <= ProxyReport.SizeMax ? it : it.WithoutTraffic()
+                ),
         ];
     }
 

@@ -1,5 +1,6 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Agent.Calls;
+using Praetor.Foundation.Loops;
 using Praetor.Http.Agent;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
@@ -16,6 +17,9 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
 {
     // A name is repeated in many queries and steps. Four times what DNS allows.
     private const int NameLengthMax = 1024;
+
+    // Without a leader the call would wait for seven seconds.
+    private static readonly TimeSpan TrafficWaitMax = TimeSpan.FromSeconds(2);
 
     private readonly AgentRights _rights = new(agent);
 
@@ -112,6 +116,24 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
             service => rights.Allows(AclResource.Intention, AclAccess.Read, service)
         );
         var dumped = await agent.Server.CallAsync(CatalogMethods.ServiceDump, dump, exchange.Aborted);
-        return dumped.TryGet(out var sidecars, out error) ? graph.Of(sidecars, datacenter) : error;
+        return dumped.TryGet(out var sidecars, out error)
+            ? graph.Of(sidecars, datacenter, await ReadTrafficAsync(exchange, datacenter))
+            : error;
+    }
+
+    /// <summary>Empty if there is no leader, or one of Consul: the rest of the topology is needed all the same.</summary>
+    private async ValueTask<IReadOnlyList<EdgeTraffic>> ReadTrafficAsync(ApiExchange exchange, string datacenter)
+    {
+        using var timeout = new ResettableTimeout(TrafficWaitMax, agent.Agent.Time, exchange.Aborted);
+        try
+        {
+            var request = new DCSpecificRequest { Datacenter = datacenter, Token = exchange.Token };
+            var result = await agent.Server.CallAsync(TopologyMethods.ListTraffic, request, timeout.Token);
+            return result.TryGet(out var reply, out _) ? reply.Edges ?? [] : [];
+        }
+        catch (OperationCanceledException) when (timeout.IsOver)
+        {
+            return [];
+        }
     }
 }

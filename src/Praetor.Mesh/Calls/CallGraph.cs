@@ -5,7 +5,7 @@ using Praetor.Model.Mesh;
 
 namespace Praetor.Mesh.Calls;
 
-/// <summary>Makes the topology of a datacenter from its sidecars, gateways and intentions. Pure.</summary>
+/// <summary>Makes the topology of a datacenter from its sidecars, gateways, intentions and traffic. Pure.</summary>
 /// <param name="intentions">In the order in which they decide.</param>
 /// <param name="allowsByDefault">What holds without an intention.</param>
 /// <param name="isKnown">Whether the intentions of a destination are all there; the caller's rights may have removed some.</param>
@@ -17,25 +17,27 @@ public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsBy
         .Where(static it => it.SourcePeer.Length == 0)
         .ToLookup(static it => (it.SourceName, it.DestinationName));
 
-    public MeshTopology Of(ServiceDump sidecars, string datacenter)
+    public MeshTopology Of(ServiceDump sidecars, string datacenter, IReadOnlyList<EdgeTraffic> traffic)
     {
         var byService = (sidecars.Nodes ?? []).ToLookup(
             static it => it.Service?.Proxy.DestinationServiceName ?? "",
             StringComparer.Ordinal
         );
         var declared = DeclaredIn(sidecars, datacenter).ToHashSet();
+        var observed = traffic.ToLookup(static it => (it.Source, it.Destination));
         var edges = declared
             .Union(_byEnds.Select(static it => it.Key))
+            .Union(observed.Select(static it => it.Key))
             .Where(static it => it is (not Any, not Any))
             .OrderBy(static it => it.Source, StringComparer.Ordinal)
             .ThenBy(static it => it.Destination, StringComparer.Ordinal)
-            .Select(it => new MeshEdge
-            {
-                Source = it.Source,
-                Destination = it.Destination,
-                Declared = declared.Contains(it),
-                Action = ActionOf(it),
-            })
+            .Select(it =>
+                Decided(it) with
+                {
+                    Declared = declared.Contains(it),
+                    Traffic = observed[it].FirstOrDefault(),
+                }
+            )
             .ToList();
         var services = byService
             .Select(static it => it.Key)
@@ -71,7 +73,7 @@ public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsBy
             select (link.Gateway.Name, link.Service.Name)
         );
 
-    private string ActionOf((string Source, string Destination) ends)
+    private MeshEdge Decided((string Source, string Destination) ends)
     {
         (string, string)[] covering = [ends, (Any, ends.Destination), (ends.Source, Any), (Any, Any)];
         var deciding = IntentionSet.Deciding(
@@ -79,9 +81,17 @@ public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsBy
             ends.Source,
             ends.Destination
         );
-        return !isKnown(ends.Destination) || deciding is { SourceSamenessGroup.Length: > 0 } ? "unknown"
-            : IsConditional(deciding) ? "conditional"
-            : IntentionSet.AllowsConnection(deciding, allowsByDefault) ? "allow"
-            : "deny";
+        var isUnknown = !isKnown(ends.Destination) || deciding is { SourceSamenessGroup.Length: > 0 };
+        return new MeshEdge
+        {
+            Source = ends.Source,
+            Destination = ends.Destination,
+            Action =
+                isUnknown ? "unknown"
+                : IsConditional(deciding) ? "conditional"
+                : IntentionSet.AllowsConnection(deciding, allowsByDefault) ? "allow"
+                : "deny",
+            Intention = isUnknown || deciding is null ? null : [deciding.SourceName, deciding.DestinationName],
+        };
     }
 }

@@ -25,7 +25,7 @@ public sealed partial record MeshService
     public int Healthy { get; init; }
 }
 
-/// <summary>A pair of services that an upstream, a gateway or an intention names.</summary>
+/// <summary>A pair of services that an upstream, a gateway or an intention names, or between which a proxy has observed calls.</summary>
 [JsonRecord]
 public sealed partial record MeshEdge
 {
@@ -33,9 +33,17 @@ public sealed partial record MeshEdge
 
     public string Destination { get; init; } = "";
 
-    /// <summary>False if only an intention names the pair.</summary>
+    /// <summary>Whether an upstream or a gateway names the pair.</summary>
     public bool Declared { get; init; }
 
     /// <summary><c>allow</c>, <c>deny</c>, <c>conditional</c> if it depends on the request, or <c>unknown</c>.</summary>
     public string Action { get; init; } = "";
+
+    /// <summary>The source and the destination of the intention that decides; null if the default does, or if that is unknown.</summary>
+    [JsonField(OmitEmpty = true)]
+    public IReadOnlyList<string>? Intention { get; init; }
+
+    /// <summary>Null if no proxy has reported a call.</summary>
+    [JsonField(OmitEmpty = true)]
+    public EdgeTraffic? Traffic { get; init; }
 }

@@ -71,4 +71,10 @@ public static class TopologyMethods
         ServiceSpecificRequest,
         ReportedProxies
     >("Praetor.ListProxies");
+
+    /// <summary>The reported traffic, summed for each pair of services. Praetor's own.</summary>
+    public static readonly RpcMethod<DCSpecificRequest, ReportedTraffic> ListTraffic = Family.Add<
+        DCSpecificRequest,
+        ReportedTraffic
+    >("Praetor.ListTraffic");
 }

@@ -7,7 +7,7 @@ namespace Praetor.Model.Proxies;
 [WireRecord]
 public sealed partial record ProxyReport : WriteRequest, IServerRequest
 {
-    /// <summary>The largest sum of <see cref="ProxyStatus.Size"/>: that of about 5,000 proxies.</summary>
+    /// <summary>The largest sum of <see cref="ProxyStatus.Size"/> without traffic: that of about 5,000 proxies. The proxies with traffic may take as much again.</summary>
     public const int SizeMax = 2 * 1024 * 1024;
 
     /// <summary>How often an unchanged report is sent again, for a new leader. 5,000 agents make 170 calls a second.</summary>

@@ -47,9 +47,15 @@ public sealed partial record ProxyStatus
     /// <summary>When that certificate expires.</summary>
     public GoTime ValidBefore { get; init; } = GoTime.Zero;
 
+    /// <summary>What a built-in proxy has last reported; null for nothing. Readers get only sums, which have rights of their own.</summary>
+    [JsonField(Ignore = true)]
+    public IReadOnlyList<CallCount>? Traffic { get; init; }
+
+    public ProxyStatus WithoutTraffic() => Traffic is null ? this : this with { Traffic = null };
+
     /// <summary>Its characters, and an allowance for each text: about half of its bytes in memory.</summary>
     public long Size() =>
         new[] { ID, Node, Service, Kind, Build, State, SigningKeyID }
             .Concat(Notes ?? [])
-            .Sum(static it => it.Length + 32L);
+            .Sum(static it => it.Length + 32L) + (Traffic ?? []).Sum(static it => it.Size());
 }

@@ -16,12 +16,21 @@ internal sealed class ClusterName
                 _ => (name, name),
             }
         );
+        Target = labels switch
+        {
+            [var service, _, _, "internal", _, _] => (service, ""),
+            [var subset, var service, _, _, "internal", _, _] => (service, subset),
+            _ => null,
+        };
     }
 
     public string Text { get; }
 
     /// <summary>The label of its metrics.</summary>
     public string Service { get; }
+
+    /// <summary>Null unless it is a service of the proxy's own mesh.</summary>
+    public (string Service, string Subset)? Target { get; }
 
     /// <summary>For the log, such as <c>subset v2 of service api</c>.</summary>
     public string Description { get; }

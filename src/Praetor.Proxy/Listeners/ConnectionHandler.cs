@@ -154,7 +154,7 @@ internal sealed class ConnectionHandler(
         }
         else if (chain.Tcp is { } tcp)
         {
-            traffic.Failure = await new TcpRelay(traffic, tcp, time).RunAsync(tables);
+            traffic.Failure = await new TcpRelay(traffic, tcp, reports, time).RunAsync(tables);
             reports.Ended(traffic, tcp.Logs);
         }
     }

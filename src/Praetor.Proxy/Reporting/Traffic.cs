@@ -29,4 +29,7 @@ internal class Traffic(Downstream downstream, TimeProvider time)
 
     /// <summary>Null unless the proxy has answered or ended it itself.</summary>
     public LocalReply? Failure { get; set; }
+
+    /// <summary>Whether it is in the <see cref="CallCounts"/> already.</summary>
+    public bool IsCounted { get; set; }
 }

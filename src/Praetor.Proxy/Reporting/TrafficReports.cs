@@ -1,10 +1,12 @@
+using Praetor.Model.Proxies;
 using Praetor.Proxy.Http;
+using Praetor.Proxy.Tls;
 
 namespace Praetor.Proxy.Reporting;
 
-/// <summary>Reports each connection and request of one proxy when it has ended: to the log if it has failed, to the metrics, and to access logs.</summary>
+/// <summary>Reports each connection and request of one proxy when it has ended: to the log if it has failed, to the metrics, to the agent, and to access logs.</summary>
 /// <param name="service">The name of the sidecar's service or of the gateway, for the labels of metrics.</param>
-internal sealed class TrafficReports(string service, ProxyServices services, ProxyLog log)
+internal sealed class TrafficReports(string service, CallCounts? calls, ProxyServices services, ProxyLog log)
 {
     public void Ended(Traffic traffic, IReadOnlyList<AccessLogFormat> accessLogs)
     {
@@ -14,12 +16,37 @@ internal sealed class TrafficReports(string service, ProxyServices services, Pro
         }
 
         services.Metrics.Count(SeriesOf(traffic), traffic);
+        CountCall(traffic);
         for (var at = 0; at < accessLogs.Count; at++)
         {
             if (accessLogs[at].LineOf(traffic) is { } line)
             {
                 services.AccessLogs.Write(accessLogs[at].Sink, line);
             }
+        }
+    }
+
+    /// <summary>
+    /// Counts a call between the proxy's own service and another of its mesh, once. A TCP connection is counted when it is established, because it
+    /// may last for days. A peer's services are left out: their names mean others here.
+    /// </summary>
+    public void CountCall(Traffic traffic)
+    {
+        if (calls is null || traffic.IsCounted)
+        {
+            return;
+        }
+
+        traffic.IsCounted = true;
+        var (caller, tls) = (traffic.Downstream.Caller, traffic.Downstream.Chain?.Tls);
+        var outcome = traffic is HttpCall call && StatusOf(call) >= 500 ? CallCount.Failed : OutcomeOf(traffic);
+        if (caller.Domain is not null && caller.Domain == tls?.OwnDomain && tls.OwnService == service)
+        {
+            calls.Count(new(IsInbound: true, (caller.Service, ""), outcome));
+        }
+        else if (caller == Caller.Anonymous && traffic.Cluster?.Destination.Target is { } target)
+        {
+            calls.Count(new(IsInbound: false, target, outcome));
         }
     }
 
@@ -47,8 +74,8 @@ internal sealed class TrafficReports(string service, ProxyServices services, Pro
     private static string OutcomeOf(Traffic traffic) =>
         traffic.Failure switch
         {
-            null or { Cause: "" } => "passed",
-            { Status: 401 or 403 } => "denied",
-            _ => "failed",
+            null or { Cause: "" } => CallCount.Passed,
+            { Status: 401 or 403 } => CallCount.Denied,
+            _ => CallCount.Failed,
         };
 }

@@ -15,6 +15,9 @@ public abstract class ProxySource
     /// <summary>The name of the sidecar's service, or of the gateway.</summary>
     public string Service { get; }
 
+    /// <summary>Null for a source that cannot report traffic.</summary>
+    internal virtual CallCounts? Calls => null;
+
     /// <summary>A restarted agent answers within seconds, and has only the proxies of its own machine to serve.</summary>
     private protected static Backoff Retries { get; } = new(TimeSpan.FromMilliseconds(200), TimeSpan.FromSeconds(5));
 

@@ -7,6 +7,7 @@ using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Grpc.Net.Client;
 using Praetor.Certificates.Connections;
+using Praetor.Model.Proxies;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Resources;
 using Praetor.Proxy.Streams;
@@ -35,6 +36,8 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
     /// <summary>The node of the catalog that has the proxy; empty for a proxy of the agent.</summary>
     public string Node { get; init; } = "";
 
+    internal override CallCounts Calls { get; } = new();
+
     internal override async Task RunAsync(
         ProxyTables tables,
         ProxyLog log,
@@ -45,7 +48,7 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
         for (var failures = 1; ; failures++)
         {
             var began = time.GetTimestamp();
-            var reason = await StreamAsync(tables, log, stopping);
+            var reason = await StreamAsync(tables, log, time, stopping);
             stopping.ThrowIfCancellationRequested();
             log.Failed("source", $"no configuration comes from {Agent}, and traffic goes on with the last: {reason}");
             failures = time.GetElapsedTime(began) > AnswerTimeMax ? 1 : failures;
@@ -54,27 +57,21 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
     }
 
     /// <summary>Runs one stream on a connection of its own, and returns why it has ended.</summary>
-    private async Task<string> StreamAsync(ProxyTables tables, ProxyLog log, CancellationToken stopping)
+    private async Task<string> StreamAsync(
+        ProxyTables tables,
+        ProxyLog log,
+        TimeProvider time,
+        CancellationToken stopping
+    )
     {
         using var channel = NewChannel();
         var headers = Token.Length > 0 ? new Grpc.Core.Metadata { { "x-consul-token", Token } } : [];
         using var call = new AggregatedDiscoveryService.AggregatedDiscoveryServiceClient(
             channel
         ).DeltaAggregatedResources(headers, cancellationToken: stopping);
-        var session = new DeltaSession(tables);
         try
         {
-            await SendAsync(call.RequestStream, session.Begin(NodeMessage()));
-            for (var isFirst = true; await call.ResponseStream.MoveNext(stopping); isFirst = false)
-            {
-                if (isFirst)
-                {
-                    log.Configured($"{Agent}");
-                }
-
-                await SendAsync(call.RequestStream, session.Take(call.ResponseStream.Current));
-            }
-
+            await ExchangeAsync(call, new DeltaSession(tables), log, time, stopping);
             return "the agent has ended the stream";
         }
         catch (RpcException ended)
@@ -85,11 +82,64 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
         }
     }
 
+    private async Task ExchangeAsync(
+        AsyncDuplexStreamingCall<DeltaDiscoveryRequest, DeltaDiscoveryResponse> call,
+        DeltaSession session,
+        ProxyLog log,
+        TimeProvider time,
+        CancellationToken stopping
+    )
+    {
+        using var turn = new SemaphoreSlim(1);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopping);
+        Task? reporting = null;
+        try
+        {
+            await SendAsync(call.RequestStream, turn, session.Begin(NodeMessage()));
+            while (await call.ResponseStream.MoveNext(stopping))
+            {
+                var response = call.ResponseStream.Current;
+                if (reporting is null)
+                {
+                    log.Configured($"{Agent}");
+                    reporting =
+                        response.ControlPlane?.Identifier == ProxyTraffic.ControlPlane
+                            ? Calls.ReportAsync(
+                                it => SendAsync(call.RequestStream, turn, [RequestOf(it)]),
+                                time,
+                                ended.Token
+                            )
+                            : Task.CompletedTask;
+                }
+
+                await SendAsync(call.RequestStream, turn, session.Take(response));
+            }
+        }
+        finally
+        {
+            ended.Cancel();
+            await (reporting ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private static DeltaDiscoveryRequest RequestOf(ProxyTraffic traffic) =>
+        new()
+        {
+            TypeUrl = ProxyTraffic.TypeUrl,
+            Node = new()
+            {
+                Metadata = new() { Fields = { [ProxyTraffic.TypeUrl] = Value.ForString(traffic.ToText()) } },
+            },
+        };
+
+    /// <summary>A stream takes one write at a time. Each ends with the call at the latest.</summary>
     private static async Task SendAsync(
         IClientStreamWriter<DeltaDiscoveryRequest> stream,
+        SemaphoreSlim turn,
         List<DeltaDiscoveryRequest> requests
     )
     {
+        await turn.WaitAsync();
         try
         {
             foreach (var request in requests)
@@ -100,6 +150,10 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
         catch (Exception ended) when (ended is RpcException or InvalidOperationException or IOException)
         {
             // The next read has the reason.
+        }
+        finally
+        {
+            turn.Release();
         }
     }
 

@@ -10,7 +10,7 @@ using Praetor.Proxy.Streams;
 namespace Praetor.Proxy.Tcp;
 
 /// <summary>Joins one accepted connection to a host. A direction reads again only when it has written, so a slow reader stops the sender.</summary>
-internal sealed class TcpRelay(Traffic traffic, TcpTable table, TimeProvider time)
+internal sealed class TcpRelay(Traffic traffic, TcpTable table, TrafficReports reports, TimeProvider time)
 {
     // A direction has the large buffer while its reads would fill the small one, and never waits for bytes with it.
     private const int SmallLength = 2 * 1024;
@@ -44,6 +44,7 @@ internal sealed class TcpRelay(Traffic traffic, TcpTable table, TimeProvider tim
         {
             using var upstream = await host.Cluster.Dialer.DialAsync(host.Address, downstream.Closed);
             host.Cluster.Report(host, hasFailed: false);
+            reports.CountCall(traffic);
             return await RelayAsync(downstream.Connection, upstream, host);
         }
         catch (DialException failure)

@@ -15,7 +15,7 @@ internal sealed class Caller
     public Caller(string uri, X509Certificate2? certificate)
     {
         (Uri, _certificate) = (uri, certificate);
-        Service = ServiceOf(uri);
+        (Service, Domain) = NamesOf(uri);
     }
 
     /// <summary>A client that has shown no certificate.</summary>
@@ -25,6 +25,9 @@ internal sealed class Caller
 
     /// <summary>For logs and metrics; empty for <see cref="Anonymous"/>.</summary>
     public string Service { get; }
+
+    /// <summary>The trust domain of a service; null for any other caller.</summary>
+    public string? Domain { get; }
 
     public string Subject => _certificate?.Subject ?? "";
 
@@ -40,7 +43,9 @@ internal sealed class Caller
             .SelectMany(static it => it.EnumerateDnsNames())
         ?? [];
 
-    /// <summary>The name of the service in a SPIFFE ID; any other URI as it is.</summary>
-    public static string ServiceOf(string uri) =>
-        SpiffeUri.TryParse(uri, out var id, out _) && id is ServiceSpiffeId service ? service.Service : uri;
+    /// <summary>The name and the trust domain of the service in a SPIFFE ID; any other URI as it is.</summary>
+    public static (string Service, string? Domain) NamesOf(string uri) =>
+        SpiffeUri.TryParse(uri, out var id, out _) && id is ServiceSpiffeId service
+            ? (service.Service, service.Host)
+            : (uri, null);
 }

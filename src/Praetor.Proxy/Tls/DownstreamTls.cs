@@ -50,7 +50,7 @@ internal sealed class DownstreamTls
             ClientTrust = trust,
             TrustFor = domains is null ? null : shown => DomainTrustOf(domains, shown),
         };
-        (OwnUri, OwnService) = (own.Uri, Caller.ServiceOf(own.Uri));
+        (OwnUri, (OwnService, OwnDomain)) = (own.Uri, Caller.NamesOf(own.Uri));
         _origins =
         [
             .. (domains?.Keys.ToList() ?? (SpiffeUri.TryParse(own.Uri, out var id, out _) ? [id.Host] : [])).Select(
@@ -67,6 +67,8 @@ internal sealed class DownstreamTls
     public string OwnUri { get; }
 
     public string OwnService { get; }
+
+    public string? OwnDomain { get; }
 
     public bool RequiresCertificate => _server.ClientTrust is not null;
 

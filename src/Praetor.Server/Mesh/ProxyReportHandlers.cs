@@ -5,13 +5,17 @@ using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
 using Praetor.Server.Requests;
+using Praetor.State;
 
 namespace Praetor.Server.Mesh;
 
-/// <summary>Collects the states of proxies on the leader, because client agents have no port on which they could be asked.</summary>
-internal sealed class ProxyReportHandlers(GossipPool lan, TimeProvider time)
+/// <summary>Collects the states and the traffic of proxies on the leader, because client agents have no port on which they could be asked.</summary>
+internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, TimeProvider time)
 {
     private readonly ProxyReports _reports = new(time);
+
+    // Apart, so that traffic takes no room from states.
+    private readonly ProxyReports _traffic = new(time);
 
     public void AddTo(MethodTable table)
     {
@@ -24,6 +28,11 @@ internal sealed class ProxyReportHandlers(GossipPool lan, TimeProvider time)
             TopologyMethods.ListProxies,
             AnsweredBy.Leader,
             (request, caller, _) => ValueTask.FromResult(List(request, caller.Rights))
+        );
+        table.Add(
+            TopologyMethods.ListTraffic,
+            AnsweredBy.Leader,
+            (_, caller, _) => ValueTask.FromResult(ListTraffic(caller.Rights))
         );
     }
 
@@ -41,10 +50,13 @@ internal sealed class ProxyReportHandlers(GossipPool lan, TimeProvider time)
 
         // Only servers configure the proxies of other nodes.
         var isServer = member.Tags.GetValueOrDefault("role") == MemberRoles.Server;
-        return _reports.TryReplace(
+        var proxies = (report.Proxies ?? []).Where(it => isServer || it.Node == report.Node).ToList();
+        var view = store.View();
+        var hasTrafficRoom = _traffic.TryReplace(
             report.Node,
-            [.. (report.Proxies ?? []).Where(it => isServer || it.Node == report.Node)]
-        )
+            proxies.FindAll(it => it.Traffic is not null && TrafficSums.MayReport(it, view.FindService(it.Node, it.ID)))
+        );
+        return _reports.TryReplace(report.Node, proxies.ConvertAll(static it => it.WithoutTraffic())) && hasTrafficRoom
             ? EmptyReply.Empty
             : RpcError.Invalid("The leader has no room for this report of proxies");
     }
@@ -60,5 +72,11 @@ internal sealed class ProxyReportHandlers(GossipPool lan, TimeProvider time)
                 where rights.CanReadProxy(proxy, report.Agent)
                 select proxy,
             ],
+        };
+
+    private RpcResult<ReportedTraffic> ListTraffic(Authorizer rights) =>
+        new ReportedTraffic
+        {
+            Edges = TrafficSums.Of(_traffic.All().SelectMany(static it => it.Proxies), rights, time.GetUtcNow()),
         };
 }

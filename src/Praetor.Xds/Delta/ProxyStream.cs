@@ -111,6 +111,12 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
             _proxy = new ServedProxy(server, node, token, Wake);
         }
 
+        if (request.TypeUrl == ProxyTraffic.TypeUrl)
+        {
+            _proxy?.TakeTraffic(request.Node);
+            return;
+        }
+
         // A token that can be no proxy's gets nothing, so nothing is kept for it.
         if (ServedProxy.MayServeAny(token.Rights))
         {
@@ -143,6 +149,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
                 for (var response = first; response is not null; response = _session.Next())
                 {
                     await proxy.CheckRightsAsync(aborted);
+                    response.ControlPlane = proxy.IsBuiltIn ? new() { Identifier = ProxyTraffic.ControlPlane } : null;
                     await responses.WriteAsync(response, proxy.Overrun);
                 }
 

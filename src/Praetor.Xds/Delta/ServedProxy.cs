@@ -40,6 +40,7 @@ internal sealed class ServedProxy : IDisposable
     private FactLease? _resources;
     private FactLease? _overdue;
     private SessionLimit.Session? _session;
+    private IReadOnlyList<CallCount>? _traffic;
     private bool _wasComplete;
     private bool _isRegistered;
     private (IssuedCert Leaf, string SigningKeyId) _acknowledged = (IssuedCert.Empty, "");
@@ -78,6 +79,9 @@ internal sealed class ServedProxy : IDisposable
 
     /// <summary>The ID of its service.</summary>
     public string Id { get; }
+
+    /// <summary>Whether it calls itself Praetor's own proxy, which can report its traffic.</summary>
+    public bool IsBuiltIn => _build == "praetor";
 
     /// <summary>Why it waits, or what is wrong with its resources, as of the last update.</summary>
     public IReadOnlyList<string> Notes { get; private set; } = [];
@@ -121,7 +125,10 @@ internal sealed class ServedProxy : IDisposable
         _wasComplete |= !IsWaiting;
         state =
             ReadOverdue(IsWaiting && _isRegistered && waited >= (_wasComplete ? ChangeWaitMax : FirstWaitMax)) ?? state;
-        if (_registrations.IsBeyondShare(streamBytes) || _resources?.IsBeyondShare(0) == true)
+        if (
+            _registrations.IsBeyondShare(streamBytes + (2 * (_traffic ?? []).Sum(static it => it.Size())))
+            || _resources?.IsBeyondShare(0) == true
+        )
         {
             _isRegistered = false;
             throw StreamEnds.TooLarge;
@@ -158,6 +165,13 @@ internal sealed class ServedProxy : IDisposable
         }
     }
 
+    /// <summary>Replaces its traffic. Nothing is decoded before the stream has shown its right to the proxy.</summary>
+    public void TakeTraffic(ProxyNode? node) =>
+        _traffic =
+            _isRegistered && node?.Metadata?.Fields.GetValueOrDefault(ProxyTraffic.TypeUrl) is { } field
+                ? ProxyTraffic.FromText(field.Text)?.Counts
+                : null;
+
     public ProxyStatus Describe() =>
         new()
         {
@@ -168,6 +182,7 @@ internal sealed class ServedProxy : IDisposable
             Build = _build,
             SigningKeyID = _acknowledged.SigningKeyId,
             ValidBefore = _acknowledged.Leaf.ValidBefore,
+            Traffic = _traffic,
         };
 
     public void Dispose()

@@ -79,11 +79,13 @@ public sealed class CallStepsTests
 
         var topology = new CallGraph(intentions, allowsByDefault: true, _ => isReadable).Of(
             new() { Nodes = [Sidecar()] },
-            "dc1"
+            "dc1",
+            [new() { Source = "cart", Destination = "api" }]
         );
 
-        Assert.Equal(action, Assert.Single(topology.Edges ?? []).Action);
-        Assert.Equal(["api", "web"], (topology.Services ?? []).Select(it => it.Name));
+        Assert.Equal([(false, action), (true, action)], (topology.Edges ?? []).Select(it => (it.Declared, it.Action)));
+        Assert.Equal(isReadable ? "*" : null, topology.Edges?[0].Intention?[0]);
+        Assert.Equal(["api", "cart", "web"], (topology.Services ?? []).Select(it => it.Name));
     }
 
     private static CheckServiceNode Sidecar(string mode = "") =>

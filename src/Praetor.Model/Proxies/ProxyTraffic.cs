@@ -1,0 +1,86 @@
+using Praetor.Foundation.Wire;
+
+namespace Praetor.Model.Proxies;
+
+/// <summary>
+/// What a built-in proxy has counted since it started. The proxy sends it on its xDS stream, as a request of <see cref="TypeUrl"/> whose node has
+/// the text in its metadata, under the same name.
+/// </summary>
+[WireRecord]
+public sealed partial record ProxyTraffic
+{
+    public const string TypeUrl = "praetor.ProxyTraffic";
+
+    /// <summary>The identifier in the responses of an agent that takes such requests. Consul's agents get none.</summary>
+    public const string ControlPlane = "praetor";
+
+    /// <summary>Enough for several hundred callers and upstreams of one service.</summary>
+    public const int CountsMax = 512;
+
+    /// <summary>For the service and the subset of a count together. Twice what DNS allows.</summary>
+    public const int NamesLengthMax = 256;
+
+    // The most counts with the longest names in ASCII.
+    private const int TextLengthMax = CountsMax * 512;
+
+    public IReadOnlyList<CallCount>? Counts { get; init; }
+
+    /// <summary>Null if the text is malformed or exceeds a limit.</summary>
+    public static ProxyTraffic? FromText(string text)
+    {
+        try
+        {
+            return
+                text.Length <= TextLengthMax
+                && WireRecords.Decode<ProxyTraffic>(Convert.FromBase64String(text))
+                    is { Counts.Count: <= CountsMax } traffic
+                ? traffic
+                : null;
+        }
+        catch (Exception malformed) when (malformed is FormatException or WireFormatException)
+        {
+            return null;
+        }
+    }
+
+    public string ToText() => Convert.ToBase64String(WireRecords.Encode(this));
+}
+
+/// <summary>The requests and TCP connections between a proxy's own service, which it cannot name here, and one other, with one outcome.</summary>
+[WireRecord]
+public sealed partial record CallCount
+{
+    public const string Passed = "passed";
+    public const string Failed = "failed";
+    public const string Denied = "denied";
+
+    // The sum of all counts that a leader has room for does not overflow.
+    private const long NumberMax = 1L << 42;
+
+    public bool IsInbound { get; init; }
+
+    /// <summary>The caller of inbound calls, the destination of others.</summary>
+    public string Service { get; init; } = "";
+
+    /// <summary>That of the destination of outbound calls; else empty.</summary>
+    public string Subset { get; init; } = "";
+
+    /// <summary>One of the constants above.</summary>
+    public string Outcome { get; init; } = "";
+
+    public long Total { get; init; }
+
+    /// <summary>Calls a second, in the proxy's last interval.</summary>
+    public double Rate { get; init; }
+
+    /// <summary>The end of the last interval with a call, in seconds since 1970 by the proxy's clock.</summary>
+    public long LastSeconds { get; init; }
+
+    public bool IsValid() =>
+        this
+            is { Service: not ("" or "*"), Total: > 0 and <= NumberMax, Rate: >= 0 and <= NumberMax, LastSeconds: >= 0 }
+        && Service.Length + Subset.Length <= ProxyTraffic.NamesLengthMax;
+
+    /// <inheritdoc cref="ProxyStatus.Size"/>
+    public long Size() => Service.Length + Subset.Length + Outcome.Length + 96L;
+}

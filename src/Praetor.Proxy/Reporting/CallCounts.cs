@@ -1,0 +1,110 @@
+using System.Collections.Concurrent;
+using System.Threading.Channels;
+using Praetor.Model.Proxies;
+
+namespace Praetor.Proxy.Reporting;
+
+/// <summary>What is counted together: the labels of a <see cref="CallCount"/>.</summary>
+internal readonly record struct CallSeries(bool IsInbound, (string Service, string Subset) Other, string Outcome);
+
+/// <summary>Counts the calls of one proxy for its agent. Any thread may count, without a lock; one loop at a time reports.</summary>
+internal sealed class CallCounts
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+
+    private readonly ConcurrentDictionary<CallSeries, Counter> _counters = [];
+    private readonly Channel<bool> _wakes = Channel.CreateBounded<bool>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
+    );
+
+    // The dictionary's own count takes all of its locks.
+    private volatile bool _isFull;
+
+    /// <summary>A call of a new series is not counted while there is no room for it.</summary>
+    public void Count(CallSeries series)
+    {
+        if (!_counters.TryGetValue(series, out var counter))
+        {
+            if (_isFull || series.Other.Service.Length + series.Other.Subset.Length > ProxyTraffic.NamesLengthMax)
+            {
+                return;
+            }
+
+            counter = _counters.GetOrAdd(series, static _ => new());
+            _isFull = _counters.Count >= ProxyTraffic.CountsMax;
+        }
+
+        if (Interlocked.Increment(ref counter.Recent) == 1)
+        {
+            _wakes.Writer.TryWrite(true);
+        }
+    }
+
+    /// <summary>Sends the totals so far, then a report after each interval with calls and after the first without. An idle proxy has no timer.</summary>
+    public async Task ReportAsync(Func<ProxyTraffic, Task> send, TimeProvider time, CancellationToken ended)
+    {
+        // The calls from before this stream have no known interval, and so no rate.
+        var seconds = double.PositiveInfinity;
+        while (true)
+        {
+            var counts = Take(seconds, time.GetUtcNow());
+            var began = time.GetTimestamp();
+            if (counts.Count > 0)
+            {
+                await send(new ProxyTraffic { Counts = counts });
+            }
+
+            if (!counts.Exists(static it => it.Rate > 0) && !_wakes.Reader.TryRead(out _))
+            {
+                await _wakes.Reader.ReadAsync(ended);
+                began = time.GetTimestamp();
+            }
+
+            await Task.Delay(Interval, time, ended);
+            seconds = time.GetElapsedTime(began).TotalSeconds;
+        }
+    }
+
+    /// <summary>Ends an interval. The series that were used longest ago are dropped, so that an eighth of the room is free for new ones.</summary>
+    private List<CallCount> Take(double seconds, DateTimeOffset now)
+    {
+        const int KeptMax = ProxyTraffic.CountsMax * 7 / 8;
+        _wakes.Reader.TryRead(out _);
+        var counts = _counters
+            .Select(it => (Series: it.Key, Count: it.Value.Take(it.Key, seconds, now)))
+            .OrderByDescending(static it => (it.Count.LastSeconds, it.Count.Total))
+            .ToList();
+        foreach (var (series, _) in counts.Skip(KeptMax))
+        {
+            _counters.TryRemove(series, out _);
+        }
+
+        _isFull = false;
+        return [.. counts.Take(ProxyTraffic.CountsMax).Select(static it => it.Count)];
+    }
+
+    private sealed class Counter
+    {
+        // A field, for Interlocked.
+        public long Recent;
+
+        private long _total;
+        private long _lastSeconds;
+
+        public CallCount Take(CallSeries series, double seconds, DateTimeOffset now)
+        {
+            var recent = Interlocked.Exchange(ref Recent, 0);
+            (_total, _lastSeconds) = (_total + recent, recent > 0 ? now.ToUnixTimeSeconds() : _lastSeconds);
+            return new CallCount
+            {
+                IsInbound = series.IsInbound,
+                Service = series.Other.Service,
+                Subset = series.Other.Subset,
+                Outcome = series.Outcome,
+                Total = _total,
+                Rate = recent / seconds,
+                LastSeconds = _lastSeconds,
+            };
+        }
+    }
+}

@@ -1,0 +1,81 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Catalog;
+using Praetor.Model.Mesh;
+using Praetor.Model.Proxies;
+
+namespace Praetor.Server.Mesh;
+
+/// <summary>Decides which counts of proxies are believed, and sums them for each pair of services. Pure.</summary>
+internal static class TrafficSums
+{
+    /// <summary>
+    /// Whether the catalog confirms the service of a proxy: the token of an agent has rights only on its node. Mesh and terminating gateways carry
+    /// the calls of others.
+    /// </summary>
+    public static bool MayReport(ProxyStatus proxy, NodeService? registered) =>
+        registered?.Kind switch
+        {
+            ServiceKinds.ConnectProxy => proxy.Service == registered.Proxy.DestinationServiceName,
+            ServiceKinds.IngressGateway or ServiceKinds.ApiGateway => proxy.Service == registered.Service,
+            _ => false,
+        };
+
+    public static List<EdgeTraffic> Of(IEnumerable<ProxyStatus> proxies, Authorizer rights, DateTimeOffset now) =>
+        [
+            .. from proxy in proxies
+            where rights.CanReadService(proxy.Service)
+            from count in proxy.Traffic ?? []
+            where count.IsValid()
+            group count by (
+                Source: count.IsInbound ? count.Service : proxy.Service,
+                Destination: count.IsInbound ? proxy.Service : count.Service
+            ) into edge
+            where rights.CanReadTraffic(edge.Key)
+            select Sum(edge, now) with
+            {
+                Source = edge.Key.Source,
+                Destination = edge.Key.Destination,
+            },
+        ];
+
+    /// <summary>
+    /// Both ends count a call, unless one is Envoy or the call does not arrive, so the larger figure is taken. Only the destination knows what it
+    /// has denied: the source sees a status, or a connection that ends.
+    /// </summary>
+    private static EdgeTraffic Sum(IEnumerable<CallCount> counts, DateTimeOffset now)
+    {
+        var ends = counts.ToLookup(static it => it.IsInbound);
+        var (inbound, outbound) = (ends[true].ToLookup(static it => it.Outcome == CallCount.Denied), ends[false]);
+        return new EdgeTraffic
+        {
+            Rate = ends.Max(RateOf),
+            FailedRate = ends.Max(static end => RateOf(end.Where(static it => it.Outcome == CallCount.Failed))),
+            DeniedRate = RateOf(inbound[true]),
+            Allowed = HitsOf([.. inbound[false]], now),
+            Denied = HitsOf([.. inbound[true]], now),
+            Subsets =
+            [
+                .. outbound
+                    .GroupBy(static it => it.Subset, StringComparer.Ordinal)
+                    .OrderBy(static it => it.Key, StringComparer.Ordinal)
+                    .Select(static it => new SubsetRate { Name = it.Key, Rate = RateOf(it) }),
+            ],
+        };
+    }
+
+    private static double RateOf(IEnumerable<CallCount> counts) => Math.Round(counts.Sum(static it => it.Rate), 2);
+
+    private static IntentionHits? HitsOf(List<CallCount> counts, DateTimeOffset now) =>
+        counts.Count == 0
+            ? null
+            : new IntentionHits
+            {
+                Count = counts.Sum(static it => it.Total),
+                Last = GoTime.From(
+                    DateTimeOffset.FromUnixTimeSeconds(
+                        Math.Min(counts.Max(static it => it.LastSeconds), now.ToUnixTimeSeconds())
+                    )
+                ),
+            };
+}

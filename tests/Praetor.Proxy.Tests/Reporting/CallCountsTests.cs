@@ -1,0 +1,72 @@
+using Praetor.Model.Proxies;
+using Praetor.Proxy.Reporting;
+using Praetor.TestKit.Simulation;
+using Xunit;
+
+namespace Praetor.Proxy.Tests.Reporting;
+
+public sealed class CallCountsTests
+{
+    [Fact]
+    public void A_proxy_reports_its_calls_then_their_end_and_nothing_while_it_is_idle()
+    {
+        var reports = ReportsOf([], ["web", "web"], [], ["web"]).Select(it => Assert.Single(it));
+
+        Assert.Equal(
+            [(2, 0.4, 125), (2, 0, 125), (3, 0.2, 245), (3, 0, 245)],
+            reports.Select(it => (it.Total, Math.Round(it.Rate, 1), it.LastSeconds))
+        );
+    }
+
+    [Fact]
+    public void The_largest_report_is_accepted_and_old_series_make_room_for_new_ones()
+    {
+        string[] many = [.. Enumerable.Range(0, 2000).Select(it => $"{it}".PadRight(ProxyTraffic.NamesLengthMax))];
+
+        var reports = ReportsOf(many, ["late"]);
+
+        Assert.Equal(ProxyTraffic.CountsMax, reports[0].Count);
+        Assert.Equal("late", reports[^1][0].Service);
+    }
+
+    [Fact]
+    public void An_agent_takes_no_report_that_is_malformed_or_too_large()
+    {
+        string[] texts =
+        [
+            "?",
+            "AAAA",
+            new ProxyTraffic { Counts = [.. Enumerable.Repeat(new CallCount(), ProxyTraffic.CountsMax + 1)] }.ToText(),
+            new ProxyTraffic { Counts = [new() { Service = new string('x', 300_000) }] }.ToText(),
+        ];
+
+        Assert.All(texts, it => Assert.Null(ProxyTraffic.FromText(it)));
+    }
+
+    /// <summary>What an agent reads if each group of callers calls a minute after the previous one.</summary>
+    private static List<IReadOnlyList<CallCount>> ReportsOf(params string[][] minutes)
+    {
+        var (world, counts, reports) = (new SimWorld(1), new CallCounts(), new List<IReadOnlyList<CallCount>>());
+        world.Run(
+            async () =>
+            {
+                var reporting = counts.ReportAsync(KeepAsync, world, CancellationToken.None);
+                foreach (var callers in minutes.Append([]))
+                {
+                    await Task.Delay(TimeSpan.FromMinutes(1), world, CancellationToken.None);
+                    Array.ForEach(callers, it => counts.Count(new(IsInbound: true, (it, ""), CallCount.Passed)));
+                }
+
+                Assert.False(reporting.IsCompleted);
+            },
+            TimeSpan.FromHours(1)
+        );
+        return reports;
+
+        Task KeepAsync(ProxyTraffic traffic)
+        {
+            reports.Add(ProxyTraffic.FromText(traffic.ToText())?.Counts ?? []);
+            return Task.CompletedTask;
+        }
+    }
+}
