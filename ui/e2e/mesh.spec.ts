@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { until, urlOf } from './estate/Estate';
-import { callApi } from './estate/mesh';
+import { callApi, withTraffic } from './estate/mesh';
 import { binary } from './estate/setup';
 import { expect, test } from './fixtures';
 import { button, card, link, row, submit } from './locators';
@@ -28,6 +28,57 @@ test('find why a call is denied, and allow it', async ({ page, estate: { mesh } 
 
   await expect(page.getByText('Nothing keeps web from reaching api')).toBeVisible();
   await until('the call is allowed', async () => (await callApi(mesh)) === 'v1');
+});
+
+test('see the traffic that a deny would refuse', ({ page, estate: { mesh } }) =>
+  withTraffic(mesh, '/', async () => {
+    await page.goto('intentions');
+    await row(page, 'web → api').getByRole('button', { name: 'Edit' }).click();
+    await page.getByLabel('Decision').selectOption('deny');
+    await expect(page.locator('dialog')).toContainText(/would have refused [\d.]+ requests? a second from web to api/);
+    await expect(row(page, 'web → api')).toContainText(/Allowed[\d,]+\d{4}-\d\d-\d\d/);
+  }));
+
+test('follow failures, denials and the end of traffic', { tag: '@full' }, async ({ page, estate: { mesh } }) => {
+  const edge = page.locator('.mesh-graph g', { hasText: '/s' });
+  await page.goto('topology');
+  await withTraffic(mesh, '/broken', async () => {
+    await expect(row(page, 'web → api')).toContainText(/Allowed(9|10)(\.\d)?\/s100% failed/);
+    await expect(edge).toHaveClass('critical');
+  });
+
+  await page.goto('intentions?view=matrix');
+  await button(page, 'web → api: Allowed').click();
+  await page.getByLabel('Decision').selectOption('deny');
+  await submit(page).click();
+  await expect(button(page, 'web → api: Denied')).toBeVisible();
+  await link(page, 'Topology').click();
+  await withTraffic(mesh, '/', async () => {
+    await expect(row(page, 'web → api')).toContainText(/(9\d|100)% denied/);
+    await expect(edge).toHaveClass('critical is-denied');
+  });
+
+  await expect(edge).toHaveCount(0);
+  await mesh.put('/v1/connect/intentions/exact?source=web&destination=api', { Action: 'allow' });
+});
+
+test('see where requests go, and a route that none reaches', { tag: '@full' }, async ({ page, estate: { mesh } }) => {
+  const route = (PathPrefix: string, ServiceSubset: string) => ({
+    Match: { HTTP: { PathPrefix } },
+    Destination: { ServiceSubset },
+  });
+  await mesh.put('/v1/config', {
+    Kind: 'service-router',
+    Name: 'api',
+    Routes: [route('/new', 'v2'), route('/new/cart', 'v3')],
+  });
+  await page.goto('routing?service=api');
+  await withTraffic(mesh, '/new/cart', () =>
+    expect(card(page, 'Where requests go')).toContainText(
+      /v2\.api.*Observed: 100%.*route 1 takes.*v3\.api.*Observed: 0%/,
+    ),
+  );
+  await mesh.send('DELETE', '/v1/config/service-router/api');
 });
 
 test('shift a canary, and see that a subset is empty', { tag: '@full' }, async ({ page, estate: { mesh } }) => {

@@ -44,6 +44,7 @@ export const pages = [
   { name: 'mesh-topology', path: 'dc1/mesh', text: 'web → api' },
   { name: 'mesh-explain', path: 'dc1/mesh/explain?source=web&destination=db', text: 'Allow this call', tag: '@full' },
   { name: 'mesh-intentions', tag: '@full', path: 'dc1/mesh/intentions', text: 'web → api' },
+  { name: 'mesh-matrix', tag: '@full', path: 'dc1/mesh/intentions?view=matrix', text: 'Denied' },
   { name: 'mesh-routing', tag: '@full', path: 'dc1/mesh/routing?service=api', text: '1 of 1 healthy' },
   { name: 'mesh-entries', tag: '@full', path: 'dc1/mesh/entries?kind=service-resolver&name=api', text: 'Subsets' },
   { name: 'mesh-certificates', tag: '@full', path: 'dc1/mesh/certificates', text: '3 of 3 sidecars' },

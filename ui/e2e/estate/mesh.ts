@@ -4,10 +4,18 @@ import { type Estate, until, urlOf } from './Estate';
 const upstreamPort = 9100;
 
 /** Calls api through the sidecar of web. Gives the version that has answered, or the status of a refusal. */
-export async function callApi(mesh: Estate) {
-  const response = await fetch(`http://${mesh.agent('mesh-1').address}:${upstreamPort}`);
+export async function callApi(mesh: Estate, path = '/') {
+  const response = await fetch(`http://${mesh.agent('mesh-1').address}:${upstreamPort}${path}`);
   const text = await response.text();
   return response.ok ? text : response.status;
+}
+
+/** Calls api ten times a second while `observe` runs. */
+export async function withTraffic(mesh: Estate, path: string, observe: () => Promise<void>) {
+  const calls: Promise<unknown>[] = [];
+  const timer = setInterval(() => calls.push(callApi(mesh, path)), 100);
+  await observe().finally(() => clearInterval(timer));
+  await Promise.all(calls);
 }
 
 /** Runs web on the server mesh-1 and two versions of api on the client mesh-2, with one built-in proxy for each agent. */
@@ -46,7 +54,7 @@ export async function seedMesh(mesh: Estate, run: (name: string, parameters: str
 async function serve(mesh: Estate, Name: string, number: number) {
   const agent = mesh.agent(Name === 'web' ? 'mesh-1' : 'mesh-2');
   const [ID, version, Address, Port] = [`${Name}-${number}`, `v${number}`, agent.address, 9000 + number];
-  createServer((_, response) => response.end(version))
+  createServer(({ url }, response) => response.writeHead(url === '/broken' ? 500 : 200).end(version))
     .listen(Port, Address)
     .unref();
   const Upstreams =

@@ -1,7 +1,7 @@
 import { useText } from './messages';
 import type { MeshEdge } from './useTopology';
 
-export const decisionTones = { allow: 'passing', deny: 'critical', conditional: 'accent', unknown: '' };
+const decisionTones = { allow: 'passing', deny: 'critical', conditional: 'accent', unknown: '' };
 
 export function Decision({ action }: { action: MeshEdge['Action'] }) {
   return <span className={`badge ${decisionTones[action]}`}>{useText()[action]}</span>;

@@ -6,11 +6,29 @@ export interface MeshService {
   Healthy: number;
 }
 
+export interface Hits {
+  Count: number;
+  Last: string;
+}
+
+/** Rates are requests and new connections a second. */
+export interface Traffic {
+  Rate: number;
+  FailedRate: number;
+  DeniedRate: number;
+  Allowed: Hits | null;
+  Denied: Hits | null;
+  Subsets: { Name: string; Rate: number }[];
+}
+
 export interface MeshEdge {
   Source: string;
   Destination: string;
   Declared: boolean;
   Action: 'allow' | 'deny' | 'conditional' | 'unknown';
+  /** The one that decides. */
+  Intention?: [source: string, destination: string];
+  Traffic?: Traffic;
 }
 
 export interface Topology {

@@ -6,7 +6,7 @@ import { ChoiceField, TextField } from '../../design/Fields';
 import { refresh } from '../../live/queries';
 import { useText as useMeshText } from '../messages';
 import { ServiceField } from '../ServiceField';
-import { nameOfEdge, useTopology } from '../useTopology';
+import { Affected } from './Affected';
 import { endsOf, exactIntention, type Intention } from './intention';
 import { useText } from './messages';
 
@@ -41,18 +41,7 @@ export function IntentionDialog({ dc, title, initial, onClose }: Props) {
       <ServiceField {...end} label={t.destination} hint={t.wildcard} {...field('DestinationName')} />
       <ChoiceField label={t.decision} choices={['allow', 'deny']} {...field('Action')} />
       <TextField label={t.description} {...field('Description')} />
-      {draft.Action === 'deny' && <Covered dc={dc} intention={draft} />}
+      {draft.Action === 'deny' && <Affected dc={dc} intention={draft} />}
     </Confirm>
   );
-}
-
-function Covered({ dc, intention }: { dc: string; intention: Intention }) {
-  const t = useText();
-  const names = (useTopology(dc).data?.Edges ?? [])
-    .filter(({ Declared, Action }) => Declared && Action !== 'deny')
-    .filter(({ Source }) => ['*', Source].includes(intention.SourceName))
-    .filter(({ Destination }) => ['*', Destination].includes(intention.DestinationName))
-    .map(nameOfEdge);
-  const shown = names.length > 8 ? [...names.slice(0, 8), `+${names.length - 8}`] : names;
-  return names.length > 0 && <p className="notice warning">{t.covers(shown.join(', '))}</p>;
 }

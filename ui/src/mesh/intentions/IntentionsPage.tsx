@@ -1,20 +1,24 @@
 import { ArrowRightLeft } from 'lucide-react';
-import { useState } from 'react';
+import { type ComponentProps, useState } from 'react';
 import { request } from '../../api/client';
 import { Confirm } from '../../design/Confirm';
 import { Empty } from '../../design/Empty';
 import { SearchField } from '../../design/Filters';
 import { type Column, Table } from '../../design/Table';
+import { formatDate, formatNumber } from '../../i18n/format';
 import { Loaded } from '../../live/Loaded';
 import { useLive } from '../../live/useLive';
 import { Link } from '../../routing/Link';
 import { useSearchParam } from '../../routing/location';
 import { Decision } from '../Decision';
-import { meshPath } from '../meshPath';
 import { useText as useMeshText } from '../messages';
+import { type Hits, useTopology } from '../useTopology';
+import { Affected } from './Affected';
 import { IntentionDialog } from './IntentionDialog';
-import { endsOf, exactIntention, type Intention, nameOfIntention } from './intention';
+import { endsOf, entryPathOf, exactIntention, type Intention, isLocal, nameOfIntention } from './intention';
+import { Matrix } from './Matrix';
 import { useText } from './messages';
+import { hitsOf } from './usage';
 
 const blank: Intention = { SourceName: '', DestinationName: '', Action: 'allow' };
 
@@ -23,21 +27,16 @@ export function IntentionsPage({ dc }: { dc: string }) {
   const live = useLive<Intention[]>('/v1/connect/intentions', { dc });
   const [search, setSearch] = useSearchParam('search');
   const [isCreating, setCreating] = useState(false);
-  const columns: Column<Intention>[] = [
-    {
-      id: 'name',
-      title: `${t.source} → ${t.destination}`,
-      cell: (it) => <span className="name">{nameOfIntention(it)}</span>,
-    },
-    { id: 'decision', title: t.decision, width: 110, cell: (it) => <Decision action={it.Action || 'conditional'} /> },
-    { id: 'description', title: t.description, only: 'desktop', cell: (it) => it.Description },
-    { id: 'actions', title: t.actions, width: 150, cell: (it) => <RowActions dc={dc} intention={it} /> },
-  ];
-  const matches = (it: Intention) => nameOfIntention(it).includes(search);
+  const [view, setView] = useSearchParam('view');
+  const edges = useTopology(dc).data?.Edges ?? [];
+  const View = view === 'matrix' ? Matrix : List;
   return (
     <>
       <div className="row">
         <SearchField label={t.search} value={search} onChange={setSearch} />
+        <button type="button" className="button" onClick={() => setView(View === List ? 'matrix' : '')}>
+          {View === List ? t.showMatrix : t.showList}
+        </button>
         <button type="button" className="button primary" onClick={() => setCreating(true)}>
           {t.create}
         </button>
@@ -45,12 +44,12 @@ export function IntentionsPage({ dc }: { dc: string }) {
       <Loaded live={live}>
         {(all) => (
           <div className="card">
-            {all.length === 0 ? (
+            {all.length === 0 && View === List ? (
               <Empty icon={ArrowRightLeft} title={t.empty}>
                 {t.emptyAdvice}
               </Empty>
             ) : (
-              <Table label={t.intentions} rows={all.filter(matches)} columns={columns} keyOf={nameOfIntention} />
+              <View dc={dc} intentions={all} edges={edges} search={search} />
             )}
           </div>
         )}
@@ -60,16 +59,37 @@ export function IntentionsPage({ dc }: { dc: string }) {
   );
 }
 
+function List({ dc, intentions, edges, search }: ComponentProps<typeof Matrix>) {
+  const t = { ...useMeshText(), ...useText() };
+  const hits = (format: (hits: Hits) => string) => (intention: Intention) => {
+    const found = hitsOf(intention, edges);
+    return found && format(found);
+  };
+  const columns: Column<Intention>[] = [
+    {
+      id: 'name',
+      title: `${t.source} → ${t.destination}`,
+      cell: (it) => <span className="name">{nameOfIntention(it)}</span>,
+    },
+    { id: 'decision', title: t.decision, width: 110, cell: (it) => <Decision action={it.Action || 'conditional'} /> },
+    { id: 'hits', title: t.hits, width: 110, only: 'wide', cell: hits((it) => formatNumber(it.Count)) },
+    { id: 'last', title: t.lastUse, width: 160, only: 'desktop', cell: hits((it) => formatDate(it.Last)) },
+    { id: 'description', title: t.description, only: 'desktop', cell: (it) => it.Description },
+    { id: 'actions', title: t.actions, width: 150, cell: (it) => <RowActions dc={dc} intention={it} /> },
+  ];
+  const rows = intentions.filter((it) => nameOfIntention(it).includes(search));
+  return <Table label={t.intentions} rows={rows} columns={columns} keyOf={nameOfIntention} />;
+}
+
 function RowActions({ dc, intention }: { dc: string; intention: Intention }) {
   const t = useText();
   const [open, setOpen] = useState<'edit' | 'remove'>();
   const close = () => setOpen(undefined);
   const remove = () => request('DELETE', exactIntention, { query: { dc, ...endsOf(intention) } });
   const name = nameOfIntention(intention);
-  const entry = meshPath(dc, 'entries', { kind: 'service-intentions', name: intention.DestinationName });
-  if (!intention.Action || intention.SourcePeer || intention.SourceSamenessGroup)
+  if (!intention.Action || !isLocal(intention))
     return (
-      <Link className="button small" to={entry}>
+      <Link className="button small" to={entryPathOf(dc, intention)}>
         {t.edit}
       </Link>
     );
@@ -84,6 +104,7 @@ function RowActions({ dc, intention }: { dc: string; intention: Intention }) {
       {open === 'remove' && (
         <Confirm title={t.removeTitle(name)} action={t.remove} isDestructive onConfirm={remove} onClose={close}>
           <p>{t.removeAdvice}</p>
+          {intention.Action === 'allow' && <Affected dc={dc} intention={intention} />}
         </Confirm>
       )}
     </div>

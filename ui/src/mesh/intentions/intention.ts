@@ -1,3 +1,5 @@
+import { meshPath } from '../meshPath';
+
 export interface Intention {
   SourceName: string;
   SourcePeer?: string;
@@ -9,6 +11,11 @@ export interface Intention {
 }
 
 export const exactIntention = '/v1/connect/intentions/exact';
+
+export const isLocal = (intention: Intention) => !intention.SourcePeer && !intention.SourceSamenessGroup;
+
+export const entryPathOf = (dc: string, intention: Intention) =>
+  meshPath(dc, 'entries', { kind: 'service-intentions', name: intention.DestinationName });
 
 export const endsOf = (intention: Intention) => ({
   source: intention.SourceName,

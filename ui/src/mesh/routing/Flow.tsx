@@ -3,10 +3,13 @@ import type { Instance } from '../../catalog/types';
 import { stateOf } from '../../health/health';
 import { StateBadge } from '../../health/StateBadge';
 import { useLive } from '../../live/useLive';
+import { formatRate, formatShare, sum } from '../traffic';
+import { useTopology } from '../useTopology';
 import { useText } from './messages';
+import { type Match, shadows } from './shadows';
 
 interface ChainNode {
-  Routes?: { Definition: { Match?: { HTTP?: object } }; NextNode: string }[];
+  Routes?: { Definition: { Match?: { HTTP?: Match } }; NextNode: string }[];
   Splits?: { Weight?: number; NextNode: string }[];
   Resolver?: { Target: string; Failover?: { Targets?: string[] } };
 }
@@ -32,6 +35,8 @@ export function Flow({ chain, node }: { chain: Chain; node: string }) {
   const t = useText();
   const { Routes = [], Splits = [], Resolver } = chain.Nodes[node] ?? {};
   const targets = Resolver ? [Resolver.Target, ...(Resolver.Failover?.Targets ?? [])] : [];
+  // The last route is the default one, which nobody has written.
+  const matches = Routes.slice(0, -1).map(({ Definition }) => Definition.Match?.HTTP);
   const branches = [
     ...Routes.map(({ Definition, NextNode }, at) => ({
       label: at === Routes.length - 1 ? t.others : `${at + 1}. ${describeMatch(Definition.Match?.HTTP)}`,
@@ -41,9 +46,10 @@ export function Flow({ chain, node }: { chain: Chain; node: string }) {
   ];
   return (
     <ul className="mesh-flow">
-      {branches.map(({ label, NextNode }) => (
+      {branches.map(({ label, NextNode }, at) => (
         <li key={label + NextNode}>
           <strong>{label}</strong>
+          {at < matches.length && <Shadowed earlier={matches.slice(0, at)} match={matches[at]} />}
           <Flow chain={chain} node={NextNode} />
         </li>
       ))}
@@ -51,9 +57,38 @@ export function Flow({ chain, node }: { chain: Chain; node: string }) {
         <li key={id}>
           {at > 0 && t.failover}
           {chain.Targets[id] && <Target dc={chain.Datacenter} target={chain.Targets[id]} />}
+          {at === 0 && <Observed chain={chain} id={id} />}
         </li>
       ))}
     </ul>
+  );
+}
+
+function Shadowed({ earlier, match }: { earlier: (Match | undefined)[]; match?: Match }) {
+  const t = useText();
+  const first = earlier.findIndex((it) => shadows(it, match));
+  return first >= 0 && <StateBadge state="warning" label={t.shadowed(first + 1)} />;
+}
+
+/** What callers send to a target, as a share of what they send to all targets of the chain. Proxies count a call before any failover. */
+function Observed({ chain, id }: { chain: Chain; id: string }) {
+  const t = useText();
+  const edges = useTopology(chain.Datacenter).data?.Edges ?? [];
+  const rateTo = (target?: ChainTarget) =>
+    sum(
+      edges
+        .flatMap(
+          ({ Destination, Traffic }) => (Destination === target?.Service && !target.Peer && Traffic?.Subsets) || [],
+        )
+        .map(({ Name, Rate }) => (Name === (target?.ServiceSubset ?? '') ? Rate : 0)),
+    );
+  const rate = rateTo(chain.Targets[id]);
+  const all = sum(Object.values(chain.Nodes).map(({ Resolver }) => rateTo(Resolver && chain.Targets[Resolver.Target])));
+  return (
+    all > 0 &&
+    !chain.Targets[id]?.Peer && (
+      <span className="badge accent">{t.observed(formatShare(rate / all), formatRate(rate))}</span>
+    )
   );
 }
 

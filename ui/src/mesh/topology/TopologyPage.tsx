@@ -10,6 +10,7 @@ import { Decision } from '../Decision';
 import { meshPath } from '../meshPath';
 import { useText as useMeshText } from '../messages';
 import { ServiceField } from '../ServiceField';
+import { errorsOf, formatRate, formatShare, rateOf, toneOfFailures } from '../traffic';
 import { type MeshEdge, nameOfEdge, useTopology } from '../useTopology';
 import { Graph } from './Graph';
 import { around } from './layout';
@@ -68,16 +69,35 @@ function Connections({ dc, edges }: { dc: string; edges: MeshEdge[] }) {
       compare: (a, b) => Number(b.Action === 'deny') - Number(a.Action === 'deny'),
     },
     {
+      id: 'traffic',
+      title: t.traffic,
+      width: 240,
+      cell: (edge) => <Rates edge={edge} />,
+      compare: (a, b) => rateOf(b) - rateOf(a),
+    },
+    {
       id: 'origin',
       title: t.origin,
       width: 160,
-      only: 'wide',
-      cell: (edge) => (edge.Declared ? t.declared : t.intended),
+      only: 'desktop',
+      cell: (edge) => (edge.Declared ? t.declared : t[edge.Traffic ? 'observed' : 'intended']),
     },
   ];
   return (
     <div className="card">
       <Table label={t.calls} rows={edges} columns={columns} keyOf={nameOfEdge} sortedBy="decision" />
+    </div>
+  );
+}
+
+function Rates({ edge }: { edge: MeshEdge }) {
+  const t = useText();
+  const { failed, denied } = errorsOf(edge);
+  return (
+    <div className="row">
+      {edge.Traffic && formatRate(rateOf(edge))}
+      {failed > 0 && <span className={`badge ${toneOfFailures(failed)}`}>{t.failed(formatShare(failed))}</span>}
+      {denied > 0 && <span className="badge critical">{t.denied(formatShare(denied))}</span>}
     </div>
   );
 }

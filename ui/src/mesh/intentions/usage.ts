@@ -1,0 +1,30 @@
+import { sum } from '../traffic';
+import type { Hits, MeshEdge } from '../useTopology';
+import { type Intention, isLocal } from './intention';
+
+/** A name wins over `*`, and that of the destination counts more. */
+const rankOf = (source: string, destination: string) => Number(source !== '*') + 2 * Number(destination !== '*');
+
+/** The edges that an intention decides, or would decide if it were saved. */
+export const decidedBy = ({ SourceName, DestinationName }: Intention, edges: MeshEdge[]) =>
+  edges.filter(
+    ({ Source, Destination, Intention: deciding }) =>
+      ['*', Source].includes(SourceName) &&
+      ['*', Destination].includes(DestinationName) &&
+      (!deciding || rankOf(...deciding) <= rankOf(SourceName, DestinationName)),
+  );
+
+/** The calls on its edges that got its decision. */
+export function hitsOf(intention: Intention, edges: MeshEdge[]): Hits | undefined {
+  const hits = decidedBy(intention, isLocal(intention) ? edges : [])
+    .flatMap(({ Traffic }) => [
+      intention.Action !== 'deny' && Traffic?.Allowed,
+      intention.Action !== 'allow' && Traffic?.Denied,
+    ])
+    .filter((it) => !!it);
+  const Last = hits
+    .map((it) => it.Last)
+    .sort()
+    .at(-1);
+  return Last ? { Count: sum(hits.map((it) => it.Count)), Last } : undefined;
+}

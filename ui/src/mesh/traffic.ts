@@ -1,0 +1,19 @@
+import { formatNumber } from '../i18n/format';
+import type { MeshEdge } from './useTopology';
+
+export const sum = (values: number[]) => values.reduce((all, value) => all + value, 0);
+
+export const formatRate = (rate: number) => `${formatNumber(rate)}/s`;
+
+export const formatShare = (share: number) => (share > 0 && share < 0.01 ? '<1%' : `${Math.round(share * 100)}%`);
+
+export const rateOf = ({ Traffic }: MeshEdge) => Traffic?.Rate ?? 0;
+
+/** The shares of the calls, from 0 to 1. A denied TCP connection is a failure to its caller, and counts here only as denied. */
+export function errorsOf({ Traffic, Action }: MeshEdge) {
+  if (!Traffic?.Rate) return { denied: 0, failed: 0 };
+  const denied = Traffic.DeniedRate / Traffic.Rate;
+  return { denied, failed: Action === 'deny' && denied ? 0 : Traffic.FailedRate / Traffic.Rate };
+}
+
+export const toneOfFailures = (share: number) => (share < 0.1 ? 'warning' : 'critical');
