@@ -132,6 +132,13 @@ internal sealed partial class PoolLoop
     private static partial void LogOnlyStreamsPass(ILogger logger, string pool, string member);
 
     [LoggerMessage(
+        EventId = 3062,
+        Level = LogLevel.Warning,
+        Message = "memberlist: {Pool}: {Member} does not answer packets, so their connection is opened again; a mesh gateway may hang"
+    )]
+    private static partial void LogTunnelReplaced(ILogger logger, string pool, string member);
+
+    [LoggerMessage(
         EventId = 3010,
         Level = LogLevel.Error,
         Message = "memberlist: {Pool}: two members use the name {Member} ({Detail}); change the node_name of one of them"

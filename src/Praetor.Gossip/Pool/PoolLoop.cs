@@ -251,7 +251,14 @@ internal sealed partial class PoolLoop
 
         foreach (var notice in _effects.Swim.Notices)
         {
-            Log(notice);
+            if (notice.Kind == SwimNoticeKind.OnlyStreamsPass && _paths.Packets?.TryClose(notice.Node) == true)
+            {
+                LogTunnelReplaced(_logger, _options.Pool, notice.Node);
+            }
+            else
+            {
+                Log(notice);
+            }
         }
 
         foreach (var measurement in _effects.Swim.Measurements)

@@ -47,6 +47,17 @@ internal sealed partial class PacketTunnels(IPoolTunnels tunnels, string pool, T
         }
     }
 
+    /// <summary>Makes a later packet open a new tunnel. A gateway that hangs keeps the old one open, and its kernel acknowledges each byte.</summary>
+    /// <returns>False if the member has no tunnel.</returns>
+    public bool TryClose(string node)
+    {
+        lock (_gate)
+        {
+            _queues.GetValueOrDefault(node)?.Writer.TryComplete();
+            return _queues.ContainsKey(node);
+        }
+    }
+
     private async Task KeepAsync(string node, ChannelReader<byte[]> frames, CancellationToken stopping)
     {
         using var idle = new ResettableTimeout(PacketFrames.IdleMax, time, stopping);

@@ -49,6 +49,23 @@ public sealed class TunnelTests
             await world.UntilAsync("all are back", () => members.All(static it => it.Alive == 3));
         });
 
+    /// <summary>Bug: behind a gateway that hung, a server was declared failed every minute.</summary>
+    [Fact]
+    public void Tunnels_that_hang_are_replaced() =>
+        _world.Run(async world =>
+        {
+            var (tunnels, members) = await StartAsync(world);
+            await world.PassAsync(TimeSpan.FromMinutes(1));
+
+            tunnels.HangAll();
+            await world.PassAsync(TimeSpan.FromMinutes(1));
+
+            var asked = await members[0]
+                .Pool.QueryAsync(new PoolQuery { Name = "q", WantsAcks = true }, CancellationToken.None);
+            Assert.True(asked.Acks.Count > 1);
+            Assert.All(members, static it => Assert.Equal(3, it.Alive));
+        });
+
     [Fact]
     public void Join_that_finds_no_route_says_so() =>
         _world.Run(async world =>

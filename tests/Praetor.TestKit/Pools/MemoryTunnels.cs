@@ -14,6 +14,7 @@ public sealed class MemoryTunnels(PoolWorld world) : IPoolTunnels
 
     private readonly SortedList<string, PoolMember> _members = new(StringComparer.Ordinal);
     private readonly List<CancellationTokenSource> _open = [];
+    private int _hangs;
 
     /// <summary>How many tunnels for packets were opened.</summary>
     public int PacketTunnels { get; private set; }
@@ -44,6 +45,9 @@ public sealed class MemoryTunnels(PoolWorld world) : IPoolTunnels
     /// <summary>Closes all tunnels at their receiving ends, as a gateway that restarts.</summary>
     public void CloseAll() => _open.ToList().ForEach(static it => it.Cancel());
 
+    /// <summary>The tunnels that are open stay so and deliver nothing more, as behind a gateway that hangs.</summary>
+    public void HangAll() => _hangs++;
+
     public bool LeadsTo(string node) => node.Length > 0;
 
     public ValueTask<Stream> DialForPacketsAsync(string node, CancellationToken cancellationToken)
@@ -69,7 +73,8 @@ public sealed class MemoryTunnels(PoolWorld world) : IPoolTunnels
         }
 
         var (there, back) = (Channel.CreateUnbounded<byte>(), Channel.CreateUnbounded<byte>());
-        var (near, far) = (new End(back, there), new End(there, back));
+        var hangs = _hangs;
+        var (near, far) = (new End(back, there, () => _hangs > hangs), new End(there, back, static () => false));
         var (ended, serve) = (new CancellationTokenSource(), serverOf(member));
         _open.Add(ended);
         member.Run("tunnel", ServeAsync);
@@ -96,7 +101,7 @@ public sealed class MemoryTunnels(PoolWorld world) : IPoolTunnels
     }
 
     /// <summary>One end of a tunnel. The stream of a pipe would leave the simulated world.</summary>
-    private sealed class End(ChannelReader<byte> reads, ChannelWriter<byte> writes) : MemoryStream
+    private sealed class End(ChannelReader<byte> reads, ChannelWriter<byte> writes, Func<bool> hangs) : MemoryStream
     {
         public override async ValueTask<int> ReadAsync(
             Memory<byte> buffer,
@@ -115,7 +120,7 @@ public sealed class MemoryTunnels(PoolWorld world) : IPoolTunnels
 
         public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
         {
-            foreach (var it in buffer.Span)
+            foreach (var it in hangs() ? [] : buffer.Span)
             {
                 writes.TryWrite(it);
             }
