@@ -76,11 +76,11 @@ public sealed partial record PeeringStreamStatus
     /// <summary>The last resource that was sent.</summary>
     public GoTime? LastSend { get; init; }
 
-    /// <summary>Since when there has been no stream although there should be one. Not in Consul.</summary>
+    /// <summary>Since when there has been no stream although there should be one, or an update has been refused. Not in Consul.</summary>
     [JsonField(OmitEmpty = true)]
     public GoTime? FailingSince { get; init; }
 
-    /// <summary>Why the last stream ended, or the last attempt to open one failed. Not in Consul.</summary>
+    /// <summary>Why the last stream ended, the last attempt to open one failed, or an update was refused. Not in Consul.</summary>
     [JsonField(OmitEmpty = true)]
     public string Failure { get; init; } = "";
 }

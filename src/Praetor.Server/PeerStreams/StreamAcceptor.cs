@@ -16,7 +16,7 @@ namespace Praetor.Server.PeerStreams;
 internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
 {
     // A dialer that has closed its stream may open the next before this side has noticed. It waits for up to three seconds.
-    private const int LooksMax = 60;
+    private const int PollsMax = 60;
 
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(50);
 
@@ -195,9 +195,9 @@ internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
     /// <summary>A stream whose secret was replaced, or whose dialer has missed a heartbeat, gives way to the new one.</summary>
     private async ValueTask<bool> TryEnterAsync(Slot slot, StreamSession session, bool isNewSecret)
     {
-        for (var looks = 0; Interlocked.CompareExchange(ref slot.Session, session, null) is { } present; looks++)
+        for (var polls = 0; Interlocked.CompareExchange(ref slot.Session, session, null) is { } present; polls++)
         {
-            if (looks == LooksMax)
+            if (polls == PollsMax)
             {
                 return false;
             }

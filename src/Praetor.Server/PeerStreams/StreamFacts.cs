@@ -1,8 +1,14 @@
+using Praetor.Foundation.Text;
+using Praetor.Model.PeerStreams;
+
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>The status of one peering's stream, over all its connections in this server's term.</summary>
 internal sealed record StreamFacts
 {
+    // Only the first is shown. Further refusals are only logged.
+    private const int RefusedMax = 64;
+
     // As in Consul: a stream that is back within this time was never unhealthy.
     private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(2);
 
@@ -23,10 +29,19 @@ internal sealed record StreamFacts
     public DateTimeOffset? FailingSince { get; init; }
 
     /// <summary>The first NACK that the peer has sent since its last ACK.</summary>
-    public DateTimeOffset? RefusedSince { get; init; }
+    public DateTimeOffset? RefusedByPeerSince { get; init; }
 
-    /// <summary>The first resource of the peer that was refused since the last one that was applied.</summary>
-    public DateTimeOffset? RefusingSince { get; init; }
+    /// <summary>The peer's resources whose last version was refused on this stream, the oldest first. Their earlier versions are still served.</summary>
+    public IReadOnlyList<RefusedResource> Refused { get; init; } = [];
+
+    /// <summary>What an operator is told: why there is no stream, or else what it does not carry.</summary>
+    public (string Text, DateTimeOffset? Since) Trouble =>
+        !IsConnected ? (Failure, FailingSince)
+        : Refused is [var first, ..] ? (first.Reason, first.Since)
+        : (
+            RefusedByPeerSince is null ? "" : "the peer has refused the last update; the log has its reason",
+            RefusedByPeerSince
+        );
 
     public IReadOnlyList<string> Imported { get; init; } = [];
 
@@ -43,7 +58,11 @@ internal sealed record StreamFacts
     /// <summary>The value of the gauge <c>peering.healthy</c>.</summary>
     public bool IsHealthyAt(DateTimeOffset now) =>
         WasConnected
-        && !(now - FailingSince > Tolerance || now - RefusedSince > Tolerance || now - RefusingSince > Tolerance);
+        && !(
+            now - FailingSince > Tolerance
+            || now - RefusedByPeerSince > Tolerance
+            || Refused.Any(it => now - it.Since > Tolerance)
+        );
 
     public StreamFacts Connected() =>
         this with
@@ -53,7 +72,36 @@ internal sealed record StreamFacts
             IsFailing = false,
             Failure = "",
             FailingSince = null,
+            Refused = [],
         };
+
+    /// <param name="id">Of the resource, shortened.</param>
+    /// <param name="reason">Why it was refused; null if it was applied.</param>
+    public StreamFacts Answered(string url, string id, string? reason, DateTimeOffset now)
+    {
+        var earlier = Refused.FirstOrDefault(it => it.Url == url && NameCase.Same(it.Id, id));
+        return reason is null ? this with { Refused = [.. Refused.Where(it => it != earlier)] }
+            : earlier is null && Refused.Count < RefusedMax
+                ? this with
+                {
+                    Refused = [.. Refused, new(url, id, reason, now)],
+                }
+            : this;
+    }
+
+    /// <summary>The peer has sent the list of the services that it exports.</summary>
+    public StreamFacts Listed(IReadOnlyList<string> names)
+    {
+        var listed = Refused.Count > 0 ? names.ToHashSet(NameCase.Comparer) : [];
+        return this with
+        {
+            Imported = names,
+            Refused =
+            [
+                .. Refused.Where(it => it.Url != ResourceUrls.Instances || ExportedInstances.IsKeptBy(listed, it.Id)),
+            ],
+        };
+    }
 
     /// <summary>A stream has ended or could not be opened.</summary>
     /// <param name="reason">For the operator.</param>
@@ -68,3 +116,5 @@ internal sealed record StreamFacts
             FailingSince = FailingSince ?? now,
         };
 }
+
+internal sealed record RefusedResource(string Url, string Id, string Reason, DateTimeOffset Since);

@@ -104,7 +104,13 @@ internal sealed partial class StreamSession
 
     private StreamOutcome? NoteAnswer(PeerRequest answer)
     {
-        Note((facts, now) => facts with { RefusedSince = answer.Error is null ? null : facts.RefusedSince ?? now });
+        Note(
+            (facts, now) =>
+                facts with
+                {
+                    RefusedByPeerSince = answer.Error is null ? null : facts.RefusedByPeerSince ?? now,
+                }
+        );
         if (answer.Error is { } error && Refusals.IsDue(out _))
         {
             _parts.Logger.LogRefusedByPeer(_peering.Name, StreamOutcome.Printable(error.Text));
@@ -160,13 +166,12 @@ internal sealed partial class StreamSession
     private void NoteReceived(PeerResponse response, CallStatus? refusal)
     {
         var names = refusal is null ? (response.Resource as NamesResource)?.Names : null;
+        var id = StreamOutcome.Printable(response.Id);
         Note(
             (facts, now) =>
-                facts with
+                (names is null ? facts : facts.Listed(names)).Answered(response.Url, id, refusal?.Text, now) with
                 {
                     LastReceive = now,
-                    RefusingSince = refusal is null ? null : facts.RefusingSince ?? now,
-                    Imported = names ?? facts.Imported,
                 }
         );
         if (refusal is not null && Refusals.IsDue(out _))

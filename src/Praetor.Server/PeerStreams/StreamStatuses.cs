@@ -40,8 +40,8 @@ internal sealed class StreamStatuses
             LastHeartbeat = facts.LastHeartbeat?.ToTimestamp(),
             LastReceive = facts.LastReceive?.ToTimestamp(),
             LastSend = facts.LastSend?.ToTimestamp(),
-            Failure = facts.Failure,
-            FailingSince = facts.FailingSince?.ToTimestamp(),
+            Failure = facts.Trouble.Text,
+            FailingSince = facts.Trouble.Since?.ToTimestamp(),
         };
         return peering;
     }

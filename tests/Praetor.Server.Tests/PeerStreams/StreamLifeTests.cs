@@ -32,6 +32,31 @@ public sealed class StreamLifeTests
             Assert.Equal([0], peer.Meters.Gauges("peering.healthy"));
         });
 
+    /// <summary>Bug: a refused service kept its old health, and the peering looked healthy.</summary>
+    [Fact]
+    public void Refused_service_is_shown_until_it_is_accepted_or_no_longer_exported() =>
+        PlayedPeer.Run(static async peer =>
+        {
+            await peer.ConnectAsync();
+            var bad = new InstancesResource([
+                new()
+                {
+                    Node = new() { Name = "n" },
+                    Service = new() { ID = "x", Service = "other" },
+                },
+            ]);
+            await peer.OfferAsync("web", bad);
+            await peer.OfferAsync("api", bad);
+            await peer.OfferAsync("db", new InstancesResource([]));
+            Assert.Contains("\"web\"", (await peer.PeeringAsync()).StreamStatus.Failure, StringComparison.Ordinal);
+
+            await peer.OfferAsync("web", new InstancesResource([]));
+            Assert.Contains("\"api\"", (await peer.PeeringAsync()).StreamStatus.Failure, StringComparison.Ordinal);
+
+            await peer.OfferAsync("exported-service-list", new NamesResource(["web"]));
+            Assert.Empty((await peer.PeeringAsync()).StreamStatus.Failure);
+        });
+
     [Fact]
     public void Second_stream_is_refused_unless_the_first_is_silent_or_its_secret_is_replaced() =>
         PlayedPeer.Run(static async peer =>
