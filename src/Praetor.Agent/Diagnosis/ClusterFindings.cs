@@ -40,7 +40,7 @@ internal static class ClusterFindings
 
     private static Finding? OfQuorum(ClusterStatus status, IReadOnlyList<AgentStatus> agents)
     {
-        var answering = agents.Count(static it => it is { Voter: true, Failure: "" });
+        var answering = agents.Count(static it => it is { Voter: true, Failure: "", EntriesBehind: 0 });
         var quorum = status.Voters / 2 + 1;
         var count = Invariant(
             $"{answering} of {Math.Max(status.Voters, status.VotersExpected)} servers vote and answer"
@@ -90,6 +90,12 @@ internal static class ClusterFindings
                 "server-down",
                 $"The server {server.Node} does not answer: {server.Failure}",
                 $"Start it, or read its log. If it is gone for good: praetor operator raft remove-peer -address={server.Address}"
+            )
+        : server.EntriesBehind > 0
+            ? Warning(
+                "server-behind",
+                Invariant($"The server {server.Node} is {server.EntriesBehind} log entries behind the leader"),
+                "After a start it catches up by itself. If this lasts, check its disk and read its log"
             )
         : server.ReportError.Length > 0
             ? Warning(

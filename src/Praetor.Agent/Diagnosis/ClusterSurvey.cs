@@ -34,7 +34,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         var answers = await Task.WhenAll(
             own.Servers().Select(it => AskAsync(it.Member, it.Server, token, cancellationToken))
         );
-        var servers = ServersOf(answers);
+        var servers = await ServersOfAsync(answers, token, cancellationToken);
         var clients = pool
             .View.Members.Where(static it => it.Tags.GetValueOrDefault("role") != MemberRoles.Server)
             .Where(it => it.Name == pool.Name || (it.Status == MemberStatus.Failed && rights.CanReadNode(it.Name)))
@@ -55,18 +55,28 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
     }
 
     /// <summary>The servers with their parts in the Raft group, as the leader knows it, or else the server that knows most members.</summary>
-    private static List<AgentStatus> ServersOf(ServerAnswer[] answers)
+    private async ValueTask<List<AgentStatus>> ServersOfAsync(
+        ServerAnswer[] answers,
+        string token,
+        CancellationToken cancellationToken
+    )
     {
         var best = answers.MaxBy(static it => (it.Leader == it.Status.Address, it.Leader.Length > 0, it.Peers.Count));
-        var peers = best?.Peers ?? [];
+        var (voters, health) = best is { Status.Failure: "" }
+            ? await GroupAtAsync(best, token, cancellationToken)
+            : ([], []);
         var known = answers.Select(it =>
             it.Status with
             {
                 Leader = it.Status.Address == best?.Leader,
-                Voter = peers.Contains(it.Status.Address) && !it.Server.IsReadReplica,
+                Voter = voters.Contains(it.Status.Address) && !it.Server.IsReadReplica,
+                EntriesBehind = health.FirstOrDefault(server => server.Address == it.Status.Address)
+                    is { Voter: true, Healthy: false } slow
+                    ? health.Max(static server => server.LastIndex) - slow.LastIndex
+                    : 0,
             }
         );
-        var unknown = peers
+        var unknown = voters
             .Except(answers.Select(static it => it.Status.Address))
             .Select(static address => new AgentStatus
             {
@@ -77,6 +87,37 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
                 Failure = "it is in the Raft group, but not in the gossip pool",
             });
         return [.. known.Concat(unknown).OrderBy(static it => it.Node, StringComparer.Ordinal)];
+    }
+
+    /// <summary>The voters' addresses, and from a leader also their health: a server whose disk hangs still answers. Without the right, all members count as voters.</summary>
+    private async ValueTask<(IReadOnlyList<string>, IReadOnlyList<ServerHealthEntry>)> GroupAtAsync(
+        ServerAnswer asked,
+        string token,
+        CancellationToken cancellationToken
+    )
+    {
+        var request = new DCSpecificRequest { Datacenter = agent.Config.Node.Datacenter, Token = token };
+        var voters = (
+            await CallAsync(
+                asked.Server,
+                OperatorMethods.RaftGetConfiguration,
+                request with
+                {
+                    AllowStale = true,
+                },
+                cancellationToken
+            )
+        ).TryGet(out var raft, out _)
+            ? [.. (raft.Servers ?? []).Where(static it => it.Voter).Select(static it => it.Address)]
+            : asked.Peers;
+        return
+            asked.Leader == asked.Status.Address
+            && (await CallAsync(asked.Server, OperatorMethods.ServerHealth, request, cancellationToken)).TryGet(
+                out var health,
+                out _
+            )
+            ? (voters, health.Servers ?? [])
+            : (voters, []);
     }
 
     private async Task<ServerAnswer> AskAsync(

@@ -28,10 +28,12 @@ internal sealed partial class OrderLoop(
 
     public async Task RunAsync(CancellationToken stopping)
     {
+        // A result that could not be reported is sent with the next call; the leader ignores one that it has.
+        var request = NextOrderRequest.Empty;
         while (await _woken.Reader.WaitToReadAsync(stopping))
         {
             _woken.Reader.TryRead(out _);
-            var request = new NextOrderRequest
+            request = request with
             {
                 Datacenter = agent.Config.Node.Datacenter,
                 Node = agent.Config.Node.Name,

@@ -1,5 +1,8 @@
+using System.Net;
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
+using Praetor.Client;
+using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Json;
@@ -10,6 +13,9 @@ namespace Praetor.Cli.Diagnosis;
 /// <summary>Says what is wrong with an agent and its servers, and what to do: <c>status</c>.</summary>
 internal sealed class StatusCommand : AgentAskingCommand
 {
+    // The agent waits up to 33 s for servers, after it has resolved the token.
+    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(60);
+
     private readonly TableFormat _format;
 
     public StatusCommand()
@@ -36,7 +42,7 @@ internal sealed class StatusCommand : AgentAskingCommand
             "Error examining the cluster",
             async client =>
             {
-                var examining = client.Status.ExamineAsync(cancellationToken);
+                var examining = ExamineAsync(client, context.Clock, cancellationToken);
                 await ProgressLine.ShowAsync(
                     context,
                     examining,
@@ -55,6 +61,34 @@ internal sealed class StatusCommand : AgentAskingCommand
                 return ExitCodes.OfWorst((status.Findings ?? []).Select(static it => it.Severity));
             }
         );
+    }
+
+    private static async Task<ClusterStatus> ExamineAsync(
+        ApiClient client,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
+    {
+        using var deadline = new ResettableTimeout(WaitMax, time, cancellationToken);
+        try
+        {
+            return await client.Status.ExamineAsync(deadline.Token);
+        }
+        catch (OperationCanceledException) when (deadline.IsOver)
+        {
+            throw new CommandException(
+                "The agent has not answered for a minute. Restart it, or ask another one with -http-addr"
+            );
+        }
+        catch (ApiException denied) when (denied.Status == HttpStatusCode.Forbidden)
+        {
+            throw new CommandException(
+                $"""
+                Error examining the cluster: {denied.Message}
+                If the token is right, no server can check it now. Use this agent's acl.tokens.agent_recovery, which init and join write to praetor-secrets.hcl.
+                """
+            );
+        }
     }
 
     private void Write(CommandOutput output, ClusterStatus status)

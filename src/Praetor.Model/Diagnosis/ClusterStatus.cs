@@ -45,6 +45,9 @@ public sealed partial record AgentStatus
     /// <summary>Why it does not answer; empty if it does.</summary>
     public string Failure { get; init; } = "";
 
+    /// <summary>How many log entries a voter lacks that autopilot calls unhealthy; otherwise 0.</summary>
+    public ulong EntriesBehind { get; init; }
+
     /// <summary>Null if it gave none; a server of Consul is not asked.</summary>
     public AgentReport? Report { get; init; }
 

@@ -28,8 +28,8 @@ public sealed partial class ServerCertificate(
     ILogger<ServerCertificate> logger
 )
 {
-    /// <summary>A certificate begins this much earlier, for machines whose clocks are behind.</summary>
-    public static readonly TimeSpan ClockMargin = TimeSpan.FromHours(1);
+    /// <summary>A certificate begins this much earlier, for clocks that differ, also by a wrong time zone.</summary>
+    public static readonly TimeSpan ClockMargin = TimeSpan.FromHours(15);
 
     private const int Days = 90;
     private static readonly TimeSpan RemainderMin = TimeSpan.FromDays(60);

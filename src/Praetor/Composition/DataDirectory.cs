@@ -10,7 +10,7 @@ namespace Praetor.Composition;
 /// </summary>
 internal sealed class DataDirectory : IDisposable
 {
-    private const string LockFile = "agent.lock";
+    public const string LockFile = "agent.lock";
 
     private readonly IDisposable? _lock;
 

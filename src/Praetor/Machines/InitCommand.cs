@@ -77,8 +77,10 @@ internal sealed class InitCommand : SetUpCommand
             // The attempt fails if the management token cannot be shown.
             context.Output.Flush();
         }
-        catch (Exception failure) when (failure is CommandException or ApiException or OperationCanceledException)
+        catch (Exception failure)
+            when (failure is CommandException or ApiException or OperationCanceledException or IOException)
         {
+            files.DeleteData();
             throw new CommandException($"{failure.Message}\nNo cluster was made, and its files are removed.");
         }
     }

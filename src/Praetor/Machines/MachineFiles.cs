@@ -1,11 +1,13 @@
 using System.Text;
 using Praetor.Cli.Machines;
 using Praetor.Cli.Running;
+using Praetor.Composition;
 using Praetor.Configuration;
 using Praetor.Configuration.Sources;
 using Praetor.Foundation.Storage;
 using Praetor.Model.Machines;
 using Praetor.Platform.Files;
+using Praetor.Platform.Ids;
 using Praetor.Platform.Network;
 using Praetor.Platform.Storage;
 using static Praetor.Foundation.Text.GoQuote;
@@ -108,7 +110,17 @@ internal sealed record MachineFiles
 
         await WriteAsync(
             Secrets,
-            $"encrypt = {Quote(admission.GossipKey)}\nacl {{ tokens {{ agent = {Quote(admission.AgentToken)} }} }}\n"
+            $$"""
+            encrypt = {{Quote(admission.GossipKey)}}
+            acl {
+              tokens {
+                agent = {{Quote(admission.AgentToken)}}
+                # For this agent alone, while no server can check a token: praetor status, reload, leave.
+                agent_recovery = {{Quote(new RandomIdSource().NewUuid())}}
+              }
+            }
+
+            """
         );
         await WriteAsync(Settings, SettingsOf(admission));
         await WriteAsync(
@@ -131,18 +143,31 @@ internal sealed record MachineFiles
             ? "tls.internal_rpc"
         : null;
 
-    /// <summary>Undoes a failed attempt. <see cref="PrepareAsync"/> has seen that none of this was there before.</summary>
-    private void Delete()
+    /// <summary>Undoes a failed attempt. <see cref="PrepareAsync"/> has seen that none of these was there before.</summary>
+    private void Delete() => Array.ForEach(Names, name => File.Delete(PathOf(name)));
+
+    /// <summary>Removes what the server of a failed <c>init</c> has written.</summary>
+    /// <exception cref="StorageException">Another agent has started on the directory meanwhile; nothing is removed.</exception>
+    public void DeleteData()
     {
-        Array.ForEach(Names, name => File.Delete(PathOf(name)));
+        using var held = new FileDisk(DataFolder).Lock(DataDirectory.LockFile);
         DataEntries().OfType<DirectoryInfo>().ToList().ForEach(static folder => folder.Delete(recursive: true));
         DataEntries().ForEach(static file => file.Delete());
     }
 
     private List<FileSystemInfo> DataEntries() =>
         Directory.Exists(DataFolder)
-            ? [.. new DirectoryInfo(DataFolder).GetFileSystemInfos().Where(static it => it.Name != "lost+found")]
+            ?
+            [
+                .. new DirectoryInfo(DataFolder)
+                    .GetFileSystemInfos()
+                    .Where(it => it.Name is not ("lost+found" or DataDirectory.LockFile) && !HoldsConfiguration(it)),
+            ]
             : [];
+
+    private bool HoldsConfiguration(FileSystemInfo entry) =>
+        Path.GetFullPath(PathOf(AuthorityKey))
+            .StartsWith(entry.FullName + Path.DirectorySeparatorChar, StringComparison.Ordinal);
 
     private AgentConfig Load(params string[] fragments)
     {

@@ -56,6 +56,14 @@ public sealed class ClusterFindingsTests
         Assert.Equal(kinds, KindsOf(WithLeaderReport(report)));
     }
 
+    /// <summary>Bug: a cluster was called healthy while the disk of a follower hung.</summary>
+    [Fact]
+    public void Server_that_answers_but_falls_behind_does_not_count_for_the_quorum() =>
+        Assert.Equal(
+            "warning quorum, warning server-behind",
+            KindsOf(Cluster(3, static (it, place) => place == 2 ? it with { EntriesBehind = 1500 } : it))
+        );
+
     [Fact]
     public void Asking_agent_is_named_if_all_other_clocks_agree()
     {

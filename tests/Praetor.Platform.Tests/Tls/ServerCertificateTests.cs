@@ -38,6 +38,17 @@ public sealed class ServerCertificateTests : IDisposable
     }
 
     [Fact]
+    public async Task File_with_a_cut_key_is_written_again()
+    {
+        var key = NewAuthority();
+        await RenewAsync(key);
+        File.WriteAllText(Files.CertificateFile, File.ReadAllText(Files.CertificateFile)[..^80]);
+        await RenewAsync(key);
+
+        Assert.EndsWith("KEY-----\n", File.ReadAllText(Files.CertificateFile), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task New_authority_signs_only_once_its_key_is_there()
     {
         var old = NewAuthority();

@@ -20,6 +20,7 @@ type Action =
   | 'created'
   | 'updated'
   | 'deleted'
+  | 'ordered'
   | 'locked'
   | 'unlocked'
   | 'purged'
