@@ -65,3 +65,7 @@ test('without a leader the console says since when, and still shows the catalog'
   await expect(page.getByRole('alert')).toContainText(/dc1 has had no leader since .*\d\d:\d\d.*elect a leader/);
   await expectAccessible(page);
 });
+
+test('the topology does not need the leader, which has the traffic', { tag: '@full' }, async ({ estate }) => {
+  expect(await estate.get('/v1/praetor/mesh/topology')).toHaveProperty('Edges');
+});

@@ -225,3 +225,23 @@ def without_registration(t):
     t.reaches(port, 0)
     db.terminate()
     t.equal((stopped(t, db), agent.api("GET", "/v1/agent/services")), (0, {}), "the exit code, and the services that are left")
+
+
+@scenario(seconds=240)
+def observed_connections(t):
+    "The topology counts a connection while it is open and only once, also of a caller that nothing declares. The counts outlast the agent."
+    agent = t.agent(lasting=True)
+    agent.intentions("store", {"job": "deny"})
+    store = agent.service("store", tcp=echo)
+    def counts():
+        edges = agent.api("GET", "/v1/praetor/mesh/topology")["Edges"]
+        return {(it["Source"], kind): hits["Count"] for it in edges for kind in ("Allowed", "Denied") if (hits := it.get("Traffic", {}).get(kind))}
+    sock = t.until(store.called_by("web").echoing, "an echo comes")
+    t.until(counts, "the open connection is counted", {("web", "Allowed"): 1})
+    sock.close()
+    t.check(ended(store.called_by("job").connect(), 20), "job is denied")
+    both = {("web", "Allowed"): 1, ("job", "Denied"): 1}
+    t.until(counts, "the denial is counted", both)
+    t.end(agent.process)
+    agent.start()
+    t.until(counts, "the restarted agent has the counts", both)
