@@ -27,7 +27,7 @@ const pages = {
 };
 const tabs = Object.keys(pages) as (keyof typeof pages)[];
 
-export default function MeshPages({ dc, segment }: { dc: string; segment: string }) {
+export function MeshPages({ dc, segment }: { dc: string; segment: string }) {
   const t = useText();
   const shown = tabs.find((tab) => tab === segment) ?? 'topology';
   const Shown = pages[shown];

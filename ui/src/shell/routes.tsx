@@ -5,6 +5,7 @@ import { EncryptionPage } from '../encryption/EncryptionPage';
 import { EventsPage } from '../events/EventsPage';
 import { TimelinePage } from '../journal/TimelinePage';
 import { LocksPage } from '../locks/LocksPage';
+import { MeshPages } from '../mesh/MeshPages';
 import { NodePage } from '../nodes/NodePage';
 import { NodesPage } from '../nodes/NodesPage';
 import { OverviewPage } from '../overview/OverviewPage';
@@ -19,7 +20,6 @@ import { NoPage } from './NoPage';
 const AclPages = lazy(() => import('../acl/AclPages'));
 const KvPage = lazy(() => import('../kv/KvPage'));
 const LoadPage = lazy(() => import('../load/LoadPage'));
-const MeshPages = lazy(() => import('../mesh/MeshPages'));
 
 /** The values of a pattern; a route reads only those that its pattern names. */
 type Values = Record<'dc' | 'name' | 'node' | 'id' | 'rest', string>;

@@ -12,8 +12,8 @@ const origin = { layer: 0, row: 0 };
 /** More rates would cover each other. The table has them all. */
 const labelsMax = 60;
 
-const leftOf = ({ layer }: Place) => margin + layer * (box.width + 104);
-const middleOf = ({ row }: Place) => margin + box.height / 2 + row * (box.height + 20);
+const leftOf = ({ layer }: Place) => margin + layer * (box.width + 130);
+const middleOf = ({ row }: Place) => margin + box.height / 2 + row * (box.height + 36);
 
 /** The table of connections has the same for phones, keyboards and screen readers. */
 export function Graph({ dc, topology }: { dc: string; topology: Topology }) {

@@ -25,3 +25,11 @@ test.each([
 test('a focus keeps callers and callees within its hops', () => {
   expect(around(meshOf('ab bc cd de'), 'b', 2)).toEqual(meshOf('ab bc cd'));
 });
+
+test.each([
+  ['bcd', 1],
+  ['bcdefghijklmnopqrst', 0],
+])('the caller of %s is in row %d', (callees, row) => {
+  const places = placesOf(meshOf([...callees].map((name) => `a${name}`).join(' ')));
+  expect([...'abc'].map((name) => places.get(name)?.row)).toEqual([row, 0, 1]);
+});

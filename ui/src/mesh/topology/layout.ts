@@ -7,6 +7,9 @@ export interface Place {
   row: number;
 }
 
+/** A taller tree would leave the visible part of the graph nearly empty, so its layers are packed from the top instead. */
+const treeRowsMax = 12;
+
 /**
  * Places each service to the right of its callers; a cycle is cut where it is entered. Only the tree of each service's last
  * caller is laid out, which takes linear time. Health and decisions have no part in it, so their changes move nothing.
@@ -22,7 +25,14 @@ export function placesOf(topology: Topology): Map<string, Place> {
     .descendants()
     .slice(1);
   const top = Math.min(...nodes.map(({ x }) => x));
-  return new Map(nodes.map(({ data, x, depth }) => [data, { layer: depth - 1, row: x - top }]));
+  const isPacked = nodes.some(({ x }) => x - top > treeRowsMax);
+  const starts = new Map(nodes.map(({ depth }, at) => [depth, at] as const).reverse());
+  return new Map(
+    nodes.map(({ data, x, depth }, at) => [
+      data,
+      { layer: depth - 1, row: isPacked ? at - (starts.get(depth) ?? 0) : x - top },
+    ]),
+  );
 }
 
 /** For each service the caller that comes last in topological order; empty if it has none. */
