@@ -132,6 +132,7 @@ test('follow a rotation, and find the proxy that is behind', { tag: '@full' }, a
   const webProxy = Number(process.env.PRAETOR_WEB_PROXY);
   await page.goto(`${urlOf(mesh.agent('mesh-2'))}/ui/dc1/mesh/certificates`);
   await expect(card(page, 'Rotation')).toContainText('3 of 3 sidecars');
+  await expect(card(page, 'Certificates of sidecars').getByRole('progressbar')).toHaveCount(3);
 
   process.kill(webProxy, 'SIGSTOP');
   await mesh.put('/v1/connect/ca/configuration', {

@@ -41,15 +41,18 @@ export function ChoiceField({
   value,
   onChange,
   choices,
+  names,
   disabled,
-}: Props & { choices: readonly string[]; disabled?: boolean }) {
+}: Props & { choices: readonly string[]; names?: Record<string, string>; disabled?: boolean }) {
   const id = useId();
   return (
     <div className="field">
       <label htmlFor={id}>{label}</label>
       <select id={id} disabled={disabled} value={value} onChange={(event) => onChange(event.target.value)}>
         {[...new Set([...choices, value])].map((choice) => (
-          <option key={choice}>{choice}</option>
+          <option key={choice} value={choice}>
+            {names?.[choice ?? ''] ?? choice}
+          </option>
         ))}
       </select>
     </div>

@@ -15,8 +15,8 @@ export function ServiceHealth({ dc, instances, counts }: { dc: string; instances
       <div className="padded stack tight state-figure">
         <StateBar counts={counts} />
         {cause && (
-          <p className="row">
-            <span className="grow truncate mono">{reasonOf(cause)}</span>
+          <p>
+            <span className="reason mono">{reasonOf(cause)}</span>
             <FailingSince dc={dc} check={cause} />
           </p>
         )}

@@ -6,6 +6,11 @@ import logo from './logo.svg';
 import { useText } from './messages';
 import { sections } from './sections';
 
+/** On a phone the sections are one row, wider than the screen. */
+function reveal(link: HTMLElement | null) {
+  link?.parentElement?.scrollTo({ left: link.offsetLeft - (innerWidth - link.offsetWidth) / 2 });
+}
+
 export function Sidebar({ dc, section }: { dc: string; section: string }) {
   const t = useText();
   return (
@@ -17,7 +22,12 @@ export function Sidebar({ dc, section }: { dc: string; section: string }) {
       <DatacenterPicker dc={dc} section={section} />
       <nav aria-label={t.navigation}>
         {sections.map(({ id, icon: Icon }) => (
-          <Link key={id} to={paths.section(dc, id)} aria-current={id === section ? 'page' : undefined}>
+          <Link
+            key={id}
+            ref={id === section ? reveal : undefined}
+            to={paths.section(dc, id)}
+            aria-current={id === section ? 'page' : undefined}
+          >
             <Icon />
             {t[id]}
           </Link>

@@ -9,4 +9,4 @@ export interface ConfigEntry {
 export const nameOfEntry = ({ Kind, Name }: ConfigEntry) => Name ?? Kind;
 
 export const textOfEntry = (entry: ConfigEntry) =>
-  `${JSON.stringify({ ...entry, CreateIndex: undefined, ModifyIndex: undefined }, null, 2)}\n`;
+  `${JSON.stringify({ ...entry, CreateIndex: undefined, ModifyIndex: undefined, Hash: undefined }, null, 2)}\n`;

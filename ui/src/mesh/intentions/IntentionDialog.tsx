@@ -39,7 +39,12 @@ export function IntentionDialog({ dc, title, initial, onClose }: Props) {
     <Confirm title={title} action={t.save} isDestructive={draft.Action === 'deny'} onConfirm={save} onClose={onClose}>
       <ServiceField {...end} label={t.source} {...field('SourceName')} />
       <ServiceField {...end} label={t.destination} hint={t.wildcard} {...field('DestinationName')} />
-      <ChoiceField label={t.decision} choices={['allow', 'deny']} {...field('Action')} />
+      <ChoiceField
+        label={t.decision}
+        choices={['allow', 'deny']}
+        names={{ allow: t.allow, deny: t.deny }}
+        {...field('Action')}
+      />
       <TextField label={t.description} {...field('Description')} />
       {draft.Action === 'deny' && <Affected dc={dc} intention={draft} />}
     </Confirm>

@@ -1,5 +1,6 @@
 import { Card } from '../../design/Card';
 import { Facts } from '../../design/Facts';
+import { Items } from '../../design/Items';
 import { formatDate } from '../../i18n/format';
 import { Loaded } from '../../live/Loaded';
 import { useLive } from '../../live/useLive';
@@ -48,6 +49,7 @@ export function CertificatesPage({ dc }: { dc: string }) {
               <RootCard key={root.ID} root={root} sidecars={sidecars} />
             ))}
           </div>
+          <Expiries sidecars={sidecars} />
         </>
       )}
     </Loaded>
@@ -72,6 +74,30 @@ function RootCard({ root, sidecars }: { root: Root; sidecars: ProxyStatus[] }) {
           [t.fingerprint]: <code>{root.ID}</code>,
         }}
       />
+    </Card>
+  );
+}
+
+/** The certificates of sidecars on one axis of time, from now to the last expiry. */
+function Expiries({ sidecars }: { sidecars: ProxyStatus[] }) {
+  const t = useText();
+  const leaves = sidecars
+    .filter((it) => it.SigningKeyID)
+    .map((it, at) => ({ ...it, at, left: Math.max(0, Date.parse(it.ValidBefore) - Date.now()) }))
+    .sort((a, b) => a.left - b.left);
+  return (
+    <Card title={t.expiries} aside={t.expiriesLegend}>
+      <Items items={leaves} keyOf={({ at }) => String(at)} first={10} empty={t.empty}>
+        {({ ID, Node, ValidBefore, left }) => (
+          <label className="mesh-expiry">
+            <span>
+              {ID} <span className="muted">{Node}</span>
+            </span>
+            <progress value={left} max={leaves.at(-1)?.left} />
+            <span className={`badge ${left ? '' : 'critical'}`}>{formatDate(ValidBefore)}</span>
+          </label>
+        )}
+      </Items>
     </Card>
   );
 }

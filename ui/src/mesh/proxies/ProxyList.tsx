@@ -23,6 +23,7 @@ export interface ProxyStatus {
   State: keyof typeof tones;
   Notes: string[] | null;
   SigningKeyID: string;
+  ValidBefore: string;
 }
 
 export const useProxies = (dc: string) => useLive<ProxyStatus[]>('/v1/praetor/mesh/proxies', { dc }, 2);
