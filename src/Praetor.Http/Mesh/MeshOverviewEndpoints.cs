@@ -23,6 +23,9 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
 
     private readonly AgentRights _rights = new(agent);
 
+    // A graph takes up to 100 ms, outside the turns that a server gives to its own methods.
+    private readonly AsyncSlots _graphTurn = new(1);
+
     public IEnumerable<Route> Routes =>
         [
             new Route("/v1/praetor/mesh/explain", ["GET"], ExplainAsync),
@@ -110,16 +113,32 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
             UseServiceKind = true,
             ServiceKind = ServiceKinds.ConnectProxy,
         };
-        var graph = new CallGraph(
-            intentions.Intentions ?? [],
+        var dumped = await agent.Server.CallAsync(CatalogMethods.ServiceDump, dump, exchange.Aborted);
+        if (!dumped.TryGet(out var sidecars, out error))
+        {
+            return error;
+        }
+
+        var traffic = await ReadTrafficAsync(exchange, datacenter);
+        await _graphTurn.AcquireAsync(exchange.Aborted);
+        try
+        {
+            // Behind the work that waits for a thread.
+            await Task.Yield();
+            return GraphOf(intentions.Intentions ?? [], rights).Of(sidecars, datacenter, traffic);
+        }
+        finally
+        {
+            _graphTurn.Release();
+        }
+    }
+
+    private CallGraph GraphOf(IReadOnlyList<Intention> intentions, Authorizer rights) =>
+        new(
+            intentions,
             agent.Agent.Config.Acl.Settings.AllowsWithoutIntention,
             service => rights.Allows(AclResource.Intention, AclAccess.Read, service)
         );
-        var dumped = await agent.Server.CallAsync(CatalogMethods.ServiceDump, dump, exchange.Aborted);
-        return dumped.TryGet(out var sidecars, out error)
-            ? graph.Of(sidecars, datacenter, await ReadTrafficAsync(exchange, datacenter))
-            : error;
-    }
 
     /// <summary>Empty if there is no leader, or one of Consul: the rest of the topology is needed all the same.</summary>
     private async ValueTask<IReadOnlyList<EdgeTraffic>> ReadTrafficAsync(ApiExchange exchange, string datacenter)

@@ -13,6 +13,11 @@ public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsBy
 {
     private const string Any = ServiceIntentions.Wildcard;
 
+    // The characters of all edges' names, with an allowance for each edge: about 10,000, five times what the console is made for. One
+    // registration can name thousands of upstreams, each of which repeats its service's name.
+    private const int SizeMax = 1_000_000;
+    private const int EdgeSize = 64;
+
     private readonly ILookup<(string Source, string Destination), Intention> _byEnds = intentions
         .Where(static it => it.SourcePeer.Length == 0)
         .ToLookup(static it => (it.SourceName, it.DestinationName));
@@ -23,18 +28,20 @@ public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsBy
             static it => it.Service?.Proxy.DestinationServiceName ?? "",
             StringComparer.Ordinal
         );
-        var declared = DeclaredIn(sidecars, datacenter).ToHashSet();
+        var declared = DeclaredIn(sidecars, datacenter).Distinct().Take(SizeMax / EdgeSize).ToList();
+        var (isDeclared, size) = (declared.ToHashSet(), 0L);
         var observed = traffic.ToLookup(static it => (it.Source, it.Destination));
         var edges = declared
             .Union(_byEnds.Select(static it => it.Key))
             .Union(observed.Select(static it => it.Key))
+            .TakeWhile(it => (size += it.Source.Length + it.Destination.Length + EdgeSize) <= SizeMax)
             .Where(static it => it is (not Any, not Any))
             .OrderBy(static it => it.Source, StringComparer.Ordinal)
             .ThenBy(static it => it.Destination, StringComparer.Ordinal)
             .Select(it =>
                 Decided(it) with
                 {
-                    Declared = declared.Contains(it),
+                    Declared = isDeclared.Contains(it),
                     Traffic = observed[it].FirstOrDefault(),
                 }
             )
@@ -49,7 +56,12 @@ public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsBy
                 Sidecars = byService[name].Count(),
                 Healthy = byService[name].Count(InstanceFilter.IsNotCritical),
             });
-        return new MeshTopology { Services = [.. services], Edges = edges };
+        return new MeshTopology
+        {
+            Services = [.. services],
+            Edges = edges,
+            Truncated = size > SizeMax,
+        };
     }
 
     /// <summary>Whether the deciding intention looks at each request: its path, method, headers or JWT.</summary>

@@ -11,6 +11,9 @@ public sealed partial record MeshTopology
 
     /// <summary>By source and destination.</summary>
     public IReadOnlyList<MeshEdge>? Edges { get; init; }
+
+    /// <summary>Whether edges are left out, because there are too many.</summary>
+    public bool Truncated { get; init; }
 }
 
 /// <summary>A service in a <see cref="MeshTopology"/>.</summary>

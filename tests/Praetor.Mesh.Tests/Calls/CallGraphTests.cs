@@ -1,0 +1,37 @@
+using Praetor.Mesh.Calls;
+using Praetor.Model.Catalog;
+using Praetor.Model.Proxies;
+using Xunit;
+
+namespace Praetor.Mesh.Tests.Calls;
+
+public sealed class CallGraphTests
+{
+    /// <summary>Bug: 20 registrations made an answer of a gigabyte.</summary>
+    [Theory]
+    [InlineData(3, 9000, false)]
+    [InlineData(3, 90_000, true)]
+    [InlineData(1000, 9000, true)]
+    public void Edges_are_limited_by_their_number_and_their_names(int nameLength, int upstreams, bool isTruncated)
+    {
+        var sidecar = new NodeService
+        {
+            Proxy = new()
+            {
+                DestinationServiceName = new string('w', nameLength),
+                Upstreams =
+                [
+                    .. Enumerable.Range(0, upstreams).Select(static it => new Upstream { DestinationName = $"u{it}" }),
+                ],
+            },
+        };
+
+        var topology = new CallGraph([], allowsByDefault: true, static _ => true).Of(
+            new() { Nodes = [new() { Service = sidecar }] },
+            "dc1",
+            []
+        );
+
+        Assert.Equal((isTruncated, isTruncated), (topology.Truncated, topology.Edges?.Count < upstreams));
+    }
+}
