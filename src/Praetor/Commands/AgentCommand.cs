@@ -72,7 +72,7 @@ internal sealed class AgentCommand : ICommand
         return await RunAsync(config, flags, signals);
     }
 
-    private static ConfigOutcome Load(AgentFlags flags, AutoConfigValues? fromServers = null) =>
+    public static ConfigOutcome Load(AgentFlags flags, AutoConfigValues? fromServers = null) =>
         AgentConfigLoader.Load(flags.Input with { FromServers = fromServers }, new ConfigFiles(), new MachineNetwork());
 
     private static async Task<int> RunAsync(AgentConfig config, AgentFlags flags, AgentSignals signals)

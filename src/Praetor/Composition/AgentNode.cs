@@ -120,7 +120,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         RunRenewal(role, agent);
         _interfaces = new NodeInterfaces(agent, role, certificates, _access, _loggers);
         _reload = StartReloads(agent, certificates);
-        _background.Run("memory-trim", new MemoryTrim(PreciseClock.Instance).RunAsync, _stopping.Token);
+        RunMemoryTrim();
 
         // 6. The interfaces.
         var control = new ProcessControl(_reload.ReloadAsync, LeaveAndEndAsync, () => role.Stats(agent));
@@ -272,6 +272,14 @@ internal sealed partial class AgentNode : IAsyncDisposable
                 stopping => enrollment.RunAsync(role.Link, agent.TokenStore, stopping),
                 _stopping.Token
             );
+        }
+    }
+
+    private void RunMemoryTrim()
+    {
+        if (_signals.OwnsProcess)
+        {
+            _background.Run("memory-trim", new MemoryTrim(PreciseClock.Instance).RunAsync, _stopping.Token);
         }
     }
 

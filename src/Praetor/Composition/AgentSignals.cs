@@ -20,14 +20,20 @@ internal sealed class AgentSignals : IDisposable
     private readonly Channel<bool> _reloads = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
     );
-    private readonly PosixSignalRegistration[] _registrations;
+    private readonly PosixSignalRegistration[] _registrations = [];
 
     // Before the configuration is read there is no pool to leave.
     private volatile bool _leavesOnInterrupt;
     private volatile bool _leavesOnTerminate;
 
-    public AgentSignals()
+    public AgentSignals(bool ownsProcess = true)
     {
+        OwnsProcess = ownsProcess;
+        if (!ownsProcess)
+        {
+            return;
+        }
+
         SignalDispositions.RestoreDefaults();
         _registrations =
         [
@@ -37,6 +43,9 @@ internal sealed class AgentSignals : IDisposable
             On(PosixSignal.SIGTERM, Terminate),
         ];
     }
+
+    /// <summary>False for an <see cref="EmbeddedAgent"/>: the signals and the heap belong to another program.</summary>
+    public bool OwnsProcess { get; }
 
     /// <summary>Cancelled when the agent must leave its pools and then end.</summary>
     public CancellationToken Leave => _leave.Token;

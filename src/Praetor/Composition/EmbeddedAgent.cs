@@ -1,0 +1,45 @@
+using Praetor.Commands;
+using Praetor.Configuration.Sources;
+using Praetor.Foundation.Flags;
+using Praetor.Logging;
+
+namespace Praetor.Composition;
+
+/// <summary>
+/// An agent in the process of another program. The package <c>Praetor.Testing</c> calls it by name from another load context, so its signature
+/// has only types of .NET.
+/// </summary>
+internal static class EmbeddedAgent
+{
+    /// <summary>Completes when the agent has ended: by the token, by a request to leave, or because one of its loops failed.</summary>
+    public static async Task RunAsync(string[] arguments, TextWriter output, Action started, CancellationToken stopping)
+    {
+        var flags = new AgentFlags();
+        if (flags.Set.Parse(arguments) == FlagOutcome.Refused)
+        {
+            throw new StartException($"{flags.Set.Error}");
+        }
+
+        var outcome = AgentCommand.Load(flags);
+        var config = outcome.Config ?? throw new StartException(outcome.ErrorText);
+        if (Unsupported.FaultOf(config) is { } fault)
+        {
+            throw new StartException(fault);
+        }
+
+        using var signals = new AgentSignals(ownsProcess: false);
+        await using var stop = stopping.Register(signals.Interrupt);
+        using var log = new AgentLog(output, config.Logging, TimeProvider.System);
+        log.Open(banner: "");
+        var source = new ConfigSource(
+            flags.Input.Paths,
+            fromServers => AgentCommand.Load(flags, fromServers),
+            reloaded => log.Apply(reloaded.Logging)
+        );
+        await using var node = new AgentNode(config, source, signals, log);
+        await node.StartAsync();
+        started();
+        await node.EndedAsync();
+        await node.StopAsync();
+    }
+}
