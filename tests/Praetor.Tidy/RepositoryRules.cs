@@ -114,7 +114,10 @@ public sealed partial class RepositoryRules
     {
         var listed = File.ReadAllText(Path.Combine(Repository.Root, "docs/reference/dependencies.md"));
         var packages = PackageVersion()
-            .Matches(File.ReadAllText(Path.Combine(Repository.Root, "Directory.Packages.props")));
+            .Matches(
+                File.ReadAllText(Path.Combine(Repository.Root, "Directory.Packages.props"))
+                    + File.ReadAllText(Path.Combine(Repository.Root, "packages/Directory.Packages.props"))
+            );
 
         Assert.NotEmpty(packages);
         Assert.All(

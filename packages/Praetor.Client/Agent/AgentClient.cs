@@ -1,0 +1,66 @@
+namespace Praetor.Client;
+
+internal sealed class AgentClient(ApiTransport transport) : IAgentClient
+{
+    public Task<IReadOnlyDictionary<string, ServiceInstance>> ListServicesAsync(
+        RequestOptions? options,
+        CancellationToken cancellationToken
+    ) =>
+        transport.ReadAsync(
+            new ApiRequest(HttpMethod.Get, "agent/services", options),
+            ApiJson.Default.IReadOnlyDictionaryStringServiceInstance,
+            cancellationToken
+        );
+
+    public Task RegisterServiceAsync(
+        ServiceRegistration service,
+        RequestOptions? options,
+        CancellationToken cancellationToken
+    ) =>
+        transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "agent/service/register", options).WithJson(
+                service,
+                ApiJson.Default.ServiceRegistration
+            ),
+            cancellationToken
+        );
+
+    public Task DeregisterServiceAsync(
+        string serviceId,
+        RequestOptions? options,
+        CancellationToken cancellationToken
+    ) =>
+        transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "agent/service/deregister/", options).For(serviceId),
+            cancellationToken
+        );
+
+    public Task SetMaintenanceAsync(
+        string serviceId,
+        bool enable,
+        string? reason,
+        RequestOptions? options,
+        CancellationToken cancellationToken
+    ) =>
+        transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "agent/service/maintenance/", options)
+                .For(serviceId)
+                .With("enable", enable ? "true" : "false")
+                .With("reason", reason),
+            cancellationToken
+        );
+
+    public Task UpdateCheckAsync(
+        string checkId,
+        CheckStatus status,
+        string? output,
+        RequestOptions? options,
+        CancellationToken cancellationToken
+    ) =>
+        transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "agent/check/update/", options)
+                .For(checkId)
+                .WithJson(new(status, output), ApiJson.Default.CheckUpdate),
+            cancellationToken
+        );
+}

@@ -1,0 +1,31 @@
+using System.Collections.ObjectModel;
+using System.Text.Json.Serialization;
+
+namespace Praetor.Client;
+
+/// <summary>A machine in the catalog.</summary>
+public sealed class CatalogNode
+{
+    /// <summary>Unique in its datacenter.</summary>
+    [JsonPropertyName("Node")]
+    public required string Name { get; init; }
+
+    /// <summary>An IP address or a host name.</summary>
+    public required string Address { get; init; }
+
+    /// <summary>The node's metadata, which filters can select by.</summary>
+    public IReadOnlyDictionary<string, string> Meta
+    {
+        get => field ?? ReadOnlyDictionary<string, string>.Empty;
+        init;
+    }
+}
+
+internal sealed record CatalogRegistration(
+    string Node,
+    string Address,
+    IReadOnlyDictionary<string, string> NodeMeta,
+    ServiceInstance Service
+);
+
+internal sealed record CatalogRemoval(string Node, string? ServiceId);

@@ -1,0 +1,32 @@
+namespace Praetor.Client;
+
+/// <summary>
+/// The HTTP API of Praetor or Consul, for any number of threads. <see cref="WatchExtensions"/> and <see cref="LockExtensions"/> build on
+/// it.
+/// </summary>
+public interface IPraetorClient
+{
+    /// <summary>Keys and transactions: <c>/v1/kv</c>, <c>/v1/txn</c>.</summary>
+    IKeyValueClient KeyValue { get; }
+
+    /// <summary>Nodes and names of services: <c>/v1/catalog</c>.</summary>
+    ICatalogClient Catalog { get; }
+
+    /// <summary>Instances and their checks: <c>/v1/health</c>.</summary>
+    IHealthClient Health { get; }
+
+    /// <summary>Registrations and heartbeats: <c>/v1/agent</c>.</summary>
+    IAgentClient Agent { get; }
+
+    /// <summary>The holders of locks: <c>/v1/session</c>.</summary>
+    ISessionClient Sessions { get; }
+
+    /// <summary>Stored searches for instances: <c>/v1/query</c>.</summary>
+    IPreparedQueryClient PreparedQueries { get; }
+
+    /// <summary>The configuration of the mesh: <c>/v1/config</c>.</summary>
+    IConfigEntryClient ConfigEntries { get; }
+
+    /// <summary>Who may connect to whom: <c>/v1/connect/intentions</c>.</summary>
+    IIntentionClient Intentions { get; }
+}

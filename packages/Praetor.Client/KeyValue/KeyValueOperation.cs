@@ -1,0 +1,69 @@
+namespace Praetor.Client;
+
+/// <summary>One step of <see cref="IKeyValueClient.TransactAsync"/>.</summary>
+public sealed class KeyValueOperation(KeyValueVerb verb, string key)
+{
+    /// <summary>What is done with the key.</summary>
+    public KeyValueVerb Verb => verb;
+
+    /// <summary>The key, or the prefix of a tree.</summary>
+    public string Key => key;
+
+    /// <summary>What a writing verb stores.</summary>
+    public ReadOnlyMemory<byte> Value { get; init; }
+
+    /// <summary>Stored beside the value.</summary>
+    public ulong Flags { get; init; }
+
+    /// <summary>The <see cref="KeyValueEntry.ModifyIndex"/> that the verb expects.</summary>
+    public ulong Index { get; init; }
+
+    /// <summary>The session of the verbs for locks.</summary>
+    public string? Session { get; init; }
+}
+
+/// <summary>The operations of a transaction. If the condition of one does not hold, the transaction fails.</summary>
+public enum KeyValueVerb
+{
+    /// <summary>Reads the key, which must exist.</summary>
+    Get,
+
+    /// <summary>Reads all keys with the prefix.</summary>
+    GetTree,
+
+    /// <summary>Creates or replaces the key.</summary>
+    Set,
+
+    /// <summary>Writes the key, which must have the index; with 0 it must not exist.</summary>
+    Cas,
+
+    /// <summary>Writes and locks the key, which no other session may hold.</summary>
+    Lock,
+
+    /// <summary>Writes and unlocks the key, which the session must hold.</summary>
+    Unlock,
+
+    /// <summary>The key must have the index.</summary>
+    CheckIndex,
+
+    /// <summary>The session must hold the key.</summary>
+    CheckSession,
+
+    /// <summary>The key must not exist.</summary>
+    CheckNotExists,
+
+    /// <summary>Deletes the key, if it exists.</summary>
+    Delete,
+
+    /// <summary>Deletes all keys with the prefix.</summary>
+    DeleteTree,
+
+    /// <summary>Deletes the key, which must have the index.</summary>
+    DeleteCas,
+}
+
+internal sealed record TransactionStep(KeyValueOperation KV);
+
+internal sealed record TransactionAnswer(TransactionResult[]? Results);
+
+internal sealed record TransactionResult(KeyValueEntry KV);

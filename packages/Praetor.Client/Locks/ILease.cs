@@ -1,0 +1,17 @@
+namespace Praetor.Client;
+
+/// <summary>A held lock or slot. Disposing releases it; if the agent is away, that does not throw, and the session expires.</summary>
+public interface ILease : IAsyncDisposable
+{
+    /// <summary>Cancelled when the lease is taken away, cannot be renewed within its TTL, or is disposed.</summary>
+    CancellationToken Lost { get; }
+
+    /// <summary>
+    /// Higher for each later holder. A paused process sees <see cref="Lost"/> too late, so a resource that a lock protects should refuse an
+    /// index below the highest that it has seen.
+    /// </summary>
+    ulong FencingIndex { get; }
+
+    /// <summary>The holding session, for <see cref="KeyValueVerb.CheckSession"/>.</summary>
+    string SessionId { get; }
+}

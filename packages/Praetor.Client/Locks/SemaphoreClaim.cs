@@ -1,0 +1,67 @@
+using System.Text.Json;
+
+namespace Praetor.Client;
+
+/// <summary>The key <c>.lock</c> lists the holders. One counts only while its session has locked a key of its own under the prefix.</summary>
+internal sealed class SemaphoreClaim(string prefix, int limit, ReadOnlyMemory<byte> value) : IClaim
+{
+    // The flags by which Consul's clients recognize a semaphore.
+    private const ulong Mark = 0xe0f69a2baa414de0;
+
+    public SessionBehavior Behavior => SessionBehavior.Delete;
+
+    private string StateKey => prefix + ".lock";
+
+    public Task<QueryResult<IReadOnlyList<KeyValueEntry>>> ReadAsync(
+        IPraetorClient client,
+        QueryOptions query,
+        CancellationToken cancellationToken
+    ) => client.KeyValue.ListAsync(prefix, query, cancellationToken);
+
+    public KeyValueOperation[]? Acquire(IReadOnlyList<KeyValueEntry> entries, string session)
+    {
+        var holders = HoldersOf(entries);
+        if (holders.Count >= limit)
+        {
+            return null;
+        }
+
+        var state = new SemaphoreState(limit, holders.Append(session).ToDictionary(it => it, _ => true));
+        return
+        [
+            new(KeyValueVerb.Lock, prefix + session)
+            {
+                Session = session,
+                Flags = Mark,
+                Value = value,
+            },
+            new(KeyValueVerb.Cas, StateKey)
+            {
+                Index = entries.FirstOrDefault(it => it.Key == StateKey)?.ModifyIndex ?? 0,
+                Flags = Mark,
+                Value = JsonSerializer.SerializeToUtf8Bytes(state, ApiJson.Default.SemaphoreState),
+            },
+        ];
+    }
+
+    public bool IsHeld(IReadOnlyList<KeyValueEntry> entries, string session) => HoldersOf(entries).Contains(session);
+
+    public KeyValueOperation Release(string session) => new(KeyValueVerb.Delete, prefix + session);
+
+    private List<string> HoldersOf(IReadOnlyList<KeyValueEntry> entries)
+    {
+        if (entries.FirstOrDefault(it => it.Key == StateKey) is not { } entry)
+        {
+            return [];
+        }
+
+        var state = entry.Flags == Mark ? ApiJson.Decode(entry.Value.Span, ApiJson.Default.SemaphoreState) : null;
+        return state?.Limit == limit
+            ? [.. (state.Holders ?? []).Keys.Intersect(entries.Select(it => it.Session ?? ""))]
+            : throw new PraetorConflictException(
+                $"The key {StateKey} exists, and is not a semaphore with the limit {limit}."
+            );
+    }
+}
+
+internal sealed record SemaphoreState(int Limit, Dictionary<string, bool>? Holders);

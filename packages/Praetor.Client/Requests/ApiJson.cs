@@ -1,0 +1,73 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+
+namespace Praetor.Client;
+
+/// <summary>The JSON of the API. Both sides match names without case, so <c>Id</c> stands for <c>ID</c>.</summary>
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNameCaseInsensitive = true,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    Converters = [
+        typeof(DurationConverter),
+        typeof(CheckStatusConverter),
+        typeof(WordConverter<KeyValueVerb>),
+        typeof(WordConverter<SessionBehavior>),
+    ]
+)]
+[JsonSerializable(typeof(bool))]
+[JsonSerializable(typeof(string[]))]
+[JsonSerializable(typeof(CatalogNode[]))]
+[JsonSerializable(typeof(CatalogRegistration))]
+[JsonSerializable(typeof(CatalogRemoval))]
+[JsonSerializable(typeof(CheckResult[]))]
+[JsonSerializable(typeof(CheckUpdate))]
+[JsonSerializable(typeof(Created))]
+[JsonSerializable(typeof(Intention[]))]
+[JsonSerializable(typeof(IntentionVerdict))]
+[JsonSerializable(typeof(IReadOnlyDictionary<string, ServiceInstance>))]
+[JsonSerializable(typeof(IReadOnlyDictionary<string, string[]>))]
+[JsonSerializable(typeof(JsonObject[]))]
+[JsonSerializable(typeof(KeyValueEntry[]))]
+[JsonSerializable(typeof(PreparedQuery[]))]
+[JsonSerializable(typeof(PreparedQueryResult))]
+[JsonSerializable(typeof(SemaphoreState))]
+[JsonSerializable(typeof(ServiceEntry[]))]
+[JsonSerializable(typeof(ServiceRegistration))]
+[JsonSerializable(typeof(SessionDefinition))]
+[JsonSerializable(typeof(SessionEntry[]))]
+[JsonSerializable(typeof(TransactionAnswer))]
+[JsonSerializable(typeof(TransactionStep[]))]
+internal sealed partial class ApiJson : JsonSerializerContext
+{
+    public static T Decode<T>(ReadOnlySpan<byte> json, JsonTypeInfo<T> type)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(json, type) ?? throw new JsonException("It is null.");
+        }
+        catch (JsonException failure)
+        {
+            throw new PraetorException($"The agent's answer cannot be read: {failure.Message}", failure);
+        }
+    }
+}
+
+internal sealed record Created(string Id);
+
+internal sealed class WordConverter<T>() : JsonStringEnumConverter<T>(JsonNamingPolicy.KebabCaseLower)
+    where T : struct, Enum;
+
+internal sealed class DurationConverter : JsonConverter<TimeSpan>
+{
+    public static string Format(TimeSpan value) =>
+        FormattableString.Invariant($"{Math.Ceiling(value.TotalMilliseconds):F0}ms");
+
+    public override void Write(Utf8JsonWriter writer, TimeSpan value, JsonSerializerOptions options) =>
+        writer.WriteStringValue(Format(value));
+
+    public override TimeSpan Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+        throw new NotSupportedException("Only requests have durations.");
+}
