@@ -1,0 +1,59 @@
+using System.Collections.Concurrent;
+using System.Diagnostics.CodeAnalysis;
+using System.Net;
+using System.Text.RegularExpressions;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using Microsoft.Extensions.Primitives;
+using Microsoft.Extensions.ServiceDiscovery;
+using Praetor.Client;
+
+namespace Praetor.Hosting;
+
+/// <summary>Takes the hosts <c>SERVICE</c> and <c>SERVICE.service.consul</c>. The agent is not asked about any other.</summary>
+internal sealed partial class EndpointProviderFactory(
+    IPraetorClient client,
+    IOptions<PraetorServiceOptions> options,
+    ILogger<CatalogEndpointProvider> logger
+) : IServiceEndpointProviderFactory
+{
+    // Microsoft's resolver disposes of a provider after some idle seconds, and the agent may be away when the next one starts.
+    // It has only services with instances, so the catalog bounds it.
+    private readonly ConcurrentDictionary<string, IReadOnlyList<ServiceEntry>> _lastKnown = new();
+
+    public bool TryCreateProvider(
+        ServiceEndpointQuery query,
+        [NotNullWhen(true)] out IServiceEndpointProvider? provider
+    )
+    {
+        var name = ServiceHost().Match(query.ServiceName).Groups[1].Value;
+        provider =
+            name is "" or "localhost" ? null
+            : options.Value.Upstreams.TryGetValue(name, out var port) ? new SidecarEndpointProvider(port)
+            : EndsWithPort().IsMatch($"{query}") ? null
+            : new CatalogEndpointProvider(client, name, query, _lastKnown, logger);
+        return provider is not null;
+    }
+
+    [GeneratedRegex(@"^([\w-]+)(?:\.service\.consul)?$")]
+    private static partial Regex ServiceHost();
+
+    // A caller that names a port means a host.
+    [GeneratedRegex(@":\d+/?$")]
+    private static partial Regex EndsWithPort();
+
+    private sealed class SidecarEndpointProvider(int port) : IServiceEndpointProvider
+    {
+        public ValueTask PopulateAsync(IServiceEndpointBuilder endpoints, CancellationToken cancellationToken)
+        {
+            // The sidecar adds TLS.
+            endpoints.Endpoints.Add(
+                ServiceEndpoint.Create(new UriEndPoint(new($"http://{IPAddress.Loopback}:{port}")))
+            );
+            endpoints.AddChangeToken(new CancellationChangeToken(CancellationToken.None));
+            return ValueTask.CompletedTask;
+        }
+
+        public ValueTask DisposeAsync() => ValueTask.CompletedTask;
+    }
+}
