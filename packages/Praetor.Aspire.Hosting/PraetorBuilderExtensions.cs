@@ -1,0 +1,57 @@
+using Aspire.Hosting.ApplicationModel;
+
+namespace Aspire.Hosting;
+
+/// <summary>Adds Praetor to an Aspire application.</summary>
+public static class PraetorBuilderExtensions
+{
+    /// <summary>
+    /// Runs <c>praetor agent -dev</c> from this package, with its state in memory and a link to its console. It is healthy when it has a leader
+    /// (<c>GET /v1/catalog/nodes</c>). A published application gets no agent, but a parameter for the connection string.
+    /// </summary>
+    /// <param name="builder">The application.</param>
+    /// <param name="name">The name of the resource and of its connection string.</param>
+    /// <param name="port">The port of the HTTP API; null means a free one.</param>
+    public static IResourceBuilder<PraetorResource> AddPraetor(
+        this IDistributedApplicationBuilder builder,
+        [ResourceName] string name = "praetor",
+        int? port = null
+    )
+    {
+        ArgumentNullException.ThrowIfNull(builder);
+        var resource = new PraetorResource(name, builder.AppHostDirectory);
+        if (builder.ExecutionContext.IsPublishMode)
+        {
+            builder.AddConnectionString(name);
+            return builder.CreateResourceBuilder(resource);
+        }
+
+        var server = Path.Combine(AppContext.BaseDirectory, "praetor-runtime", "praetor.dll");
+        return builder
+            .AddResource(resource)
+            .WithHttpEndpoint(port)
+            .WithEndpoint(name: "server")
+            .WithEndpoint(name: "serf-lan")
+            .WithArgs(
+                server,
+                "agent",
+                "-dev",
+                "-log-level=info",
+                "-hcl",
+                "ports { serf_wan = -1, dns = -1, grpc = -1, grpc_tls = -1 }"
+            )
+            .WithArgs(
+                "-http-port",
+                PortOf("http"),
+                "-server-port",
+                PortOf("server"),
+                "-serf-lan-port",
+                PortOf("serf-lan")
+            )
+            .WithUrls(context => context.Urls.RemoveAll(it => it.Endpoint?.EndpointName is "server" or "serf-lan"))
+            .WithUrlForEndpoint("http", link => (link.Url, link.DisplayText) = ("/ui/", "Console"))
+            .WithHttpHealthCheck("/v1/catalog/nodes");
+
+        object PortOf(string endpoint) => resource.GetEndpoint(endpoint).Property(EndpointProperty.TargetPort);
+    }
+}
