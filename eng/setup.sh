@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what stages of the tests need beside the .NET SDK: Debian packages, which takes root or sudo, npm packages, and programs of conda-forge.
 #
-#   eng/setup.sh GROUP...    native, go, clients, template-partners, deploy, packages, containers, console, other-tools, mesh, s3, firewalls, clocks
+#   eng/setup.sh GROUP...    native, go, clients, template-partners, deploy, packages, containers, console, other-tools, consul, mesh, s3, firewalls, clocks
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -79,6 +79,7 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     need chromium chromium
     programs+=(consul traefik grpcurl)
     ;;
+  consul) programs+=(consul) ;;
   clocks) need faketime faketime ;;
   s3) programs+=(seaweedfs) ;;
   firewalls)

@@ -115,6 +115,22 @@ stage_packages() {
   fi
 }
 
+# The NuGet packages. They have a solution of their own, so that `quick` neither restores nor builds them.
+stage_dotnet() {
+  eng/setup.sh native
+  once build
+  published
+  dotnet build packages/Packages.slnx -p:RunAnalyzers=true -p:RestoreLockedMode=true -clp:ErrorsOnly -v quiet
+  # The tests mostly wait.
+  OUTPUT=artifacts/dotnet xunit Tests -maxThreads 4
+  [ "${PRAETOR_TESTS:-}" = full ] || return 0
+  eng/setup.sh consul
+  OUTPUT=artifacts/dotnet PRAETOR_BINARY=$PWD/artifacts/programs/consul/bin/consul xunit Tests -trait- Needs=Consul1.9
+  eng/pack.sh
+  dotnet build samples/Tests -clp:ErrorsOnly -v quiet
+  OUTPUT=artifacts/samples xunit Tests
+}
+
 stage_console() {
   eng/setup.sh native console
   published
@@ -211,7 +227,7 @@ check() {
 xunit() {
   local out status=0 total errors failures skipped bad
   out=$(mktemp -p "$run")
-  dotnet "artifacts/bin/$1/debug/$1.dll" -noColor -noLogo "${@:2}" >"$out" 2>&1 || status=$?
+  dotnet "${OUTPUT:-artifacts}/bin/$1/debug/$1.dll" -noColor -noLogo "${@:2}" >"$out" 2>&1 || status=$?
   grep -vE '^ *(Starting|Finished|Discovering|Discovered):|^=== TEST' "$out" | tail -n 200 || true
   grep -F -A 6 "[FAIL]" "$out" | head -n 40 >>"$run/failures" || true
   read -r total errors failures skipped < <(

@@ -10,7 +10,7 @@ cd "$(dirname "$0")/.."
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 CI="${CI:-true}"
 
 # +A runs A beside the stages after it, at the lowest priority: they often wait, and A only computes.
-rest=(format deploy go +analyzers end-to-end traffic templates packages console)
+rest=(format deploy go +analyzers end-to-end traffic templates packages dotnet console)
 stages=()
 for word in "${@:-quick}"; do
   case "$word" in

@@ -1,0 +1,63 @@
+using System.Diagnostics;
+using Praetor.EndToEnd.Processes;
+
+namespace Praetor.Packages.Tests;
+
+/// <summary>A development agent as a process: the program in <c>PRAETOR_BINARY</c>, which may be Consul, or else the server beside the tests.</summary>
+public sealed class AgentProcess : IAsyncLifetime
+{
+    public const string RootToken = "6d1c0f3e-5a52-4b7e-9c55-0d6f3a1b2c4d";
+
+    private static readonly string? Binary = Environment.GetEnvironmentVariable("PRAETOR_BINARY");
+
+    private Process? _process;
+
+    public static bool IsConsul => Path.GetFileName(Binary) == "consul";
+
+    public Uri Address { get; } = new($"http://127.0.0.1:{Ports.Free()}");
+
+    public PraetorClient Client => field ??= new(new() { Addresses = { Address }, Token = RootToken });
+
+    public async ValueTask InitializeAsync()
+    {
+        var configuration = $$"""
+            disable_update_check = true
+            session_ttl_min = "1s"
+            primary_datacenter = "dc1"
+            ports { http = {{Address.Port}}, server = {{Ports.Free()}}, serf_lan = {{Ports.Free()}}
+                    serf_wan = -1, dns = -1, grpc = -1 {{(IsConsul ? "" : ", grpc_tls = -1")}} }
+            acl { enabled = true, default_policy = "deny", tokens { master = "{{RootToken}}", agent = "{{RootToken}}" } }
+            """;
+        _process = Run("agent", "-dev", "-hcl", configuration);
+        _process.BeginOutputReadLine();
+        await Eventually.TrueAsync(async () => (await Client.Health.ListChecksAsync()).Value.Count > 0);
+    }
+
+    public Process Run(params string[] arguments)
+    {
+        string[] server = Binary is null ? [Path.Combine(AppContext.BaseDirectory, "praetor-runtime/praetor.dll")] : [];
+        var process = new Process
+        {
+            StartInfo = new(Binary ?? "dotnet", [.. server, .. arguments])
+            {
+                RedirectStandardOutput = true,
+                Environment = { ["CONSUL_HTTP_ADDR"] = Address.Authority, ["CONSUL_HTTP_TOKEN"] = RootToken },
+            },
+        };
+        process.Start();
+        return process;
+    }
+
+    public async Task KillAsync()
+    {
+        using var process = Interlocked.Exchange(ref _process, null);
+        process?.Kill();
+        await (process?.WaitForExitAsync() ?? Task.CompletedTask);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        Client.Dispose();
+        await KillAsync();
+    }
+}

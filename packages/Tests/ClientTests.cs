@@ -1,0 +1,216 @@
+using System.Net;
+using System.Text.Json.Nodes;
+
+namespace Praetor.Packages.Tests;
+
+public sealed class ClientTests(AgentProcess agent) : IClassFixture<AgentProcess>
+{
+    private readonly PraetorClient _client = agent.Client;
+
+    [Fact]
+    public async Task Keys_are_written_compared_listed_and_deleted()
+    {
+        const string Key = "odd/a b?c#d%2F+ü/x";
+        var keys = _client.KeyValue;
+        await keys.PutAsync(Key, new byte[] { 0, 255 });
+        var read = await keys.GetAsync(Key);
+        Assert.True(read.KnownLeader);
+        Assert.NotNull(read.Value);
+        Assert.Equal(Key, read.Value.Key);
+        Assert.Equal([0, 255], read.Value.Value.ToArray());
+        Assert.False(await keys.TryPutAsync(Key, default, 0));
+        Assert.True(await keys.TryPutAsync(Key, default, read.Value.ModifyIndex));
+        Assert.Equal("", Assert.Single((await keys.ListAsync("odd/")).Value).GetString());
+        Assert.Contains("odd/", (await keys.ListKeysAsync("", "/")).Value);
+        await keys.DeleteTreeAsync("odd/");
+        Assert.Null((await keys.GetAsync(Key)).Value);
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("/")]
+    [InlineData("a/..")]
+    [InlineData("../acl/token/x")]
+    public Task Name_that_would_reach_something_else_is_refused(string prefix) =>
+        Assert.ThrowsAsync<ArgumentException>(nameof(prefix), () => _client.KeyValue.DeleteTreeAsync(prefix));
+
+    [Fact]
+    public async Task Transaction_applies_all_or_nothing()
+    {
+        var keys = _client.KeyValue;
+        await keys.TransactAsync([new(KeyValueVerb.Set, "txn") { Value = "1"u8.ToArray() }]);
+        var conflict = await Assert.ThrowsAsync<PraetorConflictException>(() =>
+            keys.TransactAsync([new(KeyValueVerb.Set, "txn2"), new(KeyValueVerb.CheckNotExists, "txn")])
+        );
+        Assert.Contains("exists", conflict.Message);
+        Assert.Equal("1", Assert.Single(await keys.TransactAsync([new(KeyValueVerb.GetTree, "txn")])).GetString());
+        await Assert.ThrowsAsync<PraetorDeniedException>(() =>
+            keys.TransactAsync([new(KeyValueVerb.Delete, "txn")], new() { Token = "" })
+        );
+    }
+
+    [Fact]
+    public async Task Token_file_is_read_again()
+    {
+        var file = Path.GetTempFileName();
+        using var client = new PraetorClient(new() { Addresses = { agent.Address }, TokenFile = file });
+        foreach (var wrong in new[] { "", "two\nlines", "unknown" })
+        {
+            await File.WriteAllTextAsync(file, wrong);
+            await Assert.ThrowsAsync<PraetorDeniedException>(() => client.KeyValue.ListAsync(""));
+        }
+
+        await File.WriteAllTextAsync(file, AgentProcess.RootToken + "\n");
+        await client.KeyValue.PutStringAsync("token", "works");
+        File.Delete(file);
+        await Assert.ThrowsAsync<PraetorDeniedException>(() => client.KeyValue.ListAsync(""));
+    }
+
+    [Fact]
+    public async Task Instance_follows_its_check_and_maintenance()
+    {
+        await _client.Agent.RegisterServiceAsync(
+            new()
+            {
+                Name = "web",
+                Id = "web-1",
+                Tags = ["v1"],
+                Checks = [new() { CheckId = "beat", Ttl = TimeSpan.FromHours(1) }],
+            }
+        );
+        await BecomesAsync("web", CheckStatus.Critical);
+        await _client.Agent.UpdateCheckAsync("beat", CheckStatus.Warning, "slow");
+        await BecomesAsync("web", CheckStatus.Warning);
+        Assert.Equal(
+            "slow",
+            Assert.Single((await _client.Health.ListChecksAsync(new() { Filter = "CheckID == beat" })).Value).Output
+        );
+        Assert.Empty((await _client.Health.ListInstancesAsync("web", "v2")).Value);
+        await _client.Agent.SetMaintenanceAsync("web-1", true);
+        await BecomesAsync("web", CheckStatus.Critical);
+        await _client.Agent.DeregisterServiceAsync("web-1");
+        Assert.DoesNotContain("web-1", await _client.Agent.ListServicesAsync());
+    }
+
+    [Fact]
+    public async Task Agent_probes_the_targets_of_checks()
+    {
+        var interval = TimeSpan.FromSeconds(1);
+        await _client.Agent.RegisterServiceAsync(
+            new()
+            {
+                Name = "probed",
+                Checks =
+                [
+                    new() { Http = new(agent.Address, "/v1/status/leader"), Interval = interval },
+                    new() { Tcp = agent.Address.Authority, Interval = interval },
+                ],
+            }
+        );
+        await BecomesAsync("probed", CheckStatus.Passing);
+        Assert.Equal(3, (await _client.Health.ListInstancesAsync("probed")).Value[0].Checks.Count);
+    }
+
+    [Fact]
+    public async Task External_service_is_found_by_the_catalog_and_a_prepared_query()
+    {
+        var (catalog, queries) = (_client.Catalog, _client.PreparedQueries);
+        await catalog.RegisterAsync(
+            new() { Name = "far", Address = "10.0.0.9" },
+            new() { Name = "db", Tags = ["main"] }
+        );
+        Assert.Equal(["dc1"], (await catalog.ListDatacentersAsync()).Value);
+        Assert.Equal(["main"], (await catalog.ListServicesAsync()).Value["db"]);
+
+        var id = await queries.CreateAsync(
+            new()
+            {
+                Name = "q",
+                Service = new()
+                {
+                    Service = "db",
+                    Failover = new() { NearestN = 2 },
+                },
+            }
+        );
+        Assert.Equal(2, Assert.Single((await queries.ListAsync()).Value).Service.Failover?.NearestN);
+        Assert.Equal("10.0.0.9", Assert.Single((await queries.ExecuteAsync("q")).Nodes).Host);
+        await queries.UpdateAsync(
+            id,
+            new()
+            {
+                Name = "q",
+                Service = new() { Service = "db", Tags = ["!main"] },
+            }
+        );
+        Assert.Empty((await queries.ExecuteAsync(id)).Nodes);
+        await queries.DeleteAsync(id);
+        Assert.Equal(
+            HttpStatusCode.NotFound,
+            (await Assert.ThrowsAsync<PraetorException>(() => queries.ExecuteAsync(id))).StatusCode
+        );
+
+        await catalog.DeregisterServiceAsync("far", "db");
+        Assert.DoesNotContain("db", (await catalog.ListServicesAsync()).Value);
+        Assert.Contains((await catalog.ListNodesAsync()).Value, it => it.Name == "far");
+        await catalog.DeregisterNodeAsync("far");
+        Assert.Single((await catalog.ListNodesAsync()).Value);
+    }
+
+    [Fact]
+    public async Task Config_entry_is_read_changed_and_written_back()
+    {
+        const string Kind = "service-defaults";
+        var entries = _client.ConfigEntries;
+        await entries.PutAsync(
+            new JsonObject
+            {
+                ["Kind"] = Kind,
+                ["Name"] = "api",
+                ["Protocol"] = "http",
+            }
+        );
+        var entry = (await entries.GetAsync(Kind, "api")).Value;
+        Assert.NotNull(entry);
+        entry["Protocol"] = "grpc";
+        Assert.False(await entries.TryPutAsync(entry, 1));
+        Assert.True(await entries.TryPutAsync(entry, (ulong?)entry["ModifyIndex"] ?? 0));
+        Assert.Equal("grpc", (string?)Assert.Single((await entries.ListAsync(Kind)).Value)["Protocol"]);
+        await entries.DeleteAsync(Kind, "api");
+        Assert.Null((await entries.GetAsync(Kind, "api")).Value);
+    }
+
+    [Fact]
+    [Trait("Needs", "Consul1.9")]
+    public async Task Intention_allows_until_it_is_deleted()
+    {
+        await _client.Intentions.PutAsync("a", "b", allow: true);
+        Assert.True(await _client.Intentions.IsAllowedAsync("a", "b"));
+        Assert.Equal("allow", Assert.Single((await _client.Intentions.ListAsync()).Value).Action);
+        await _client.Intentions.DeleteAsync("a", "b");
+        Assert.False(await _client.Intentions.IsAllowedAsync("a", "b"));
+    }
+
+    [Fact]
+    public async Task Watch_sees_a_key_come_and_go()
+    {
+        using var limit = new CancellationTokenSource(Eventually.Limit);
+        var seen = new List<string?>();
+        await foreach (var found in _client.WatchKeyAsync("watched", null, limit.Token).Take(3))
+        {
+            seen.Add(found.Value?.GetString());
+            await (
+                found.Value is null
+                    ? _client.KeyValue.PutStringAsync("watched", "1")
+                    : _client.KeyValue.DeleteAsync("watched")
+            );
+        }
+
+        Assert.Equal([null, "1", null], seen);
+    }
+
+    private Task BecomesAsync(string service, CheckStatus status) =>
+        Eventually.TrueAsync(async () =>
+            (await _client.Health.ListInstancesAsync(service)).Value.Any(it => it.Status == status)
+        );
+}

@@ -1,0 +1,128 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+
+namespace Praetor.Packages.Tests;
+
+public sealed class LockTests(AgentProcess agent) : IClassFixture<AgentProcess>
+{
+    private readonly PraetorClient _client = agent.Client;
+
+    [Fact]
+    public async Task Released_lock_is_free_at_once_and_has_a_higher_fencing_index()
+    {
+        var first = await _client.AcquireLockAsync("one");
+        Assert.Null(await _client.TryAcquireLockAsync("one"));
+        Assert.Empty((await _client.Sessions.ListAsync()).Value.Single(it => it.Id == first.SessionId).NodeChecks);
+        await first.DisposeAsync();
+        await using var second = await _client.TryAcquireLockAsync("one");
+        Assert.True(second?.FencingIndex > first.FencingIndex);
+        Assert.True(first.Lost.IsCancellationRequested);
+        Assert.False(await _client.Sessions.TryRenewAsync(first.SessionId));
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task Contenders_never_exceed_the_limit(int limit)
+    {
+        var holders = 0;
+        await Task.WhenAll(
+                Enumerable
+                    .Range(0, 6)
+                    .Select(async _ =>
+                    {
+                        await using var lease = await (
+                            limit == 1
+                                ? _client.AcquireLockAsync("many")
+                                : _client.AcquireSemaphoreAsync("slots", limit)
+                        );
+                        Assert.InRange(Interlocked.Increment(ref holders), 1, limit);
+                        await _client.KeyValue.PutStringAsync("work", "done");
+                        Interlocked.Decrement(ref holders);
+                    })
+            )
+            .WaitAsync(Eventually.Limit);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task Lock_command_respects_our_leases(int limit)
+    {
+        var prefix = $"shared{limit}";
+        await using var other = limit == 1 ? null : await _client.AcquireSemaphoreAsync(prefix, limit);
+        var lease = await (
+            limit == 1 ? _client.AcquireLockAsync($"{prefix}/.lock") : _client.AcquireSemaphoreAsync(prefix, limit)
+        );
+        Assert.DoesNotContain("entered", await RunAsync("100ms"));
+        await lease.DisposeAsync();
+        Assert.Contains("entered", await RunAsync("60s"));
+
+        async Task<string> RunAsync(string timeout)
+        {
+            using var command = agent.Run("lock", $"-n={limit}", $"-timeout={timeout}", prefix, "echo entered");
+            return await command.StandardOutput.ReadToEndAsync();
+        }
+    }
+
+    [Fact]
+    public async Task Mistakes_are_thrown_and_not_retried()
+    {
+        await _client.KeyValue.PutStringAsync("plain", "data");
+        await using var slot = await _client.AcquireSemaphoreAsync("two", 2);
+        await Assert.ThrowsAsync<PraetorConflictException>(() => _client.AcquireLockAsync("plain"));
+        await Assert.ThrowsAsync<PraetorConflictException>(() => _client.AcquireSemaphoreAsync("two", 3));
+        await Assert.ThrowsAsync<PraetorException>(() =>
+            _client.AcquireLockAsync("ttl", new() { SessionTtl = TimeSpan.FromDays(2) }).WaitAsync(Eventually.Limit)
+        );
+        Assert.Equal("data", (await _client.KeyValue.GetAsync("plain")).Value?.GetString());
+    }
+
+    [Fact]
+    public async Task Leader_that_loses_its_session_stops_and_is_elected_again()
+    {
+        var terms = new List<ulong>();
+        await _client
+            .RunAsLeaderAsync(
+                "leader",
+                async (fence, lost) =>
+                {
+                    terms.Add(fence);
+                    if (terms.Count == 1)
+                    {
+                        var entry = await _client.KeyValue.GetAsync("leader", null, lost);
+                        await _client.Sessions.DestroyAsync(entry.Value?.Session ?? "", null, lost);
+                        await Task.Delay(Timeout.Infinite, lost);
+                    }
+                },
+                new() { LockDelay = TimeSpan.FromMilliseconds(300) }
+            )
+            .WaitAsync(Eventually.Limit);
+        Assert.True(terms is [var first, var second] && second > first);
+    }
+
+    [Fact]
+    public async Task Lease_is_renewed_beyond_its_ttl_and_lost_without_an_agent()
+    {
+        await using var own = new AgentProcess();
+        await own.InitializeAsync();
+        var spans = new ConcurrentQueue<Activity>();
+        using var listener = new ActivityListener
+        {
+            ShouldListenTo = it => it.Name == PraetorClient.Name,
+            Sample = (ref _) => ActivitySamplingResult.AllData,
+            ActivityStopped = spans.Enqueue,
+        };
+        ActivitySource.AddActivityListener(listener);
+        await using var lease = await own.Client.AcquireLockAsync(
+            "kept",
+            new() { SessionTtl = TimeSpan.FromSeconds(9) }
+        );
+        lease.Lost.Register(() => throw new InvalidOperationException("This must not end the process."));
+
+        await Eventually.TrueAsync(() => spans.Count(it => it.DisplayName == "PUT /v1/session/renew/") >= 4);
+        Assert.False(lease.Lost.IsCancellationRequested);
+        await own.KillAsync();
+        await Eventually.TrueAsync(() => lease.Lost.IsCancellationRequested);
+    }
+}

@@ -1,0 +1,124 @@
+using System.Net;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
+using Praetor.EndToEnd.Processes;
+
+namespace Praetor.Packages.Tests;
+
+public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess>
+{
+    [Fact]
+    public async Task Write_that_was_not_sent_goes_to_the_next_agent_but_a_registration_does_not()
+    {
+        using var client = ClientOf(new($"http://127.0.0.1:{Ports.Free()}"), agent.Address);
+        await client.KeyValue.PutStringAsync("failover", "1");
+        await Assert.ThrowsAsync<PraetorUnreachableException>(() =>
+            client.Agent.RegisterServiceAsync(new() { Name = "local" })
+        );
+    }
+
+    [Fact]
+    public async Task Read_is_repeated_at_the_next_agent_but_a_sent_write_is_not()
+    {
+        await using var broken = await ServeAsync(Results.Text("No cluster leader", statusCode: 500).ExecuteAsync);
+        using var writer = ClientOf(new(broken.Urls.Single()), agent.Address);
+        using var reader = ClientOf(new(broken.Urls.Single()), agent.Address);
+        await Assert.ThrowsAsync<PraetorNoLeaderException>(() => writer.KeyValue.PutStringAsync("once", "1"));
+        Assert.Null((await reader.KeyValue.GetAsync("once")).Value);
+        await writer.KeyValue.PutStringAsync("once", "1");
+    }
+
+    [Fact]
+    public async Task Timeout_differs_from_cancellation()
+    {
+        await using var hanging = await ServeAsync(it => Task.Delay(Timeout.Infinite, it.RequestAborted));
+        using var client = ClientOf(new Uri(hanging.Urls.Single()));
+        await Assert.ThrowsAsync<PraetorUnreachableException>(() =>
+            client.KeyValue.GetAsync("k", new() { Timeout = TimeSpan.FromMilliseconds(50) })
+        );
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            client.KeyValue.GetAsync("k", null, new(canceled: true))
+        );
+    }
+
+    [Theory]
+    [InlineData(200)]
+    [InlineData(404)]
+    public async Task Page_of_another_program_is_no_empty_list(int status)
+    {
+        await using var other = await ServeAsync(Results.Text("<html>", statusCode: status).ExecuteAsync);
+        using var client = ClientOf(new Uri(other.Urls.Single()));
+        await Assert.ThrowsAsync<PraetorException>(() => client.KeyValue.ListAsync("k"));
+    }
+
+    [Fact]
+    public async Task Watch_follows_the_rules_for_indexes()
+    {
+        var answers = new Queue<object>([
+            0UL,
+            7UL,
+            7UL,
+            3UL,
+            new PraetorUnreachableException("away"),
+            3UL,
+            new PraetorDeniedException("no"),
+        ]);
+        List<ulong> asked = [],
+            yielded = [];
+        var watch = agent.Client.WatchAsync(
+            (_, query, _) =>
+            {
+                asked.Add(query.WaitIndex);
+                var answer = answers.Dequeue();
+                return answer is ulong index
+                    ? Task.FromResult(new QueryResult<int>(0, index))
+                    : throw (Exception)answer;
+            }
+        );
+
+        await Assert.ThrowsAsync<PraetorDeniedException>(async () =>
+        {
+            await foreach (var result in watch)
+            {
+                yielded.Add(result.Index);
+            }
+        });
+
+        Assert.Equal([0, 1, 7, 7, 3, 0, 3], asked);
+        Assert.Equal([0, 7, 3, 3], yielded);
+    }
+
+    [Fact]
+    public async Task Default_handlers_of_the_application_do_not_see_calls_to_the_agent()
+    {
+        var services = new ServiceCollection();
+        services.AddPraetorClient(it => it.Addresses.Add(agent.Address));
+        services.ConfigureHttpClientDefaults(it => it.AddHttpMessageHandler(() => new Refusing()));
+        await using var provider = services.BuildServiceProvider();
+        Assert.Single((await provider.GetRequiredService<IPraetorClient>().Catalog.ListDatacentersAsync()).Value);
+    }
+
+    private static PraetorClient ClientOf(params Uri[] addresses)
+    {
+        var options = new PraetorClientOptions { Token = AgentProcess.RootToken };
+        Array.ForEach(addresses, options.Addresses.Add);
+        return new(options);
+    }
+
+    private async Task<WebApplication> ServeAsync(RequestDelegate answer)
+    {
+        var app = Applications.Builder(agent).Build();
+        app.Run(answer);
+        await app.StartAsync();
+        return app;
+    }
+
+    private sealed class Refusing : DelegatingHandler
+    {
+        protected override Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request,
+            CancellationToken cancellationToken
+        ) => Task.FromResult(new HttpResponseMessage(HttpStatusCode.BadGateway));
+    }
+}

@@ -1,0 +1,13 @@
+var builder = DistributedApplication.CreateBuilder(args);
+var praetor = builder.AddPraetor();
+
+builder
+    .AddProject<Projects.Orders>("orders")
+    .WithHttpEndpoint()
+    .WithReplicas(2)
+    .WithReference(praetor)
+    .WaitFor(praetor);
+builder.AddProject<Projects.Worker>("worker").WithHttpEndpoint().WithReplicas(2).WithReference(praetor);
+builder.AddProject<Projects.Storefront>("storefront").WithHttpEndpoint().WithReference(praetor);
+
+builder.Build().Run();
