@@ -40,8 +40,11 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
         CancellationToken cancellationToken
     ) =>
         (await CallAsync(HealthMethods.ServiceNodes, request, cancellationToken)).TryGet(out var reply, out var error)
-            ? new Found(reply.Nodes is { Count: > 0 } ? ResponseCode.NoError : ResponseCode.NameError, reply.Nodes)
+            ? FoundOf(InstanceFilter.ByHealth(reply.Nodes, request.HealthFilterType))
             : new Found(CodeOf(error));
+
+    private static Found FoundOf(IReadOnlyList<CheckServiceNode>? instances) =>
+        new(instances is { Count: > 0 } ? ResponseCode.NoError : ResponseCode.NameError, instances);
 
     private async ValueTask<Found> ExecuteAsync(
         PreparedQueryExecuteRequest request,

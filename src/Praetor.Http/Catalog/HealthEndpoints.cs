@@ -103,6 +103,7 @@ internal sealed class HealthEndpoints(ApiAgent agent)
         }
 
         var isValid = TryReadPassing(exchange.Query, out var passing);
+        var health = passing ? OnlyPassing : AllInstances;
         var tags = exchange.Query.All("tag").ToArray();
         return Reads.ReadCatalogAsync(
             exchange,
@@ -116,7 +117,7 @@ internal sealed class HealthEndpoints(ApiAgent agent)
                 ServiceName = exchange.PathRestText(),
                 ServiceTags = tags,
                 TagFilter = tags.Length > 0,
-                HealthFilterType = passing ? OnlyPassing : AllInstances,
+                HealthFilterType = health,
                 NodeMetaFilters = Reads.NodeMeta(exchange.Query),
                 Source = Reads.Near(exchange.Query, agent),
                 Connect = connect,
@@ -126,14 +127,16 @@ internal sealed class HealthEndpoints(ApiAgent agent)
             // Consul looks at ?passing when it has the instances, so the refusal has the headers of an answer.
             (it, reply) =>
                 isValid
-                    ? AnswerInstancesAsync(
-                        it,
-                        agent.TranslatesFor(it) ? reply.Nodes?.Select(WanAddresses.Of).ToList() : reply.Nodes
-                    )
+                    ? AnswerInstancesAsync(it, Translated(it, InstanceFilter.ByHealth(reply.Nodes, health)))
                     : it.AnswerBadRequestAsync("Invalid value for ?passing"),
             marksErrors: false
         );
     }
+
+    private IReadOnlyList<CheckServiceNode>? Translated(
+        ApiExchange exchange,
+        IReadOnlyList<CheckServiceNode>? instances
+    ) => agent.TranslatesFor(exchange) ? instances?.Select(WanAddresses.Of).ToList() : instances;
 
     private static ValueTask AnswerInstancesAsync(ApiExchange exchange, IReadOnlyList<CheckServiceNode>? instances) =>
         instances is InstanceList { Count: <= SharedInstancesMax } list && !exchange.IsIndented

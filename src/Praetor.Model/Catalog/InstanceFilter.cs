@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Catalog;
@@ -27,13 +28,24 @@ public static class InstanceFilter
             ];
         }
 
-        return request.HealthFilterType switch
-        {
-            OnlyPassing => list.Passing,
-            NotCritical => list.NotCritical,
-            _ => list,
-        };
+        return ByHealth(list, request.HealthFilterType);
     }
+
+    /// <summary>
+    /// Applies <see cref="ServiceSpecificRequest.HealthFilterType"/> to a reply, because servers of Consul before 1.20 ignore it. What another
+    /// process has sent is always an <see cref="InstanceList"/>.
+    /// </summary>
+    [return: NotNullIfNotNull(nameof(instances))]
+    public static IReadOnlyList<CheckServiceNode>? ByHealth(
+        IReadOnlyList<CheckServiceNode>? instances,
+        int filterType
+    ) =>
+        (instances, filterType) switch
+        {
+            (InstanceList list, OnlyPassing) => list.Passing,
+            (InstanceList list, NotCritical) => list.NotCritical,
+            _ => instances,
+        };
 
     /// <summary>The instances of the catalog that the request wants.</summary>
     public static IReadOnlyList<ServiceNode> Select(

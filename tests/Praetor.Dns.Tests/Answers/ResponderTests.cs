@@ -452,6 +452,17 @@ public sealed class ResponderTests
         );
     }
 
+    /// <summary>Bug: the agent relied on the server to leave them out.</summary>
+    [Fact]
+    public void Critical_instances_that_a_server_of_Consul_sends_are_left_out()
+    {
+        _catalog.IsConsul = true;
+        _catalog.Add("a", "10.1.0.1", "web", 80, HealthStatus.Passing);
+        _catalog.Add("b", "10.1.0.2", "web", 80, HealthStatus.Critical);
+
+        Assert.Equal(["web.service.consul. 0 A 10.1.0.1"], Ask("web.service.consul", RecordType.A).Answers);
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

@@ -17,7 +17,7 @@ public sealed class FakeCatalog : IServerLink
     /// <summary>Calls wait for it, as those to a server elsewhere do.</summary>
     public TaskCompletionSource? Delay { get; set; }
 
-    /// <summary>Whether it is one of Consul's servers, which do not know Praetor's own methods.</summary>
+    /// <summary>Whether it is one of Consul's servers, which do not know Praetor's own methods and do not filter by health.</summary>
     public bool IsConsul { get; set; }
 
     /// <summary>How old stale answers are.</summary>
@@ -121,7 +121,8 @@ public sealed class FakeCatalog : IServerLink
                         || request.ServiceTags!.All(tag => instance.Service.Tags?.Contains(tag) == true)
                     )
                     && instance.Checks!.All(check =>
-                        check.Status == HealthStatus.Passing
+                        IsConsul
+                        || check.Status == HealthStatus.Passing
                         || (request.HealthFilterType == 2 && check.Status == HealthStatus.Warning)
                     )
                 ),
