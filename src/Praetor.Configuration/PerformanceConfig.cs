@@ -31,6 +31,9 @@ public sealed record PerformanceConfig
     /// <summary>Whether queries that wait for the health of a service are answered from a subscription.</summary>
     public required bool UsesStreams { get; init; }
 
+    /// <summary>Whether a client agent may answer a read without a call of its own.</summary>
+    public required bool SharesReads { get; init; }
+
     internal static PerformanceConfig Read(ConfigReader read) =>
         new()
         {
@@ -41,5 +44,6 @@ public sealed record PerformanceConfig
             GrpcKeepaliveTimeout = read.Get(PerformanceKeys.GrpcKeepaliveTimeout),
             ServesStreams = read.Get(PerformanceKeys.RpcEnableStreaming),
             UsesStreams = read.Get(PerformanceKeys.UseStreamingBackend),
+            SharesReads = read.Get(PerformanceKeys.ShareReads),
         };
 }

@@ -131,6 +131,7 @@ public sealed class EveryKeyTests
                             is "cloud.node_id"
                                 or "cloud.node_name"
                                 or "acl_enforce_version_8"
+                                or "performance.share_reads"
                                 or "http_config.allowed_hosts",
                     key.Path
                 )

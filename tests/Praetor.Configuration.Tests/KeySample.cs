@@ -175,6 +175,7 @@ internal sealed record KeySample(string Path, string Type, string Note)
                 or "http_config.use_cache"
                 or "rpc.enable_streaming"
                 or "use_streaming_backend"
+                or "performance.share_reads"
                 or "skip_leave_on_interrupt"
                 or "verify_incoming"
                 or "telemetry.retry_failed_connection"

@@ -70,6 +70,15 @@ public sealed partial class RemoteServerLink(
         }
     }
 
+    /// <summary>The server that gets the next call; null if none is known.</summary>
+    public ServerAddress? Current()
+    {
+        lock (_gate)
+        {
+            return _choice.Current;
+        }
+    }
+
     /// <summary>Updates the list of live servers from the LAN pool. From any thread; does not wait.</summary>
     public void MembersChanged()
     {
@@ -253,14 +262,6 @@ public sealed partial class RemoteServerLink(
         if (_failures.IsDue(out var suppressed))
         {
             LogServerFailed(logger, server.Name, error.Text, suppressed);
-        }
-    }
-
-    private ServerAddress? Current()
-    {
-        lock (_gate)
-        {
-            return _choice.Current;
         }
     }
 

@@ -13,6 +13,9 @@ namespace Praetor.Agent.Streaming;
 /// <summary>Which subscription answers a query. The token is part of it: the server leaves out what the token may not read.</summary>
 internal readonly record struct ViewKey(string Datacenter, string Peer, string Service, bool IsConnect, string Token)
 {
+    /// <summary>The names and the token of a view, which the agent and a server keep. Queries with longer ones wait at a server.</summary>
+    public const int LengthMax = 1024;
+
     public int Length => Datacenter.Length + Peer.Length + Service.Length + Token.Length;
 
     public static ViewKey Of(ServiceSpecificRequest request) =>
@@ -24,6 +27,9 @@ internal readonly record struct ViewKey(string Datacenter, string Peer, string S
             request.Token
         );
 }
+
+/// <summary>The reply of a server that had the same instances as a view, and the timestamp at which its call began.</summary>
+internal sealed record Confirmation(long AskedAt, QueryMeta Reply);
 
 /// <summary>
 /// The instances of a service as a subscription delivers them, for all queries that wait for them. Its loop subscribes again when the
@@ -63,8 +69,24 @@ internal sealed partial class ServiceView(
     private TaskCompletionSource _changed = NewSignal();
     private int _callers;
     private bool _isOver;
+    private bool _isSubscribed;
+    private Confirmation? _confirmation;
 
     public ViewKey Key => key;
+
+    public bool IsOver => Volatile.Read(ref _isOver);
+
+    /// <inheritdoc cref="ViewContent.Bytes"/>
+    public long Bytes
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _content.Bytes;
+            }
+        }
+    }
 
     /// <summary>Follows the service until stopping, until no client has asked for a while, or until a server does not serve it.</summary>
     public async Task RunAsync(CancellationToken stopping)
@@ -84,6 +106,7 @@ internal sealed partial class ServiceView(
                 }
 
                 (status, var hasWorked) = await FollowAsync(ServerAfter(failures), isReset, ended.Token);
+                Unsubscribed();
                 failures = hasWorked ? 1 : failures + 1;
             }
 
@@ -116,14 +139,15 @@ internal sealed partial class ServiceView(
         }
     }
 
-    public void Leave()
+    /// <param name="mayBeKept">False if the view is to end soon unless another caller uses it.</param>
+    public void Leave(bool mayBeKept = true)
     {
         lock (_gate)
         {
             if (--_callers == 0 && !_isOver)
             {
                 // The view of a caller that may not read the service is empty, like that of a name which was made up.
-                var isKept = _content.Bytes > 0 && _kept.TryResize(_content.Bytes);
+                var isKept = mayBeKept && _content.Bytes > 0 && _kept.TryResize(_content.Bytes);
                 _unused.Restart(isKept ? UnusedMax : UnusedBriefly);
             }
         }
@@ -163,6 +187,25 @@ internal sealed partial class ServiceView(
             {
                 // The wait is over: the next round answers with what is there.
             }
+        }
+    }
+
+    /// <summary>Compares the view with a server's version. A confirmation lasts until the next one, a new snapshot, or the end of the subscription.</summary>
+    public void Confirm(ServiceVersion version, Confirmation confirmation)
+    {
+        lock (_gate)
+        {
+            var isSame = version.Index == _content.Index && version.Instances == _content.Instances.Count;
+            _confirmation = isSame && _isSubscribed && !_content.AwaitsSnapshot ? confirmation : null;
+        }
+    }
+
+    /// <summary>The instances, which are at least as new as the confirmation; null without one.</summary>
+    public (InstanceList Instances, ulong Index, Confirmation Confirmation)? ReadConfirmed()
+    {
+        lock (_gate)
+        {
+            return _confirmation is null || _isOver ? null : (_content.Instances, _content.Index, _confirmation);
         }
     }
 
@@ -227,6 +270,7 @@ internal sealed partial class ServiceView(
     {
         lock (_gate)
         {
+            _isSubscribed = true;
             return new SubscribeRequest
             {
                 Topic = key.IsConnect ? SubscriptionTopic.ServiceHealthConnect : SubscriptionTopic.ServiceHealth,
@@ -244,11 +288,20 @@ internal sealed partial class ServiceView(
     {
         lock (_gate)
         {
+            _confirmation = it is SnapshotBegin ? null : _confirmation;
             if (_content.Apply(it))
             {
                 _changed.SetResult();
                 _changed = NewSignal();
             }
+        }
+    }
+
+    private void Unsubscribed()
+    {
+        lock (_gate)
+        {
+            (_isSubscribed, _confirmation) = (false, null);
         }
     }
 

@@ -33,9 +33,6 @@ public sealed class ServiceViews(
     /// <summary>As many streams as a server allows on a connection; queries for further services wait at a server.</summary>
     private const int ViewsMax = 8000;
 
-    /// <summary>The names and the token of a view, which the agent and a server keep. Queries with longer ones wait at a server.</summary>
-    private const int KeyLengthMax = 1024;
-
     /// <summary>Some 50,000 usual instances. A view that does not fit is dropped soon after its last client has its answer.</summary>
     private const long UnusedBytesMax = 64 * 1024 * 1024;
 
@@ -131,7 +128,7 @@ public sealed class ServiceViews(
     }
 
     /// <summary>The view that answers, entered; null if there are too many, or if the key is too long.</summary>
-    private ServiceView? Enter(ViewKey key)
+    internal ServiceView? Enter(ViewKey key)
     {
         lock (_gate)
         {
@@ -140,7 +137,7 @@ public sealed class ServiceViews(
                 return view;
             }
 
-            if (_views.Count >= ViewsMax || key.Length > KeyLengthMax)
+            if (_views.Count >= ViewsMax || key.Length > ViewKey.LengthMax)
             {
                 return null;
             }

@@ -51,10 +51,13 @@ public sealed class StreamedHealth(IServerLink inner, WaitForHealth wait) : ISer
             ? WaitAsync<TReply>(health, cancellationToken)
             : inner.CallAsync(method, request, cancellationToken);
 
-    /// <summary>Queries that wait, and those of the cache, which follows the service. Queries that a subscription cannot answer go to the servers: distances, gateways' services and merged configuration.</summary>
+    /// <summary>Queries that wait, and those of the cache, which follows the service.</summary>
     private static bool IsStreamed(ServiceSpecificRequest request) =>
+        (request.MinQueryIndex > 0 || request.UseCache) && FitsView(request);
+
+    /// <summary>Queries that a subscription cannot answer go to the servers: distances, gateways' services and merged configuration.</summary>
+    internal static bool FitsView(ServiceSpecificRequest request) =>
         request is { Ingress: false, MergeCentralConfig: false }
-        && (request.MinQueryIndex > 0 || request.UseCache)
         && request.ServiceName.Length > 0
         && request.Source.Node.Length == 0
         && request.SamenessGroup.Length == 0;

@@ -33,6 +33,9 @@ internal sealed class ViewContent
     public InstanceList Instances =>
         _list ??= new InstanceList([.. _instances.Values.Select(static it => it.Instance)]);
 
+    /// <summary>Whether a snapshot has begun and is not complete.</summary>
+    public bool AwaitsSnapshot => _next is not null;
+
     /// <summary>The encoded size of the instances; 0 if there are none.</summary>
     public long Bytes { get; private set; }
 

@@ -47,6 +47,14 @@ internal static class PerformanceKeys
         )
         .HasEffect();
 
+    public static readonly ConfigKey<bool> ShareReads = Keys.Bool(
+            "performance.share_reads",
+            true,
+            "Let equal reads share a call to the servers, and answer frequent stale reads of a service from a subscription."
+        )
+        .ClientOnly()
+        .HasEffect();
+
     public static readonly ConfigKey<bool> UseStreamingBackend = Keys.Bool(
             "use_streaming_backend",
             true,

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using Praetor.Dns.Messages;
+using Praetor.Foundation.Text;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Rpc;
 
@@ -146,6 +147,7 @@ internal sealed class NameGrammar(DnsSettings settings)
         {
             Token = settings.Token,
             AllowStale = settings.AllowStale,
+            MaxStaleDuration = GoDuration.From(settings.StaleMax),
             Datacenter = place.Datacenter,
             PeerName = place.Peer,
             ServiceName = service,

@@ -16,7 +16,8 @@ public sealed class Jitter(Random random)
     /// <summary>Any time between zero and the given one.</summary>
     public TimeSpan Within(TimeSpan max) => max * NextShare();
 
-    private double NextShare()
+    /// <summary>Any number from 0 to 1.</summary>
+    public double NextShare()
     {
         lock (_gate)
         {

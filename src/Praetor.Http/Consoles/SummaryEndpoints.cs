@@ -44,7 +44,7 @@ internal sealed class SummaryEndpoints(ApiAgent agent)
             return;
         }
 
-        var isConsul = error.Text.Contains("rpc: can't find ", StringComparison.Ordinal);
+        var isConsul = error.IsUnknownMethod;
         await (isConsul ? SummarizeHereAsync(exchange, request) : exchange.AnswerErrorAsync(error));
     }
 

@@ -30,4 +30,10 @@ public static class HealthMethods
         ChecksInStateRequest,
         IndexedHealthChecks
     >("Health.ChecksInState");
+
+    /// <summary>Tells a client agent whether its subscriptions are up to date. Consul's servers lack it.</summary>
+    public static readonly RpcMethod<ServiceVersionsRequest, ServiceVersions> ServiceVersions = Family.Add<
+        ServiceVersionsRequest,
+        ServiceVersions
+    >("Praetor.ServiceVersions");
 }

@@ -15,6 +15,9 @@ public sealed record RpcError(RpcErrorKind Kind, string Text)
     /// <summary>No prepared query has the ID or name.</summary>
     public static RpcError QueryNotFound { get; } = new(RpcErrorKind.NotFound, WellKnownErrors.QueryNotFound);
 
+    /// <summary>Whether the server lacks the method, as those of Consul lack Praetor's own.</summary>
+    public bool IsUnknownMethod => Text.Contains("rpc: can't find ", StringComparison.Ordinal);
+
     /// <summary>The request cannot be carried out as it is.</summary>
     public static RpcError Invalid(string text) => new(RpcErrorKind.Invalid, text);
 

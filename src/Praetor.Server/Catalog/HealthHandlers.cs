@@ -1,5 +1,6 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Filters;
+using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Rpc;
@@ -22,6 +23,7 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
         table.Add(HealthMethods.ServiceChecks, AnsweredBy.UpToDateServer, ServiceChecksAsync);
         table.Add(HealthMethods.ChecksInState, AnsweredBy.UpToDateServer, ChecksInStateAsync);
         table.Add(HealthMethods.ServiceNodes, AnsweredBy.UpToDateServer, ServiceNodesAsync);
+        table.Add(HealthMethods.ServiceVersions, AnsweredBy.UpToDateServer, ServiceVersionsAsync);
     }
 
     private ValueTask<RpcResult<IndexedHealthChecks>> NodeChecksAsync(
@@ -177,6 +179,41 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
             ResultsFilteredByAcls = instances.Count < found.Value.Count,
         };
     }
+
+    private ValueTask<RpcResult<ServiceVersions>> ServiceVersionsAsync(
+        ServiceVersionsRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    ) =>
+        request.Services?.Count > ServiceVersionsRequest.ServicesMax
+            ? ValueTask.FromResult<RpcResult<ServiceVersions>>(RpcError.Invalid("Too many services"))
+            : queries.RunAsync(
+                request with
+                {
+                    MinQueryIndex = 0,
+                },
+                caller,
+                (view, _, rights) => new ServiceVersions { Services = [.. VersionsOf(request, view, rights)] },
+                cancellationToken
+            );
+
+    private static IEnumerable<ServiceVersion> VersionsOf(
+        ServiceVersionsRequest request,
+        StateView view,
+        Authorizer rights
+    ) =>
+        from name in (request.Services ?? []).Distinct(NameCase.Comparer)
+        where name.Length > 0 && rights.CanRead(AclResource.Service, name, "")
+        let found = view.CheckServiceNodes(null, name)
+        let readable = rights.Readable(found.Value, CatalogRights.CanRead).Count
+        // An anonymous client is not told that there is more.
+        where readable > 0 && (readable == found.Value.Count || rights.IsAnonymous)
+        select new ServiceVersion
+        {
+            Name = name,
+            Index = found.Index,
+            Instances = readable,
+        };
 
     private ValueTask<RpcResult<IndexedHealthChecks>> ReadChecksAsync(
         QueryOptions request,

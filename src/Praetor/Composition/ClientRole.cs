@@ -23,6 +23,8 @@ internal sealed class ClientRole : IAgentRole
     private readonly OutgoingCalls _outgoing;
     private readonly RemoteServerLink _link;
     private readonly ServiceViews _views;
+    private readonly SharingMetrics _sharing;
+    private readonly StaleReads? _stale;
 
     public ClientRole(
         AgentConfig config,
@@ -57,8 +59,10 @@ internal sealed class ClientRole : IAgentRole
                 Meters = meters,
             }
         );
+        _sharing = new SharingMetrics(meters);
+        var calls = CallsOf(config);
         _views = new ServiceViews(
-            _link,
+            calls,
             () => _link.ServersForSubscriptions,
             _outgoing.Grpc,
             config.Http.QueryWaits,
@@ -66,7 +70,10 @@ internal sealed class ClientRole : IAgentRole
             TimeProvider.System,
             loggers.CreateLogger<ServiceViews>()
         );
-        Link = config.Performance.UsesStreams ? new StreamedHealth(_link, _views.WaitAsync) : _link;
+        _stale = config.Performance is { SharesReads: true, UsesStreams: true }
+            ? new StaleReads(calls, _views, config.Node.Datacenter, _sharing, TimeProvider.System)
+            : null;
+        Link = config.Performance.UsesStreams ? new StreamedHealth(_stale ?? calls, _views.WaitAsync) : calls;
         Snapshots = new RemoteSnapshots(
             new SnapshotDialer(_outgoing.Dialer),
             _outgoing.Connections,
@@ -94,6 +101,10 @@ internal sealed class ClientRole : IAgentRole
         background.Run("server-choice", _link.RunAsync, stopping);
         background.Run("tokens", Tokens.RunAsync, stopping);
         background.Run("service-views", _views.RunAsync, stopping);
+        if (_stale is not null)
+        {
+            background.Run("stale-reads", _stale.RunAsync, stopping);
+        }
     }
 
     public void Apply(AgentConfig config)
@@ -129,7 +140,20 @@ internal sealed class ClientRole : IAgentRole
         Tokens.Dispose();
         _views.Dispose();
         _link.Dispose();
+        _sharing.Dispose();
     }
+
+    private IServerLink CallsOf(AgentConfig config) =>
+        config.Performance.SharesReads
+            ? new SharedCalls(
+                _link,
+                _link.Current,
+                config.Http.QueryWaits,
+                new Jitter(new Random()),
+                _sharing,
+                TimeProvider.System
+            )
+            : _link;
 
     /// <summary>The servers that are alive. As for calls, a server is lost when gossip no longer reports it as alive.</summary>
     private IReadOnlyList<SnapshotServer> SnapshotServers() =>

@@ -10,7 +10,7 @@ using Praetor.TestKit.Storage;
 namespace Praetor.Simulation.Servers;
 
 /// <summary>What outlives the crashes of a server: its identity, its address and its disk.</summary>
-internal sealed class ServerSlot(ServerWorld world, int number)
+internal sealed class ServerSlot(ServerWorld world, int number) : ICallTarget
 {
     public const int WanPort = 8302;
     private const int ServerPort = 8300;

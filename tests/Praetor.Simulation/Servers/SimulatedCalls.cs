@@ -1,3 +1,4 @@
+using System.Net;
 using Praetor.Links;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
@@ -5,10 +6,10 @@ using Praetor.Model.Rpc;
 namespace Praetor.Simulation.Servers;
 
 /// <summary>
-/// Calls from one server to another: objects instead of bytes, with the delays, partitions and lost answers of the network. The
+/// Calls to a server: objects instead of bytes, with the delays, partitions and lost answers of the network. The
 /// protocol itself is tested in Praetor.Rpc.Tests.
 /// </summary>
-internal sealed class SimulatedCalls(ServerWorld world, SimulatedServer caller) : IRemoteServers
+internal sealed class SimulatedCalls(ServerWorld world, IPEndPoint caller, Func<bool> hasCrashed) : IRemoteServers
 {
     // As long as it takes to find that a server does not answer.
     private static readonly TimeSpan BrokenAfter = TimeSpan.FromSeconds(3);
@@ -49,5 +50,5 @@ internal sealed class SimulatedCalls(ServerWorld world, SimulatedServer caller) 
     }
 
     private bool IsConnected(SimulatedServer called) =>
-        !caller.HasCrashed && !called.HasCrashed && world.Reaches(caller.Address, called.Address);
+        !hasCrashed() && !called.HasCrashed && world.Reaches(caller, called.Address);
 }

@@ -9,14 +9,14 @@ namespace Praetor.Simulation.Servers;
 
 /// <summary>The key/value store of a simulated server, as the agent beside it calls it.</summary>
 /// <param name="world">The servers.</param>
-/// <param name="slot">The server that is called.</param>
+/// <param name="target">What is called.</param>
 /// <param name="random">How long the clients take.</param>
-internal sealed class SimulatedKvServer(ServerWorld world, ServerSlot slot, Random random) : IKvServer
+/// <param name="pauseMax">The longest pause before a call, in milliseconds.</param>
+internal sealed class SimulatedKvServer(ServerWorld world, ICallTarget target, Random random, int pauseMax = 200)
+    : IKvServer
 {
     /// <summary>A node of its own for the sessions: those of a server's node end when the leader removes a failed server.</summary>
     public const string ClientsNode = "clients";
-
-    private const int PauseMax = 200;
 
     public async Task<SeenKey?> ReadAsync(string key)
     {
@@ -102,7 +102,7 @@ internal sealed class SimulatedKvServer(ServerWorld world, ServerSlot slot, Rand
         TRequest request
     )
     {
-        await world.Pools.PassAsync(TimeSpan.FromMilliseconds(random.Next(1, PauseMax)));
-        return await slot.TryAsync(method, request);
+        await world.Pools.PassAsync(TimeSpan.FromMilliseconds(random.Next(1, pauseMax)));
+        return await target.TryAsync(method, request);
     }
 }

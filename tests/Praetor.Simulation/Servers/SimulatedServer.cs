@@ -76,7 +76,7 @@ internal sealed class SimulatedServer
                 Ids = new SeededIdSource(new Random(world.Time.Random.Next())),
                 Threads = new SimLoops(world.Time),
                 Servers = static () => [],
-                Remote = new SimulatedCalls(world, this),
+                Remote = new SimulatedCalls(world, slot.Address, () => HasCrashed),
                 RaftDialer = new SimulatedDialer(_port, world),
                 SnapshotDialer = new SimulatedDialer(_port, world),
                 Peers = new SimulatedPeers(world, this),

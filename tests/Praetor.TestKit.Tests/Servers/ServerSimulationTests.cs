@@ -11,6 +11,10 @@ public sealed class ServerSimulationTests
         Parallel.For(1, Effort.IsFull ? 101 : 41, static seed => ServerScenario.Run(seed));
 
     [Fact]
+    public void Shared_reads_of_a_client_agent_break_no_property_in_simulated_runs() =>
+        Parallel.For(1, Effort.IsFull ? 41 : 5, static seed => AgentScenario.Run(seed));
+
+    [Fact]
     public void Mesh_of_two_datacenters_breaks_no_property_in_simulated_runs() =>
         Parallel.For(1, Effort.IsFull ? 41 : 3, static seed => MeshScenario.Run(seed));
 

@@ -1,0 +1,34 @@
+using System.Diagnostics.Metrics;
+
+namespace Praetor.Agent.Servers;
+
+/// <summary>Measures the reads that a client agent answers without a call of their own. From any thread.</summary>
+public sealed class SharingMetrics : IDisposable
+{
+    private readonly Meter _meter;
+    private readonly Counter<long> _shared;
+    private readonly Histogram<double> _age;
+
+    /// <param name="meters">Null: nothing is reported.</param>
+    public SharingMetrics(IMeterFactory? meters)
+    {
+        const string Name = "praetor.agent.reads";
+        _meter = meters?.Create(Name) ?? new Meter(Name);
+        _shared = _meter.CreateCounter<long>(
+            "praetor.agent.reads.shared",
+            "{request}",
+            "Reads that got the result of the call of an equal read"
+        );
+        _age = _meter.CreateHistogram<double>(
+            "praetor.agent.reads.age",
+            "s",
+            "The greatest possible age of an answer from a subscription; above two seconds, its server has not heard from a leader"
+        );
+    }
+
+    internal void Shared() => _shared.Add(1);
+
+    internal void AnsweredFromView(TimeSpan age) => _age.Record(age.TotalSeconds);
+
+    public void Dispose() => _meter.Dispose();
+}

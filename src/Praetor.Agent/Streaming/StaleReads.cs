@@ -1,0 +1,319 @@
+using Praetor.Agent.Loops;
+using Praetor.Agent.Servers;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Links;
+using Praetor.Model.Catalog;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Agent.Streaming;
+
+/// <summary>
+/// Answers frequent stale reads of a service's health, such as those of DNS, from its <see cref="ServiceView"/>. From any thread.
+/// </summary>
+/// <remarks>
+/// A silent subscription may be idle or dead. So a view answers only while a server has recently confirmed it: once a second, one call for
+/// each token gets the versions of all its services. That call also checks the token, and tells how far the server is behind its leader.
+/// </remarks>
+/// <param name="inner">Answers everything else, and confirms.</param>
+/// <param name="views">Has the subscriptions.</param>
+/// <param name="datacenter">The agent's own. Reads for another one are passed on.</param>
+/// <param name="metrics">Gets the age of each answer.</param>
+/// <param name="time">For the ages and the rounds.</param>
+public sealed class StaleReads(
+    IServerLink inner,
+    ServiceViews views,
+    string datacenter,
+    SharingMetrics metrics,
+    TimeProvider time
+) : IServerLink
+{
+    // A service is followed while it has this many reads in as many rounds. Fewer reads cost the servers less than the rounds would.
+    private const int ReadsMin = 10;
+
+    // Services whose reads are counted. A further one gets its place when one that is seldom read is dropped.
+    private const int CountedMax = 4 * ServiceVersionsRequest.ServicesMax;
+
+    // Some 50,000 usual instances. A view that no longer fits is left in the next round, and its reads go to the servers.
+    private const long BytesMax = 64 * 1024 * 1024;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+
+    // A round may take a second before reads go to the servers again.
+    private static readonly TimeSpan ConfirmedFor = 2 * Interval;
+
+    // A server of Consul logs each call of a method that it lacks.
+    private static readonly TimeSpan UnsupportedPause = TimeSpan.FromMinutes(10);
+
+    private readonly WakeSignal _wake = new(time);
+
+    // Guards the fields below, and the counts of the services.
+    private readonly Lock _gate = new();
+    private readonly Dictionary<ViewKey, Service> _services = [];
+    private long _writtenAt = long.MinValue;
+
+    public ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
+        RpcMethod<TRequest, TReply> method,
+        TRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        if (method != (object)HealthMethods.ServiceNodes || request is not ServiceSpecificRequest read || !Serves(read))
+        {
+            return ChangesAnswers(method)
+                ? WriteAsync(method, request, cancellationToken)
+                : inner.CallAsync(method, request, cancellationToken);
+        }
+
+        var key = ViewKey.Of(read);
+        return TryAnswer(key, read, out var isCounted) is TReply reply ? ValueTask.FromResult(RpcResult.Of(reply))
+            : isCounted ? inner.CallAsync(method, request, cancellationToken)
+            : CountAsync(key, inner.CallAsync(method, request, cancellationToken));
+    }
+
+    /// <summary>Follows and confirms the services that are read often, until stopping.</summary>
+    public async Task RunAsync(CancellationToken stopping)
+    {
+        while (true)
+        {
+            await _wake.WaitAsync(TimeSpan.MaxValue, stopping);
+            await Task.Delay(Interval, time, stopping);
+            var followed = BeginRound();
+            var errors = await Task.WhenAll(
+                followed
+                    .GroupBy(static it => it.Key.Token, StringComparer.Ordinal)
+                    .Select(it => ConfirmAsync(it, stopping))
+            );
+            if (Array.Exists(errors, static it => it is { IsUnknownMethod: true }))
+            {
+                followed.ForEach(Drop);
+                await Task.Delay(UnsupportedPause, time, stopping);
+            }
+        }
+    }
+
+    private bool Serves(ServiceSpecificRequest read) =>
+        read
+            is {
+                AllowStale: true,
+                RequireConsistent: false,
+                MinQueryIndex: 0,
+                Connect: false,
+                PeerName: "",
+                Filter: ""
+            }
+        && (read.Datacenter.Length == 0 || read.Datacenter == datacenter)
+        && StreamedHealth.FitsView(read);
+
+    private static bool ChangesAnswers(RpcMethod method) =>
+        !method.IsRead
+        && (
+            method.Name is "Catalog.Register" or "Catalog.Deregister" or "Txn.Apply"
+            || method.Name.StartsWith("ACL.", StringComparison.Ordinal)
+        );
+
+    /// <summary>A client that registers and then looks up must not overtake the event, so earlier confirmations no longer count.</summary>
+    private async ValueTask<RpcResult<TReply>> WriteAsync<TRequest, TReply>(
+        RpcMethod<TRequest, TReply> method,
+        TRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        var result = await inner.CallAsync(method, request, cancellationToken);
+        lock (_gate)
+        {
+            _writtenAt = time.GetTimestamp();
+        }
+
+        return result;
+    }
+
+    private IndexedCheckServiceNodes? TryAnswer(ViewKey key, ServiceSpecificRequest read, out bool isCounted)
+    {
+        Service? service;
+        long writtenAt;
+        lock (_gate)
+        {
+            isCounted = _services.TryGetValue(key, out service);
+            if (service is null)
+            {
+                return null;
+            }
+
+            service.Reads++;
+            writtenAt = _writtenAt;
+        }
+
+        if (
+            service.View?.ReadConfirmed() is not var (instances, index, confirmation)
+            || confirmation.AskedAt <= writtenAt
+        )
+        {
+            return null;
+        }
+
+        var elapsed = time.GetElapsedTime(confirmation.AskedAt);
+        var age = GoDuration.From(elapsed + confirmation.Reply.LastContact.ToTimeSpan());
+        if (elapsed > ConfirmedFor || (read.MaxStaleDuration > GoDuration.Zero && age > read.MaxStaleDuration))
+        {
+            return null;
+        }
+
+        metrics.AnsweredFromView(age.ToTimeSpan());
+        return new IndexedCheckServiceNodes
+        {
+            Nodes = read.Select(instances),
+            Index = index,
+            LastContact = age,
+            KnownLeader = confirmation.Reply.KnownLeader,
+            ConsistencyLevel = read.ConsistencyLevel,
+            Backend = StreamedHealth.Streaming,
+        };
+    }
+
+    /// <summary>Nothing is kept for a caller that may read no instance, or for a name that was made up.</summary>
+    private async ValueTask<RpcResult<TReply>> CountAsync<TReply>(ViewKey key, ValueTask<RpcResult<TReply>> call)
+    {
+        var result = await call;
+        if (
+            result.Error is null
+            && result.Value is IndexedCheckServiceNodes { Nodes.Count: > 0, ResultsFilteredByAcls: false } reply
+        )
+        {
+            var service = new Service(key) { Bytes = WireRecords.LengthOf(reply) };
+            lock (_gate)
+            {
+                if (_services.Count < CountedMax && key.Length <= ViewKey.LengthMax)
+                {
+                    _services.TryAdd(key, service);
+                }
+            }
+
+            _wake.Raise();
+        }
+
+        return result;
+    }
+
+    /// <summary>Drops the services that are seldom read, and returns as many of the frequent ones as the limits allow.</summary>
+    private List<Service> BeginRound()
+    {
+        List<(Service Service, bool? IsFrequent)> counted;
+        lock (_gate)
+        {
+            counted = [.. _services.Values.Select(static it => (it, it.CountRound()))];
+        }
+
+        var (followed, bytes) = (new List<Service>(), 0L);
+        // Those with a view first, so that they keep their places.
+        foreach (var (service, isFrequent) in counted.OrderBy(static it => it.Service.View is null))
+        {
+            service.Bytes = service.View?.Bytes is > 0 and var held ? held : service.Bytes;
+            var sum = bytes + service.Bytes;
+            if (isFrequent == true && followed.Count < ServiceVersionsRequest.ServicesMax && sum <= BytesMax)
+            {
+                followed.Add(service);
+                bytes = sum;
+            }
+            else if (isFrequent == false)
+            {
+                Drop(service);
+            }
+            else
+            {
+                service.LeaveView();
+            }
+        }
+
+        if (counted.Count > 0)
+        {
+            _wake.Raise();
+        }
+
+        return followed;
+    }
+
+    private async Task<RpcError?> ConfirmAsync(IGrouping<string, Service> ofToken, CancellationToken stopping)
+    {
+        var request = new ServiceVersionsRequest
+        {
+            Token = ofToken.Key,
+            AllowStale = true,
+            Services = [.. ofToken.Select(static it => it.Key.Service)],
+        };
+        var askedAt = time.GetTimestamp();
+        var result = await CallDeadline.RunAsync(
+            ended => inner.CallAsync(HealthMethods.ServiceVersions, request, ended),
+            ConfirmedFor,
+            time,
+            stopping
+        );
+        // The subscriptions stay while the servers are in trouble: new ones would add to it.
+        if (!result.TryGet(out var reply, out var error) && error.Kind != RpcErrorKind.PermissionDenied)
+        {
+            return error;
+        }
+
+        var versions = (reply?.Services ?? []).ToLookup(static it => it.Name, StringComparer.Ordinal);
+        foreach (var service in ofToken)
+        {
+            if (
+                reply is null
+                || versions[service.Key.Service].FirstOrDefault() is not { } version
+                || service.View is { IsOver: true }
+            )
+            {
+                Drop(service);
+                continue;
+            }
+
+            service.View ??= views.Enter(service.Key);
+            service.View?.Confirm(version, new Confirmation(askedAt, reply));
+        }
+
+        return error;
+    }
+
+    private void Drop(Service service)
+    {
+        lock (_gate)
+        {
+            _services.Remove(service.Key);
+        }
+
+        service.LeaveView();
+    }
+
+    private sealed class Service(ViewKey key)
+    {
+        private int _rounds;
+        private bool? _isFrequent;
+
+        public ViewKey Key => key;
+
+        public long Reads { get; set; }
+
+        /// <summary>Entered while the service is followed. Set by the loop only.</summary>
+        public ServiceView? View { get; set; }
+
+        /// <summary>The encoded size of its instances when they were last seen.</summary>
+        public long Bytes { get; set; }
+
+        public void LeaveView()
+        {
+            View?.Leave(mayBeKept: false);
+            View = null;
+        }
+
+        /// <summary>Whether it is read often; null while that is not known yet.</summary>
+        public bool? CountRound()
+        {
+            if (Reads >= ReadsMin || ++_rounds >= ReadsMin)
+            {
+                (_isFrequent, Reads, _rounds) = (Reads >= ReadsMin, 0, 0);
+            }
+
+            return _isFrequent;
+        }
+    }
+}

@@ -1,0 +1,173 @@
+using System.Runtime.CompilerServices;
+using Microsoft.Extensions.Logging.Abstractions;
+using Praetor.Agent.Servers;
+using Praetor.Agent.Streaming;
+using Praetor.Foundation.Text;
+using Praetor.Links;
+using Praetor.Model.Catalog;
+using Praetor.Model.Membership;
+using Praetor.Model.Rpc;
+using Praetor.Model.Subscriptions;
+using Praetor.TestKit.Simulation;
+using Xunit;
+
+namespace Praetor.Agent.Tests.Streaming;
+
+/// <summary>When stale reads are answered from a view, in simulated time. The server's subscriptions are silent after their snapshot.</summary>
+public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
+{
+    private static readonly ServiceSpecificRequest Web = new() { ServiceName = "web", AllowStale = true };
+
+    private readonly SimWorld _world = new(1);
+    private CheckServiceNode[] _instances = [new()];
+    private ServiceVersion _version = new() { Index = 5, Instances = 1 };
+    private RpcError? _refusal;
+    private int _confirmations;
+    private int _subscriptions;
+
+    [Fact]
+    public void Frequent_reads_are_answered_from_a_subscription_that_ends_with_them() =>
+        Run(async link =>
+        {
+            var reply = await ReadOftenAsync(link, Web);
+            Assert.Equal((StreamedHealth.Streaming, 5UL, true), (reply.Backend, reply.Index, reply.KnownLeader));
+            Assert.InRange(reply.LastContact.ToTimeSpan().TotalSeconds, 3, 4.1);
+            Assert.Equal(0, (await ReadAsync(link, Web with { AllowStale = false })).Backend);
+            Assert.Equal(0, (await ReadAsync(link, Web with { Token = "other" })).Backend);
+            Assert.Equal(0, (await ReadAsync(link, Web with { MaxStaleDuration = GoDuration.FromSeconds(2) })).Backend);
+            await PassAsync(15);
+            Assert.Equal(0, _subscriptions);
+        });
+
+    [Theory]
+    [InlineData(6, 1, null)]
+    [InlineData(4, 1, null)]
+    [InlineData(5, 2, null)]
+    [InlineData(5, 1, "ACL not found")]
+    [InlineData(5, 1, WellKnownErrors.NoServers)]
+    public void View_that_is_not_confirmed_does_not_answer(ulong index, int instances, string? error) =>
+        Run(async link =>
+        {
+            await ReadOftenAsync(link, Web);
+            (_version, _refusal) = (
+                new() { Index = index, Instances = instances },
+                error is null ? null : RpcError.Of(error)
+            );
+            await PassAsync(2.01);
+            Assert.Equal(0, (await ReadAsync(link, Web)).Backend);
+        });
+
+    [Fact]
+    public void Read_after_a_registration_through_this_agent_goes_to_a_server() =>
+        Run(async link =>
+        {
+            await ReadOftenAsync(link, Web);
+            await link.CallAsync(CatalogMethods.Register, new(), CancellationToken.None);
+            Assert.Equal(0, (await ReadAsync(link, Web)).Backend);
+        });
+
+    [Fact]
+    public void Server_of_Consul_is_asked_once_and_gets_no_subscription() =>
+        Run(async link =>
+        {
+            _refusal = RpcError.Of("rpc: can't find service Praetor.ServiceVersions");
+            Assert.Equal((0, 1, 0), ((await ReadOftenAsync(link, Web)).Backend, _confirmations, _subscriptions));
+        });
+
+    [Theory]
+    [InlineData(0, 0, 0)]
+    [InlineData(1, 0, ServiceVersionsRequest.ServicesMax)]
+    [InlineData(1, 1 << 20, 63)]
+    public void Subscriptions_need_a_readable_instance_and_are_limited_in_number_and_bytes(
+        int instances,
+        int bytes,
+        int expected
+    ) =>
+        Run(async link =>
+        {
+            _instances =
+            [
+                .. Enumerable.Repeat(
+                    new CheckServiceNode { Checks = [new() { Output = new string('x', bytes) }] },
+                    instances
+                ),
+            ];
+            await Task.WhenAll(
+                Enumerable.Range(0, 300).Select(it => ReadOftenAsync(link, Web with { Token = $"{it}" }))
+            );
+            Assert.Equal(expected, _subscriptions);
+        });
+
+    ValueTask<RpcResult<TReply>> IServerLink.CallAsync<TRequest, TReply>(
+        RpcMethod<TRequest, TReply> method,
+        TRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        _confirmations += request is ServiceVersionsRequest ? 1 : 0;
+        object reply = request switch
+        {
+            ServiceVersionsRequest when _refusal is not null => _refusal,
+            ServiceVersionsRequest => new ServiceVersions
+            {
+                Services = [_version with { Name = "web" }],
+                KnownLeader = true,
+                LastContact = GoDuration.FromSeconds(3),
+            },
+            ServiceSpecificRequest => new IndexedCheckServiceNodes { Nodes = _instances },
+            _ => new EmptyReply(),
+        };
+        return ValueTask.FromResult(reply is RpcError error ? error : RpcResult.Of((TReply)reply));
+    }
+
+    async IAsyncEnumerable<SubscriptionEvent> IRemoteSubscriptions.SubscribeAsync(
+        ServerAddress server,
+        SubscribeRequest request,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        _subscriptions++;
+        using var ended = cancellationToken.Register(() => _subscriptions--);
+        yield return new InstancesChanged(5, [new InstanceChange(_instances[0], IsGone: false)]);
+        yield return new SnapshotEnd(5);
+        await Task.Delay(Timeout.InfiniteTimeSpan, _world, cancellationToken);
+    }
+
+    private void Run(Func<StaleReads, Task> test) =>
+        _world.Run(
+            async () =>
+            {
+                using var metrics = new SharingMetrics(meters: null);
+                using var views = new ServiceViews(
+                    this,
+                    static () => [new("a", "dc1", "a:8300", UsesTls: false)],
+                    this,
+                    default,
+                    new Random(1),
+                    _world,
+                    NullLogger<ServiceViews>.Instance
+                );
+                var link = new StaleReads(this, views, "dc1", metrics, _world);
+                Task[] loops = [views.RunAsync(CancellationToken.None), link.RunAsync(CancellationToken.None)];
+                await test(link);
+                Assert.DoesNotContain(loops, static it => it.IsCompleted);
+            },
+            TimeSpan.FromHours(1)
+        );
+
+    private Task PassAsync(double seconds) => Task.Delay(TimeSpan.FromSeconds(seconds), _world, CancellationToken.None);
+
+    private async Task<IndexedCheckServiceNodes> ReadOftenAsync(StaleReads link, ServiceSpecificRequest request)
+    {
+        for (var read = 0; read < 45; read++)
+        {
+            await ReadAsync(link, request);
+            await PassAsync(0.1);
+        }
+
+        return await ReadAsync(link, request);
+    }
+
+    private static async Task<IndexedCheckServiceNodes> ReadAsync(StaleReads link, ServiceSpecificRequest request) =>
+        (await link.CallAsync(HealthMethods.ServiceNodes, request, CancellationToken.None)).Value;
+}
