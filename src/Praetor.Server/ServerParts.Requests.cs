@@ -203,6 +203,12 @@ internal sealed partial class ServerParts
             _seams.Time
         );
         var notes = new JournalNotes(_proposals, _settings);
-        return new SnapshotHandlers(Raft, Tokens, remote, notes, _settings, _seams.Time, LeaderTasks.Wake);
+        return new SnapshotHandlers(Raft, Tokens, remote, notes, _settings, _seams.Time, RestoredAsync);
+
+        Task RestoredAsync()
+        {
+            LeaderTasks.Wake();
+            return new LeaderAnnouncement(_seams.Lan, _settings, Logger<LeaderAnnouncement>()).AnnounceRestoreAsync();
+        }
     }
 }

@@ -18,7 +18,7 @@ namespace Praetor.Agent.Events;
 /// <param name="nodeName">This agent's name.</param>
 /// <param name="local">Its services, for events with a service filter.</param>
 /// <param name="server">Calls a server, which broadcasts fired events.</param>
-/// <param name="leaderChanged">Called when a leader is elected; must not wait.</param>
+/// <param name="leaderChanged">Called when a leader is elected or has restored a snapshot; must not wait.</param>
 /// <param name="remoteExecRequested">Called for an event of <c>consul exec</c>; must not wait.</param>
 /// <param name="orderWaits">Called when the leader has an order for this agent; must not wait.</param>
 /// <param name="seams">The clock, and IDs for events fired here.</param>
@@ -49,6 +49,10 @@ public sealed partial class AgentEvents(
         {
             var name = received.Payload ?? [];
             LogNewLeader(logger, Encoding.UTF8.GetString(name.AsSpan(0, Math.Min(name.Length, LeaderNameBytesMax))));
+            leaderChanged();
+        }
+        else if (received.Name == PoolEventNames.Restored)
+        {
             leaderChanged();
         }
         else if (received.Name == PoolEventNames.OrderWaits)

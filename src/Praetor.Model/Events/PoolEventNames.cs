@@ -11,4 +11,7 @@ public static class PoolEventNames
 
     /// <summary>The leader has an order for the agent whose name is the payload. Praetor's own.</summary>
     public const string OrderWaits = "praetor:order";
+
+    /// <summary>A snapshot was restored, so the catalog may lack what agents have registered. Praetor's own.</summary>
+    public const string Restored = "praetor:restored";
 }

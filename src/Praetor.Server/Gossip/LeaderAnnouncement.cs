@@ -13,23 +13,25 @@ internal sealed partial class LeaderAnnouncement(
     ILogger<LeaderAnnouncement> logger
 )
 {
-    public void AddTo(LeaderTasks tasks) => tasks.Add("leader-announcement", AnnounceAsync);
+    public void AddTo(LeaderTasks tasks) =>
+        tasks.Add("leader-announcement", ended => AnnounceAsync(PoolEventNames.NewLeader, ended));
 
-    private async Task AnnounceAsync(CancellationToken cancellationToken)
+    /// <summary>Has the agents compare their services with the restored catalog.</summary>
+    public Task AnnounceRestoreAsync() => AnnounceAsync(PoolEventNames.Restored, CancellationToken.None);
+
+    private async Task AnnounceAsync(string eventName, CancellationToken cancellationToken)
     {
         var name = Encoding.UTF8.GetBytes(settings.NodeName);
-        if (
-            await lan.FireEventAsync(PoolEventNames.NewLeader, name, coalesces: false, cancellationToken) is { } refusal
-        )
+        if (await lan.FireEventAsync(eventName, name, coalesces: false, cancellationToken) is { } refusal)
         {
-            LogNotAnnounced(logger, refusal);
+            LogNotAnnounced(logger, eventName, refusal);
         }
     }
 
     [LoggerMessage(
         EventId = 5114,
         Level = LogLevel.Warning,
-        Message = "failed to broadcast new leader event: error={Error}"
+        Message = "failed to broadcast new leader event: event={Name} error={Error}"
     )]
-    private static partial void LogNotAnnounced(ILogger logger, string error);
+    private static partial void LogNotAnnounced(ILogger logger, string name, string error);
 }

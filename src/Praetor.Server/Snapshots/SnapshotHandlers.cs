@@ -14,7 +14,7 @@ namespace Praetor.Server.Snapshots;
 
 /// <summary>Saves this server's state as an archive, and restores archives into the whole group if this server leads it.</summary>
 /// <param name="others">Has the leader, or a server of another datacenter, do what this server may not.</param>
-/// <param name="restored">Called after a state was restored: members may have to be registered again.</param>
+/// <param name="restored">Called after a state was restored: members and their services may have to be registered again.</param>
 internal sealed class SnapshotHandlers(
     RaftNode raft,
     TokenResolver tokens,
@@ -22,7 +22,7 @@ internal sealed class SnapshotHandlers(
     JournalNotes notes,
     ServerSettings settings,
     TimeProvider time,
-    Action restored
+    Func<Task> restored
 ) : ISnapshotLink
 {
     // A small archive can unpack to anything. Consul has no bound; states of a hundredth of this are large.
@@ -200,7 +200,7 @@ internal sealed class SnapshotHandlers(
         if (status == GroupStatus.Done)
         {
             await notes.RestoredAsync(meta.Id, author);
-            restored();
+            await restored();
             return null;
         }
 

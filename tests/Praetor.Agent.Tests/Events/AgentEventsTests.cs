@@ -125,6 +125,13 @@ public sealed class AgentEventsTests : IServerLink, IDisposable
     }
 
     [Fact]
+    public void Restore_is_reported_like_a_new_leader()
+    {
+        _events.Receive(new SerfEvent.User(1, "praetor:restored", null, Coalesces: false));
+        Assert.Equal(1, _leaderChanges);
+    }
+
+    [Fact]
     public void New_leader_event_is_reported_and_not_listed_as_a_user_event()
     {
         _events.Receive(new SerfEvent.User(1, "consul:new-leader", "s2"u8.ToArray(), Coalesces: false));
