@@ -120,13 +120,7 @@ internal sealed class CandidateRole : RoleState
 
     private void Ask(ServerId voter)
     {
-        var request = new RaftMessage.RequestVote(_core.Self, voter, _isPreVote ? _core.Term.Next : _core.Term)
-        {
-            LastLog = _core.Log.Last,
-            LastLogTerm = _core.Log.LastTerm,
-            IsPreVote = _isPreVote,
-            IsTransfer = _isTransfer,
-        };
+        var request = Voting.Request(_core, voter, _isPreVote, _isTransfer);
         if (_isPreVote)
         {
             _core.Send(request);

@@ -6,19 +6,22 @@ namespace Praetor.Consensus.Core;
 internal sealed class FollowerRole : RoleState
 {
     private readonly RaftCore _core;
+    private readonly LeaderSearch? _search;
     private ServerId? _leader;
     private TimeSpan? _heardAt;
     private TimeSpan _campaignAt;
 
     /// <param name="isStart">
     /// The process has just started, and was in a group before. It may have answered a leader just before, whose lease relies on this server giving no
-    /// vote for an election timeout, and has forgotten it. So it acts as if it had heard from a leader now.
+    /// vote for an election timeout, and has forgotten it. So it acts as if it had heard from a leader now, unless its
+    /// <see cref="LeaderSearch"/> shows that there is none.
     /// </param>
     public FollowerRole(RaftCore core, ServerId? leader, bool isStart)
     {
         _core = core;
         _leader = leader;
         _heardAt = isStart || leader is not null ? core.Now : null;
+        _search = isStart && !core.IsOnlyVoter && core.Configuration.IsVoter(core.Self) ? new LeaderSearch(core) : null;
 
         // The only voter campaigns at once: no other server can lead.
         _campaignAt = leader is null && core.IsOnlyVoter ? core.Now : core.Now + core.RandomElectionTimeout();
@@ -28,7 +31,9 @@ internal sealed class FollowerRole : RoleState
 
     public override ServerId? Leader => _leader;
 
-    public override TimeSpan TickAt => _campaignAt;
+    public override TimeSpan TickAt => _search?.AskAt < _campaignAt ? _search.AskAt : _campaignAt;
+
+    public bool HasSearched => _search is not null;
 
     /// <summary>When the leader was last heard; null if never.</summary>
     public TimeSpan? HeardAt => _leader is null ? null : _heardAt;
@@ -53,8 +58,22 @@ internal sealed class FollowerRole : RoleState
     /// <summary>There is no leader, and all know it at about the same time.</summary>
     public void CampaignSoon() => _campaignAt = _core.IsOnlyVoter ? _core.Now : _core.Now + _core.RandomSpread();
 
+    public void SearchAnswered(RaftMessage.VoteReply reply)
+    {
+        if (_search?.IsCompletedBy(reply) == true)
+        {
+            // One after another, because processes that start are slow, and campaigns that overlap can cost an election timeout.
+            var place = _core
+                .Configuration.Servers.TakeWhile(it => it.Id != _core.Self)
+                .Count(static it => it.Suffrage == Suffrage.Voter);
+            _heardAt = null;
+            _campaignAt = _core.Now + _core.RandomSpread() + (_core.Options.ElectionTimeout / 16 * place);
+        }
+    }
+
     public override void Tick()
     {
+        _search?.Tick();
         if (_core.Now < _campaignAt)
         {
             return;
@@ -96,6 +115,7 @@ internal sealed class FollowerRole : RoleState
     {
         _leader = leader;
         _heardAt = _core.Now;
+        _search?.Stop();
         PostponeElection();
     }
 

@@ -329,6 +329,11 @@ internal sealed class RaftCore
             case RaftMessage.RequestVote request:
                 Voting.Requested(this, request);
                 return;
+            case RaftMessage.VoteReply { IsPreVote: true } reply
+                when Role is FollowerRole { HasSearched: true } follower:
+                // Its term is not taken over: in a new term this server would vote at once.
+                follower.SearchAnswered(reply);
+                return;
             case RaftMessage.VoteReply { IsPreVote: true, IsGranted: true } granted:
                 Role.Receive(granted);
                 return;

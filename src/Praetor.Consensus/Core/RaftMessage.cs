@@ -100,6 +100,9 @@ internal abstract record RaftMessage(ServerId From, ServerId To, Term Term)
         /// <summary>The voter has neither log nor snapshot: it says nothing about what is committed.</summary>
         public bool HasNoLog { get; init; }
 
+        /// <summary>In the answer to a pre-vote: the voter neither leads nor follows a leader. For <see cref="LeaderSearch"/>.</summary>
+        public bool HasNoLeader { get; init; }
+
         public override RaftMessage ToRefusal(Term term) => this with { Term = term, IsGranted = false };
     }
 

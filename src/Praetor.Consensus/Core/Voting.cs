@@ -49,6 +49,15 @@ internal static class Voting
         core.SendWhenDurable(Reply(core, request, isGranted: true));
     }
 
+    public static RaftMessage.RequestVote Request(RaftCore core, ServerId voter, bool isPreVote, bool isTransfer) =>
+        new(core.Self, voter, isPreVote ? core.Term.Next : core.Term)
+        {
+            LastLog = core.Log.Last,
+            LastLogTerm = core.Log.LastTerm,
+            IsPreVote = isPreVote,
+            IsTransfer = isTransfer,
+        };
+
     /// <summary>A granted pre-vote carries the term that was asked about, a refusal our own: so the candidate learns of a newer term.</summary>
     public static RaftMessage.VoteReply Reply(RaftCore core, RaftMessage.RequestVote request, bool isGranted) =>
         new(core.Self, request.From, request.IsPreVote && isGranted ? request.Term : core.Term)
@@ -56,6 +65,7 @@ internal static class Voting
             IsGranted = isGranted,
             IsPreVote = request.IsPreVote,
             HasNoLog = core.Log.Last == default,
+            HasNoLeader = request.IsPreVote && core.Role is not LeaderRole && core.Role.Leader is null,
             ReplyTo = request.ReplyTo,
         };
 

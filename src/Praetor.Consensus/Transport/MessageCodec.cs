@@ -180,6 +180,7 @@ internal sealed class MessageCodec(ServerId self, string address)
                         {
                             Term = vote.Term.Value,
                             Granted = vote.IsGranted,
+                            HasNoLeader = vote.HasNoLeader,
                             HasNoLog = vote.HasNoLog,
                         }
                     )
@@ -240,6 +241,7 @@ internal sealed class MessageCodec(ServerId self, string address)
                 answer.CheckSender(request.To, group);
                 return Vote(request, answer.Granted ? request.Term : new Term(answer.Term), answer.Granted, true) with
                 {
+                    HasNoLeader = answer.HasNoLeader,
                     HasNoLog = answer.HasNoLog,
                 };
             case RaftMessage.RequestVote:

@@ -183,6 +183,40 @@ public sealed class ElectionPaperTests
         Assert.True(bench.Only<RaftMessage.VoteReply>().IsGranted);
     }
 
+    [Theory]
+    [InlineData(true, false, true)]
+    [InlineData(false, false, false)] // c leads, follows, is a server of Consul, or cannot be reached.
+    [InlineData(true, true, false)]
+    public void Server_that_has_just_started_votes_and_campaigns_once_all_others_have_no_leader(
+        bool isLastLeaderless,
+        bool hearsLeader,
+        bool isFree
+    )
+    {
+        var bench = new CoreBench().Tick(0.1);
+        Assert.True(bench.Only<RaftMessage.RequestVote>("c").IsPreVote);
+        bench.Receive(Vote("b", 7, isPreVote: true, isGranted: false) with { HasNoLeader = true });
+        if (hearsLeader)
+        {
+            bench.Receive(Entries("b", 1, 1, 1, 1));
+        }
+
+        bench.Receive(Vote("c", 2, isPreVote: true) with { HasNoLeader = isLastLeaderless });
+        var answer = bench.Receive(AskedBy("b", 8, 1, 1, isPreVote: true)).Only<RaftMessage.VoteReply>();
+        Assert.Equal((isFree, !hearsLeader), (answer.IsGranted, answer.HasNoLeader));
+        Assert.Equal(isFree ? RaftRole.PreCandidate : RaftRole.Follower, bench.Tick(0.1).Core.Role.Kind);
+    }
+
+    [Fact]
+    public void Leader_does_not_say_that_there_is_no_leader() =>
+        Assert.False(
+            new CoreBench()
+                .Lead()
+                .Receive(AskedBy("b", 3, 2, 2, isPreVote: true))
+                .Only<RaftMessage.VoteReply>()
+                .HasNoLeader
+        );
+
     [Fact] // 5.2: If the leader's term is at least as large as the candidate's, the candidate returns to follower state.
     public void Candidate_follows_the_winner_of_its_term()
     {

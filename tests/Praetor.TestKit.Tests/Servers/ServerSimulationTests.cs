@@ -30,5 +30,20 @@ public sealed class ServerSimulationTests
     public void A_follower_catches_up_on_a_slow_link_by_the_log_or_by_a_snapshot(int seed) => CatchUpScenario.Run(seed);
 
     [Fact]
+    public void Servers_that_all_start_again_have_a_leader_before_an_election_timeout()
+    {
+        var world = new ServerWorld(seed: 1);
+        world.Run(async () =>
+        {
+            await Task.WhenAll(world.Slots.Select(static slot => slot.StartAsync()));
+            await world.Pools.PassAsync(TimeSpan.FromSeconds(15));
+            await Task.WhenAll(world.Slots.Select(static slot => slot.CrashAsync(losesPower: true)));
+            await Task.WhenAll(world.Slots.Select(static slot => slot.StartAsync()));
+            await world.Pools.PassAsync(TimeSpan.FromMilliseconds(600));
+            Assert.NotNull(world.Leader);
+        });
+    }
+
+    [Fact]
     public void A_run_follows_from_its_seed() => Assert.Equal(ServerScenario.Run(1), ServerScenario.Run(1));
 }

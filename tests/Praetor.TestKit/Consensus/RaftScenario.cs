@@ -168,6 +168,11 @@ internal sealed class RaftScenario
     private void SurviveShortStall()
     {
         _cluster.RunUntil(() => _cluster.Servers.All(server => server.StallsUntil < _cluster.Now), HealedWithin);
+        // A write to a stalled disk can outlast the faults by seconds, and rightly costs the leadership.
+        _cluster.RunUntil(
+            () => !_cluster.Servers.Any(static server => server.Core?.WritingSince < FaultsLast),
+            HealedWithin
+        );
         _cluster.RunUntil(_cluster.Now + TimeSpan.FromSeconds(0.2));
         if (_cluster.Leader is not { Core.Term: var term } leader)
         {

@@ -24,4 +24,8 @@ internal sealed partial record RequestPreVoteResponse : RpcHeader
     /// <summary>Not in HashiCorp Raft, which ignores it: <see cref="Core.RaftMessage.VoteReply.HasNoLog"/>.</summary>
     [WireField(OmitEmpty = true)]
     public bool HasNoLog { get; init; }
+
+    /// <summary>Not in HashiCorp Raft either: <see cref="Core.RaftMessage.VoteReply.HasNoLeader"/>.</summary>
+    [WireField(OmitEmpty = true)]
+    public bool HasNoLeader { get; init; }
 }
