@@ -12,16 +12,38 @@ internal sealed partial class Rejoin(
     ILogger logger
 )
 {
+    // An address at which nothing answers takes the whole timeout of a stream, so further attempts begin beside it: as many as a large group has servers.
+    private const int AtOnceMax = 5;
+    private static readonly TimeSpan Stagger = TimeSpan.FromMilliseconds(500);
+
     private readonly (string Name, string Address)[] _addresses = AddressesOf(
         remembered,
         options.Member.Name,
         seams.Random
     );
 
+    private int _tried;
+    private volatile bool _hasJoined;
+
     public async Task RunAsync(CancellationToken stopping)
     {
-        foreach (var (name, address) in _addresses)
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, Math.Min(AtOnceMax, _addresses.Length))
+                .Select(it => TryInTurnAsync(Stagger * it, stopping))
+        );
+        if (_addresses.Length > 0 && !_hasJoined)
         {
+            LogNotRejoined(logger, options.Pool);
+        }
+    }
+
+    private async Task TryInTurnAsync(TimeSpan pause, CancellationToken stopping)
+    {
+        await Task.Delay(pause, seams.Time, stopping);
+        while (!_hasJoined && Interlocked.Increment(ref _tried) is var next && next <= _addresses.Length)
+        {
+            var (name, address) = _addresses[next - 1];
             var result = await pool.JoinAsync(
                 [name.Contains('/', StringComparison.Ordinal) ? address : $"{name}/{address}"],
                 ignoresOldEvents: true,
@@ -29,14 +51,9 @@ internal sealed partial class Rejoin(
             );
             if (result.Joined > 0)
             {
+                _hasJoined = true;
                 LogRejoined(logger, options.Pool, address);
-                return;
             }
-        }
-
-        if (_addresses.Length > 0)
-        {
-            LogNotRejoined(logger, options.Pool);
         }
     }
 
