@@ -127,6 +127,17 @@ public sealed class AgentScenario : ICallTarget
 
     private async Task CheckAgesAsync(bool isCutOff)
     {
+        // A follower whose connection has not recovered from the faults rightly confirms an old state.
+        await _world.UntilAsync(
+            "all servers follow the leader",
+            async () =>
+            {
+                await ChangeServiceAsync();
+                var commit = _world.Leader?.Running?.Server.Raft.Commit;
+                await _world.Pools.PassAsync(FollowerLagMax);
+                return _world.Running.All(it => it.Server.Raft.Applied >= commit);
+            }
+        );
         await _world.UntilAsync(
             "the view answers",
             async () => await ReadServiceAsync() is { Backend: StreamedHealth.Streaming }

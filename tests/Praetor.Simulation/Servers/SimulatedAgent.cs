@@ -4,6 +4,7 @@ using Praetor.Agent.Membership;
 using Praetor.Agent.Servers;
 using Praetor.Agent.Streaming;
 using Praetor.Foundation.Loops;
+using Praetor.Foundation.Text;
 using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Membership;
@@ -90,7 +91,13 @@ internal sealed class SimulatedAgent : IRemoteServers, IRemoteSubscriptions, IDi
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        var query = new ServiceSpecificRequest { ServiceName = request.Key, AllowStale = true };
+        // A short wait, because a simulated call notices the crash of its server only when it returns.
+        var query = new ServiceSpecificRequest
+        {
+            ServiceName = request.Key,
+            AllowStale = true,
+            MaxQueryTime = GoDuration.FromSeconds(1),
+        };
         yield return new SnapshotBegin();
         while (
             (await CallAsync(server, HealthMethods.ServiceNodes, query, cancellationToken)).TryGet(out var reply, out _)
