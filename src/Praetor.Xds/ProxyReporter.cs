@@ -1,8 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Agent;
 using Praetor.Foundation.Wire;
-using Praetor.Gossip.Serf;
-using Praetor.Model.Membership;
 using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
 
@@ -71,14 +69,7 @@ internal sealed partial class ProxyReporter(LocalAgent agent, XdsServer server, 
 
     private async ValueTask SendAsync(List<ProxyStatus> proxies, CancellationToken stopping)
     {
-        // A server of Consul would log an error for each report.
-        if (
-            agent.Pools.Lan.View.Members.Any(static it =>
-                it.Status == MemberStatus.Alive
-                && it.Tags.GetValueOrDefault("role") == MemberRoles.Server
-                && !MemberVersion.IsPraetor(it.Tags)
-            )
-        )
+        if (agent.Pools.HasConsulServer)
         {
             return;
         }

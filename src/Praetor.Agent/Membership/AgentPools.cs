@@ -82,6 +82,14 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
             member.Status == MemberStatus.Alive && member.Tags.GetValueOrDefault("role") == MemberRoles.Server
         );
 
+    /// <summary>Whether one of them is Consul's, which logs an error for each call of a method that only Praetor has.</summary>
+    public bool HasConsulServer =>
+        Lan.View.Members.Any(static member =>
+            member.Status == MemberStatus.Alive
+            && member.Tags.GetValueOrDefault("role") == MemberRoles.Server
+            && !MemberVersion.IsPraetor(member.Tags)
+        );
+
     /// <summary>
     /// The datacenters with servers in the pool between datacenters, and this agent's own, ordered by name.
     /// </summary>

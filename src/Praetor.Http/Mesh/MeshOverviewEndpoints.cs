@@ -119,7 +119,10 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
             return error;
         }
 
-        var traffic = await ReadTrafficAsync(exchange, datacenter);
+        var traffic =
+            datacenter == agent.Datacenter && agent.Agent.Pools.HasConsulServer
+                ? []
+                : await ReadTrafficAsync(exchange, datacenter);
         await _graphTurn.AcquireAsync(exchange.Aborted);
         try
         {

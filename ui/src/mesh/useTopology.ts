@@ -34,6 +34,7 @@ export interface MeshEdge {
 export interface Topology {
   Services: MeshService[];
   Edges: MeshEdge[];
+  Truncated?: boolean;
 }
 
 export const nameOfEdge = ({ Source, Destination }: MeshEdge) => `${Source} → ${Destination}`;

@@ -36,6 +36,7 @@ export function TopologyPage({ dc }: { dc: string }) {
               <ServiceField dc={dc} label={t.focus} value={focus} onChange={setFocus} />
               {focus && <ChoiceField label={t.hops} choices={['1', '2', '3']} value={hops || '1'} onChange={setHops} />}
             </div>
+            {whole.Truncated && <p className="notice warning">{t.truncated}</p>}
             <div className="wide-only">
               <Card title={t.counts(topology.Services.length, topology.Edges.length)} aside={t.legend}>
                 <Graph dc={dc} topology={topology} />

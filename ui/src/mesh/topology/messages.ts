@@ -16,6 +16,7 @@ export const useText = defineMessages(
     denied: (share: string) => `${share} denied`,
     legend:
       'Width: rate. Amber, red: errors. Grey: no traffic seen. Dashed: denied. Dotted: intention only. 2/3: healthy sidecars.',
+    truncated: 'There are too many connections, and some are left out.',
     empty: 'No service of the mesh is visible',
     emptyAdvice: 'Register a service with connect.sidecar_service, or sign in with a token that may read one.',
   },
@@ -32,6 +33,7 @@ export const useText = defineMessages(
     failed: (share) => `${share} 失败`,
     denied: (share) => `${share} 被拒绝`,
     legend: '线宽：速率。黄、红：错误。灰：未见流量。虚线：被拒绝。点线：仅见于访问意图。2/3：健康的边车。',
+    truncated: '连接过多，部分未显示。',
     empty: '没有可见的网格服务',
     emptyAdvice: '请使用 connect.sidecar_service 注册服务，或用有读取权限的令牌登录。',
   },
