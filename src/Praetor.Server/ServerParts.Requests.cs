@@ -105,7 +105,7 @@ internal sealed partial class ServerParts
         new OverviewHandlers(_store, _seams.Time).AddTo(methods);
         new DiscoveryChainHandlers(_queries, _settings).AddTo(methods);
         new TopologyHandlers(_queries, _proposals, _settings).AddTo(methods);
-        new ProxyReportHandlers(_seams.Lan, _store, _seams.Time).AddTo(methods);
+        new ProxyReportHandlers(_seams.Lan, _store, Raft, _seams.Time).AddTo(methods);
         new ExportHandlers(_queries, _settings).AddTo(methods);
         _authority.AddTo(methods, _queries);
         new CoordinateHandlers(_coordinates, _queries, _store, _seams.Servers).AddTo(methods);

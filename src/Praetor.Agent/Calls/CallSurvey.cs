@@ -35,7 +35,7 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
             return error;
         }
 
-        _involved.AddRange(callers.Select(it => (source.ServiceName, source.Datacenter, it)));
+        _involved.AddRange(callers.Select(it => (source.ServiceName, source.Datacenter, NamesOf(it))));
         _steps.Add(CallSteps.OfCallers(source.ServiceName, callers, destination));
         _steps.Add(CallSteps.OfRoute(destination, resolvers.Take(TargetsMax).Select(static it => it[0])));
         var left = TargetsMax;
@@ -53,6 +53,14 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
         await ExamineProxiesAsync();
         return new CallExplanation { Steps = [.. _steps.Distinct()] };
     }
+
+    /// <summary>What finds the report of its proxy. Whole instances would keep the replies for all targets in memory.</summary>
+    private static CheckServiceNode NamesOf(CheckServiceNode instance) =>
+        new()
+        {
+            Node = new() { Name = instance.Node?.Name ?? "" },
+            Service = new() { ID = instance.Service?.ID ?? "", Kind = instance.Service?.Kind ?? "" },
+        };
 
     private async ValueTask<RpcResult<List<CheckServiceNode>>> CallersAsync()
     {
@@ -153,7 +161,7 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
 
         if (target.Peer.Length == 0)
         {
-            _involved.AddRange(instances.Select(it => (target.Service, target.Datacenter, it)));
+            _involved.AddRange(instances.Select(it => (target.Service, target.Datacenter, NamesOf(it))));
         }
 
         return CallSteps.OfInstances(target, instances);

@@ -7,6 +7,9 @@ namespace Praetor.Http.Consoles;
 /// <summary>One line of a console's list of services, accumulated from the instances and proxies of the service.</summary>
 internal sealed class ServiceSummary
 {
+    // The set stays in memory until the client has read the answer. Further tags are left out.
+    private const int TagsMax = 10_000;
+
     private readonly SortedSet<string> _tags = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _nodes = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _sources = new(StringComparer.Ordinal);
@@ -42,7 +45,7 @@ internal sealed class ServiceSummary
         _isNative |= service.Connect.Native;
         _instances.Add((node.Name, service.ID));
         _nodes.Add(node.Name);
-        _tags.UnionWith(service.Tags ?? []);
+        _tags.UnionWith((service.Tags ?? []).Take(TagsMax - _tags.Count));
         if (service.Meta?.GetValueOrDefault("external-source") is { Length: > 0 } source)
         {
             _sources.Add(source);

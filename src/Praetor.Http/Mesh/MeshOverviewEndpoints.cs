@@ -23,9 +23,6 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
 
     private readonly AgentRights _rights = new(agent);
 
-    // A graph takes up to 100 ms, outside the turns that a server gives to its own methods.
-    private readonly AsyncSlots _graphTurn = new(1);
-
     public IEnumerable<Route> Routes =>
         [
             new Route("/v1/praetor/mesh/explain", ["GET"], ExplainAsync),
@@ -84,13 +81,19 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
             var result = await ReadTopologyAsync(exchange, rights);
             await (
                 result.TryGet(out var topology, out var error)
-                    ? exchange.AnswerJsonAsync(topology)
+                    ? agent.Turns.RunAsync(
+                        exchange,
+                        CatalogMethods.ServiceDump,
+                        topology,
+                        static (it, compute) => it.AnswerJsonAsync(compute())
+                    )
                     : exchange.AnswerErrorAsync(error)
             );
         }
     }
 
-    private async ValueTask<RpcResult<MeshTopology>> ReadTopologyAsync(ApiExchange exchange, Authorizer rights)
+    /// <returns>Computes the topology from what was read.</returns>
+    private async ValueTask<RpcResult<Func<MeshTopology>>> ReadTopologyAsync(ApiExchange exchange, Authorizer rights)
     {
         var datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter);
         var list = new IntentionListRequest
@@ -123,17 +126,7 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
             datacenter == agent.Datacenter && agent.Agent.Pools.HasConsulServer
                 ? []
                 : await ReadTrafficAsync(exchange, datacenter);
-        await _graphTurn.AcquireAsync(exchange.Aborted);
-        try
-        {
-            // Behind the work that waits for a thread.
-            await Task.Yield();
-            return GraphOf(intentions.Intentions ?? [], rights).Of(sidecars, datacenter, traffic);
-        }
-        finally
-        {
-            _graphTurn.Release();
-        }
+        return RpcResult.Of(() => GraphOf(intentions.Intentions ?? [], rights).Of(sidecars, datacenter, traffic));
     }
 
     private CallGraph GraphOf(IReadOnlyList<Intention> intentions, Authorizer rights) =>

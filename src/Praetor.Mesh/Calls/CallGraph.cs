@@ -28,20 +28,20 @@ public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsBy
             static it => it.Service?.Proxy.DestinationServiceName ?? "",
             StringComparer.Ordinal
         );
-        var declared = DeclaredIn(sidecars, datacenter).Distinct().Take(SizeMax / EdgeSize).ToList();
-        var (isDeclared, size) = (declared.ToHashSet(), 0L);
+        var declared = DeclaredIn(sidecars, datacenter).ToHashSet();
         var observed = traffic.ToLookup(static it => (it.Source, it.Destination));
-        var edges = declared
+        var pairs = declared
             .Union(_byEnds.Select(static it => it.Key))
             .Union(observed.Select(static it => it.Key))
-            .TakeWhile(it => (size += it.Source.Length + it.Destination.Length + EdgeSize) <= SizeMax)
             .Where(static it => it is (not Any, not Any))
+            .ToList();
+        var edges = Limited(pairs)
             .OrderBy(static it => it.Source, StringComparer.Ordinal)
             .ThenBy(static it => it.Destination, StringComparer.Ordinal)
             .Select(it =>
                 Decided(it) with
                 {
-                    Declared = isDeclared.Contains(it),
+                    Declared = declared.Contains(it),
                     Traffic = observed[it].FirstOrDefault(),
                 }
             )
@@ -60,13 +60,30 @@ public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsBy
         {
             Services = [.. services],
             Edges = edges,
-            Truncated = size > SizeMax,
+            Truncated = edges.Count < pairs.Count,
         };
     }
 
     /// <summary>Whether the deciding intention looks at each request: its path, method, headers or JWT.</summary>
     internal static bool IsConditional(Intention? deciding) =>
         deciding is { Permissions.Count: > 0 } or { Action: "allow", Jwt: not null };
+
+    /// <summary>Leaves out the edges of the services that have most, so that one service cannot displace those of others.</summary>
+    private static IEnumerable<(string Source, string Destination)> Limited(
+        List<(string Source, string Destination)> pairs
+    )
+    {
+        var outgoing = pairs
+            .CountBy(static it => it.Source, StringComparer.Ordinal)
+            .ToDictionary(StringComparer.Ordinal);
+        var incoming = pairs
+            .CountBy(static it => it.Destination, StringComparer.Ordinal)
+            .ToDictionary(StringComparer.Ordinal);
+        var size = 0L;
+        return pairs
+            .OrderBy(it => Math.Max(outgoing[it.Source], incoming[it.Destination]))
+            .TakeWhile(it => (size += it.Source.Length + it.Destination.Length + EdgeSize) <= SizeMax);
+    }
 
     private static IEnumerable<(string Source, string Destination)> DeclaredIn(
         ServiceDump sidecars,

@@ -1,5 +1,6 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.State;
 
@@ -18,6 +19,9 @@ internal sealed class CatalogLimits(StateStore store)
 
     // A change of a node visits all its instances and checks. Five times an external node with 5,000 instances that have a check each.
     private const int RecordsMax = 50_000;
+
+    // Each upstream costs the loop that applies the log time, and the server port takes requests of 64 MiB. Eight times the body of an HTTP request.
+    private const long ServiceBytesMax = 4 * 1024 * 1024;
 
     // Guards _unapplied, whose arrays are replaced and never changed. Its size is bounded by the budget of requests.
     private readonly Lock _gate = new();
@@ -44,8 +48,13 @@ internal sealed class CatalogLimits(StateStore store)
             fault ??= FaultOfChecks(view, ofNode, ref bytesLeft) ?? FaultOfCount(view, ofNode, rights);
         }
 
-        return new Admission(this, writes, fault);
+        return new Admission(this, writes, fault ?? FaultOfLength(services, rights));
     }
+
+    private static string? FaultOfLength(IEnumerable<(string Node, NodeService Service)> services, Authorizer rights) =>
+        !rights.AllowsEverything && services.Sum(static it => WireRecords.LengthOf(it.Service)) > ServiceBytesMax
+            ? $"The services of one request are longer than {ServiceBytesMax} bytes"
+            : null;
 
     /// <returns>The unapplied writes to the node, the given one last.</returns>
     private NodeWrite[] Add(NodeWrite write)

@@ -1,6 +1,7 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Consensus;
+using Praetor.Consensus.Driver;
 using Praetor.Gossip.Pool;
-using Praetor.Model.Membership;
 using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
@@ -10,7 +11,7 @@ using Praetor.State;
 namespace Praetor.Server.Mesh;
 
 /// <summary>Collects the states and the traffic of proxies on the leader, because client agents have no port on which they could be asked.</summary>
-internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, TimeProvider time)
+internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, RaftNode raft, TimeProvider time)
 {
     private readonly ProxyReports _reports = new(time);
 
@@ -43,15 +44,16 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Time
             return denial;
         }
 
-        if (lan.View.Find(report.Node) is not { } member)
+        if (lan.View.Find(report.Node) is null)
         {
             return RpcError.Invalid("The node is no member of the gossip pool");
         }
 
-        // Only servers configure the proxies of other nodes.
-        var isServer = member.Tags.GetValueOrDefault("role") == MemberRoles.Server;
-        var proxies = (report.Proxies ?? []).Where(it => isServer || it.Node == report.Node).ToList();
+        // Only servers configure the proxies of other nodes. Any member can call itself a server in gossip, but cannot become a voter.
         var view = store.View();
+        var id = view.Node(watch: null, report.Node).Value?.ID;
+        var isServer = raft.View.Configuration.Servers.Any(it => it.Id.Value == id && it.Suffrage == Suffrage.Voter);
+        var proxies = (report.Proxies ?? []).Where(it => isServer || it.Node == report.Node).ToList();
         var hasTrafficRoom = _traffic.TryReplace(
             report.Node,
             proxies.FindAll(it => it.Traffic is not null && TrafficSums.MayReport(it, view.FindService(it.Node, it.ID)))

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Acl.Authorizer;
+using Praetor.Acl.Tokens;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Text;
 using Praetor.Model.Rpc;

@@ -120,7 +120,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         RunRenewal(role, agent);
         _interfaces = new NodeInterfaces(agent, role, certificates, _access, _loggers);
         _reload = StartReloads(agent, certificates);
-        RunMemoryTrim();
+        RunProcessLoops();
 
         // 6. The interfaces.
         var control = new ProcessControl(_reload.ReloadAsync, LeaveAndEndAsync, () => role.Stats(agent));
@@ -275,11 +275,16 @@ internal sealed partial class AgentNode : IAsyncDisposable
         }
     }
 
-    private void RunMemoryTrim()
+    private void RunProcessLoops()
     {
         if (_signals.OwnsProcess)
         {
             _background.Run("memory-trim", new MemoryTrim(PreciseClock.Instance).RunAsync, _stopping.Token);
+        }
+
+        if (_signals.OwnsProcess && _config.Node.Server)
+        {
+            _background.Run("pool-watchdog", PoolWatchdog.RunAsync, _stopping.Token);
         }
     }
 

@@ -167,7 +167,6 @@ internal sealed class ServerRole : IAgentRole
     public void Run(Background background, CancellationToken stopping)
     {
         _server.Run(background, stopping);
-        background.Run("pool-watchdog", PoolWatchdog.RunAsync, stopping);
         background.Run("server-port", _port.RunAsync, stopping);
         background.Run("server-connections", _outgoing.Connections.RunAsync, stopping);
         background.Run("server-presence", _presence.RunAsync, stopping);

@@ -29,9 +29,10 @@ public sealed class CallGraphTests
         var topology = new CallGraph([], allowsByDefault: true, static _ => true).Of(
             new() { Nodes = [new() { Service = sidecar }] },
             "dc1",
-            []
+            [new() { Source = "billing", Destination = "pay" }]
         );
 
+        Assert.Equal("pay", topology.Edges?[0].Destination);
         Assert.Equal((isTruncated, isTruncated), (topology.Truncated, topology.Edges?.Count < upstreams));
     }
 }

@@ -1,6 +1,7 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Rules;
 using Praetor.Model.Catalog;
+using Praetor.Model.Proxies;
 using Praetor.Server.Catalog;
 using Praetor.State;
 using Xunit;
@@ -46,6 +47,17 @@ public sealed class CatalogLimitsTests
         Register(Tagged, [check]);
 
         Assert.Equal($"The checks of one request {Repeated}", FaultOf(null, [.. Enumerable.Repeat(check, 19)]));
+    }
+
+    /// <summary>Bug: one sidecar with 200,000 upstreams kept all other writes waiting for four seconds.</summary>
+    [Theory]
+    [InlineData(5_000, false)]
+    [InlineData(50_000, true)]
+    public void Services_of_a_limited_token_are_limited_in_bytes(int upstreams, bool isRefused)
+    {
+        var sidecar = Web with { Proxy = new() { Upstreams = [.. Enumerable.Repeat(new Upstream(), upstreams)] } };
+
+        Assert.Equal(isRefused, FaultOf(sidecar, [], Authorizer.DenyAll) is not null);
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Rules;
+using Praetor.Acl.Tokens;
 using Praetor.Model.Rpc;
 using Praetor.Server.Requests;
 using Praetor.TestKit.Clocks;

@@ -1,8 +1,13 @@
-using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Loops;
 using Praetor.Model.Rpc;
+using Rights = Praetor.Acl.Authorizer.Authorizer;
 
-namespace Praetor.Server.Requests;
+namespace Praetor.Acl.Tokens;
+
+/// <summary>Who is charged for work.</summary>
+/// <param name="Account">The same for all calls of one token.</param>
+/// <param name="Token">The secret, which is resolved again after a wait unless the rights are <see cref="Rights.DenyAll"/>.</param>
+public readonly record struct TurnTaker(string Method, string Account, string Token, Rights Rights);
 
 /// <summary>
 /// Lets the calls of a method take turns while they use much of the processors. A read collects its records before rights are applied, and one
@@ -15,10 +20,10 @@ namespace Praetor.Server.Requests;
 /// <param name="processors">How many the process may use.</param>
 /// <param name="time">The clock.</param>
 /// <param name="stillHas">Whether the token with a secret still has these rights.</param>
-internal sealed class CallTurns(
+public sealed class CallTurns(
     int processors,
     TimeProvider time,
-    Func<string, Authorizer, CancellationToken, ValueTask<bool>> stillHas
+    Func<string, Rights, CancellationToken, ValueTask<bool>> stillHas
 )
 {
     // An account may use a quarter of the processors without turns. That is less than the turns give, so that calls stay in turns while they queue.
@@ -39,6 +44,9 @@ internal sealed class CallTurns(
     private readonly Balance[] _tokens = new Balance[Accounts];
     private readonly Balance[] _methods = new Balance[Accounts];
 
+    /// <summary>Work that takes less is not charged.</summary>
+    public TimeSpan CheapMax { get; init; }
+
     private TimeSpan Now => time.GetElapsedTime(_began);
 
     /// <summary>Begins work: at once, or in its turn. A caller that may do everything never waits, since it has other ways to stop a server.</summary>
@@ -46,7 +54,7 @@ internal sealed class CallTurns(
     /// <returns>Its result; the error of a rate limit, on which clients repeat the call, if the token has changed in the queue.</returns>
     /// <exception cref="OperationCanceledException">The client has disconnected.</exception>
     public ValueTask<RpcResult<TResult>> RunAsync<TArguments, TResult>(
-        Caller caller,
+        TurnTaker caller,
         TArguments arguments,
         Func<TArguments, ValueTask<RpcResult<TResult>>> work,
         CancellationToken cancellationToken
@@ -58,10 +66,7 @@ internal sealed class CallTurns(
         }
 
         var method = caller.Method.GetHashCode(StringComparison.Ordinal);
-        var account = new Account(
-            HashCode.Combine(caller.Rights.AccessorId, method) & (Accounts - 1),
-            method & (Accounts - 1)
-        );
+        var account = new Account(HashCode.Combine(caller.Account, method) & (Accounts - 1), method & (Accounts - 1));
         var now = Now;
         return _tokens[account.Token].IsBusy(now)
                 ? RunInTurnAsync(_ofBusyTokens, caller, account, arguments, work, cancellationToken)
@@ -72,7 +77,7 @@ internal sealed class CallTurns(
 
     private async ValueTask<RpcResult<TResult>> RunInTurnAsync<TArguments, TResult>(
         AsyncSlots turns,
-        Caller caller,
+        TurnTaker caller,
         Account account,
         TArguments arguments,
         Func<TArguments, ValueTask<RpcResult<TResult>>> work,
@@ -87,7 +92,7 @@ internal sealed class CallTurns(
             await Task.Yield();
 
             // The caller chooses how long the queue is, so a token must not keep its rights in it. A method that resolves no token has none.
-            if (caller.Rights != Authorizer.DenyAll && !await stillHas(caller.Token, caller.Rights, cancellationToken))
+            if (caller.Rights != Rights.DenyAll && !await stillHas(caller.Token, caller.Rights, cancellationToken))
             {
                 return RpcError.Of(WellKnownErrors.RateLimited);
             }
@@ -117,7 +122,8 @@ internal sealed class CallTurns(
         }
         finally
         {
-            var took = Now - began;
+            var elapsed = Now - began;
+            var took = elapsed < CheapMax ? TimeSpan.Zero : elapsed;
             Charge(ref _tokens[account.Token], began, took);
             Charge(ref _methods[account.Method], began, took);
         }
