@@ -20,7 +20,9 @@ test('find why a call is denied, and allow it', async ({ page, estate: { mesh } 
     expect.stringContaining('CRITICAL  api: An intention denies'),
   ]);
 
-  await link(page, 'Topology').click();
+  await page.goto('../services/api');
+  await link(page, 'Show in the topology').click();
+  await expect(page).toHaveURL(/topology\?focus=api/);
   await row(page, 'Denied').getByRole('link', { name: 'web → api' }).click();
   await expect(page.getByRole('listitem').filter({ hasText: 'An intention denies' })).toContainText('* => api');
   await button(page, 'Allow this call').press('Enter');
@@ -56,6 +58,11 @@ test('follow failures, denials and the end of traffic', { tag: '@full' }, async 
   await withTraffic(mesh, '/', async () => {
     await expect(row(page, 'web → api')).toContainText(/(9\d|100)% denied/);
     await expect(edge).toHaveClass('critical is-denied');
+    await link(page, 'Overview').click();
+    await link(page, 'web → api: calls are denied').click();
+    await expect(card(page, 'What the call depends on')).toContainText('An intention denies');
+    await link(page, 'Topology').click();
+    await expect(edge).toHaveCount(1);
   });
 
   await expect(edge).toHaveCount(0);
@@ -86,6 +93,9 @@ test('shift a canary, and see that a subset is empty', { tag: '@full' }, async (
     await page.getByLabel(`Percent for ${subset}.api`).fill(percent);
     await button(page, 'Review').press('Enter');
     await expect(page.locator('dialog ins', { hasText: `"Weight": ${percent}` })).toBeVisible();
+    await expect(page.locator('dialog').getByText('No healthy instance')).toHaveText(
+      subset === 'v3' ? [/v3\.api/] : [],
+    );
     await submit(page).click();
     await expect(card(page, 'Where requests go')).toContainText(`${percent}%${subset}.api`);
     await expect(page.locator('dialog')).toHaveCount(0);
@@ -114,7 +124,8 @@ test('find a proxy of another agent that refuses its configuration', { tag: '@fu
   await submit(page).click();
   await expect(page).toHaveURL(/name=api/);
 
-  await link(page, 'Proxies').click();
+  await link(page, 'Overview').click();
+  await link(page, 'A proxy of api rejects its configuration').click();
   await expect(card(page, '1 of 3 proxies are up to date').getByRole('listitem').first()).toContainText(
     /Rejects its configuration.*mesh-2.*Lua is not implemented/,
   );
@@ -125,6 +136,28 @@ test('find a proxy of another agent that refuses its configuration', { tag: '@fu
   await button(page, 'Delete').click();
   await submit(page).click();
   await expect(page.getByText('No entries of this kind')).toBeVisible();
+});
+
+test('a topology says that it is truncated', async ({ page }) => {
+  await page.route('**/v1/praetor/mesh/topology?*', (route) =>
+    route.fulfill({ json: { Services: [{ Name: 'api', Sidecars: 1, Healthy: 1 }], Edges: [], Truncated: true } }),
+  );
+  await page.goto('topology');
+  await expect(page.getByText('some are left out')).toBeVisible();
+});
+
+test('a sidecar with a certificate of another key is not up to date', async ({ page }) => {
+  const sidecar = {
+    ID: 'late',
+    Node: 'mesh-1',
+    Kind: 'connect-proxy',
+    State: 'current',
+    SigningKeyID: '00',
+    ValidBefore: new Date(),
+  };
+  await page.route('**/v1/praetor/mesh/proxies?*', (route) => route.fulfill({ json: [sidecar] }));
+  await page.goto('certificates');
+  await expect(card(page, 'Rotation').getByRole('listitem')).toContainText('Waiting for a new certificate');
 });
 
 // Agents spread their renewals over half a minute.

@@ -32,6 +32,7 @@ test('a restore compares the file with the present state, and saves that state f
   await estate.put('/v1/kv/release?dc=dc2', '2');
 
   await button(page, 'Restore').press('Enter');
+  await expect(page.locator('dialog')).toContainText('the timeline begins anew');
   await page
     .getByLabel('Snapshot file')
     .setInputFiles({ name: 'broken.snap', mimeType: 'text/plain', buffer: Buffer.from('not a snapshot') });

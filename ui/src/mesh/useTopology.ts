@@ -39,4 +39,6 @@ export interface Topology {
 
 export const nameOfEdge = ({ Source, Destination }: MeshEdge) => `${Source} → ${Destination}`;
 
-export const useTopology = (dc: string) => useLive<Topology>('/v1/praetor/mesh/topology', { dc }, 5);
+export const topologyPath = '/v1/praetor/mesh/topology';
+
+export const useTopology = (dc: string) => useLive<Topology>(topologyPath, { dc }, 5);

@@ -13,6 +13,7 @@ import { Link } from '../routing/Link';
 import { useAutopilot } from '../servers/autopilot';
 import { type Finding, findingsOf, stateOfFinding } from './findings';
 import { useText } from './messages';
+import { useMeshFindings } from './useMeshFindings';
 
 /** Only these say since when they have failed, which takes a request each. */
 const shownFirst = 5;
@@ -24,7 +25,8 @@ export function Damage({ dc, summary }: { dc: string; summary: Summary }) {
   const autopilot = useAutopilot(dc).data;
   const others = useReachability((useDatacenters().data ?? []).filter((name) => name !== dc));
   const lost = [...others].filter(([, state]) => state === 'unreachable' || state === 'noLeader').map(([name]) => name);
-  const findings = findingsOf(dc, summary, isLeaderless ? null : autopilot, lost);
+  const ofMesh = useMeshFindings(dc, summary, isLeaderless);
+  const findings = findingsOf(dc, summary, isLeaderless ? null : autopilot, lost, ofMesh);
   if (findings.length > 0)
     return (
       <section className="card damage" aria-label={t.attention}>

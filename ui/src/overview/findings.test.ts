@@ -1,4 +1,5 @@
 import { expect, test, vi } from 'vitest';
+import type { NodeRow, Summary } from '../catalog/summary';
 import type { Server } from '../servers/autopilot';
 import { findingsOf } from './findings';
 
@@ -18,6 +19,23 @@ test.each([
   );
   const autopilot = { Healthy: true, Leader: '0', FailureTolerance: (voters - 1) >> 1, Servers };
   expect(
-    findingsOf('dc1', { ...counts, Services: [], Nodes: [], ServersExpected: expected }, autopilot, []),
+    findingsOf('dc1', { ...counts, Services: [], Nodes: [], ServersExpected: expected }, autopilot, [], []),
   ).toMatchObject(found);
+});
+
+test.each([
+  { owner: { Critical: 1 }, Critical: 1, Type: 'alias', isShown: false },
+  { owner: { Maintenance: 1 }, Critical: 1, Type: 'alias', isShown: false },
+  { owner: { Maintenance: 1 }, Critical: 1, Type: 'tcp', isShown: true },
+  { owner: { Maintenance: 1 }, Critical: 2, Type: 'alias', isShown: true },
+])('$Critical sidecars fail by $Type beside $owner', ({ owner, Critical, Type, isShown }) => {
+  const one = { Critical: 0, Warning: 0, Maintenance: 0, Passing: 1 };
+  const Services = [
+    { Name: 'api-sidecar-proxy', Instances: { ...one, Critical }, Cause: { Type, ServiceID: 'api-sidecar-proxy' } },
+    { Name: 'api', Instances: { ...one, ...owner }, Cause: { Type: 'alias', ServiceID: 'api' } },
+  ];
+  const names = findingsOf('dc1', { Services, Nodes: [] as NodeRow[] } as Summary, null, [], []).map(
+    ({ name }) => name,
+  );
+  expect(names).toEqual(isShown ? ['api-sidecar-proxy', 'api'] : ['api']);
 });

@@ -1,5 +1,5 @@
 import { serversService } from '../catalog/instances';
-import { countsOf, type Summary } from '../catalog/summary';
+import { countsOf, type ServiceRow, type Summary } from '../catalog/summary';
 import type { Check } from '../catalog/types';
 import { type State, stateOfCheck, stateOfService, totalOf } from '../health/health';
 import { paths } from '../routing/paths';
@@ -11,6 +11,9 @@ const states = {
   serviceDown: 'critical',
   datacenterDown: 'critical',
   nodeDown: 'critical',
+  proxyRejects: 'critical',
+  callsDenied: 'critical',
+  callsFail: 'critical',
   serverMissing: 'warning',
   serviceDegraded: 'warning',
   nodeWarns: 'warning',
@@ -33,11 +36,13 @@ export function findingsOf(
   summary: Summary,
   autopilot: Autopilot | null | undefined,
   lostDatacenters: string[],
+  ofMesh: Finding[],
 ): Finding[] {
   const ofServers = autopilot ? serverFindings(dc, autopilot, summary.ServersExpected) : [];
   const ranks = Object.keys(states);
   return [
     ...ofServers,
+    ...ofMesh,
     ...lostDatacenters.map((name): Finding => ({ kind: 'datacenterDown', name, to: paths.section(dc, 'datacenters') })),
     ...nodeFindings(dc, summary),
     ...serviceFindings(dc, summary).filter(({ name }) => name !== serversService || ofServers.length === 0),
@@ -71,8 +76,15 @@ function nodeFindings(dc: string, { Nodes }: Summary): Finding[] {
   });
 }
 
+/** A sidecar fails with its service, through an alias check or their node. It is news only if it has another cause, or more failures. */
+function repeatsItsService({ Name, Instances, Cause }: ServiceRow, all: ServiceRow[]) {
+  if (!Cause || (Cause.ServiceID && Cause.Type !== 'alias')) return false;
+  const owner = all.find((row) => row.Cause && `${row.Name}-sidecar-proxy` === Name)?.Instances;
+  return owner !== undefined && Instances.Critical <= owner.Critical + owner.Maintenance;
+}
+
 function serviceFindings(dc: string, { Services }: Summary): Finding[] {
-  return Services.flatMap(({ Name, Instances, Cause }) => {
+  return Services.filter((row) => !repeatsItsService(row, Services)).flatMap(({ Name, Instances, Cause }) => {
     if (!Cause) return [];
     const counts = countsOf(Instances);
     const state = stateOfService(counts);

@@ -10,6 +10,7 @@ import { Page } from '../design/Page';
 import { countStates, stateOf, stateOfService, totalOf } from '../health/health';
 import { StateBadge } from '../health/StateBadge';
 import { WithHistory } from '../journal/WithHistory';
+import { fitsInPath } from '../kv/store/names';
 import { Loaded, NothingVisible } from '../live/Loaded';
 import { DashboardLink } from '../metrics/DashboardLink';
 import { hasMetrics, Traffic } from '../metrics/Traffic';
@@ -19,6 +20,7 @@ import { HowToRegister } from './HowToRegister';
 import { InstanceList } from './InstanceList';
 import { useText } from './messages';
 import { ServiceHealth } from './ServiceHealth';
+import { TopologyLink } from './TopologyLink';
 
 export function ServicePage({ dc, name }: { dc: string; name: string }) {
   const t = useText();
@@ -31,7 +33,12 @@ export function ServicePage({ dc, name }: { dc: string; name: string }) {
       crumbs={[{ label: t.services, to: paths.section(dc, 'services') }]}
       badges={total > 0 && <StateBadge state={state} isOfServices />}
       summary={total > 0 && t.instancesOn(total, nodeCount)}
-      actions={<DashboardLink dc={dc} service={name} />}
+      actions={
+        <>
+          {fitsInPath(name) && <TopologyLink dc={dc} service={name} />}
+          <DashboardLink dc={dc} service={name} />
+        </>
+      }
       question={{ http: path`/v1/health/service/${name}?dc=${dc}`, dns: dnsQuestion(dc, 'service', name) }}
     >
       <WithHistory dc={dc} of={{ service: name }}>

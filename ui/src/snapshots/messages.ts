@@ -18,7 +18,7 @@ export const useText = defineMessages(
     file: 'Snapshot file',
     upload: 'Upload',
     restoreEffect: (dc: string) =>
-      `All keys, services, sessions and tokens of ${dc} are replaced by those in the file. A snapshot of the present state is downloaded first.`,
+      `All keys, services, sessions and tokens of ${dc} are replaced by those in the file, and the timeline begins anew. A snapshot of the present state is downloaded first.`,
     restored: (dc: string) => `${dc} is restored.`,
     comparing: 'Comparing',
     unreadable: 'This file is not a snapshot, or is too large for the browser. Try “praetor snapshot inspect”.',
@@ -50,7 +50,8 @@ export const useText = defineMessages(
     restoreTitle: (dc) => `从快照恢复 ${dc}`,
     file: '快照文件',
     upload: '上传',
-    restoreEffect: (dc) => `${dc} 的所有键、服务、会话和令牌都将被文件中的内容替换。恢复前会先下载当前状态的快照。`,
+    restoreEffect: (dc) =>
+      `${dc} 的所有键、服务、会话和令牌都将被文件中的内容替换，时间线将重新开始。恢复前会先下载当前状态的快照。`,
     restored: (dc) => `${dc} 已恢复。`,
     comparing: '正在比较',
     unreadable: '此文件不是快照，或超出浏览器可处理的大小。请尝试“praetor snapshot inspect”。',

@@ -1,4 +1,5 @@
 import '../../kv/editor/editor.css';
+import type { ReactNode } from 'react';
 import { Interruption } from '../../api/ApiError';
 import { requestJson } from '../../api/client';
 import { Confirm } from '../../design/Confirm';
@@ -15,12 +16,13 @@ interface Props {
   after: ConfigEntry;
   onSaved: () => void;
   onClose: () => void;
+  children?: ReactNode;
 }
 
 const contentOfEntry = (entry: ConfigEntry) => ({ value: encodeText(textOfEntry(entry)), flags: '0' });
 
 /** Shows the difference, and writes with check-and-set. Under another name the entry is a new one. */
-export function SaveEntry({ dc, before, after, onSaved, onClose }: Props) {
+export function SaveEntry({ dc, before, after, onSaved, onClose, children }: Props) {
   const t = useText();
   const replaced = before && before.Kind === after.Kind && before.Name === after.Name ? before : null;
   async function save() {
@@ -38,6 +40,7 @@ export function SaveEntry({ dc, before, after, onSaved, onClose }: Props) {
       onConfirm={save}
       onClose={onClose}
     >
+      {children}
       <Diff title={t.changes} before={replaced && contentOfEntry(replaced)} after={contentOfEntry(after)} />
     </Confirm>
   );

@@ -19,6 +19,10 @@ interface Root {
 
 const isSignedBy = (root: Root | undefined, proxy: ProxyStatus) => proxy.SigningKeyID === root?.SigningKeyID;
 
+/** A sidecar that has all that its agent has sent is still not up to date while its certificate is of a former key. */
+const asRenewing = (proxy: ProxyStatus): ProxyStatus =>
+  proxy.State === 'current' ? { ...proxy, State: 'renewing' } : proxy;
+
 export function CertificatesPage({ dc }: { dc: string }) {
   const t = useText();
   const live = useLive<{ TrustDomain: string; Roots: Root[] | null }>('/v1/connect/ca/roots', { dc });
@@ -39,7 +43,11 @@ export function CertificatesPage({ dc }: { dc: string }) {
                     <strong>{t.renewed(renewed, sidecars.length)}</strong>
                     <progress value={renewed} max={sidecars.length} />
                   </label>
-                  <ProxyList dc={dc} proxies={behind} empty={sidecars.length ? t.noneBehind : t.empty} />
+                  <ProxyList
+                    dc={dc}
+                    proxies={behind.map(asRenewing)}
+                    empty={sidecars.length ? t.noneBehind : t.empty}
+                  />
                 </>
               )}
             </Loaded>

@@ -5,12 +5,13 @@ import { Link } from '../../routing/Link';
 import { paths } from '../../routing/paths';
 import { useText } from './messages';
 
-/** The worst first. */
+/** The worst first. No agent reports `renewing`: the page of certificates concludes it. */
 const tones = {
   rejecting: 'critical',
   disconnected: 'warning',
   waiting: 'warning',
   updating: 'warning',
+  renewing: 'warning',
   current: 'passing',
 } as const;
 
@@ -26,7 +27,9 @@ export interface ProxyStatus {
   ValidBefore: string;
 }
 
-export const useProxies = (dc: string) => useLive<ProxyStatus[]>('/v1/praetor/mesh/proxies', { dc }, 2);
+export const proxiesPath = '/v1/praetor/mesh/proxies';
+
+export const useProxies = (dc: string) => useLive<ProxyStatus[]>(proxiesPath, { dc }, 2);
 
 const rankOf = ({ State }: ProxyStatus) => Object.keys(tones).indexOf(State);
 

@@ -1,25 +1,14 @@
-import { path } from '../../api/url';
-import type { Instance } from '../../catalog/types';
-import { stateOf } from '../../health/health';
 import { StateBadge } from '../../health/StateBadge';
-import { useLive } from '../../live/useLive';
 import { formatRate, formatShare, sum } from '../traffic';
 import { useTopology } from '../useTopology';
 import { useText } from './messages';
 import { type Match, shadows } from './shadows';
+import { type ChainTarget, useTargetHealth } from './useTargetHealth';
 
 interface ChainNode {
   Routes?: { Definition: { Match?: { HTTP?: Match } }; NextNode: string }[];
   Splits?: { Weight?: number; NextNode: string }[];
   Resolver?: { Target: string; Failover?: { Targets?: string[] } };
-}
-
-interface ChainTarget {
-  Service: string;
-  ServiceSubset?: string;
-  Datacenter?: string;
-  Peer?: string;
-  Subset?: { Filter?: string; OnlyPassing?: boolean };
 }
 
 export interface Chain {
@@ -100,15 +89,7 @@ const describeMatch = (match: object = {}) =>
 function Target({ dc, target }: { dc: string; target: ChainTarget }) {
   const t = useText();
   const { Service, ServiceSubset, Datacenter = dc, Peer, Subset = {} } = target;
-  // A terminating gateway belongs to every subset.
-  const filter = Subset.Filter && `Service.Kind == "terminating-gateway" or ${Subset.Filter}`;
-  const instances = useLive<Instance[]>(
-    path`/v1/health/connect/${Service}`,
-    { dc: Datacenter, peer: Peer, filter },
-    5,
-  ).data;
-  const accepted = Subset.OnlyPassing ? ['passing'] : ['passing', 'warning'];
-  const healthy = instances?.filter(({ Checks }) => accepted.includes(stateOf(Checks))).length ?? 0;
+  const { instances, healthy } = useTargetHealth(dc, target);
   return (
     <>
       <span className="name">{ServiceSubset ? `${ServiceSubset}.${Service}` : Service}</span>

@@ -12,12 +12,7 @@ import { useText as useMeshText } from '../messages';
 import { ServiceField } from '../ServiceField';
 import { type Chain, Flow } from './Flow';
 import { useText } from './messages';
-import { ShiftTraffic, type Splitter } from './ShiftTraffic';
-
-interface Resolver extends ConfigEntry {
-  DefaultSubset?: string;
-  Subsets?: object;
-}
+import { type Resolver, ShiftTraffic, type Splitter } from './ShiftTraffic';
 
 const kinds = ['service-router', 'service-splitter', 'service-resolver'];
 
@@ -40,6 +35,7 @@ export function RoutingPage({ dc }: { dc: string }) {
               key={service}
               dc={dc}
               service={service}
+              resolvers={resolvers}
               splitter={splitters.find(isOwn) ?? firstSplitter(resolvers.find(isOwn))}
             />
           ) : (
@@ -69,10 +65,20 @@ function firstSplitter(resolver: Resolver | undefined): Splitter | undefined {
   if (!resolver) return undefined;
   const subsets = [...new Set([resolver.DefaultSubset, ...Object.keys(resolver.Subsets ?? {})])];
   const Splits = subsets.map((ServiceSubset, at) => ({ Weight: at === 0 ? 100 : 0, ServiceSubset }));
-  return { Kind: 'service-splitter', Name: resolver.Name, Splits };
+  return { Kind: 'service-splitter', Name: nameOfEntry(resolver), Splits };
 }
 
-function ServiceRouting({ dc, service, splitter }: { dc: string; service: string; splitter?: Splitter }) {
+function ServiceRouting({
+  dc,
+  service,
+  splitter,
+  resolvers,
+}: {
+  dc: string;
+  service: string;
+  splitter?: Splitter;
+  resolvers: Resolver[];
+}) {
   const t = useText();
   const live = useLive<{ Chain: Chain }>(path`/v1/discovery-chain/${service}`, { dc });
   const links = kinds.map((kind) => (
@@ -90,7 +96,7 @@ function ServiceRouting({ dc, service, splitter }: { dc: string; service: string
             </div>
           </Card>
           {splitter && splitter.Splits.length > 1 && chain.Protocol !== 'tcp' && (
-            <ShiftTraffic dc={dc} splitter={splitter} />
+            <ShiftTraffic dc={dc} splitter={splitter} resolvers={resolvers} />
           )}
         </>
       )}

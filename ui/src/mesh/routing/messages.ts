@@ -13,6 +13,8 @@ export const useText = defineMessages(
     shadowed: (route: number) => `Never used: route ${route} takes its requests`,
     shares: 'Shift traffic',
     share: (name: string) => `Percent for ${name}`,
+    noneHealthy: (name: string) =>
+      `No healthy instance of ${name} is visible. Without a failover, its share of the requests fails.`,
     review: 'Review',
   },
   {
@@ -27,6 +29,7 @@ export const useText = defineMessages(
     shadowed: (route) => `不会生效：其请求已被路由 ${route} 匹配`,
     shares: '调整流量',
     share: (name) => `${name} 的百分比`,
+    noneHealthy: (name) => `${name} 没有可见的健康实例。若无故障转移，分给它的请求将失败。`,
     review: '查看变更',
   },
 );
