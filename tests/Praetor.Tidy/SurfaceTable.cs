@@ -4,7 +4,7 @@ using Xunit;
 namespace Praetor.Tidy;
 
 /// <summary>
-/// Keeps tests/surface/core.tsv: every endpoint, parameter, command, key, name and message of Consul that the core has to serve, each with what
+/// Keeps tests/surface/core.tsv: every endpoint, parameter, command, key, name and message of Consul that an agent has to serve, each with what
 /// drives it. That is the name of a test, a recorded step (<c>scenario/step</c>) that is replayed, a file below tests that has the item's
 /// last word, or a phrase of docs/compatibility/ that says why nothing does. A row may have several drivers, with commas between.
 /// </summary>
@@ -13,7 +13,7 @@ public sealed partial class SurfaceTable
     private const string Core = "tests/surface/core.tsv";
     private const string Exception = "compatibility: ";
 
-    // It takes the keys from a table. Rows name it for keys that are refused or have no effect in Consul either.
+    // It takes the keys from a table. It shows that a key is refused, warned of or reaches the settings, and not what it does there.
     private const string TestOfAllKeys = "Every_key_of_Consul_is_read_from_JSON_and_HCL_and_lands_somewhere";
 
     // The text of a test's file, by the name of the test.
@@ -41,7 +41,7 @@ public sealed partial class SurfaceTable
 
     /// <summary>A requirement of the mesh is a sentence, whose last word need not be in a file that drives it.</summary>
     [Theory]
-    [InlineData(Core, 700)]
+    [InlineData(Core, 1200)]
     [InlineData("tests/surface/mesh-security.tsv", 28)]
     public void Every_row_is_driven_or_excused(string table, int rowsMin)
     {
@@ -109,9 +109,13 @@ public sealed partial class SurfaceTable
 
     private static string Read(string path) => File.ReadAllText(Path.Combine(Repository.Root, path));
 
-    /// <summary>The name of a method whole, and of a key its last part: configuration files nest the others.</summary>
+    /// <summary>The name of an RPC method whole, and of a gRPC method or a key its last part: files name the others apart.</summary>
     private static string LastWord(string item) =>
-        item.Split(item.Contains(' ', StringComparison.Ordinal) ? ' ' : '.')[^1]
+        item.Split(
+                item.StartsWith("gRPC ", StringComparison.Ordinal) ? '/'
+                : item.Contains(' ', StringComparison.Ordinal) ? ' '
+                : '.'
+            )[^1]
             .Replace("[]", "", StringComparison.Ordinal);
 
     [GeneratedRegex(@"^    public (?:async )?(?:void|Task) (\w+)\(", RegexOptions.Multiline)]
