@@ -12,7 +12,12 @@ namespace Praetor.Server.PeerStreams;
 /// </summary>
 /// <param name="peer">This cluster's name for the peer.</param>
 /// <param name="weightMax">In the unit of <see cref="PeerLimits.StoredBytesMax"/>.</param>
-internal sealed class ImportQuota(string peer, long weightMax = PeerLimits.StoredBytesMax)
+/// <param name="addressesMax">How many virtual addresses the peer's services may have.</param>
+internal sealed class ImportQuota(
+    string peer,
+    long weightMax = PeerLimits.StoredBytesMax,
+    int addressesMax = PeerLimits.NamesMax
+)
 {
     // What a tag or a pair of a map takes in memory beside its text.
     private const int ElementBytes = 32;
@@ -51,10 +56,10 @@ internal sealed class ImportQuota(string peer, long weightMax = PeerLimits.Store
             wanted
                 is [{ Service: { Kind: ServiceKinds.ConnectProxy, Proxy.DestinationServiceName: var destination } }, ..]
             && view.VirtualIPOf(destination, peer).Length == 0
-            && view.VirtualIPCountOf(peer) >= PeerLimits.NamesMax
+            && view.VirtualIPCountOf(peer) >= addressesMax
         )
         {
-            return $"the peer has used {PeerLimits.NamesMax} virtual addresses";
+            return $"the peer has used {addressesMax} virtual addresses";
         }
 
         _unmeasured += Math.Abs(after - before);

@@ -2,6 +2,7 @@ using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Server.PeerStreams;
 using Praetor.State;
+using Praetor.State.Operations;
 using Xunit;
 
 namespace Praetor.Server.Tests.PeerStreams;
@@ -137,6 +138,49 @@ public sealed class ImportPlanTests
         Assert.Null(new ImportQuota("b").Admit(_store.View(), "web", web[1..]));
     }
 
+    [Fact]
+    public void Check_belongs_to_its_sender_whatever_peer_it_claims()
+    {
+        var claiming = Instance("n1", "web") with
+        {
+            Checks =
+            [
+                new()
+                {
+                    CheckID = "c",
+                    ServiceID = "web",
+                    PeerName = "other",
+                },
+            ],
+        };
+
+        var rewritten = Assert.Single(ImportRules.Rewritten("b", [claiming]));
+
+        Assert.Equal("b", Assert.Single(rewritten.Checks).PeerName);
+    }
+
+    [Fact]
+    public void Peer_that_has_used_its_virtual_addresses_keeps_them_and_gets_no_more()
+    {
+        using (var transaction = _store.Begin(1))
+        {
+            transaction.SetSystemMetadata(new() { Key = ServerFacts.VirtualIPs, Value = "true" });
+            transaction.Commit();
+        }
+
+        var quota = new ImportQuota("b", addressesMax: 2);
+        Import("web-proxy", ProxyOf("web"));
+        Assert.Null(RefusalOf("db"));
+        Import("db-proxy", ProxyOf("db"));
+
+        Assert.Equal("the peer has used 2 virtual addresses", RefusalOf("third"));
+        Assert.Null(RefusalOf("web"));
+        Assert.True(Admits(quota, "plain"));
+
+        string? RefusalOf(string name) =>
+            quota.Admit(_store.View(), $"{name}-proxy", ImportRules.Rewritten("b", [ProxyOf(name)]));
+    }
+
     internal static CheckServiceNode Instance(
         string node,
         string name,
@@ -180,6 +224,18 @@ public sealed class ImportPlanTests
             transaction.Commit();
         }
     }
+
+    private static CheckServiceNode ProxyOf(string name) =>
+        Instance("n1", $"{name}-proxy") with
+        {
+            Service = new()
+            {
+                Kind = ServiceKinds.ConnectProxy,
+                ID = $"{name}-proxy",
+                Service = $"{name}-proxy",
+                Proxy = new() { DestinationServiceName = name },
+            },
+        };
 
     private static CheckServiceNode OnLongNode(string name) =>
         Instance("n1", name) with
