@@ -1,0 +1,24 @@
+"""Agents that `init` and `join` set up."""
+from acl import *
+
+
+class Machine(AclAgent):
+    def __init__(self, which, node, own=None, bind=None):
+        self.host, self.node, self.files, self.data, self.log = address(which), node, temp(), temp(), f"{temp()}/log"
+        self.bind = bind or self.host
+        self.configure({"client_addr": self.host, **(own or {})}, name="server")
+
+    def set_up(self, command, *arguments):
+        return self.cli(command, "-start=false", "-config-dir", self.files, "-data-dir", self.data, "-node", self.node, "-bind", self.bind, *arguments)
+
+    def start(self):
+        self.process = subprocess.Popen([BINARY, "agent", "-config-dir", self.files], stdout=open(self.log, "ab"), stderr=subprocess.STDOUT)
+        AGENTS.append(self)
+        check(until(lambda: self.node in self.cli("catalog", "nodes").out, 0.3), f"{self.node} is in the catalog", self.output()[-600:])
+
+    def init(self):
+        """Starts a cluster, whose management token all commands and `manage` then use. Gives the join tokens for servers and for clients."""
+        printed = self.set_up("init").out
+        ROOT["X-Consul-Token"] = os.environ["CONSUL_HTTP_TOKEN"] = re.search(r"TOKEN=(\S+)", printed)[1]
+        self.start()
+        return re.findall(r"praetor join (\S+)", printed)
