@@ -19,6 +19,7 @@ echo $! >"$work/laptop.pid"
 # After a failure too, the demo ends its own children.
 trap 'status=$?; stop laptop TERM 2>/dev/null || true; set +e; (exit $status); finish' EXIT
 eventually "the demo has started" grep Ctrl-C "$work/laptop.log"
+output '^\[\]$' on laptop curl -fsS localhost:8500/v1/health/state/critical
 eventually "the shop works" answers storefront storefront-v1
 count 4 alive on laptop consul members
 on laptop curl -fsS -o /dev/null localhost:8500/ui/

@@ -1,6 +1,7 @@
 using Praetor.Client;
 using Praetor.Commands;
 using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
 
 namespace Praetor.Demo;
 
@@ -48,6 +49,7 @@ internal sealed class DemoCluster : IDisposable
         StartAgent("shop", "ui_config { enabled = true }\nports { grpc = 8502 }\n" + services);
         await AwaitEntriesAsync(Client, cancellationToken);
         Start("sidecars", ["connect", "proxy", .. ShopInstance.All.Select(static it => $"-sidecar-for={it.Id}")]);
+        await ChildProgram.RetryAsync(Processes(), () => RequirePassingAsync(cancellationToken), cancellationToken);
     }
 
     /// <summary>Starts those that do not run. Autopilot keeps a dead one, so that the console goes on showing it.</summary>
@@ -117,6 +119,20 @@ internal sealed class DemoCluster : IDisposable
                     : await agent.ConfigEntries.GetAsync("service-intentions", "payments", new(), cancellationToken),
             cancellationToken
         );
+
+    /// <summary>Fails unless the catalog has each instance and its sidecar, and all checks pass.</summary>
+    private async Task RequirePassingAsync(CancellationToken cancellationToken)
+    {
+        var checks = (await Client.Health.NodeAsync("shop", new(), cancellationToken)).Value;
+        var passing = checks
+            .Where(static it => it.ServiceID.Length > 0)
+            .GroupBy(static it => it.ServiceID)
+            .Count(static service => service.All(static it => it.Status == HealthStatus.Passing));
+        if (passing < 2 * ShopInstance.All.Count)
+        {
+            throw new ApiException("the shop's checks do not pass");
+        }
+    }
 
     private static async Task<string?> LeaderAsync(ApiClient agent, CancellationToken cancellationToken)
     {
