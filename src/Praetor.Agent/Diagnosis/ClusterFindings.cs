@@ -18,7 +18,7 @@ internal static class ClusterFindings
     private const int NamesMax = 8;
 
     /// <summary>The critical findings first.</summary>
-    public static IReadOnlyList<Finding> Of(ClusterStatus status)
+    public static IReadOnlyList<Finding> Of(ClusterStatus status, bool isOwnTokenUnknown = false)
     {
         var agents = status.Agents ?? [];
         List<Reported> reports = [.. from it in agents where it.Report is not null select new Reported(it, it.Report!)]; // Not null: filtered.
@@ -26,6 +26,7 @@ internal static class ClusterFindings
         [
             OfQuorum(status, agents),
             .. agents.Where(static it => it.Server).Select(OfServer),
+            isOwnTokenUnknown ? OfUnknownToken() : null,
             .. OfPorts(reports),
             .. reports.Select(OfDisk),
             .. reports.SelectMany(OfCertificates),
@@ -105,6 +106,13 @@ internal static class ClusterFindings
             )
         : null;
 
+    private static Finding OfUnknownToken() =>
+        Critical(
+            "agent-token",
+            "The servers do not know this agent's own token",
+            "After `machine revoke`, empty its folders and join again. Otherwise: praetor acl set-agent-token agent TOKEN"
+        );
+
     private static IEnumerable<Finding> OfPorts(List<Reported> reports) =>
         from it in reports
         from port in it.Report.ClosedPorts ?? []
@@ -130,16 +138,19 @@ internal static class ClusterFindings
         from end in it.Report.Certificates ?? []
         where end.Status != HealthStatus.Passing
         let name = $"The certificate {end.Subject} on {it.Agent.Node}"
+        let renewal = end.Subject == OwnReport.IssuedSubject
+            ? "Check the clock, and read in the agent's log why it is not renewed"
+            : null
         select end.Status == HealthStatus.Warning
             ? Warning(
                 "certificate",
                 $"{name} expires at {end.NotAfter}",
-                "Replace its file; the agent loads it by itself"
+                renewal ?? "Replace its file; the agent loads it by itself"
             )
             : Critical(
                 "certificate",
                 $"{name} is not valid now; its end is {end.NotAfter}",
-                "Replace its file, or correct the clock"
+                renewal ?? "Replace its file, or correct the clock"
             );
 
     /// <summary>Compares with the median, since the wrong clock may be that of the agent that asked.</summary>

@@ -3,6 +3,7 @@ using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Text;
 using Praetor.Gossip.Serf;
 using Praetor.Links;
+using Praetor.Model.Acl;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
@@ -51,7 +52,31 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
                     .Select(it => it.Node == pool.Name ? it with { Report = it.Report ?? report } : it),
             ],
         };
-        return status with { Findings = ClusterFindings.Of(status) };
+        var isTokenUnknown = await IsOwnTokenUnknownAsync(answers, cancellationToken);
+        return status with { Findings = ClusterFindings.Of(status, isTokenUnknown) };
+    }
+
+    /// <summary>Only the leader is asked: a follower may not have a new token yet, and the agent's cache may keep a deleted one.</summary>
+    private async ValueTask<bool> IsOwnTokenUnknownAsync(ServerAnswer[] answers, CancellationToken cancellationToken)
+    {
+        var secret = agent.OwnToken;
+        if (secret.Length == 0 || Array.Find(answers, static it => it.Leader == it.Status.Address) is not { } leader)
+        {
+            return false;
+        }
+
+        var request = new AclTokenReadRequest
+        {
+            Datacenter = agent.Config.Node.Datacenter,
+            Token = secret,
+            TokenID = secret,
+            TokenIDType = AclTokenReadRequest.BySecret,
+        };
+        var result = await CallAsync(leader.Server, AclMethods.TokenRead, request, cancellationToken);
+        return result.Match(
+            static reply => reply.Token is null,
+            static error => error.Text.EndsWith(WellKnownErrors.AclNotFound, StringComparison.Ordinal)
+        );
     }
 
     /// <summary>The servers with their parts in the Raft group, as the leader knows it, or else the server that knows most members.</summary>

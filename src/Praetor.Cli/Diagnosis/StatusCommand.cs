@@ -13,7 +13,7 @@ namespace Praetor.Cli.Diagnosis;
 /// <summary>Says what is wrong with an agent and its servers, and what to do: <c>status</c>.</summary>
 internal sealed class StatusCommand : AgentAskingCommand
 {
-    // The agent waits up to 33 s for servers, after it has resolved the token.
+    // The agent waits up to 39 s for servers, after it has resolved the token.
     private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(60);
 
     private readonly TableFormat _format;
@@ -80,7 +80,8 @@ internal sealed class StatusCommand : AgentAskingCommand
                 "The agent has not answered for a minute. Restart it, or ask another one with -http-addr"
             );
         }
-        catch (ApiException denied) when (denied.Status == HttpStatusCode.Forbidden)
+        catch (ApiException denied)
+            when (denied.Status == HttpStatusCode.Forbidden && client.Transport.Secret.Length > 0)
         {
             throw new CommandException(
                 $"""

@@ -64,7 +64,9 @@ internal sealed class MachineInviteCommand : AgentAskingCommand
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            throw new CommandException($"Error reading the servers' authority: {FileFailure.Opening(path, failure)}");
+            throw new CommandException(
+                $"Error reading the servers' authority: {FileFailure.Opening(path, failure)}\nRun this as a user who may read the folder that init or join has written, and name it with -config-dir."
+            );
         }
     }
 }

@@ -20,7 +20,7 @@ internal static class MachineFacts
         {
             DiskBytes = disk.BytesUsed + disk.BytesAvailable,
             DiskBytesFree = disk.BytesAvailable,
-            Certificates = [.. ends.OfType<ChainExpiry>().Distinct().Select(EndOf)],
+            Certificates = [.. ends.OfType<ChainExpiry>().Distinct().Select(EndOf), .. IssuedEndOf(tls.Rpc)],
             MissingSettings = OpenSettings.MissingIn(config, hasGossipKey),
         };
     }
@@ -30,6 +30,19 @@ internal static class MachineFacts
 
     private static DiskUsage DiskOf(AgentConfig config) =>
         (config.DevMode ? null : DiskUsage.Of(config.Node.DataDirectory)) ?? default;
+
+    /// <summary>The certificate that the servers have issued, if the agent shows one. It is renewed by nine tenths of its life, so only the last twentieth warns.</summary>
+    private static CertificateEnd[] IssuedEndOf(TlsProfile profile)
+    {
+        if (ChainExpiry.Of(profile.Certificate, profile.Authorities) is not { } shown || shown == profile.Expiry)
+        {
+            return [];
+        }
+
+        var end = EndOf(shown) with { Subject = OwnReport.IssuedSubject };
+        var isOverdue = shown.NotAfter - TimeProvider.System.GetUtcNow() < (shown.NotAfter - shown.NotBefore) / 20;
+        return [end.Status == HealthStatus.Warning && !isOverdue ? end with { Status = HealthStatus.Passing } : end];
+    }
 
     private static CertificateEnd EndOf(ChainExpiry expiry) =>
         new()
