@@ -13,7 +13,7 @@ namespace Praetor.Agent.Persistence;
 /// again after a restart. For the registrar alone: one call after another.
 /// </summary>
 /// <remarks>
-/// <see cref="Durable"/> says when a definition is on disk. The last report of a TTL check is written
+/// A file is replaced as a whole: written beside it, made durable, renamed. The last report of a TTL check is written
 /// without waiting for the disk: it is worth one report, and a file that a crash left empty is ignored.
 /// </remarks>
 internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFiles> logger)
@@ -26,19 +26,15 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
     // A definition is at most what the API takes in a body.
     private const int FileLengthMax = 4 * 1024 * 1024 + 64 * 1024;
 
-    /// <summary>Writes the definitions. In a burst they are durable only after its commit.</summary>
-    public LoggedFiles Durable { get; } = new(disk);
-
-    /// <summary>Creates the folders for the definitions if they do not exist, and completes what a crash has interrupted.</summary>
+    /// <summary>Creates the folders for the definitions if they do not exist.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
-    public ValueTask OpenAsync()
+    public void Open()
     {
         disk.CreateDirectory(ServiceFolder);
         disk.CreateDirectory(CheckFolder);
         disk.CreateDirectory(StateFolder);
         disk.SyncDirectory(CheckFolder);
         disk.SyncDirectory("");
-        return Durable.RecoverAsync();
     }
 
     /// <summary>The persisted services, ordered by file name.</summary>
@@ -53,40 +49,29 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
             ? state
             : null;
 
-    /// <summary>Persists a service through <see cref="Durable"/>.</summary>
+    /// <summary>Persists a service; durable when this completes.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
     public ValueTask SaveAsync(string id, PersistedService service) =>
-        Durable.ReplaceAsync(PathOf(ServiceFolder, id), GoJson.Encode(service, GoJson.Compact));
+        WriteAsync(ServiceFolder, id, service, isDurable: true);
 
-    /// <summary>Persists a check through <see cref="Durable"/>.</summary>
+    /// <summary>Persists a check; durable when this completes.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
-    public ValueTask SaveAsync(string id, PersistedCheck check) =>
-        Durable.ReplaceAsync(PathOf(CheckFolder, id), GoJson.Encode(check, GoJson.Compact));
+    public ValueTask SaveAsync(string id, PersistedCheck check) => WriteAsync(CheckFolder, id, check, isDurable: true);
 
     /// <summary>Persists the last report of a check; a crash may lose it.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
-    public void Save(PersistedCheckState state)
-    {
-        var path = PathOf(StateFolder, state.CheckID);
-        var temporary = path + TemporarySuffix;
-        disk.Delete(temporary);
-        using (var file = disk.OpenAppend(temporary))
-        {
-            file.Append(GoJson.Encode(state, GoJson.Compact));
-        }
-
-        disk.Rename(temporary, path);
-    }
+    public ValueTask SaveAsync(PersistedCheckState state) =>
+        WriteAsync(StateFolder, state.CheckID, state, isDurable: false);
 
     /// <summary>Deletes a service's file.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
-    public void DeleteService(string id) => Durable.Delete(PathOf(ServiceFolder, id));
+    public void DeleteService(string id) => Delete(ServiceFolder, id);
 
     /// <summary>Deletes a check's file and its last report.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
     public void DeleteCheck(string id)
     {
-        Durable.Delete(PathOf(CheckFolder, id));
+        Delete(CheckFolder, id);
         DeleteState(id);
     }
 
@@ -96,6 +81,38 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
 
     private static string PathOf(string folder, string id) =>
         $"{folder}/{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(id)))}";
+
+    private void Delete(string folder, string id)
+    {
+        var path = PathOf(folder, id);
+        if (disk.FileExists(path))
+        {
+            disk.Delete(path);
+            disk.SyncDirectory(folder);
+        }
+    }
+
+    private async ValueTask WriteAsync<T>(string folder, string id, T record, bool isDurable)
+        where T : IJsonRecord<T>
+    {
+        var path = PathOf(folder, id);
+        var temporary = path + TemporarySuffix;
+        disk.Delete(temporary);
+        using (var file = disk.OpenAppend(temporary))
+        {
+            file.Append(GoJson.Encode(record, GoJson.Compact));
+            if (isDurable)
+            {
+                await file.SyncAsync();
+            }
+        }
+
+        disk.Rename(temporary, path);
+        if (isDurable)
+        {
+            disk.SyncDirectory(folder);
+        }
+    }
 
     private IEnumerable<T> ReadAll<T>(string folder)
         where T : class, IJsonRecord<T>

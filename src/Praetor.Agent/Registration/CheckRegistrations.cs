@@ -164,7 +164,7 @@ internal sealed class CheckRegistrations(
 
     /// <summary>Sets the result of a TTL check, and persists it with its expiry.</summary>
     /// <returns>Why it was refused; null if it was accepted.</returns>
-    public RegistrationFault? Report(string id, string status, string output)
+    public async ValueTask<RegistrationFault?> ReportAsync(string id, string status, string output)
     {
         if (local.View.Check(id) is not { } entry)
         {
@@ -180,7 +180,7 @@ internal sealed class CheckRegistrations(
 
         if (files is not null && entry.Type is { } type)
         {
-            files.Save(
+            await files.SaveAsync(
                 new PersistedCheckState
                 {
                     CheckID = id,

@@ -20,7 +20,7 @@ internal sealed class DefinitionLoading(
     /// <returns>Why one of them was refused; null if all are registered.</returns>
     public async ValueTask<RegistrationFault?> LoadAsync(FileDefinitions defined)
     {
-        await (files?.OpenAsync() ?? ValueTask.CompletedTask);
+        files?.Open();
         var persisted = files is null ? [] : LoadServices(files);
         if (await AddDefinedAsync(defined, LocalView.Empty) is { } fault)
         {

@@ -1,7 +1,9 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Agent.Checks;
 using Praetor.Agent.Local;
+using Praetor.Agent.Loops;
 using Praetor.Agent.Persistence;
+using Praetor.Foundation.Storage;
 using Praetor.Model.Catalog;
 using Praetor.Model.Services;
 
@@ -18,7 +20,7 @@ namespace Praetor.Agent.Registration;
 /// </remarks>
 public sealed class Registrar
 {
-    private readonly RegistrationQueue _queue;
+    private readonly SerialQueue _queue = new();
     private readonly LocalState _local;
     private readonly RegistrationSettings _settings;
     private readonly Func<CancellationToken, ValueTask> _flush;
@@ -38,7 +40,6 @@ public sealed class Registrar
     )
     {
         _logger = logger;
-        _queue = new RegistrationQueue(files?.Durable, time, logger);
         _local = local;
         _settings = settings;
         _flush = flush;
@@ -102,10 +103,7 @@ public sealed class Registrar
         CancellationToken cancellationToken
     )
     {
-        var fault = await _queue.DoAsync(
-            () => ValueTask.FromResult(_checks.Report(checkId, status, output)),
-            cancellationToken
-        );
+        var fault = await DoAsync(() => _checks.ReportAsync(checkId, status, output), cancellationToken);
         // Most reports only renew the TTL. They must not wait for changes of other clients: without a leader that takes
         // so long that the TTLs would expire.
         if (_local.View.Check(checkId) is { IsInSync: false })
@@ -185,7 +183,7 @@ public sealed class Registrar
         Action applied,
         CancellationToken cancellationToken
     ) =>
-        _queue.ChangeAsync(
+        DoAsync(
             async () =>
             {
                 using var pause = _local.Pause();
@@ -206,20 +204,34 @@ public sealed class Registrar
         CancellationToken cancellationToken
     )
     {
-        var flushed = Task.CompletedTask;
-        var fault = await _queue.ChangeAsync(
+        var fault = await DoAsync(job, cancellationToken);
+        if (_local.View.HasChanges)
+        {
+            await _flush(cancellationToken);
+        }
+
+        return fault;
+    }
+
+    private ValueTask<RegistrationFault?> DoAsync(
+        Func<ValueTask<RegistrationFault?>> job,
+        CancellationToken cancellationToken
+    ) =>
+        _queue.EnqueueAsync(
             async () =>
             {
-                var refusal = await job();
-                // Begun before a shared sync of the disk: afterwards it would wait for a further round of anti-entropy.
-                flushed = _local.View.HasChanges ? _flush(cancellationToken).AsTask() : flushed;
-                return refusal;
+                try
+                {
+                    return await job();
+                }
+                catch (StorageException broken)
+                {
+                    // The client gets the error. The agent continues: a full disk must not stop health checks.
+                    return RegistrationFault.Refused(broken.Message);
+                }
             },
             cancellationToken
         );
-        await flushed;
-        return fault;
-    }
 
     private RegistrationFault? RemoveCheck(string id)
     {

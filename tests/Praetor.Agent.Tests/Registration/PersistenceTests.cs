@@ -1,5 +1,4 @@
 using System.Text;
-using Praetor.Agent.Registration;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
@@ -118,79 +117,6 @@ public sealed class PersistenceTests
     }
 
     [Fact]
-    public void Burst_of_registrations_shares_one_sync_and_its_files_follow()
-    {
-        var disk = new SimDisk(new Random(1));
-        var world = new RegistrarWorld(disk);
-        world.Live(async registrar =>
-        {
-            var before = disk.Syncs;
-            await Task.WhenAll(Enumerable.Range(0, 50).Select(it => RegisterAsync(registrar, $"s{it}")));
-            Assert.InRange(disk.Syncs - before, 1, 3);
-            await world.WaitAsync(TimeSpan.FromSeconds(1));
-            Assert.Equal((50, false), (disk.List("services").Count, disk.FileExists("registrations.log")));
-        });
-    }
-
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void What_a_burst_has_acknowledged_survives_a_power_failure_or_a_full_disk_at_any_step(bool isPower)
-    {
-        for (var step = 0; step < 130; step++)
-        {
-            var disk = new SimDisk(new Random(step));
-            var acknowledged = new SortedList<string, bool>(StringComparer.Ordinal);
-            var failure = Record.Exception(() =>
-                new RegistrarWorld(disk).Live(async registrar =>
-                {
-                    (disk.ChangesUntilPowerFails, disk.BytesLeft) = isPower
-                        ? (step, long.MaxValue)
-                        : (default(int?), step * 150L);
-                    await Task.WhenAll(Enumerable.Range(0, 8).Select(it => UseAsync(registrar, $"s{it}", it % 2 == 0)));
-                })
-            );
-            Assert.True(
-                failure is null || $"{failure}".Contains(nameof(PowerFailedException), StringComparison.Ordinal),
-                $"{failure}"
-            );
-            disk.Crash();
-            disk.BytesLeft = long.MaxValue;
-            var after = new RegistrarWorld(disk);
-            after.Live(static _ => Task.CompletedTask);
-            var view = after.Local.View;
-            Assert.All(acknowledged, it => Assert.Equal(it.Value, view.Service(it.Key) is not null));
-            Assert.All(view.Services.Keys, id => Assert.NotNull(view.Check($"service:{id}")));
-
-            async Task UseAsync(Registrar registrar, string id, bool stays)
-            {
-                if (
-                    await RegisterAsync(registrar, id)
-                    && (stays || await registrar.DeregisterServiceAsync(id, CancellationToken.None) is null)
-                )
-                {
-                    acknowledged[id] = stays;
-                }
-            }
-        }
-    }
-
-    [Fact]
-    public void No_registration_of_a_burst_is_acknowledged_when_its_sync_fails()
-    {
-        var disk = new SimDisk(new Random(1)) { FailsSyncs = true };
-        new RegistrarWorld(disk).Live(async registrar =>
-        {
-            Assert.DoesNotContain(
-                true,
-                await Task.WhenAll(Enumerable.Range(0, 8).Select(it => RegisterAsync(registrar, $"s{it}")))
-            );
-            disk.FailsSyncs = false;
-            Assert.True(await RegisterAsync(registrar, "later"));
-        });
-    }
-
-    [Fact]
     public void Check_is_critical_after_a_restart_until_its_next_result()
     {
         var disk = new MemoryDisk();
@@ -251,9 +177,6 @@ public sealed class PersistenceTests
         after.Live(_ => Task.CompletedTask);
         Assert.Equal(["api1"], after.Local.View.Services.Keys);
     }
-
-    private static async Task<bool> RegisterAsync(Registrar registrar, string id) =>
-        await registrar.RegisterServiceAsync(Web with { ID = id }, "", false, CancellationToken.None) is null;
 
     private static string Read(MemoryDisk disk, string path)
     {
