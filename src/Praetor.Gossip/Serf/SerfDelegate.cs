@@ -183,9 +183,6 @@ internal sealed class SerfDelegate(SerfCore core, BroadcastQueue[] queues) : ISw
 
     public void Conflicted(SwimMember existing, SwimMember other) => _hasConflict |= existing.Name == core.Options.Name;
 
-    public bool HaveSameId(SwimMember existing, SwimMember other) =>
-        core.Options.IdOf is { } idOf && idOf(ToMember(existing)) is { } id && id == idOf(ToMember(other));
-
     private void MergeIntents(SerfMessage.PushPull theirs)
     {
         var left = new HashSet<string>(theirs.LeftMembers ?? [], StringComparer.Ordinal);

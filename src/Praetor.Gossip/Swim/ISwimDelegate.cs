@@ -48,7 +48,4 @@ internal interface ISwimDelegate
 
     /// <summary>A node uses the name of another node that is alive.</summary>
     void Conflicted(SwimMember existing, SwimMember other);
-
-    /// <summary>Whether two claims to one name have the same lasting ID: they are of one node that has moved, or of its copy.</summary>
-    bool HaveSameId(SwimMember existing, SwimMember other);
 }

@@ -9,9 +9,6 @@ namespace Praetor.Gossip.Swim;
 /// </summary>
 internal sealed class MemberClaims(SwimCore core)
 {
-    // Long enough to find the old address dead. A copy that has run for a moment must not take the name much later.
-    private static readonly TimeSpan MoveKept = TimeSpan.FromSeconds(30);
-
     private readonly Suspects _suspects = new();
     private uint _incarnation;
 
@@ -71,8 +68,7 @@ internal sealed class MemberClaims(SwimCore core)
         }
         else if (node.Address != address)
         {
-            takesOver =
-                MayTakeOver(node) || (core.Application.HaveSameId(node.ToMember(), claimed) && TryMove(node, claim));
+            takesOver = MayTakeOver(node);
             if (!takesOver)
             {
                 core.Effects.Notices.Add(
@@ -137,10 +133,6 @@ internal sealed class MemberClaims(SwimCore core)
                 core.Now
             )
         );
-        if (node.Move?.Until > core.Now)
-        {
-            _suspects.Shorten(node.Name);
-        }
     }
 
     /// <summary>A node is dead, or leaves: then the claim comes from the node itself.</summary>
@@ -232,31 +224,6 @@ internal sealed class MemberClaims(SwimCore core)
             && core.Now - node.ChangedAt > core.Profile.DeadNodeReclaimTime
         );
 
-    /// <summary>
-    /// A node with the same ID claims another address. It gets the name as soon as the old address is found dead, and not before: it may be a
-    /// copy. Its incarnation must be higher, or late messages about the old address would move it back.
-    /// </summary>
-    private bool TryMove(SwimNode node, SwimMessage.Alive claim)
-    {
-        if (core.IsSelf(node))
-        {
-            if (claim.Incarnation >= node.Incarnation)
-            {
-                Refute(claim.Incarnation, "an alive message", claim.Node);
-            }
-
-            return false;
-        }
-
-        if (!node.IsGone && claim.Incarnation > node.Incarnation)
-        {
-            core.Table.Replace(node with { Move = new NodeMove(claim, core.Now + MoveKept) });
-            _suspects.Shorten(node.Name);
-        }
-
-        return node.IsGone && claim.Incarnation > node.Incarnation;
-    }
-
     private void CheckOwn(SwimMessage.Alive claim)
     {
         var self = core.Self;
@@ -285,7 +252,6 @@ internal sealed class MemberClaims(SwimCore core)
         var believed = node.In(NodeState.Alive, claim.Incarnation, core.Now) with
         {
             Address = claimed.Address,
-            Move = null,
             Meta = claim.Meta,
             Versions = claim.Versions ?? node.Versions,
         };
@@ -308,11 +274,6 @@ internal sealed class MemberClaims(SwimCore core)
         var dead = node.In(state, claim.Incarnation, core.Now);
         core.Table.Replace(dead);
         core.Application.Left(dead.ToMember());
-        if (state == NodeState.Dead && node.Move?.Until > core.Now)
-        {
-            Alive(node.Move.Claim);
-        }
-
         return broadcast;
     }
 

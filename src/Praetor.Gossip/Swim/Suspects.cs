@@ -49,16 +49,6 @@ internal sealed class Suspects
         return true;
     }
 
-    /// <summary>Gives the suspicion against a node, if there is one, its shortest time.</summary>
-    public void Shorten(string node)
-    {
-        if (Find(node) is { } suspicion)
-        {
-            Remove(node);
-            Add(node, suspicion.Shortest());
-        }
-    }
-
     /// <summary>Ends the suspicion against a node, if there is one.</summary>
     public void Remove(string node)
     {

@@ -29,9 +29,6 @@ internal sealed class Suspicion
     /// <summary>Whether as many have confirmed as were expected in a pool of this size.</summary>
     public bool IsConfirmed => Confirmations >= _expected;
 
-    /// <summary>The same suspicion with its shortest time, which needs no confirmations.</summary>
-    public Suspicion Shortest() => new(_accusers[0], expected: 0, _min, _min, _began);
-
     /// <summary>Takes in a confirmation; false if it is of no new accuser, or no more are needed.</summary>
     public bool Confirm(string accuser)
     {

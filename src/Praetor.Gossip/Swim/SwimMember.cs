@@ -28,9 +28,6 @@ internal sealed record SwimNode(string Name)
     /// <summary>Since when it is in its state.</summary>
     public TimeSpan ChangedAt { get; init; }
 
-    /// <summary>The newest claim that this node has moved to another address, and until when it is believed if the node is found dead.</summary>
-    public NodeMove? Move { get; init; }
-
     public bool IsGone => State is NodeState.Dead or NodeState.Left;
 
     public SwimMember ToMember() => new(Name, Address, State) { Meta = Meta, Versions = Versions };
@@ -46,6 +43,3 @@ internal sealed record SwimNode(string Name)
             ChangedAt = state == State ? ChangedAt : now,
         };
 }
-
-/// <summary>See <see cref="SwimNode.Move"/>.</summary>
-internal sealed record NodeMove(SwimMessage.Alive Claim, TimeSpan Until);

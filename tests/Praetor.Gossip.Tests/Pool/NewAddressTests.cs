@@ -10,30 +10,16 @@ namespace Praetor.Gossip.Tests.Pool;
 /// <summary>Members of a pool of four crash and start at other addresses, with their snapshots. Nothing answers at the old addresses.</summary>
 public sealed class NewAddressTests
 {
+    /// <summary>Also with the same ID, which a copy of the member has too.</summary>
     [Theory]
-    [InlineData(1, 0, 10)]
-    [InlineData(1, 15, 3)]
-    [InlineData(3, 0, 20)]
-    public void Members_that_keep_their_IDs_are_soon_known_at_their_new_addresses(
-        int moved,
-        int secondsDown,
-        int secondsMax
-    )
-    {
-        for (var seed = 1; seed <= 10; seed++)
-        {
-            new PoolWorld(seed).Run(async world =>
-                Assert.InRange(await MoveAsync(world, moved, secondsDown, "id"), 0, secondsMax)
-            );
-        }
-    }
-
-    [Fact]
-    public void Machine_with_another_ID_waits_half_a_minute_for_the_name() =>
-        new PoolWorld().Run(static async world => Assert.InRange(await MoveAsync(world, 1, 0, "other"), 30, 300));
+    [InlineData(1, "id")]
+    [InlineData(3, "id")]
+    [InlineData(1, "other")]
+    public void Member_gets_its_name_at_a_new_address_after_half_a_minute(int moved, string id) =>
+        new PoolWorld().Run(async world => Assert.InRange(await MoveAsync(world, moved, id), 30, 300));
 
     /// <returns>The seconds from the start until all members agree.</returns>
-    private static async Task<double> MoveAsync(PoolWorld world, int moved, int secondsDown, string newId)
+    private static async Task<double> MoveAsync(PoolWorld world, int moved, string newId)
     {
         MemoryDisk[] disks = [new(), new(), new(), new()];
         var members = disks.Select((disk, at) => world.Start(at + 1, it => Named(it, at, "id"), disk)).ToArray();
@@ -41,7 +27,6 @@ public sealed class NewAddressTests
         await world.PassAsync(TimeSpan.FromSeconds(40));
         await Task.WhenAll(members[..moved].Select(static it => it.StopAsync()));
         world.Network.SideOf = address => address.GetAddressBytes()[^1] <= moved ? 1 : 0;
-        await world.PassAsync(TimeSpan.FromSeconds(secondsDown));
 
         var began = world.World.Now;
         for (var at = 0; at < moved; at++)

@@ -165,8 +165,6 @@ internal sealed class SwimBench : ISwimDelegate
 
     void ISwimDelegate.Updated(SwimMember member) => Events.Add($"updated {member.Name}");
 
-    bool ISwimDelegate.HaveSameId(SwimMember existing, SwimMember other) => false;
-
     void ISwimDelegate.Conflicted(SwimMember existing, SwimMember other) =>
         Events.Add($"conflict {existing.Name} {other.Address}");
 }
