@@ -1,6 +1,6 @@
+using System.Runtime.CompilerServices;
 using Microsoft.AspNetCore.Http;
 using Praetor.Acl.Authorizer;
-using Praetor.Agent.Local;
 using Praetor.Foundation.Text;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
@@ -23,6 +23,9 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
     private static readonly GoDuration WaitMax = GoDuration.FromSeconds(600);
 
     private readonly AgentRights _rights = new(agent);
+
+    // Each change of the local state wakes all that wait, and a hash takes as long as encoding the service.
+    private readonly ConditionalWeakTable<NodeService, Lazy<AgentService>> _hashed = [];
 
     public IEnumerable<Route> Routes =>
         [
@@ -97,19 +100,25 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
             );
         }
 
-        if (Find(agent.Agent.Local.View, id) is not { } service)
+        if (agent.Agent.Local.View.Service(id)?.Service is not { } stored)
         {
             await exchange.AnswerTextAsync(StatusCodes.Status404NotFound, $"unknown service ID: {id}");
             return;
         }
 
-        if (!await _rights.MayAsync(exchange, AclResource.Service, AclAccess.Read, service.Service))
+        if (!await _rights.MayAsync(exchange, AclResource.Service, AclAccess.Read, stored.Service))
         {
             return;
         }
 
+        var service = WithHash(stored);
         exchange.Headers["X-Consul-Contenthash"] = service.ContentHash;
-        await exchange.AnswerJsonAsync(service);
+        await agent.Turns.RunAsync(
+            exchange,
+            nameof(AgentService),
+            service,
+            static (it, found) => it.AnswerJsonAsync(found)
+        );
     }
 
     /// <summary>Waits until the service's hash differs from the client's, or for the client's time.</summary>
@@ -119,7 +128,7 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
         var clock = TimeProvider.System;
         var started = clock.GetTimestamp();
         var view = agent.Agent.Local.View;
-        while (Find(view, id) is { } service && service.ContentHash == known)
+        while (view.Service(id) is { } entry && WithHash(entry.Service).ContentHash == known)
         {
             var left = max.ToTimeSpan() - clock.GetElapsedTime(started);
             if (left <= TimeSpan.Zero)
@@ -132,10 +141,10 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
         }
     }
 
-    private AgentService? Find(LocalView view, string id) =>
-        view.Service(id) is { } entry
-            ? AgentServices.WithHash(AgentServices.From(entry.Service, agent.Datacenter))
-            : null;
+    private AgentService WithHash(NodeService service) =>
+        _hashed
+            .GetValue(service, it => new(() => AgentServices.WithHash(AgentServices.From(it, agent.Datacenter))))
+            .Value;
 
     private async ValueTask RegisterAsync(ApiExchange exchange)
     {

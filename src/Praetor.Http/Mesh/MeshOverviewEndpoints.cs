@@ -83,7 +83,7 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
                 result.TryGet(out var topology, out var error)
                     ? agent.Turns.RunAsync(
                         exchange,
-                        CatalogMethods.ServiceDump,
+                        nameof(MeshTopology),
                         topology,
                         static (it, compute) => it.AnswerJsonAsync(compute())
                     )

@@ -1,13 +1,14 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Tokens;
 using Praetor.Http.Exchanges;
+using Praetor.Http.Routing;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Requests;
 
 /// <summary>
-/// Lets the work between a server's reply and the first bytes of the answer take turns, as the server's methods do: grouping and sorting what a
-/// token has registered can cost more than reading it. From any thread.
+/// Lets costly endpoints take turns, as the server's methods do: from their start, and again from a server's reply, until they first wait.
+/// Grouping and encoding what a token has registered can cost more than reading it. From any thread.
 /// </summary>
 internal sealed class AnswerTurns(TokenResolver tokens, TimeProvider time)
 {
@@ -17,24 +18,34 @@ internal sealed class AnswerTurns(TokenResolver tokens, TimeProvider time)
         CheapMax = TimeSpan.FromMilliseconds(10),
     };
 
-    /// <param name="method">The method that has replied.</param>
+    /// <summary>The same route, which begins in a turn.</summary>
+    public Route InTurns(Route route) =>
+        tokens.IsEnabled
+            ? route with
+            {
+                Handler = exchange =>
+                    RunInTurnAsync(exchange, route.Pattern, route, static (it, inner) => inner.Handler(it)),
+            }
+            : route;
+
+    /// <param name="work">Names the account, such as by the method that has replied.</param>
     /// <exception cref="OperationCanceledException">The client has disconnected.</exception>
     public ValueTask RunAsync<TReply>(
         ApiExchange exchange,
-        RpcMethod method,
+        string work,
         TReply reply,
         Func<ApiExchange, TReply, ValueTask> answer
-    ) => tokens.IsEnabled ? RunInTurnAsync(exchange, method, reply, answer) : answer(exchange, reply);
+    ) => tokens.IsEnabled ? RunInTurnAsync(exchange, work, reply, answer) : answer(exchange, reply);
 
-    /// <summary>The server has applied the rights, so they are not resolved here, and the turn cannot fail.</summary>
+    /// <summary>The work applies the rights itself, so they are not resolved here, and the turn cannot fail.</summary>
     private async ValueTask RunInTurnAsync<TReply>(
         ApiExchange exchange,
-        RpcMethod method,
+        string work,
         TReply reply,
         Func<ApiExchange, TReply, ValueTask> answer
     ) =>
         await _turns.RunAsync(
-            new(method.Name, Account: exchange.Token, exchange.Token, Authorizer.DenyAll),
+            new(work, Account: exchange.Token, exchange.Token, Authorizer.DenyAll),
             (exchange, reply, answer),
             static async it =>
             {
