@@ -17,7 +17,7 @@ public sealed partial record AgentReportRequest : QueryOptions, IServerRequest
 
 /// <summary>What only an agent itself can find out about its machine, its settings and its network.</summary>
 [WireRecord]
-[JsonRecord]
+[JsonRecord(IgnoresUnknown = true)]
 public sealed partial record AgentReport
 {
     /// <summary>The agent's clock when it began the report.</summary>
@@ -49,7 +49,7 @@ public sealed partial record AgentReport
 
 /// <summary>When a certificate expires, judged by the clock of the agent that uses it.</summary>
 [WireRecord]
-[JsonRecord]
+[JsonRecord(IgnoresUnknown = true)]
 public sealed partial record CertificateEnd
 {
     public string Subject { get; init; } = "";
@@ -62,7 +62,7 @@ public sealed partial record CertificateEnd
 
 /// <summary>A port of another member that did not answer.</summary>
 [WireRecord]
-[JsonRecord]
+[JsonRecord(IgnoresUnknown = true)]
 public sealed partial record ClosedPort
 {
     public string Node { get; init; } = "";

@@ -4,7 +4,7 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Diagnosis;
 
 /// <summary>A datacenter as one agent finds it: the answer of <c>/v1/praetor/status</c> (docs/reference/praetor-api.md).</summary>
-[JsonRecord]
+[JsonRecord(IgnoresUnknown = true)]
 public sealed partial record ClusterStatus
 {
     public string Datacenter { get; init; } = "";
@@ -23,7 +23,7 @@ public sealed partial record ClusterStatus
 }
 
 /// <summary>One agent in a <see cref="ClusterStatus"/>.</summary>
-[JsonRecord]
+[JsonRecord(IgnoresUnknown = true)]
 public sealed partial record AgentStatus
 {
     /// <summary>The node name; the address for a voter that gossip does not know.</summary>
@@ -59,7 +59,7 @@ public sealed partial record AgentStatus
 }
 
 /// <summary>Something that an operator should repair.</summary>
-[JsonRecord]
+[JsonRecord(IgnoresUnknown = true)]
 public sealed partial record Finding
 {
     /// <summary><c>critical</c> or <c>warning</c>.</summary>
