@@ -9,10 +9,10 @@ follow "s1 s2 s3 c1 c2" useradd '/server.hcl/d; s|^systemctl.*|mkdir -p /run/sys
 
 guide docs/howto/start-a-secure-cluster.md
 join() { follow "$1" 'praetor join' "s/\$TOKEN/$2/"; }
-# refused REASON ARGUMENTS...: c2 tries to join, and gets no file.
+# refused REASON ARGUMENTS...: c2 tries to join, and gets no file but the lock of the attempt.
 refused() {
   output "$1" fails at c2 praetor join "${@:2}"
-  count 0 . at c2 ls /etc/consul.d
+  count 0 . at c2 find /etc/consul.d -type f -not -name set-up.lock
 }
 
 follow s1 'praetor init' | tee "$work/init"

@@ -55,7 +55,7 @@ public sealed class JournalCoreTests
             Assert.True(hour > 14 * 24 || core.ViewAt(0).Queues[(int)EventGroup.Acl].Events.Count == 1);
         }
 
-        Assert.Empty(core.ViewAt(0).Queues[(int)EventGroup.Acl].Events);
+        Assert.Empty(core.ViewAt(0).Queues[(int)EventGroup.Acl].Events.ToArray());
     }
 
     /// <summary>Bug: one key with a name of 17 MiB displaced the events of all keys.</summary>
