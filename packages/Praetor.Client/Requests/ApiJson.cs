@@ -5,7 +5,7 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace Praetor.Client;
 
-/// <summary>The JSON of the API. Both sides match names without case, so <c>Id</c> stands for <c>ID</c>.</summary>
+/// <summary>The JSON of the API. Both sides match names without case, so <c>Id</c> matches <c>ID</c>.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNameCaseInsensitive = true,

@@ -12,7 +12,7 @@ namespace Praetor.Agent.Diagnosis;
 /// <param name="readMachine">Gives a report with the disk, the certificates and the settings.</param>
 public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, TimeProvider time)
 {
-    /// <summary>Stands for the subject of a certificate of <c>auto_encrypt</c> or <c>auto_config</c>, which is in no file.</summary>
+    /// <summary>Shown as the subject of a certificate of <c>auto_encrypt</c> or <c>auto_config</c>, which is in no file.</summary>
     public const string IssuedSubject = "issued by the servers";
 
     // Groups have up to seven servers and some replicas. Further members that claim to be servers are left out.

@@ -34,7 +34,7 @@ internal sealed record StreamFacts
     /// <summary>The peer's resources whose last version was refused on this stream, the oldest first. Their earlier versions are still served.</summary>
     public IReadOnlyList<RefusedResource> Refused { get; init; } = [];
 
-    /// <summary>What an operator is told: why there is no stream, or else what it does not carry.</summary>
+    /// <summary>The failure that <c>peering read</c> prints: why there is no stream, or else which update was refused.</summary>
     public (string Text, DateTimeOffset? Since) Trouble =>
         !IsConnected ? (Failure, FailingSince)
         : Refused is [var first, ..] ? (first.Reason, first.Since)

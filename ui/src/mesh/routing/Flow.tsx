@@ -24,7 +24,7 @@ export function Flow({ chain, node }: { chain: Chain; node: string }) {
   const t = useText();
   const { Routes = [], Splits = [], Resolver } = chain.Nodes[node] ?? {};
   const targets = Resolver ? [Resolver.Target, ...(Resolver.Failover?.Targets ?? [])] : [];
-  // The last route is the default one, which nobody has written.
+  // The last route is the default one, which the server adds.
   const matches = Routes.slice(0, -1).map(({ Definition }) => Definition.Match?.HTTP);
   const branches = [
     ...Routes.map(({ Definition, NextNode }, at) => ({
