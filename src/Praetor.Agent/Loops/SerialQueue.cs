@@ -12,7 +12,10 @@ internal sealed class SerialQueue
     // out anyway; further callers wait until there is room.
     private const int WaitingMax = 4096;
 
-    private readonly Channel<Func<ValueTask>> _jobs = Channel.CreateBounded<Func<ValueTask>>(
+    // As many as anti-entropy sends at once. The first caller waits for the whole batch; further items are for the next one.
+    private const int BatchMax = 64;
+
+    private readonly Channel<Job> _jobs = Channel.CreateBounded<Job>(
         new BoundedChannelOptions(WaitingMax) { SingleReader = true }
     );
 
@@ -22,12 +25,26 @@ internal sealed class SerialQueue
     /// <param name="job">What to run.</param>
     /// <param name="cancellationToken">Ends the wait for room in the queue. A job in the queue is always run.</param>
     /// <exception cref="OperationCanceledException">The caller cancelled, or the queue has stopped; the job was not run.</exception>
-    public async ValueTask<T> EnqueueAsync<T>(Func<ValueTask<T>> job, CancellationToken cancellationToken)
+    public ValueTask<T> EnqueueAsync<T>(Func<ValueTask<T>> job, CancellationToken cancellationToken) =>
+        EnqueueAsync<Func<ValueTask<T>>, T>(job, async _ => [await job()], cancellationToken);
+
+    /// <summary>Likewise, but items that wait directly behind each other with an equal delegate are given to it together.</summary>
+    /// <param name="item">What the caller contributes to the batch.</param>
+    /// <param name="run">
+    /// Returns the results of the first items, of at least one, and is called again with the others. If it throws, it is called for each item
+    /// alone, so that one item does not fail the others.
+    /// </param>
+    /// <param name="cancellationToken">Ends the wait for room in the queue.</param>
+    public async ValueTask<T> EnqueueAsync<TItem, T>(
+        TItem item,
+        Func<IReadOnlyList<TItem>, ValueTask<IReadOnlyList<T>>> run,
+        CancellationToken cancellationToken
+    )
     {
         var done = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
         try
         {
-            await _jobs.Writer.WriteAsync(() => RunAsync(job, done), cancellationToken);
+            await _jobs.Writer.WriteAsync(new Job<TItem, T>(item, run, done), cancellationToken);
         }
         catch (ChannelClosedException closed)
         {
@@ -58,20 +75,61 @@ internal sealed class SerialQueue
     {
         while (_jobs.Reader.TryRead(out var job))
         {
-            await job();
+            await job.RunAsync(_jobs.Reader);
         }
     }
 
-    private static async ValueTask RunAsync<T>(Func<ValueTask<T>> job, TaskCompletionSource<T> done)
+    private abstract record Job
     {
-        try
+        public abstract ValueTask RunAsync(ChannelReader<Job> waiting);
+    }
+
+    private sealed record Job<TItem, T>(
+        TItem Item,
+        Func<IReadOnlyList<TItem>, ValueTask<IReadOnlyList<T>>> Run,
+        TaskCompletionSource<T> Done
+    ) : Job
+    {
+        public override async ValueTask RunAsync(ChannelReader<Job> waiting)
         {
-            done.SetResult(await job());
+            List<Job<TItem, T>> batch = [this];
+            while (
+                batch.Count < BatchMax && waiting.TryPeek(out var next) && next is Job<TItem, T> job && job.Run == Run
+            )
+            {
+                waiting.TryRead(out _);
+                batch.Add(job);
+            }
+
+            await CompleteAsync(batch);
         }
-        catch (Exception failure)
+
+        private async ValueTask CompleteAsync(List<Job<TItem, T>> batch)
         {
-            // The caller awaits this task and gets the exception; the other jobs continue.
-            done.SetException(failure);
+            try
+            {
+                while (batch.Count > 0)
+                {
+                    foreach (var result in await Run(batch.ConvertAll(static it => it.Item)))
+                    {
+                        batch[0].Done.SetResult(result);
+                        batch.RemoveAt(0);
+                    }
+                }
+            }
+            catch (Exception failure) when (batch is [var only])
+            {
+                // The caller awaits this task and gets the exception; the other jobs continue.
+                only.Done.SetException(failure);
+            }
+            catch (Exception)
+            {
+                // The item that caused the exception gets it when it runs alone.
+                foreach (var job in batch)
+                {
+                    await CompleteAsync([job]);
+                }
+            }
         }
     }
 }

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Microsoft.Extensions.Logging;
+using Praetor.Agent.Local;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Json;
@@ -13,7 +14,7 @@ namespace Praetor.Agent.Persistence;
 /// again after a restart. For the registrar alone: one call after another.
 /// </summary>
 /// <remarks>
-/// A file is replaced as a whole: written beside it, made durable, renamed. The last report of a TTL check is written
+/// A file is replaced as a whole, by a <see cref="FileBatch"/>. The last report of a TTL check is written
 /// without waiting for the disk: it is worth one report, and a file that a crash left empty is ignored.
 /// </remarks>
 internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFiles> logger)
@@ -21,7 +22,6 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
     private const string ServiceFolder = "services";
     private const string CheckFolder = "checks";
     private const string StateFolder = "checks/state";
-    private const string TemporarySuffix = ".tmp";
 
     // A definition is at most what the API takes in a body.
     private const int FileLengthMax = 4 * 1024 * 1024 + 64 * 1024;
@@ -49,19 +49,32 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
             ? state
             : null;
 
-    /// <summary>Persists a service; durable when this completes.</summary>
-    /// <exception cref="StorageException">The disk fails.</exception>
-    public ValueTask SaveAsync(string id, PersistedService service) =>
-        WriteAsync(ServiceFolder, id, service, isDurable: true);
-
-    /// <summary>Persists a check; durable when this completes.</summary>
-    /// <exception cref="StorageException">The disk fails.</exception>
-    public ValueTask SaveAsync(string id, PersistedCheck check) => WriteAsync(CheckFolder, id, check, isDurable: true);
+    /// <summary>Persists those of the entries that clients registered; durable when this completes.</summary>
+    /// <remarks>
+    /// The services last: after a crash in between there are checks without a service, which are deleted at the next start, and not a service
+    /// that passes because it has no checks.
+    /// </remarks>
+    /// <exception cref="StorageException">The disk fails, and none is persisted.</exception>
+    public ValueTask SaveAsync(IEnumerable<ServiceEntry> services, IEnumerable<CheckEntry> checks) =>
+        new FileBatch(disk, FileLengthMax, logger).CommitAsync(
+            checks
+                .Where(static it => it.Source == EntrySource.Api)
+                .Select(FileOf)
+                .Concat(services.Where(static it => it.Source == EntrySource.Api).Select(FileOf))
+        );
 
     /// <summary>Persists the last report of a check; a crash may lose it.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
-    public ValueTask SaveAsync(PersistedCheckState state) =>
-        WriteAsync(StateFolder, state.CheckID, state, isDurable: false);
+    public void Save(PersistedCheckState state)
+    {
+        var path = PathOf(StateFolder, state.CheckID);
+        using (var file = ReplacedFile.CreateTemporary(disk, path))
+        {
+            file.Append(GoJson.Encode(state, GoJson.Compact));
+        }
+
+        disk.Rename(ReplacedFile.TemporaryOf(path), path);
+    }
 
     /// <summary>Deletes a service's file.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
@@ -92,26 +105,28 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
         }
     }
 
-    private async ValueTask WriteAsync<T>(string folder, string id, T record, bool isDurable)
-        where T : IJsonRecord<T>
+    private static (string Path, byte[] Content) FileOf(ServiceEntry entry)
     {
-        var path = PathOf(folder, id);
-        var temporary = path + TemporarySuffix;
-        disk.Delete(temporary);
-        using (var file = disk.OpenAppend(temporary))
+        var service = new PersistedService
         {
-            file.Append(GoJson.Encode(record, GoJson.Compact));
-            if (isDurable)
-            {
-                await file.SyncAsync();
-            }
-        }
+            Token = entry.Token,
+            Service = entry.Service,
+            Source = "remote",
+            LocallyRegisteredAsSidecar = entry.Service.LocallyRegisteredAsSidecar,
+        };
+        return (PathOf(ServiceFolder, entry.Service.ID), GoJson.Encode(service, GoJson.Compact));
+    }
 
-        disk.Rename(temporary, path);
-        if (isDurable)
+    private static (string Path, byte[] Content) FileOf(CheckEntry entry)
+    {
+        var check = new PersistedCheck
         {
-            disk.SyncDirectory(folder);
-        }
+            Check = entry.Check,
+            ChkType = entry.Type,
+            Token = entry.Token,
+            Source = "remote",
+        };
+        return (PathOf(CheckFolder, entry.Check.CheckID), GoJson.Encode(check, GoJson.Compact));
     }
 
     private IEnumerable<T> ReadAll<T>(string folder)
@@ -120,7 +135,7 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
         foreach (var name in disk.List(folder))
         {
             var path = $"{folder}/{name}";
-            if (name.EndsWith(TemporarySuffix, StringComparison.Ordinal))
+            if (name.EndsWith(ReplacedFile.TemporarySuffix, StringComparison.Ordinal))
             {
                 // Left by a crash before the rename, so that the registration was not acknowledged.
                 disk.Delete(path);
@@ -141,18 +156,15 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
             return null;
         }
 
-        using var file = disk.OpenRead(path);
-        if (file.Length > FileLengthMax)
+        if (FileBatch.Read(disk, path, FileLengthMax) is not { } bytes)
         {
             LogUnreadable(logger, path, "it is larger than any definition");
             return null;
         }
 
-        var bytes = new byte[file.Length];
-        var length = file.ReadAt(0, bytes);
         try
         {
-            return GoJson.Decode<T>(bytes.AsSpan(0, length));
+            return GoJson.Decode<T>(bytes);
         }
         catch (JsonFormatException bad)
         {

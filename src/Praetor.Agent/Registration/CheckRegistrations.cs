@@ -131,27 +131,15 @@ internal sealed class CheckRegistrations(
     /// </summary>
     public async ValueTask AddAsync(CheckEntry entry)
     {
-        await PersistAsync(entry);
-        local.Change(view => view.With(entry));
-        runner.Start(entry);
+        await (files?.SaveAsync([], [entry]) ?? ValueTask.CompletedTask);
+        AddPersisted(entry);
     }
 
-    /// <summary>Persists a check if a client registered it.</summary>
-    public async ValueTask PersistAsync(CheckEntry entry)
+    /// <summary>Adds a check without writing its file, so that an agent also starts on a full disk.</summary>
+    public void AddPersisted(CheckEntry entry)
     {
-        if (files is not null && entry.Source == EntrySource.Api)
-        {
-            await files.SaveAsync(
-                entry.Check.CheckID,
-                new PersistedCheck
-                {
-                    Check = entry.Check,
-                    ChkType = entry.Type,
-                    Token = entry.Token,
-                    Source = "remote",
-                }
-            );
-        }
+        local.Change(view => view.With(entry));
+        runner.Start(entry);
     }
 
     /// <summary>Removes a check from the disk, the schedule and the local state.</summary>
@@ -164,7 +152,7 @@ internal sealed class CheckRegistrations(
 
     /// <summary>Sets the result of a TTL check, and persists it with its expiry.</summary>
     /// <returns>Why it was refused; null if it was accepted.</returns>
-    public async ValueTask<RegistrationFault?> ReportAsync(string id, string status, string output)
+    public RegistrationFault? Report(string id, string status, string output)
     {
         if (local.View.Check(id) is not { } entry)
         {
@@ -180,7 +168,7 @@ internal sealed class CheckRegistrations(
 
         if (files is not null && entry.Type is { } type)
         {
-            await files.SaveAsync(
+            files.Save(
                 new PersistedCheckState
                 {
                     CheckID = id,

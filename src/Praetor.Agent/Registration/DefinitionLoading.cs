@@ -30,7 +30,7 @@ internal sealed class DefinitionLoading(
         if (files is not null)
         {
             persisted.FindAll(id => local.View.Service(id)?.Source == EntrySource.File).ForEach(files.DeleteService);
-            await LoadChecksAsync(files);
+            LoadChecks(files);
         }
 
         return null;
@@ -133,7 +133,7 @@ internal sealed class DefinitionLoading(
     {
         foreach (var service in defined.Services)
         {
-            if (await services.AddWithSidecarAsync(service, EntrySource.File, false, before) is { } fault)
+            if (await services.AddAsync([new(service, EntrySource.File, ReplacesChecks: false)], before) is [{ } fault])
             {
                 return Refused(service, fault);
             }
@@ -175,7 +175,7 @@ internal sealed class DefinitionLoading(
         return ids;
     }
 
-    private async ValueTask LoadChecksAsync(DefinitionFiles persisted)
+    private void LoadChecks(DefinitionFiles persisted)
     {
         foreach (var file in persisted.Checks().ToList())
         {
@@ -203,7 +203,7 @@ internal sealed class DefinitionLoading(
                 EntrySource.Api,
                 previous: null
             );
-            await checks.AddAsync(entry);
+            checks.AddPersisted(entry);
         }
     }
 }

@@ -15,6 +15,7 @@ namespace Praetor.Agent.Registration;
 /// there next. May be called from any thread. Each call returns why it was refused, or null.
 /// </summary>
 /// <remarks>
+/// Registrations of services that wait behind each other are persisted together.
 /// Without a leader a call returns after <c>rpc_hold_timeout</c>, with success: the change is persisted, and
 /// anti-entropy writes it to the catalog later.
 /// </remarks>
@@ -66,8 +67,9 @@ public sealed class Registrar
         }
 
         var owned = definition.Token.Length > 0 ? definition : definition with { Token = token };
-        return ChangeAsync(
-            () => _services.AddWithSidecarAsync(owned, EntrySource.Api, replaceChecks, _local.View),
+        var request = new ServiceRequest(owned, EntrySource.Api, replaceChecks);
+        return FlushAfterAsync(
+            _queue.EnqueueAsync<ServiceRequest, RegistrationFault?>(request, AddServicesAsync, cancellationToken),
             cancellationToken
         );
     }
@@ -103,7 +105,10 @@ public sealed class Registrar
         CancellationToken cancellationToken
     )
     {
-        var fault = await DoAsync(() => _checks.ReportAsync(checkId, status, output), cancellationToken);
+        var fault = await DoAsync(
+            () => ValueTask.FromResult(_checks.Report(checkId, status, output)),
+            cancellationToken
+        );
         // Most reports only renew the TTL. They must not wait for changes of other clients: without a leader that takes
         // so long that the TTLs would expire.
         if (_local.View.Check(checkId) is { IsInSync: false })
@@ -198,13 +203,21 @@ public sealed class Registrar
             cancellationToken
         );
 
+    private ValueTask<IReadOnlyList<RegistrationFault?>> AddServicesAsync(IReadOnlyList<ServiceRequest> requests) =>
+        _services.AddAsync(requests, _local.View);
+
     /// <summary>Runs a job and waits until the catalog has what it changed.</summary>
-    private async ValueTask<RegistrationFault?> ChangeAsync(
+    private ValueTask<RegistrationFault?> ChangeAsync(
         Func<ValueTask<RegistrationFault?>> job,
+        CancellationToken cancellationToken
+    ) => FlushAfterAsync(_queue.EnqueueAsync(job, cancellationToken), cancellationToken);
+
+    private async ValueTask<RegistrationFault?> FlushAfterAsync(
+        ValueTask<RegistrationFault?> queued,
         CancellationToken cancellationToken
     )
     {
-        var fault = await DoAsync(job, cancellationToken);
+        var fault = await OutcomeAsync(queued);
         if (_local.View.HasChanges)
         {
             await _flush(cancellationToken);
@@ -216,22 +229,20 @@ public sealed class Registrar
     private ValueTask<RegistrationFault?> DoAsync(
         Func<ValueTask<RegistrationFault?>> job,
         CancellationToken cancellationToken
-    ) =>
-        _queue.EnqueueAsync(
-            async () =>
-            {
-                try
-                {
-                    return await job();
-                }
-                catch (StorageException broken)
-                {
-                    // The client gets the error. The agent continues: a full disk must not stop health checks.
-                    return RegistrationFault.Refused(broken.Message);
-                }
-            },
-            cancellationToken
-        );
+    ) => OutcomeAsync(_queue.EnqueueAsync(job, cancellationToken));
+
+    private static async ValueTask<RegistrationFault?> OutcomeAsync(ValueTask<RegistrationFault?> queued)
+    {
+        try
+        {
+            return await queued;
+        }
+        catch (StorageException broken)
+        {
+            // The client gets the error. The agent continues: a full disk must not stop health checks.
+            return RegistrationFault.Refused(broken.Message);
+        }
+    }
 
     private RegistrationFault? RemoveCheck(string id)
     {

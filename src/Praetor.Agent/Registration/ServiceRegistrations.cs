@@ -2,6 +2,7 @@ using Microsoft.Extensions.Logging;
 using Praetor.Agent.Checks;
 using Praetor.Agent.Local;
 using Praetor.Agent.Persistence;
+using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
@@ -19,33 +20,33 @@ internal sealed class ServiceRegistrations(
     ILogger logger
 )
 {
-    /// <summary>Adds a service, and the sidecar its definition asks for.</summary>
-    /// <param name="definition">The service.</param>
-    /// <param name="source">Where it comes from.</param>
-    /// <param name="replaceChecks">Whether to remove checks of the service that are not in the definition.</param>
+    /// <summary>
+    /// Adds services with their sidecars and checks, up to the first request that changes the same service or check as an earlier one.
+    /// </summary>
+    /// <param name="requests">In the order of their arrival.</param>
     /// <param name="before">The view whose checks' results are kept.</param>
-    /// <returns>Why it was refused; null if it was added.</returns>
-    public async ValueTask<RegistrationFault?> AddWithSidecarAsync(
-        ServiceDefinition definition,
-        EntrySource source,
-        bool replaceChecks,
+    /// <returns>For each request that is done, at least the first: why it was refused, or null.</returns>
+    /// <exception cref="StorageException">The disk fails, and none was added.</exception>
+    public async ValueTask<IReadOnlyList<RegistrationFault?>> AddAsync(
+        IReadOnlyList<ServiceRequest> requests,
         LocalView before
     )
     {
-        var (fault, sidecar) = Validate(definition, source, local.View);
-        if (fault is not null)
-        {
-            return fault;
-        }
+        var plans = IndependentPlans(requests, before);
+        var addedServices = plans.SelectMany(static it => it.Services).ToList();
+        var addedChecks = plans.SelectMany(static it => it.Checks).ToList();
 
-        MeshNames.Warn(logger, ServiceDefinitions.ServiceOf(sidecar ?? definition));
-        await AddAsync(definition, source, replaceChecks, before, isSidecar: false);
-        if (sidecar is not null)
-        {
-            await AddAsync(sidecar, source, replaceChecks, before, isSidecar: true);
-        }
+        // 1. Persist them before anybody sees them.
+        await (files?.SaveAsync(addedServices, addedChecks) ?? ValueTask.CompletedTask);
 
-        return null;
+        // 2. Change the local state in one step, so that one round of anti-entropy sends all services, each with its checks.
+        local.Change(view =>
+            addedChecks.Aggregate(With(view, addedServices), static (rest, check) => rest.With(check))
+        );
+
+        // 3. Schedule the new checks and remove old ones.
+        addedChecks.ForEach(runner.Start);
+        return plans.ConvertAll(plan => plan.Fault ?? RemoveChecks(plan));
     }
 
     /// <summary>The view that adding a service of a configuration file would result in. Changes nothing.</summary>
@@ -62,8 +63,8 @@ internal sealed class ServiceRegistrations(
             return (fault, view);
         }
 
-        var with = view.With(PreviewOf(definition));
-        return (null, sidecar is null ? with : with.With(PreviewOf(sidecar)));
+        var with = view.With(EntryOf(definition, EntrySource.File, view, isSidecar: false));
+        return (null, sidecar is null ? with : with.With(EntryOf(sidecar, EntrySource.File, view, isSidecar: true)));
     }
 
     /// <summary>Adds a service that was read from disk.</summary>
@@ -85,7 +86,8 @@ internal sealed class ServiceRegistrations(
 
         // The file has the proxy as it was registered, without what configuration entries add.
         var proxy = entry.RegisteredProxy ?? entry.Service.Proxy;
-        await PersistAsync(entry with { Service = entry.Service with { Weights = weights, Proxy = proxy } });
+        var persisted = entry with { Service = entry.Service with { Weights = weights, Proxy = proxy } };
+        await (files?.SaveAsync([persisted], []) ?? ValueTask.CompletedTask);
         local.Change(view =>
             view.Service(id) is { } now
                 ? view.With(now with { Service = now.Service with { Weights = weights }, IsInSync = false })
@@ -113,14 +115,6 @@ internal sealed class ServiceRegistrations(
 
         return null;
     }
-
-    private static ServiceEntry PreviewOf(ServiceDefinition definition) =>
-        new()
-        {
-            Service = ServiceDefinitions.ServiceOf(definition),
-            Token = definition.Token,
-            Source = EntrySource.File,
-        };
 
     /// <summary>
     /// Validates a service against a view. Returns why it is refused, or null and its sidecar, if it has one.
@@ -166,55 +160,92 @@ internal sealed class ServiceRegistrations(
         return (FaultOfChecks(definition, source), sidecar);
     }
 
-    private async ValueTask AddAsync(
+    private List<ServicePlan> IndependentPlans(IReadOnlyList<ServiceRequest> requests, LocalView before)
+    {
+        var plans = new List<ServicePlan>();
+        var changedIds = new HashSet<string>(StringComparer.Ordinal);
+        var view = local.View;
+        foreach (var request in requests)
+        {
+            var plan = PlanOf(request, view, before);
+            if (changedIds.Overlaps(plan.Ids))
+            {
+                break;
+            }
+
+            plans.Add(plan);
+            changedIds.UnionWith(plan.Ids);
+            // The next sidecar must not get one of these ports.
+            view = With(view, plan.Services);
+        }
+
+        return plans;
+    }
+
+    private ServicePlan PlanOf(ServiceRequest request, LocalView view, LocalView before)
+    {
+        var (fault, sidecar) = Validate(request.Definition, request.Source, view);
+        var plan = new ServicePlan { Fault = fault };
+        if (fault is not null)
+        {
+            return plan;
+        }
+
+        ServiceDefinition[] definitions = sidecar is null ? [request.Definition] : [request.Definition, sidecar];
+        foreach (var definition in definitions)
+        {
+            var entry = EntryOf(definition, request.Source, before, isSidecar: ReferenceEquals(definition, sidecar));
+            plan.Services.Add(entry);
+            plan.Checks.AddRange(CheckEntries(definition, entry.Service, request.Source, before));
+        }
+
+        MeshNames.Warn(logger, plan.Services[^1].Service);
+        if (request.ReplacesChecks)
+        {
+            var present = plan.Services.SelectMany(it => view.ChecksOf(it.Service.ID));
+            var named = plan.Checks.Select(static it => it.Check.CheckID);
+            plan.RemovedCheckIds.AddRange(
+                present.Select(static it => it.Check.CheckID).Except(named, StringComparer.Ordinal)
+            );
+        }
+
+        return plan;
+    }
+
+    private static ServiceEntry EntryOf(
         ServiceDefinition definition,
         EntrySource source,
-        bool replaceChecks,
         LocalView before,
         bool isSidecar
     )
     {
         var service = ServiceDefinitions.ServiceOf(definition) with { LocallyRegisteredAsSidecar = isSidecar };
-        var previous = before.Service(service.ID);
-        var entry = new ServiceEntry
+        return new ServiceEntry
         {
             Service = service,
             Token = definition.Token,
             Source = source,
-            IsInSync = previous is { IsInSync: true } && previous.Service.SameContent(service),
+            IsInSync =
+                before.Service(service.ID) is { IsInSync: true } previous && previous.Service.SameContent(service),
         };
-        var entries = CheckEntries(definition, service, source, before);
+    }
 
-        // 1. Persist them before the client gets its answer. The service last: after a crash in between there are
-        //    checks without a service, which are deleted at the next start, and not a service that passes because it has no
-        //    checks.
-        foreach (var check in entries)
+    private RegistrationFault? RemoveChecks(ServicePlan plan)
+    {
+        try
         {
-            await checks.PersistAsync(check);
+            plan.RemovedCheckIds.ForEach(checks.Remove);
+            return null;
         }
-
-        await PersistAsync(entry);
-        entry = WithProxy(entry);
-
-        // 2. Change the local state in one step, so that one request to the catalog contains the service and its
-        //    checks.
-        local.Change(view => entries.Aggregate(view.With(entry), static (rest, check) => rest.With(check)));
-
-        // 3. Remove old checks and schedule the new ones.
-        if (replaceChecks)
+        catch (StorageException broken)
         {
-            var named = entries.Select(static check => check.Check.CheckID).ToHashSet(StringComparer.Ordinal);
-            foreach (var gone in local.View.ChecksOf(service.ID).Where(it => !named.Contains(it.Check.CheckID)))
-            {
-                checks.Remove(gone.Check.CheckID);
-            }
-        }
-
-        foreach (var check in entries)
-        {
-            runner.Start(check);
+            // Only this client has to try again: the other registrations are complete.
+            return RegistrationFault.Refused(broken.Message);
         }
     }
+
+    private LocalView With(LocalView view, List<ServiceEntry> services) =>
+        services.Aggregate(view, (rest, entry) => rest.With(WithProxy(entry)));
 
     /// <summary>The entry of a proxy or gateway waits until it is known what configuration entries say about it.</summary>
     private ServiceEntry WithProxy(ServiceEntry entry) =>
@@ -253,23 +284,6 @@ internal sealed class ServiceRegistrations(
         }
 
         return entries;
-    }
-
-    private async ValueTask PersistAsync(ServiceEntry entry)
-    {
-        if (files is not null && entry.Source == EntrySource.Api)
-        {
-            await files.SaveAsync(
-                entry.Service.ID,
-                new PersistedService
-                {
-                    Token = entry.Token,
-                    Service = entry.Service,
-                    Source = "remote",
-                    LocallyRegisteredAsSidecar = entry.Service.LocallyRegisteredAsSidecar,
-                }
-            );
-        }
     }
 
     private void RemoveAlone(string id)

@@ -94,6 +94,9 @@ public interface IDiskFile : IDisposable
     /// <summary>Cuts the file to a length not above its own. Durable with the next sync, undone or done after a crash before it.</summary>
     void Truncate(long length);
 
+    /// <summary>A hint that a sync follows: the disk may begin to write, while the caller appends to other files. Promises nothing.</summary>
+    void StartWriteBack() { }
+
     /// <summary>
     /// Completes when all that was appended or truncated before is durable. The real one is fdatasync and blocks its
     /// caller; the simulated one may take virtual time.

@@ -3,6 +3,8 @@ namespace Praetor.Foundation.Storage;
 /// <summary>Small files that are replaced whole, so that a crash leaves the old or the new content and never a mix.</summary>
 public static class ReplacedFile
 {
+    public const string TemporarySuffix = ".tmp";
+
     /// <summary>Creates or replaces the file. It is durable when this completes.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
     public static async ValueTask WriteAsync(IDisk disk, string path, ReadOnlyMemory<byte> content)
@@ -33,13 +35,18 @@ public static class ReplacedFile
     /// <returns>The temporary file's path.</returns>
     public static async ValueTask<string> PrepareAsync(IDisk disk, string path, ReadOnlyMemory<byte> content)
     {
-        var temporary = TemporaryOf(path);
-        disk.Delete(temporary);
-        using var file = disk.OpenAppend(temporary);
+        using var file = CreateTemporary(disk, path);
         file.Append(content.Span);
         await file.SyncAsync();
-        return temporary;
+        return TemporaryOf(path);
     }
 
-    private static string TemporaryOf(string path) => $"{path}.tmp";
+    /// <summary>Opens an empty file beside the file, for callers that sync and rename it themselves.</summary>
+    public static IDiskFile CreateTemporary(IDisk disk, string path)
+    {
+        disk.Delete(TemporaryOf(path));
+        return disk.OpenAppend(TemporaryOf(path));
+    }
+
+    public static string TemporaryOf(string path) => path + TemporarySuffix;
 }

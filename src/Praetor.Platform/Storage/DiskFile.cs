@@ -102,6 +102,8 @@ internal sealed class DiskFile : IDiskFile
         Volatile.Write(ref _length, length);
     }
 
+    public void StartWriteBack() => DurableWrites.StartWriteBack(_handle);
+
     public ValueTask SyncAsync()
     {
         try

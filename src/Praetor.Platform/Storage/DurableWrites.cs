@@ -12,6 +12,9 @@ public static partial class DurableWrites
     private const int InterruptedCall = 4;
     private const int FullSyncOnMacOS = 51;
 
+    // SYNC_FILE_RANGE_WRITE. The flags that wait would consume the error that the sync has to report.
+    private const uint WriteWithoutWaiting = 2;
+
     // GENERIC_WRITE, which flushing needs, and FILE_FLAG_BACKUP_SEMANTICS, which opening a folder needs.
     private const uint WriteOnWindows = 0x40000000;
     private const uint FolderOnWindows = 0x02000000;
@@ -45,6 +48,15 @@ public static partial class DurableWrites
 
         using var handle = new SafeFileHandle(descriptor, ownsHandle: true);
         Flush(handle, "fsync", Sync);
+    }
+
+    /// <summary>Only Linux has a call for it. Its result is ignored: the sync that follows writes what is left, and reports failures.</summary>
+    internal static void StartWriteBack(SafeFileHandle handle)
+    {
+        if (OperatingSystem.IsLinux())
+        {
+            _ = SyncRange(handle, offset: 0, length: 0, WriteWithoutWaiting);
+        }
     }
 
     private static void Flush(SafeFileHandle handle, string nameOnLinux, Func<SafeFileHandle, int> callOnLinux)
@@ -97,6 +109,9 @@ public static partial class DurableWrites
 
     [LibraryImport("libc", EntryPoint = "fdatasync", SetLastError = true)]
     private static partial int DataSync(SafeFileHandle handle);
+
+    [LibraryImport("libc", EntryPoint = "sync_file_range")]
+    private static partial int SyncRange(SafeFileHandle handle, long offset, long length, uint flags);
 
     [LibraryImport("libc", EntryPoint = "fsync", SetLastError = true)]
     private static partial int Sync(SafeFileHandle handle);

@@ -31,6 +31,9 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
     /// <summary>Whether syncing a folder fails.</summary>
     public bool FailsDirectorySyncs { get; init; }
 
+    /// <summary>Called with the folder before it is synced; may throw the failure of that sync.</summary>
+    public Action<string>? BeforeDirectorySync { get; set; }
+
     /// <summary>How long a sync takes.</summary>
     public TimeSpan SyncTakes { get; set; }
 
@@ -181,6 +184,7 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
 
     private void SyncNames(string path)
     {
+        BeforeDirectorySync?.Invoke(path);
         if (FailsDirectorySyncs)
         {
             throw new StorageException($"syncing the folder {path}: input/output error");

@@ -1,0 +1,125 @@
+using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Storage;
+
+namespace Praetor.Agent.Persistence;
+
+/// <summary>
+/// <see cref="ReplacedFile"/> for several files, with fewer waits for the disk. A crash leaves each file whole, old or new; after a
+/// failure all are as before. For one caller and one commit.
+/// </summary>
+/// <param name="lengthMax">A longer file is no valid one, and is not restored after a failure.</param>
+internal sealed partial class FileBatch(IDisk disk, int lengthMax, ILogger logger)
+{
+    private readonly OrderedDictionary<string, string> _folderByPath = new(StringComparer.Ordinal);
+    private readonly Stack<(string Path, byte[]? Before)> _renamed = [];
+
+    /// <param name="files">Folders become durable in the order in which they appear. Of two files with one path the last counts.</param>
+    /// <exception cref="StorageException">The disk fails.</exception>
+    public async ValueTask CommitAsync(IEnumerable<(string Path, byte[] Content)> files)
+    {
+        try
+        {
+            // 1. The disk writes all contents at once.
+            foreach (var (path, content) in files)
+            {
+                _folderByPath[path] = path[..path.LastIndexOf('/')];
+                using var file = ReplacedFile.CreateTemporary(disk, path);
+                file.Append(content);
+                file.StartWriteBack();
+            }
+
+            // 2. Wait for them. Kept open, they could use up the spare descriptors that the Raft log needs. Linux 4.17 and later report a
+            //    failed write-back to the first sync, also of a descriptor that was opened afterwards.
+            foreach (var path in _folderByPath.Keys)
+            {
+                using var file = disk.OpenAppend(ReplacedFile.TemporaryOf(path));
+                await file.SyncAsync();
+            }
+
+            // 3. Give them their names, with one sync for each folder.
+            foreach (var folder in _folderByPath.GroupBy(static it => it.Value, StringComparer.Ordinal))
+            {
+                foreach (var (path, _) in folder)
+                {
+                    Rename(path);
+                }
+
+                disk.SyncDirectory(folder.Key);
+            }
+        }
+        catch (StorageException)
+        {
+            await UndoAsync();
+            throw;
+        }
+    }
+
+    /// <summary>The content of an existing file; null if it is too long.</summary>
+    public static byte[]? Read(IDisk disk, string path, int lengthMax)
+    {
+        using var file = disk.OpenRead(path);
+        if (file.Length > lengthMax)
+        {
+            return null;
+        }
+
+        var bytes = new byte[file.Length];
+        Array.Resize(ref bytes, file.ReadAt(0, bytes));
+        return bytes;
+    }
+
+    private void Rename(string path)
+    {
+        var before = disk.FileExists(path) ? Read(disk, path, lengthMax) : null;
+        disk.Rename(ReplacedFile.TemporaryOf(path), path);
+        _renamed.Push((path, before));
+    }
+
+    private async ValueTask UndoAsync()
+    {
+        try
+        {
+            foreach (var path in _folderByPath.Keys)
+            {
+                disk.Delete(ReplacedFile.TemporaryOf(path));
+            }
+        }
+        catch (StorageException)
+        {
+            // Temporary files only take space, and the next start deletes them.
+        }
+
+        foreach (var (path, before) in _renamed)
+        {
+            try
+            {
+                await RestoreAsync(path, before);
+            }
+            catch (StorageException broken)
+            {
+                // The other files may still be restored.
+                LogNotRestored(logger, path, broken.Message);
+            }
+        }
+    }
+
+    private async ValueTask RestoreAsync(string path, byte[]? before)
+    {
+        if (before is null)
+        {
+            disk.Delete(path);
+            disk.SyncDirectory(_folderByPath[path]);
+        }
+        else
+        {
+            await ReplacedFile.WriteAsync(disk, path, before);
+        }
+    }
+
+    [LoggerMessage(
+        EventId = 11409,
+        Level = LogLevel.Error,
+        Message = "Failed to undo a write; the next start may load a refused definition: file={File} error={Fault}"
+    )]
+    private static partial void LogNotRestored(ILogger logger, string file, string fault);
+}
