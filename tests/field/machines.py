@@ -3,16 +3,17 @@ from acl import *
 
 
 class Machine(AclAgent):
-    def __init__(self, which, node, own=None, bind=None):
+    def __init__(self, which, node, own=None, bind=None, env=None):
         self.host, self.node, self.files, self.data, self.log = address(which), node, temp(), temp(), f"{temp()}/log"
-        self.bind = bind or self.host
+        self.bind, self.env = bind or self.host, env or {}
         self.configure({"client_addr": self.host, **(own or {})}, name="server")
 
     def set_up(self, command, *arguments):
         return self.cli(command, "-start=false", "-config-dir", self.files, "-data-dir", self.data, "-node", self.node, "-bind", self.bind, *arguments)
 
     def start(self):
-        self.process = subprocess.Popen([BINARY, "agent", "-config-dir", self.files], stdout=open(self.log, "ab"), stderr=subprocess.STDOUT)
+        self.process = subprocess.Popen([BINARY, "agent", "-config-dir", self.files], stdout=open(self.log, "ab"), stderr=subprocess.STDOUT,
+                                        env={**os.environ, **self.env})
         AGENTS.append(self)
         check(until(lambda: self.node in self.cli("catalog", "nodes").out, 0.3), f"{self.node} is in the catalog", self.output()[-600:])
 

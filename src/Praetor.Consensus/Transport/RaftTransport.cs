@@ -1,12 +1,14 @@
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
 using Praetor.Consensus.Core;
+using Praetor.Foundation.Loops;
 
 namespace Praetor.Consensus.Transport;
 
 /// <summary>
 /// Carries the core's requests to the other servers of the group, and snapshots. Each server has two connections: entries must
 /// not hold up heartbeats and votes. <see cref="Send"/> and <see cref="SendSnapshot"/> belong to the core's loop and never wait.
+/// Each link, snapshot and probe has a thread of its own, so that requests which fill the thread pool cannot cost the leader its lease.
 /// </summary>
 internal sealed class RaftTransport(TransportOptions options)
 {
@@ -92,7 +94,7 @@ internal sealed class RaftTransport(TransportOptions options)
     {
         try
         {
-            await job(stopping);
+            await options.Threads.RunAsync("raft-out", job, stopping);
         }
         catch (OperationCanceledException)
         {
@@ -212,6 +214,8 @@ internal sealed record TransportOptions
 
     /// <summary>Takes the pre-vote of a server that cannot be asked. Called by the core's loop; must not wait.</summary>
     public required Action<RaftMessage> Granted { get; init; }
+
+    public required ILoopThreads Threads { get; init; }
 
     public required TimeProvider Time { get; init; }
 

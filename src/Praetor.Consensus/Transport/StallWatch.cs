@@ -16,10 +16,11 @@ internal sealed class StallWatch : IDisposable
 
     private readonly ChannelReader<RaftMessage> _unanswered;
     private readonly Action _giveUp;
+    private readonly TimeProvider _time;
     private readonly ITimer _timer;
     private int _progress;
     private int _seen;
-    private int _intervalsWithout;
+    private long _seenAt;
     private volatile bool _isStalled;
 
     /// <param name="unanswered">The requests that were sent and not answered.</param>
@@ -27,7 +28,7 @@ internal sealed class StallWatch : IDisposable
     /// <param name="time">The clock.</param>
     public StallWatch(ChannelReader<RaftMessage> unanswered, Action giveUp, TimeProvider time)
     {
-        (_unanswered, _giveUp) = (unanswered, giveUp);
+        (_unanswered, _giveUp, _time, _seenAt) = (unanswered, giveUp, time, time.GetTimestamp());
         _timer = time.CreateTimer(static state => ((StallWatch)state!).CheckProgress(), this, Interval, Interval); // Not null: this.
     }
 
@@ -37,14 +38,15 @@ internal sealed class StallWatch : IDisposable
 
     public void Dispose() => _timer.Dispose();
 
+    /// <summary>Measures the time and does not count its calls: after a stall of the thread pool they all come at once.</summary>
     private void CheckProgress()
     {
         var progress = Volatile.Read(ref _progress);
         if (_unanswered.Count == 0 || progress != _seen)
         {
-            (_seen, _intervalsWithout) = (progress, 0);
+            (_seenAt, _seen) = (_time.GetTimestamp(), progress);
         }
-        else if (++_intervalsWithout >= StallMax / Interval)
+        else if (_time.GetElapsedTime(_seenAt) >= StallMax)
         {
             _isStalled = true;
             _giveUp();

@@ -1,12 +1,12 @@
 namespace Praetor.Platform.Loops;
 
 /// <summary>
-/// Adds threads to the thread pool when long calls occupy all of them. Raft's connections need the pool, and .NET itself waits for seconds while
-/// the processors are busy, which costs a leader its lease. More threads from the start would make short calls slower.
+/// Adds threads to the thread pool when long calls occupy all of them. .NET itself waits for seconds while the processors are busy,
+/// and no other call is answered meanwhile. More threads from the start would make short calls slower.
 /// </summary>
 public static class PoolWatchdog
 {
-    // A stall is seen after two of these at most, which is well below the shortest lease of a leader, 500 ms.
+    // A stall is seen after two of these at most.
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
     // The added threads stay for so many intervals after the last stall.

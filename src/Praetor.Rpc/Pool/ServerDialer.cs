@@ -74,7 +74,8 @@ public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time, IPAddress
             throw new IOException($"dial tcp {server.Address}: invalid address");
         }
 
-        Stream stream = await OutgoingSocket.ConnectAsync(endPoint, source, cancellationToken);
+        var connection = await OutgoingSocket.ConnectAsync(endPoint, source, cancellationToken);
+        Stream stream = connection;
         try
         {
             if (secure is not null && kind != ConnectionKind.TlsInsecure)
@@ -84,6 +85,11 @@ public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time, IPAddress
             }
 
             await stream.WriteAsync(new[] { (byte)kind }, cancellationToken);
+            if (kind == ConnectionKind.Raft)
+            {
+                InlineCompletions.Enable(connection.Socket);
+            }
+
             return kind != ConnectionKind.TlsInsecure ? stream
                 : secure is null ? throw new IOException("a first certificate is asked for only with TLS")
                 : await secure(stream, server.Datacenter, cancellationToken);

@@ -71,7 +71,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         }
         else
         {
-            await ServeAsync(kind, stream, client, stopping);
+            await ServeAsync(kind, stream, stream.Socket, client, stopping);
         }
     }
 
@@ -106,7 +106,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
             throw new IOException("a client without the certificate of a server tried to send Raft messages");
         }
 
-        await ServeAsync(inner, secured, client, stopping);
+        await ServeAsync(inner, secured, socket, client, stopping);
     }
 
     /// <summary>Answers the one call with which an agent gets its certificate. Anyone can make it, so its size, time and number are bounded first.</summary>
@@ -143,13 +143,19 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         }
     }
 
-    private Task ServeAsync(ConnectionKind? kind, Stream stream, IPAddress client, CancellationToken stopping) =>
+    private Task ServeAsync(
+        ConnectionKind? kind,
+        Stream stream,
+        Socket socket,
+        IPAddress client,
+        CancellationToken stopping
+    ) =>
         kind switch
         {
             // The client connected to see whether the port is open.
             null => Task.CompletedTask,
             ConnectionKind.Calls => ServeCallsAsync(stream, client, stopping),
-            ConnectionKind.Raft => ServeRaftAsync(stream, stopping),
+            ConnectionKind.Raft => ServeRaftAsync(stream, socket, stopping),
             ConnectionKind.MultiplexedCalls => ServeSessionAsync(stream, client, stopping),
             ConnectionKind.Snapshot when options.Snapshot is { } snapshot => snapshot(stream, client, stopping),
             ConnectionKind.Grpc when options.Grpc is { } grpc => grpc(stream, client, stopping),
@@ -164,9 +170,10 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
             _metrics.Answered
         ).ServeAsync(stream, stopping);
 
-    private Task ServeRaftAsync(Stream stream, CancellationToken stopping)
+    private Task ServeRaftAsync(Stream stream, Socket socket, CancellationToken stopping)
     {
         _metrics.ConnectedForRaft();
+        InlineCompletions.Enable(socket);
         return options.Raft(stream, stopping);
     }
 

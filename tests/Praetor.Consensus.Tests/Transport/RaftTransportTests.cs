@@ -110,6 +110,7 @@ public sealed class RaftTransportTests
                 LeaderProbe = new LeaderProbe(dialer, _inbox.AddInternal, _world, NullLogger.Instance),
                 ReceiveAsync = (_, _) => ValueTask.CompletedTask,
                 Granted = reply => _granted.Add((RaftMessage.VoteReply)reply),
+                Threads = new SimLoops(_world),
                 Time = _world,
                 Logger = NullLogger.Instance,
             }
