@@ -23,12 +23,13 @@ internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
     // Versions are the server's own, so a client that reconnects names those that it has got here.
     private readonly Dictionary<(string Type, string Name), string> _versions = [];
 
+    /// <summary>A rejection needs a new agent too: a used one first offers what it has kept, and the change after that ends the silence.</summary>
     public Task PlayAsync()
     {
         var configs = ProtocolSetup.ConfigsOf(recording);
         return
             configs is [var only]
-            && _events.TrueForAll(static it => (it["http"] ?? it["signal"]) is null)
+            && _events.TrueForAll(static it => (it["http"] ?? it["signal"] ?? it["errorDetail"]) is null)
             && !only.ContainsKey("acl")
             ? pool.OnEmptyAsync(only, PlayAsync)
             : pool.OnNewAsync(configs, PlayAsync);

@@ -47,7 +47,8 @@ internal sealed class DeltaSession
     /// <param name="isPartial">Whether some resources are missing because of an error, so that none may be removed.</param>
     public void Offer(ResourceSet resources, bool isPartial)
     {
-        if (resources != _resources)
+        // A registration that gets its virtual IP, for example, is rendered again to the same resources.
+        if (resources != _resources && _resources?.IsSameAs(resources) != true)
         {
             OfferRejectedAgain(isChange: true);
         }

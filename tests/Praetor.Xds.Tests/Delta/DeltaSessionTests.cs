@@ -77,6 +77,20 @@ public sealed class DeltaSessionTests
         Assert.Contains("port in use", Assert.Single(_session.Rejections).Reason, StringComparison.Ordinal);
     }
 
+    /// <summary>Bug: they were sent again when the agent copied the virtual IP from the catalog to the registration.</summary>
+    [Fact]
+    public void Rejected_resources_are_not_repeated_when_they_are_rendered_again()
+    {
+        Settle(SetOf("db"));
+        _session.Offer(SetOf("wrong"), isPartial: false);
+        Answer(Expect(ResourceType.Cluster, "wrong"), new Rejection { Message = "invalid" });
+        Answer(Expect(ResourceType.Listener, "in"));
+
+        _session.Offer(SetOf("wrong"), isPartial: false);
+
+        Assert.Null(_session.Next());
+    }
+
     /// <summary>Bug: the correction was not sent before a further change.</summary>
     [Fact]
     public void A_change_that_overtakes_a_rejection_is_sent()
