@@ -21,6 +21,9 @@ internal sealed class MemoryTrim(TimeProvider time)
     // Compacting stops all threads, for about 1 ms for each 4 MiB in use.
     private const long CompactedMax = 256 * 1024 * 1024;
 
+    // With a large heap, a burst is this part of its size. A round of keep-alive messages and reports for its connections is less.
+    private const int BurstDivisor = 32;
+
     private long _trimAt;
     private bool _isCollected;
 
@@ -34,7 +37,7 @@ internal sealed class MemoryTrim(TimeProvider time)
             allocated = GC.GetTotalAllocatedBytes();
             if (allocated - before > IdleBytes)
             {
-                _isCollected = false;
+                _isCollected &= allocated - before < GC.GetTotalMemory(forceFullCollection: false) / BurstDivisor;
             }
             else if (allocated > _trimAt)
             {
