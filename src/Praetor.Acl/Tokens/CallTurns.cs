@@ -11,7 +11,7 @@ public readonly record struct TurnTaker(string Method, string Account, string To
 
 /// <summary>
 /// Lets the calls of a method take turns while they use much of the processors. A read collects its records before rights are applied, and one
-/// write can wake thousands of reads: without turns they would fill the thread pool, and Raft would miss its heartbeats. From any thread.
+/// write can wake thousands of reads: without turns they would fill the thread pool, and all other calls would wait. From any thread.
 /// </summary>
 /// <remarks>
 /// The time is charged to the method, and to the token for that method. Tokens that are busy themselves share a queue apart, so that they do not
@@ -32,7 +32,7 @@ public sealed class CallTurns(
     // Of each kind. Accounts are found by a hash, so that the memory is fixed.
     private const int Accounts = 4096;
 
-    // How far an account may be ahead of its share: far below a timeout of Raft. The debt is limited, so that turns end soon after a burst.
+    // How far an account may be ahead of its share. The debt is limited, so that turns end soon after a burst.
     private static readonly TimeSpan DebtFree = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan DebtMax = TimeSpan.FromSeconds(1);
 
@@ -74,6 +74,28 @@ public sealed class CallTurns(
                 ? RunInTurnAsync(_ofBusyMethods, caller, account, arguments, work, cancellationToken)
             : RunChargedAsync(account, arguments, work);
     }
+
+    /// <summary>The same for work that applies the rights itself, so that they are not resolved here, and the turn cannot fail.</summary>
+    /// <param name="method">Names the kind of work.</param>
+    /// <param name="token">The caller's secret.</param>
+    /// <exception cref="OperationCanceledException">The client has disconnected.</exception>
+    public async ValueTask RunAsync<TArguments>(
+        string method,
+        string token,
+        TArguments arguments,
+        Func<TArguments, ValueTask> work,
+        CancellationToken cancellationToken
+    ) =>
+        await RunAsync(
+            new TurnTaker(method, Account: token, token, Rights.DenyAll),
+            (arguments, work),
+            static async it =>
+            {
+                await it.work(it.arguments);
+                return RpcResult.Of(true);
+            },
+            cancellationToken
+        );
 
     private async ValueTask<RpcResult<TResult>> RunInTurnAsync<TArguments, TResult>(
         AsyncSlots turns,

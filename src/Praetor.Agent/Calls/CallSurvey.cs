@@ -77,11 +77,12 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
             : sidecars;
     }
 
+    /// <summary>Stale, as proxies ask. A follower would otherwise get a copy of the instances from the leader for each target.</summary>
     private async ValueTask<RpcResult<List<CheckServiceNode>>> InstancesAsync(
         ServiceSpecificRequest request,
         Func<CheckServiceNode, bool> counts
     ) =>
-        (await agent.Server.CallAsync(HealthMethods.ServiceNodes, request, aborted)).TryGet(
+        (await agent.Server.CallAsync(HealthMethods.ServiceNodes, request with { AllowStale = true }, aborted)).TryGet(
             out var reply,
             out var error
         )

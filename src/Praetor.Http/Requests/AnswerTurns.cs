@@ -1,8 +1,6 @@
-using Praetor.Acl.Authorizer;
 using Praetor.Acl.Tokens;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Routing;
-using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Requests;
 
@@ -37,21 +35,17 @@ internal sealed class AnswerTurns(TokenResolver tokens, TimeProvider time)
         Func<ApiExchange, TReply, ValueTask> answer
     ) => tokens.IsEnabled ? RunInTurnAsync(exchange, work, reply, answer) : answer(exchange, reply);
 
-    /// <summary>The work applies the rights itself, so they are not resolved here, and the turn cannot fail.</summary>
-    private async ValueTask RunInTurnAsync<TReply>(
+    private ValueTask RunInTurnAsync<TReply>(
         ApiExchange exchange,
         string work,
         TReply reply,
         Func<ApiExchange, TReply, ValueTask> answer
     ) =>
-        await _turns.RunAsync(
-            new(work, Account: exchange.Token, exchange.Token, Authorizer.DenyAll),
+        _turns.RunAsync(
+            work,
+            exchange.Token,
             (exchange, reply, answer),
-            static async it =>
-            {
-                await it.answer(it.exchange, it.reply);
-                return RpcResult.Of(true);
-            },
+            static it => it.answer(it.exchange, it.reply),
             exchange.Aborted
         );
 }

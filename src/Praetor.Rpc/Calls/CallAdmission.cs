@@ -63,6 +63,11 @@ internal sealed record CallAdmission(
             return denial;
         }
 
+        if (DecodeTurns.AreNeeded(request.Length))
+        {
+            await DecodeTurns.WaitAsync(Client, cancellationToken);
+        }
+
         return claim.TryResize(bytes) ? null : Busy;
     }
 

@@ -64,7 +64,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
                     next = ReadAsync(requests, ended.Token);
                 }
 
-                await ServeAsync(responses, aborted);
+                await ServeInTurnAsync(responses, aborted);
                 await _wakes.Reader.ReadAsync(aborted);
             }
         }
@@ -123,6 +123,17 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
             _session.Receive(request);
         }
     }
+
+    private ValueTask ServeInTurnAsync(IServerStreamWriter<DeltaResponse> responses, CancellationToken aborted) =>
+        server.Tokens.IsEnabled
+            ? server.Turns.RunAsync(
+                "xDS",
+                secret,
+                (Stream: this, responses, aborted),
+                static it => it.Stream.ServeAsync(it.responses, it.aborted),
+                aborted
+            )
+            : ServeAsync(responses, aborted);
 
     private async ValueTask ServeAsync(IServerStreamWriter<DeltaResponse> responses, CancellationToken aborted)
     {

@@ -1,0 +1,40 @@
+using System.Net;
+using Praetor.Foundation.Loops;
+
+namespace Praetor.Foundation.Limits;
+
+/// <summary>
+/// Keeps the decoding of large requests to half of the processors. It comes before their rights are known, and a client that holds back the last
+/// byte of many requests could otherwise fill the thread pool at a moment of its choice. From any thread of the pool.
+/// </summary>
+public static class DecodeTurns
+{
+    // The costliest request of this length takes less than a millisecond.
+    private const int FreeLength = 4096;
+
+    // Static, because the processors belong to the process. After each turn the thread goes back to the pool.
+    private static readonly TaskScheduler Turns = new ConcurrentExclusiveSchedulerPair(
+        TaskScheduler.Default,
+        maxConcurrencyLevel: Math.Max(1, Environment.ProcessorCount / 2),
+        maxItemsPerTask: 1
+    ).ConcurrentScheduler;
+
+    // One request of an address waits for a turn at a time. Addresses share these by their hash.
+    private static readonly AsyncSlots[] OfAddresses =
+    [
+        .. Enumerable.Range(0, 64).Select(static _ => new AsyncSlots(1)),
+    ];
+
+    /// <summary>Whether a request of so many bytes needs a turn.</summary>
+    public static bool AreNeeded(long length) => length > FreeLength;
+
+    /// <summary>Completes in a turn, which lasts until the caller next waits: continuations run on the thread that completes a task.</summary>
+    /// <param name="client">The client's address; null on a unix socket.</param>
+    /// <exception cref="OperationCanceledException">The client has disconnected.</exception>
+    public static async ValueTask WaitAsync(IPAddress? client, CancellationToken cancellationToken)
+    {
+        var queue = OfAddresses[(uint)(client?.GetHashCode() ?? 0) % OfAddresses.Length];
+        await queue.AcquireAsync(cancellationToken);
+        await Task.Factory.StartNew(queue.Release, CancellationToken.None, TaskCreationOptions.HideScheduler, Turns);
+    }
+}
