@@ -83,7 +83,11 @@ internal sealed class OrderHandlers(
 
         try
         {
-            await journal.OrderedAsync(order);
+            if (!NamesInstanceOfOtherService(order))
+            {
+                await journal.OrderedAsync(order);
+            }
+
             var error = await WakeUntilAsync(order.Node, result.Task, cancellationToken);
             return error.Length > 0 ? RpcError.Invalid(error) : EmptyReply.Empty;
         }
@@ -126,6 +130,12 @@ internal sealed class OrderHandlers(
             : MemberVersion.IsPraetor(member.Tags) ? null
             : RpcError.Invalid("An agent of Consul takes no orders");
     }
+
+    /// <summary>The agent refuses such an order. It must not appear in the history of an instance that the caller may not write.</summary>
+    private bool NamesInstanceOfOtherService(Order order) =>
+        order.Action != OrderActions.Register
+        && store.View().FindService(order.Node, order.ServiceID) is { } instance
+        && instance.Service != order.ServiceName;
 
     // 2.
     private async ValueTask<string> WakeUntilAsync(
