@@ -56,7 +56,7 @@ class Estate(Bench):
         for size in self.sizes:
             for n in range(len(self.agents) - 3, size):
                 # An address for each, because a server limits the connections and subscriptions of one.
-                a = Agent(self.binary, self.root, f"c{n}", join=lead.lan, server=False, host=f"127.0.{1 + n // 250}.{1 + n % 250}").start()
+                a = Agent(self.binary, self.root, f"c{n}", join=lead.gossip, server=False, host=f"127.0.{1 + n // 250}.{1 + n % 250}").start()
                 self.agents.append(a)
                 a.ready()
             seconds_until("all agents are in the catalog", lambda: len(lead.get("/v1/catalog/nodes") or []) >= SERVICES * INSTANCES + 3 + size)
