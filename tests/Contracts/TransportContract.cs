@@ -129,6 +129,7 @@ public abstract class TransportContract
                 here.DialAsync(gone.LocalAddress, CancellationToken.None).AsTask()
             );
             Assert.Equal($"dial tcp {gone.LocalAddress}: connect: connection refused", refused.Message);
+            Assert.True(refused.IsAddressVacant);
             foreach (var address in Unreachable(gone.LocalAddress).Skip(1))
             {
                 await Assert.ThrowsAsync<TransportException>(() =>

@@ -284,13 +284,13 @@ internal sealed partial class PoolStreams(
         using var deadline = new CancellationTokenSource(request.Timeout, seams.Time);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, stopping);
         var began = seams.Time.GetTimestamp();
-        var doing = $"dial tcp {request.To}";
+        var doing = "dial";
         try
         {
             await using var stream = await paths.DialAsync(request.To, request.Node, ended.Token);
-            doing = $"write tcp {request.To}";
+            doing = "write";
             await SendAsync(stream, codec, request.Message, isAnswer: false, ended.Token);
-            doing = $"read tcp {request.To}";
+            doing = "read";
             var message = new MessageStream(codec, _ofDialed, stream.RemoteAddress.Address, _slots);
             await message.ReadAsync(
                 stream,
@@ -307,7 +307,7 @@ internal sealed partial class PoolStreams(
         }
         catch (TransportException failure)
         {
-            return new SwimInput.StreamFailed(request.Stream, failure.Message);
+            return new SwimInput.StreamFailed(request.Stream, failure.Message) { IsDialFailure = doing == "dial" };
         }
         catch (GossipFormatException refused)
         {
@@ -316,7 +316,10 @@ internal sealed partial class PoolStreams(
         }
         catch (OperationCanceledException)
         {
-            return new SwimInput.StreamFailed(request.Stream, $"{doing}: i/o timeout");
+            return new SwimInput.StreamFailed(request.Stream, $"{doing} tcp {request.To}: i/o timeout")
+            {
+                IsDialFailure = doing == "dial",
+            };
         }
         catch (Exception unexpected)
         {

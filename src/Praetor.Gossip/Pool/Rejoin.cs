@@ -1,9 +1,15 @@
 using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Loops;
+using Praetor.Foundation.Network;
 using Praetor.Gossip.Serf;
+using Praetor.Gossip.Wire;
 
 namespace Praetor.Gossip.Pool;
 
-/// <summary>Rejoins the pool after a restart, through one member of the snapshot. Gossip then finds the other members.</summary>
+/// <summary>
+/// Rejoins the pool after a restart, through one member of the snapshot. Gossip then finds the other members. A member that had another address,
+/// and finds it vacant, says so in a tag. It looks only once: a copy that starts beside its original must not succeed it at a later restart.
+/// </summary>
 internal sealed partial class Rejoin(
     GossipPool pool,
     PoolOptions options,
@@ -16,6 +22,15 @@ internal sealed partial class Rejoin(
     private const int AtOnceMax = 5;
     private static readonly TimeSpan Stagger = TimeSpan.FromMilliseconds(500);
 
+    // Linux reports a missing host after three seconds of ARP.
+    private static readonly TimeSpan VacancyTimeout = TimeSpan.FromSeconds(4);
+
+    // Two intervals of push/pulls. After that the usual wait for a name is over too.
+    private static readonly TimeSpan MoveAnnounced = TimeSpan.FromMinutes(1);
+
+    private readonly GossipAddress? _ownBefore =
+        remembered is not null && remembered.Members.TryGetValue(options.Member.Name, out var own) ? own.Plain() : null;
+
     private readonly (string Name, string Address)[] _addresses = AddressesOf(
         remembered,
         options.Member.Name,
@@ -26,6 +41,51 @@ internal sealed partial class Rejoin(
     private volatile bool _hasJoined;
 
     public async Task RunAsync(CancellationToken stopping)
+    {
+        var member = options.Member;
+        if (
+            member.IdOf is null
+            || _ownBefore is not { } old
+            || old == member.Address.Plain()
+            || !await IsVacantAsync(old, stopping)
+        )
+        {
+            await JoinAsync(stopping);
+            return;
+        }
+
+        // If the tags have no room for this one, the member waits for its name as any other.
+        var tags = new Dictionary<string, string>(member.Tags, StringComparer.Ordinal)
+        {
+            [SerfDelegate.MovedFromTag] = old.ToString(),
+        };
+        await pool.SetTagsAsync(tags, stopping);
+        LogMoved(logger, options.Pool, old);
+        await Task.WhenAll(JoinAsync(stopping), WithdrawMoveAsync(stopping));
+    }
+
+    private async Task<bool> IsVacantAsync(GossipAddress address, CancellationToken stopping)
+    {
+        using var timeout = new ResettableTimeout(VacancyTimeout, seams.Time, stopping);
+        try
+        {
+            await using var connection = await seams.Transport.DialAsync(address.ToEndPoint(), timeout.Token);
+            return false;
+        }
+        catch (Exception failure) when (failure is TransportException or OperationCanceledException)
+        {
+            // Silence is no evidence: it may be a partition.
+            return failure is TransportException { IsAddressVacant: true };
+        }
+    }
+
+    private async Task WithdrawMoveAsync(CancellationToken stopping)
+    {
+        await Task.Delay(MoveAnnounced, seams.Time, stopping);
+        await pool.SetTagsAsync(options.Member.Tags, stopping);
+    }
+
+    private async Task JoinAsync(CancellationToken stopping)
     {
         await Task.WhenAll(
             Enumerable
@@ -92,4 +152,11 @@ internal sealed partial class Rejoin(
         Message = "serf: {Pool}: Failed to re-join any previously known node"
     )]
     private static partial void LogNotRejoined(ILogger logger, string pool);
+
+    [LoggerMessage(
+        EventId = 3053,
+        Level = LogLevel.Information,
+        Message = "serf: {Pool}: nothing listens at this member's previous address {Address}: announcing the move"
+    )]
+    private static partial void LogMoved(ILogger logger, string pool, GossipAddress address);
 }

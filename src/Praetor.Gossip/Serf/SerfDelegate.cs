@@ -11,6 +11,9 @@ namespace Praetor.Gossip.Serf;
 /// <param name="queues">The broadcast queues, the most urgent first.</param>
 internal sealed class SerfDelegate(SerfCore core, BroadcastQueue[] queues) : ISwimDelegate
 {
+    /// <summary>The tag with the address that a member had before its restart, if it found that address vacant.</summary>
+    public const string MovedFromTag = "praetor_moved_from";
+
     /// <summary>The version of what follows in the answer to a ping.</summary>
     private const byte PingVersion = 1;
 
@@ -182,6 +185,14 @@ internal sealed class SerfDelegate(SerfCore core, BroadcastQueue[] queues) : ISw
     public void Updated(SwimMember member) => core.Members.Updated(member);
 
     public void Conflicted(SwimMember existing, SwimMember other) => _hasConflict |= existing.Name == core.Options.Name;
+
+    public bool IsSuccessor(SwimMember claimant, SwimMember of)
+    {
+        var successor = ToMember(claimant);
+        return successor.Tags.GetValueOrDefault(MovedFromTag) == of.Address.ToString()
+            && core.Options.IdOf?.Invoke(successor) is { } id
+            && id == core.Options.IdOf(ToMember(of));
+    }
 
     private void MergeIntents(SerfMessage.PushPull theirs)
     {

@@ -48,4 +48,7 @@ internal interface ISwimDelegate
 
     /// <summary>A node uses the name of another node that is alive.</summary>
     void Conflicted(SwimMember existing, SwimMember other);
+
+    /// <summary>Whether a node has the ID of the one whose name it claims, and says that it found that one's address vacant.</summary>
+    bool IsSuccessor(SwimMember claimant, SwimMember of);
 }

@@ -46,11 +46,7 @@ internal sealed class MemberClaims(SwimCore core)
         }
 
         var address = claim.Address.Plain();
-        var claimed = new SwimMember(claim.Node, address, NodeState.Alive)
-        {
-            Meta = claim.Meta,
-            Versions = claim.Versions ?? ProtocolVersions.Bare,
-        };
+        var claimed = MemberOf(claim);
         if (!core.Application.Admits(claimed))
         {
             return;
@@ -71,11 +67,7 @@ internal sealed class MemberClaims(SwimCore core)
             takesOver = MayTakeOver(node);
             if (!takesOver)
             {
-                core.Effects.Notices.Add(
-                    new SwimNotice(SwimNoticeKind.NameConflict, node.Name, $"{node.Address} and {address}")
-                );
-                core.IsNameTaken |= isSelf;
-                core.Application.Conflicted(node.ToMember(), claimed);
+                Contest(node, claimed, claim);
                 return;
             }
         }
@@ -88,6 +80,24 @@ internal sealed class MemberClaims(SwimCore core)
         {
             Believe(node, claimed, claim);
         }
+    }
+
+    /// <summary>Gives the name of a node to its successor, because nothing accepts a connection at the old address.</summary>
+    public void CompleteMove(string name, GossipAddress old)
+    {
+        if (core.Table.Find(name) is not { Move: { } claim } node || node.Address != old)
+        {
+            return;
+        }
+
+        // The application sees a failure and a join, as after the wait.
+        var dead = node.In(NodeState.Dead, node.Incarnation, core.Now);
+        if (!node.IsGone)
+        {
+            core.Application.Left(dead.ToMember());
+        }
+
+        Believe(dead, MemberOf(claim), claim);
     }
 
     /// <summary>A node does not answer.</summary>
@@ -202,6 +212,13 @@ internal sealed class MemberClaims(SwimCore core)
         }
     }
 
+    private static SwimMember MemberOf(SwimMessage.Alive claim) =>
+        new(claim.Node, claim.Address.Plain(), NodeState.Alive)
+        {
+            Meta = claim.Meta,
+            Versions = claim.Versions ?? ProtocolVersions.Bare,
+        };
+
     private SwimNode? Introduce(string name, GossipAddress address)
     {
         if (core.Table.Count >= core.Options.NodesMax)
@@ -223,6 +240,48 @@ internal sealed class MemberClaims(SwimCore core)
             && core.Profile.DeadNodeReclaimTime > TimeSpan.Zero
             && core.Now - node.ChangedAt > core.Profile.DeadNodeReclaimTime
         );
+
+    /// <summary>A name is claimed for a second address: a move, or a conflict. See "A member at a new address" in docs/internals/gossip.md.</summary>
+    private void Contest(SwimNode node, SwimMember claimed, SwimMessage.Alive claim)
+    {
+        var (known, isSelf) = (node.ToMember(), core.IsSelf(node));
+        core.IsNameTaken |= isSelf;
+        if (core.Application.IsSuccessor(known, of: claimed))
+        {
+            // The successor's incarnation must be the higher one, or late suspicions of the old address would count against it.
+            if (isSelf)
+            {
+                CheckOwn(claim);
+            }
+        }
+        else if (!isSelf && core.Application.IsSuccessor(claimed, of: known))
+        {
+            BeginMove(node, claim);
+        }
+        else
+        {
+            core.Effects.Notices.Add(
+                new SwimNotice(SwimNoticeKind.NameConflict, node.Name, $"{node.Address} and {claimed.Address}")
+            );
+            core.Application.Conflicted(known, claimed);
+        }
+    }
+
+    private void BeginMove(SwimNode node, SwimMessage.Alive claim)
+    {
+        if (claim.Incarnation <= (node.Move?.Incarnation ?? node.Incarnation))
+        {
+            return;
+        }
+
+        core.Table.Replace(node with { Move = claim });
+        if (node.Move is null)
+        {
+            // Rebroadcast before the check, so that all members check at the same time and not one hop after another.
+            Enqueue(node.Name, claim);
+            core.CheckMove(node);
+        }
+    }
 
     private void CheckOwn(SwimMessage.Alive claim)
     {
@@ -252,6 +311,7 @@ internal sealed class MemberClaims(SwimCore core)
         var believed = node.In(NodeState.Alive, claim.Incarnation, core.Now) with
         {
             Address = claimed.Address,
+            Move = null,
             Meta = claim.Meta,
             Versions = claim.Versions ?? node.Versions,
         };

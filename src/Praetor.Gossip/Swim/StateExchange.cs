@@ -52,12 +52,12 @@ internal sealed class StateExchange
         Open(new OpenExchange(join.Address, join.Node, join.Request, IsPing: false), LocalState(isJoin: true));
     }
 
-    public void Ping(SwimNode node, uint sequence, TimeSpan timeout)
+    public void Ping(SwimNode node, uint sequence, TimeSpan timeout, bool checksMove)
     {
         if (_exchanges.Count < UnderWayMax)
         {
             Open(
-                new OpenExchange(node.Address, node.Name, Join: null, IsPing: true),
+                new OpenExchange(node.Address, node.Name, Join: null, IsPing: true) { ChecksMove = checksMove },
                 SwimMessageCodec.Encode(new SwimMessage.Ping(sequence, node.Name)),
                 timeout
             );
@@ -116,6 +116,10 @@ internal sealed class StateExchange
         if (_exchanges.Remove(failure.Stream, out var exchange))
         {
             End(exchange, failure.Reason);
+            if (exchange.ChecksMove && failure.IsDialFailure)
+            {
+                _core.Claims.CompleteMove(exchange.Node, exchange.To);
+            }
         }
     }
 
@@ -216,5 +220,8 @@ internal sealed class StateExchange
             Versions = node.Versions ?? ProtocolVersions.Bare,
         };
 
-    private readonly record struct OpenExchange(GossipAddress To, string Node, long? Join, bool IsPing);
+    private readonly record struct OpenExchange(GossipAddress To, string Node, long? Join, bool IsPing)
+    {
+        public bool ChecksMove { get; init; }
+    }
 }

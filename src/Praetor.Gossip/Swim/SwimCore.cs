@@ -12,6 +12,9 @@ internal sealed class SwimCore
     /// <summary>A step that is later than this follows a stall of the process: half the probe timeout of a LAN, far above the jitter of timers.</summary>
     private static readonly TimeSpan LateMax = TimeSpan.FromMilliseconds(250);
 
+    /// <summary>Long enough for TCP to repeat a lost SYN, which it does after a second.</summary>
+    private static readonly TimeSpan MoveCheckTimeout = TimeSpan.FromSeconds(2);
+
     private readonly Prober _prober;
     private readonly IndirectPings _indirectPings;
     private readonly Gossiper _gossiper;
@@ -155,7 +158,10 @@ internal sealed class SwimCore
 
     /// <summary>Pings a node over a stream. An answer goes to the prober.</summary>
     public void PingOverStream(SwimNode node, uint sequence, TimeSpan timeout) =>
-        _exchange.Ping(node, sequence, timeout);
+        _exchange.Ping(node, sequence, timeout, checksMove: false);
+
+    /// <summary>Dials the address that a node is said to have left. If that fails, <see cref="MemberClaims.CompleteMove"/> follows.</summary>
+    public void CheckMove(SwimNode node) => _exchange.Ping(node, NextSequence(), MoveCheckTimeout, checksMove: true);
 
     /// <summary>A node answered a ping, over a packet or a stream.</summary>
     public void Acknowledged(SwimMessage.Ack ack, bool isOverStream)

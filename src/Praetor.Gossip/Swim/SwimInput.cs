@@ -23,7 +23,11 @@ internal abstract record SwimInput
     internal sealed record StreamAnswered(long Stream, SwimMessage Message) : SwimInput;
 
     /// <summary>A stream of <see cref="SwimEffects.Streams"/> ends without an answer.</summary>
-    internal sealed record StreamFailed(long Stream, string Reason) : SwimInput;
+    internal sealed record StreamFailed(long Stream, string Reason) : SwimInput
+    {
+        /// <summary>Whether no connection came about. The kernel also accepts one for a process that is stalled.</summary>
+        public bool IsDialFailure { get; init; }
+    }
 
     /// <summary>Exchange everything with the node at an address. Ends in <see cref="SwimEffects.Joins"/>.</summary>
     /// <param name="Request">The caller's number for it.</param>

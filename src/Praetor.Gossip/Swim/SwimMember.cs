@@ -28,6 +28,9 @@ internal sealed record SwimNode(string Name)
     /// <summary>Since when it is in its state.</summary>
     public TimeSpan ChangedAt { get; init; }
 
+    /// <summary>The claim of a successor at another address. It stays after a check that found this node present, so that none follows.</summary>
+    public SwimMessage.Alive? Move { get; init; }
+
     public bool IsGone => State is NodeState.Dead or NodeState.Left;
 
     public SwimMember ToMember() => new(Name, Address, State) { Meta = Meta, Versions = Versions };

@@ -176,7 +176,11 @@ public sealed class SocketTransport : ITransport
         catch (SocketException failure)
         {
             socket?.Dispose();
-            throw new TransportException($"dial tcp {destination}: connect: {SocketErrors.Of(failure)}", failure);
+            throw new TransportException($"dial tcp {destination}: connect: {SocketErrors.Of(failure)}", failure)
+            {
+                IsAddressVacant =
+                    failure.SocketErrorCode is SocketError.ConnectionRefused or SocketError.HostUnreachable,
+            };
         }
         catch
         {

@@ -1,3 +1,4 @@
+using System.Net;
 using Praetor.Foundation.Storage;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
@@ -7,37 +8,156 @@ using Xunit;
 
 namespace Praetor.Gossip.Tests.Pool;
 
-/// <summary>Members of a pool of four crash and start at other addresses, with their snapshots. Nothing answers at the old addresses.</summary>
+/// <summary>Members at 10.0.0.1 and up start again at 10.0.0.101 and up with their snapshots: after a crash, or as copies beside the originals.</summary>
 public sealed class NewAddressTests
 {
-    /// <summary>Also with the same ID, which a copy of the member has too.</summary>
-    [Theory]
-    [InlineData(1, "id")]
-    [InlineData(3, "id")]
-    [InlineData(1, "other")]
-    public void Member_gets_its_name_at_a_new_address_after_half_a_minute(int moved, string id) =>
-        new PoolWorld().Run(async world => Assert.InRange(await MoveAsync(world, moved, id), 30, 300));
+    private const int FirstNew = 101;
 
-    /// <returns>The seconds from the start until all members agree.</returns>
-    private static async Task<double> MoveAsync(PoolWorld world, int moved, string newId)
+    public enum OldAddress
     {
-        MemoryDisk[] disks = [new(), new(), new(), new()];
+        Refuses,
+        IsSilent,
+
+        /// <summary>The host is gone. The others still have it in their ARP caches, and so hear nothing.</summary>
+        IsVacantOnlyForNewHosts,
+    }
+
+    [Theory]
+    [InlineData(4, 1, OldAddress.Refuses, 0)]
+    [InlineData(4, 1, OldAddress.Refuses, 15)]
+    [InlineData(4, 3, OldAddress.Refuses, 0)]
+    [InlineData(4, 3, OldAddress.IsVacantOnlyForNewHosts, 0)]
+    [InlineData(12, 1, OldAddress.IsVacantOnlyForNewHosts, 0)]
+    public void Member_whose_old_address_is_vacant_gets_its_name_within_seconds(
+        int size,
+        int moved,
+        OldAddress old,
+        int secondsDown
+    )
+    {
+        for (var seed = 1; seed <= 3; seed++)
+        {
+            new PoolWorld(seed).Run(async world =>
+            {
+                var (members, disks) = await StartAsync(world, size);
+                await CrashAsync(world, members[..moved], old);
+                await world.PassAsync(TimeSpan.FromSeconds(secondsDown));
+
+                Assert.InRange(await ReturnAsync(world, members, disks[..moved], "id"), 0, 6);
+
+                members[^1].TakeEvents();
+                await world.PassAsync(TimeSpan.FromSeconds(65));
+                Assert.DoesNotContain(
+                    members[^1].TakeEvents(),
+                    static it => it is SerfEvent.Member { Change: MemberChange.Failed }
+                );
+                Assert.Equal(["id"], members[0].Pool.View.Find("m0")?.Tags.Keys);
+            });
+        }
+    }
+
+    [Theory]
+    [InlineData(1, OldAddress.IsSilent, "id")]
+    [InlineData(3, OldAddress.IsSilent, "id")]
+    [InlineData(1, OldAddress.Refuses, "other")]
+    public void Member_waits_half_a_minute_after_silence_or_with_another_ID(int moved, OldAddress old, string id) =>
+        new PoolWorld().Run(async world =>
+        {
+            var (members, disks) = await StartAsync(world, 4);
+            await CrashAsync(world, members[..moved], old);
+            Assert.InRange(await ReturnAsync(world, members, disks[..moved], id), 30, 300);
+        });
+
+    /// <summary>
+    /// A copy starts while the original is stalled: its port accepts connections, and nothing answers. Then the original is down for a restart.
+    /// A firewall makes the copy believe that the original is gone from the start, so that only the check by the others protects it.
+    /// </summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Copy_does_not_replace_an_original_that_stalls_and_restarts(bool hasFirewall) =>
+        new PoolWorld().Run(async world =>
+        {
+            var (members, disks) = await StartAsync(world, 4);
+            var address = members[0].Address;
+            await members[0].StopAsync();
+            var stalled = world.Network.Bind(address);
+            world.Network.Rejects = (from, to) => hasFirewall && NumberOf(from) == FirstNew && NumberOf(to) == 1;
+            var copy = world.Start(FirstNew, static it => Named(it, 0, "id"), disks[0]);
+            await world.PassAsync(TimeSpan.FromSeconds(12));
+
+            await stalled.DisposeAsync();
+            await Task.WhenAll(members[1..].Select(copy.JoinAsync));
+            await world.PassAsync(TimeSpan.FromSeconds(8));
+            Assert.DoesNotContain(members[1..], it => Knows(it, copy));
+
+            var original = world.Start(1, static it => Named(it, 0, "id"));
+            await original.JoinAsync(members[1]);
+            await world.UntilAsync("the original is back", () => members[1..].All(it => Knows(it, original)));
+        });
+
+    [Fact]
+    public void Original_that_returns_after_a_move_gets_its_name_only_when_the_successor_has_ended() =>
+        new PoolWorld().Run(static async world =>
+        {
+            var (members, disks) = await StartAsync(world, 4);
+            await members[0].StopAsync();
+            await ReturnAsync(world, members, disks[..1], "id");
+            members[1].TakeEvents();
+
+            var original = world.Start(1, static it => Named(it, 0, "id"));
+            await original.JoinAsync(members[1]);
+            await world.PassAsync(TimeSpan.FromSeconds(90));
+            Assert.True(original.Pool.View.IsNameTaken);
+            Assert.DoesNotContain(
+                members[1].TakeEvents(),
+                static it => it is SerfEvent.Member { Change: MemberChange.Joined }
+            );
+
+            await members[0].StopAsync();
+            await world.UntilAsync("the original is back", () => members[1..].All(it => Knows(it, original)));
+        });
+
+    private static async Task<(PoolMember[], MemoryDisk[])> StartAsync(PoolWorld world, int size)
+    {
+        var disks = Enumerable.Range(0, size).Select(static _ => new MemoryDisk()).ToArray();
         var members = disks.Select((disk, at) => world.Start(at + 1, it => Named(it, at, "id"), disk)).ToArray();
         await Task.WhenAll(members[1..].Select(it => it.JoinAsync(members[0])));
-        await world.PassAsync(TimeSpan.FromSeconds(40));
-        await Task.WhenAll(members[..moved].Select(static it => it.StopAsync()));
-        world.Network.SideOf = address => address.GetAddressBytes()[^1] <= moved ? 1 : 0;
 
-        var began = world.World.Now;
-        for (var at = 0; at < moved; at++)
+        // Raises the incarnation above that of a new process.
+        for (var change = 0; change < 3; change++)
         {
-            members[at] = world.Start(at + 11, it => Named(it, at, newId), disks[at]);
+            await members[0]
+                .Pool.SetTagsAsync(new Dictionary<string, string> { ["id"] = "id-0" }, CancellationToken.None);
         }
 
-        await Task.WhenAll(members[1..moved].Select(it => it.JoinAsync(members[0])));
+        await world.PassAsync(TimeSpan.FromSeconds(40));
+        return (members, disks);
+    }
+
+    private static Task CrashAsync(PoolWorld world, PoolMember[] first, OldAddress old)
+    {
+        world.Network.SideOf = address => old != OldAddress.Refuses && NumberOf(address) <= first.Length ? 1 : 0;
+        world.Network.Rejects = (from, to) =>
+            old == OldAddress.IsVacantOnlyForNewHosts && NumberOf(from) >= FirstNew && NumberOf(to) <= first.Length;
+        return Task.WhenAll(first.Select(static it => it.StopAsync()));
+    }
+
+    /// <returns>The seconds from the start until all members agree.</returns>
+    private static async Task<double> ReturnAsync(PoolWorld world, PoolMember[] members, MemoryDisk[] disks, string id)
+    {
+        var began = world.World.Now;
+        for (var at = 0; at < disks.Length; at++)
+        {
+            members[at] = world.Start(FirstNew + at, it => Named(it, at, id), disks[at]);
+        }
+
+        await Task.WhenAll(members[1..disks.Length].Select(it => it.JoinAsync(members[0])));
         await world.UntilAsync("all know all", () => members.All(member => members.All(other => Knows(member, other))));
         return (world.World.Now - began).TotalSeconds;
     }
+
+    private static int NumberOf(IPAddress address) => address.GetAddressBytes()[^1];
 
     private static bool Knows(PoolMember member, PoolMember other) =>
         member.Pool.View.Find(other.Name) is { Status: MemberStatus.Alive } known

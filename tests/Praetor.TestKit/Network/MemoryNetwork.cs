@@ -24,6 +24,9 @@ public sealed class MemoryNetwork(TimeProvider time, Random random)
     /// <summary>Which side of a partition an address is on. Between sides packets are lost and streams stall.</summary>
     public Func<IPAddress, int> SideOf { get; set; } = static _ => 0;
 
+    /// <summary>Whether a dial from the first address to the second is refused whatever is there, as by a firewall.</summary>
+    public Func<IPAddress, IPAddress, bool> Rejects { get; set; } = static (_, _) => false;
+
     /// <summary>Opens an address; port 0 takes a free one.</summary>
     /// <exception cref="TransportException">It is taken.</exception>
     public MemoryTransport Bind(IPEndPoint address)
@@ -70,14 +73,18 @@ public sealed class MemoryNetwork(TimeProvider time, Random random)
     )
     {
         await Task.Delay(2 * Delay, time, cancellationToken);
-        if (!Reaches(from.LocalAddress, destination))
+        var isRejected = Rejects(from.LocalAddress.Address, destination.Address);
+        if (!isRejected && !Reaches(from.LocalAddress, destination))
         {
             await Task.Delay(Timeout.InfiniteTimeSpan, time, cancellationToken);
         }
 
-        if (!_bound.TryGetValue(destination, out var to))
+        if (isRejected || !_bound.TryGetValue(destination, out var to))
         {
-            throw new TransportException($"dial tcp {destination}: connect: connection refused");
+            throw new TransportException($"dial tcp {destination}: connect: connection refused")
+            {
+                IsAddressVacant = true,
+            };
         }
 
         var (there, back) = (new MemoryPipe(), new MemoryPipe());
