@@ -6,11 +6,12 @@ namespace Praetor.Foundation.Limits;
 /// <summary>
 /// Keeps the decoding of large requests to half of the processors. It comes before their rights are known, and a client that holds back the last
 /// byte of many requests could otherwise fill the thread pool at a moment of its choice. From any thread of the pool.
+/// A request claims its memory first, so the budgets also bound the work that can wait here.
 /// </summary>
 public static class DecodeTurns
 {
-    // The costliest request of this length takes less than a millisecond.
-    private const int FreeLength = 4096;
+    // The costliest request of this size takes less than a millisecond.
+    private const int FreeBytes = 32 * 1024;
 
     // Static, because the processors belong to the process. After each turn the thread goes back to the pool.
     private static readonly TaskScheduler Turns = new ConcurrentExclusiveSchedulerPair(
@@ -25,13 +26,14 @@ public static class DecodeTurns
         .. Enumerable.Range(0, 64).Select(static _ => new AsyncSlots(1)),
     ];
 
-    /// <summary>Whether a request of so many bytes needs a turn.</summary>
-    public static bool AreNeeded(long length) => length > FreeLength;
-
     /// <summary>Completes in a turn, which lasts until the caller next waits: continuations run on the thread that completes a task.</summary>
+    /// <param name="bytes">The length of the request plus its <see cref="DecodedSize"/>. A small one needs no turn.</param>
     /// <param name="client">The client's address; null on a unix socket.</param>
     /// <exception cref="OperationCanceledException">The client has disconnected.</exception>
-    public static async ValueTask WaitAsync(IPAddress? client, CancellationToken cancellationToken)
+    public static ValueTask WaitAsync(long bytes, IPAddress? client, CancellationToken cancellationToken) =>
+        bytes > FreeBytes ? QueueAsync(client, cancellationToken) : ValueTask.CompletedTask;
+
+    private static async ValueTask QueueAsync(IPAddress? client, CancellationToken cancellationToken)
     {
         var queue = OfAddresses[(uint)(client?.GetHashCode() ?? 0) % OfAddresses.Length];
         await queue.AcquireAsync(cancellationToken);

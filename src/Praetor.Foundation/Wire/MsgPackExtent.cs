@@ -1,4 +1,6 @@
+using System.Buffers;
 using System.Buffers.Binary;
+using Praetor.Foundation.Limits;
 
 namespace Praetor.Foundation.Wire;
 
@@ -8,13 +10,23 @@ namespace Praetor.Foundation.Wire;
 /// </summary>
 public struct MsgPackExtent()
 {
+    /// <summary>The first bytes of maps, and nil.</summary>
+    public static readonly SearchValues<byte> RecordCodes = SearchValues.Create([
+        .. Enumerable.Range(0x80, 16).Select(static it => (byte)it),
+        0xde,
+        0xdf,
+        0xc0,
+    ]);
+
     private long _at;
 
     // Counted, not recursive; each value takes at least a byte, so the values still to come bound the length from below.
     private long _left = 1;
+    private long _values;
+    private long _records;
 
-    /// <summary>How many values were seen so far, with the keys of maps.</summary>
-    public long Values { get; private set; }
+    /// <summary>Of the parts seen so far.</summary>
+    public readonly DecodedSize Decoded => new(_values, _records);
 
     /// <summary>
     /// The value's length if it is all there; otherwise more than is there: at least what the parts seen so far need. More than
@@ -38,7 +50,7 @@ public struct MsgPackExtent()
                 // Short texts, among them all keys, are three of four values.
                 _at += 1 + (code & 0x1f);
                 _left--;
-                Values++;
+                _values++;
                 continue;
             }
 
@@ -51,7 +63,8 @@ public struct MsgPackExtent()
             var (length, values) = ContentOf(code, bytes.Slice((int)_at + 1, header - 1));
             _at += header + length;
             _left += values - 1;
-            Values++;
+            _records += RecordCodes.Contains(code) ? 1 : 0;
+            _values++;
         }
 
         return _at + _left;

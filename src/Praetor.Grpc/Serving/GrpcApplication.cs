@@ -115,7 +115,7 @@ internal sealed partial class GrpcApplication(
         var replies = new ReplyWriter(context.Features.GetRequiredFeature<IHttpResponseBodyFeature>(), reply, time);
         context.Features.Set<IHttpResponseBodyFeature>(replies);
         context.Features.Set<IRequestBodyPipeFeature>(
-            new RequestReader(context.Request.BodyReader, method.Limits, request, time)
+            new RequestReader(context.Request.BodyReader, method.Limits, request, time) { Client = client }
         );
 
         // A caller cancels its call when its deadline has passed. The library's timer would end the response in the middle of a message.

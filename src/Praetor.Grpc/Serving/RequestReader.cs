@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.IO.Pipelines;
+using System.Net;
 using Grpc.Core;
 using Microsoft.AspNetCore.Http.Features;
 using Praetor.Foundation.Limits;
@@ -23,9 +24,14 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
     // A byte that says whether the message is compressed, and its length.
     private const int PrefixLength = 5;
 
+    // A value takes two bytes at least.
+    private const int DecodedPerByte = 16;
+
     private static readonly Status Late = new(StatusCode.DeadlineExceeded, "the request has not arrived in time");
 
     private bool _isFirst = true;
+
+    public IPAddress? Client { get; init; }
 
     PipeReader IRequestBodyPipeFeature.Reader => this;
 
@@ -51,6 +57,8 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
                 var result = await body.ReadAsync(late.Token);
                 if (IsReady(result, lengthMax))
                 {
+                    // Not cancelled: the library must advance what was read.
+                    await DecodeTurns.WaitAsync(DecodedPerByte * result.Buffer.Length, Client, CancellationToken.None);
                     return result;
                 }
 

@@ -35,7 +35,7 @@ internal sealed class EventEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
-        var body = await exchange.ReadBodyAsync(settings.BodySizeMax);
+        var body = await exchange.ReadOpaqueBodyAsync(settings.BodySizeMax);
         if (body.Bytes is null)
         {
             await exchange.AnswerTooLargeAsync(body, settings.BodySizeMax);

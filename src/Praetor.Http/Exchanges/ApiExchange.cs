@@ -155,10 +155,10 @@ internal sealed partial class ApiExchange : IDisposable
 
     /// <summary>Counts the target and so much of the body for the budget, until the request ends.</summary>
     /// <exception cref="BadHttpRequestException">The budget has no room; status 429.</exception>
-    public void Hold(long bodyLength)
+    public void Hold(long bodyLength, DecodedSize decoded = default)
     {
         // The target is kept as sent, decoded, and as the names and keys of a query that waits; the body as bytes and decoded.
-        var bytes = (8L * RawTarget.Length) + (2 * bodyLength);
+        var bytes = (8L * RawTarget.Length) + (2 * bodyLength) + decoded.Bytes;
         var bytesFree = FreeBytes;
         if (HttpProtocol.IsHttp2(_request.Protocol))
         {
@@ -193,8 +193,23 @@ internal sealed partial class ApiExchange : IDisposable
     /// <summary>The path behind the route, as text.</summary>
     public string PathRestText() => PathRest.ToString();
 
-    /// <summary>Reads the body whole, up to a limit.</summary>
-    public ValueTask<RequestBody> ReadBodyAsync(long lengthMax) =>
+    /// <summary>Reads a body of JSON whole, up to a limit. Completes in a turn for decoding it, with the memory for that.</summary>
+    /// <exception cref="BadHttpRequestException">The budget has no room; status 429.</exception>
+    public async ValueTask<RequestBody> ReadBodyAsync(long lengthMax)
+    {
+        var body = await ReadOpaqueBodyAsync(lengthMax);
+        if (body.Bytes is { } json)
+        {
+            var decoded = DecodedSize.OfJson(json);
+            Hold(json.Length, decoded);
+            await DecodeTurns.WaitAsync(json.Length + decoded.Bytes, ClientAddress, Aborted);
+        }
+
+        return body;
+    }
+
+    /// <summary>Reads a body that is not decoded, such as the value of a key, whole and up to a limit.</summary>
+    public ValueTask<RequestBody> ReadOpaqueBodyAsync(long lengthMax) =>
         RequestBody.ReadAsync(this, BodyReader(), _request.Headers.ContentLength, lengthMax, Aborted);
 
     /// <summary>Waits until the body has ended or is longer than this, and leaves it unread.</summary>

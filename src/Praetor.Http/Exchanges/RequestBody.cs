@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.IO.Pipelines;
-using Praetor.Foundation.Limits;
 
 namespace Praetor.Http.Exchanges;
 
@@ -41,11 +40,6 @@ internal readonly record struct RequestBody(byte[]? Bytes, long? DeclaredLength)
             exchange.Hold(length);
             if (bytes is not null)
             {
-                if (DecodeTurns.AreNeeded(length))
-                {
-                    await DecodeTurns.WaitAsync(exchange.ClientAddress, cancellationToken);
-                }
-
                 return new RequestBody(bytes, declaredLength);
             }
         }

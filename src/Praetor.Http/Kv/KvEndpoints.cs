@@ -143,7 +143,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
-        var body = await exchange.ReadBodyAsync(settings.KvValueSizeMax);
+        var body = await exchange.ReadOpaqueBodyAsync(settings.KvValueSizeMax);
         if (body.Bytes is null)
         {
             await exchange.AnswerTextAsync(

@@ -21,9 +21,6 @@ internal sealed record CallAdmission(
     TimeProvider Time
 )
 {
-    // An element of a list or map after decoding: a reference and a small object.
-    private const int ValueBytes = 32;
-
     // The texts of a read are kept while it waits: as UTF-16, in lower case, and in the keys that it watches.
     private const int CopiesOfRead = 5;
 
@@ -42,20 +39,16 @@ internal sealed record CallAdmission(
     public async ValueTask<RpcError?> AdmitAsync(
         RpcMethod method,
         ReadOnlyMemory<byte> request,
-        long values,
+        DecodedSize decoded,
         BudgetClaim claim,
         CancellationToken cancellationToken
     )
     {
-        var bytes = ((long)request.Length * (method.IsRead ? CopiesOfRead : 1)) + (values * ValueBytes);
-
-        // The change of a configuration entry is one string, each byte of which may be a value.
-        var hidden =
-            !request.IsEmpty && new MsgPackReader(request.Span).NextKind == MsgPackKind.Raw
-                ? (long)request.Length * ValueBytes
-                : 0;
+        var bytes =
+            ((long)request.Length * (method.IsRead ? CopiesOfRead : 1))
+            + (SizeOfWrapped(request.Span) ?? decoded).Bytes;
         if (
-            bytes + hidden > CallLimits.WithoutRightsBytesMax
+            bytes > CallLimits.WithoutRightsBytesMax
             && DenialOfLarge is not null
             && await DenialOfLarge(TokenOf(request.Span), cancellationToken) is { } denial
         )
@@ -63,13 +56,21 @@ internal sealed record CallAdmission(
             return denial;
         }
 
-        if (DecodeTurns.AreNeeded(request.Length))
+        if (!claim.TryResize(bytes))
         {
-            await DecodeTurns.WaitAsync(Client, cancellationToken);
+            return Busy;
         }
 
-        return claim.TryResize(bytes) ? null : Busy;
+        await DecodeTurns.WaitAsync(bytes, Client, cancellationToken);
+
+        return null;
     }
+
+    /// <summary>The change of a configuration entry is one string, each byte of which may be a value. Null for any other request.</summary>
+    private static DecodedSize? SizeOfWrapped(ReadOnlySpan<byte> request) =>
+        !request.IsEmpty && new MsgPackReader(request).NextKind == MsgPackKind.Raw
+            ? new DecodedSize(request.Length, request.CountAny(MsgPackExtent.RecordCodes))
+            : null;
 
     /// <summary>Finds the token without decoding the other fields. Empty if there is none, or if it is longer than any secret.</summary>
     private static string TokenOf(ReadOnlySpan<byte> request)

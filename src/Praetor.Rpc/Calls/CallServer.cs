@@ -58,7 +58,7 @@ internal sealed class CallServer(
                 error = method is null
                     ? UnknownText(header.Method)
                     : (
-                        await admission.AdmitAsync(method, request, messages.Values, decoded, stopping)
+                        await admission.AdmitAsync(method, request, messages.Decoded, decoded, stopping)
                         ?? await (
                             header.TraceParent is { } parent
                                 ? TraceAsync(parent, method, request, messages, reply, late)

@@ -18,8 +18,8 @@ internal sealed class MessageReader(Stream stream, BudgetClaim? claim = null)
     private int _end;
     private Task<bool>? _more;
 
-    /// <summary>How many values the last message consists of.</summary>
-    public long Values { get; private set; }
+    /// <summary>What the last message will take when it is decoded.</summary>
+    public DecodedSize Decoded { get; private set; }
 
     /// <summary>Whether bytes have arrived behind the last message.</summary>
     public bool HasUnread => _start < _end;
@@ -58,7 +58,7 @@ internal sealed class MessageReader(Stream stream, BudgetClaim? claim = null)
             {
                 var value = _buffer.AsMemory(_start, (int)length);
                 _start += (int)length;
-                Values = extent.Values;
+                Decoded = extent.Decoded;
 
                 // A small request may wait for minutes. It must not keep a large buffer, which the claim stops counting when it is replaced.
                 return claim is not null && _buffer.Length > _lengthKept && length < _buffer.Length / 4

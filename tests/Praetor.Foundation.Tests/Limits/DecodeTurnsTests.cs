@@ -14,14 +14,14 @@ public sealed class DecodeTurnsTests
     public async Task Work_after_the_wait_uses_half_of_the_processors()
     {
         var running = 0;
-        var seen = await Task.Run(() => Task.WhenAll(Enumerable.Range(0, 200).Select(DecodeAsync)));
+        var seen = await Task.WhenAll(Enumerable.Range(0, 200).Select(DecodeAsync));
 
         Assert.InRange(seen.Order().ElementAt(seen.Length / 2), 1, Math.Max(1, Environment.ProcessorCount / 2));
 
         async Task<int> DecodeAsync(int client)
         {
-            await Task.Yield();
-            await DecodeTurns.WaitAsync(new IPAddress(client), CancellationToken.None);
+            await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+            await DecodeTurns.WaitAsync(1 << 20, new IPAddress(client), CancellationToken.None);
             var beside = Interlocked.Increment(ref running);
             Thread.SpinWait(20_000);
             Interlocked.Decrement(ref running);

@@ -336,6 +336,28 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
         Assert.Equal((RpcError.PermissionDenied, RpcError.PermissionDenied), (registered.Error, applied.Error));
     }
 
+    /// <summary>Bug: a follower made 500 bytes of each, and forwarded them.</summary>
+    [Theory]
+    [InlineData(0x80)]
+    [InlineData(0xc0)]
+    public async Task Records_of_one_byte_count_with_all_their_fields(byte record)
+    {
+        var message = new ArrayBufferWriter<byte>();
+        var writer = new MsgPackWriter(message);
+        new CallHeader(1, CatalogMethods.Register.Name).Write(ref writer);
+        writer.WriteMapHeader(2);
+        writer.WriteString("Token");
+        writer.WriteString("none");
+        writer.WriteString("Checks");
+        writer.WriteArrayHeader(5000);
+        writer.WriteEncoded([.. Enumerable.Repeat(record, 5000)]);
+        await _connection.WriteAsync(message.WrittenMemory, _stop.Token);
+
+        var header = await new MessageReader(_connection).ReadAsync(CallLimits.HeaderBytesMax, _stop.Token);
+
+        Assert.Equal(RpcError.PermissionDenied.Text, ReplyHeader.Read(header.Span).Error);
+    }
+
     private async Task SendUnfinishedAsync(int length)
     {
         var message = new ArrayBufferWriter<byte>();
