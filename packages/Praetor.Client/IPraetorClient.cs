@@ -29,4 +29,13 @@ public interface IPraetorClient
 
     /// <summary>Who may connect to whom: <c>/v1/connect/intentions</c>.</summary>
     IIntentionClient Intentions { get; }
+
+    /// <summary>Applies all operations on keys, nodes, instances and checks, or none. <c>PUT /v1/txn</c>.</summary>
+    /// <exception cref="PraetorConflictException">An operation failed, so nothing was changed.</exception>
+    /// <exception cref="PraetorException">The call failed for another reason.</exception>
+    Task<TransactionResult> TransactAsync(
+        IEnumerable<TransactionOperation> operations,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    );
 }

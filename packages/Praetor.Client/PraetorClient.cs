@@ -13,7 +13,7 @@ public sealed class PraetorClient : IPraetorClient, IDisposable
     private readonly ApiTransport _transport;
 
     /// <summary>Creates a client with connections of its own. It does not contact the agent yet.</summary>
-    /// <exception cref="ArgumentException">An address or the timeout is not valid.</exception>
+    /// <exception cref="ArgumentException">An address, the timeout or a file for TLS is not valid.</exception>
     public PraetorClient(PraetorClientOptions? options = null, ILogger<PraetorClient>? logger = null)
     {
         options ??= new();
@@ -47,6 +47,13 @@ public sealed class PraetorClient : IPraetorClient, IDisposable
 
     /// <inheritdoc/>
     public IIntentionClient Intentions => field ??= new IntentionClient(_transport);
+
+    /// <inheritdoc/>
+    public Task<TransactionResult> TransactAsync(
+        IEnumerable<TransactionOperation> operations,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) => Transaction.ApplyAsync(_transport, operations, options, cancellationToken);
 
     /// <summary>Closes the connections. Release locks and end watches first.</summary>
     public void Dispose() => _owned?.Dispose();

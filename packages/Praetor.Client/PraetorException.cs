@@ -8,7 +8,11 @@ public class PraetorException(string message, Exception? innerException = null) 
     /// <summary>The status of the agent's refusal; null if there was none.</summary>
     public HttpStatusCode? StatusCode { get; init; }
 
-    internal bool IsTransient =>
+    /// <summary>Whether the same call may succeed later.</summary>
+    internal bool IsTransient => IsOutage || this is PraetorDeniedException { InnerException: IOException };
+
+    /// <summary>Whether the same call may succeed at another agent.</summary>
+    internal bool IsOutage =>
         this is PraetorUnreachableException
         || StatusCode is HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError;
 
@@ -42,6 +46,6 @@ public sealed class PraetorNoLeaderException(string message) : PraetorException(
 /// <summary>A transaction was rolled back, or the keys of a lock are in use for something else.</summary>
 public sealed class PraetorConflictException(string message) : PraetorException(message);
 
-/// <summary>No agent answered in time. A write may have been applied.</summary>
+/// <summary>No agent answered in time, or something else did, such as a proxy. A write may have been applied.</summary>
 public sealed class PraetorUnreachableException(string message, Exception? innerException = null)
     : PraetorException(message, innerException);

@@ -16,6 +16,10 @@ public sealed class AgentProcess : IAsyncLifetime
 
     public Uri Address { get; } = new($"http://127.0.0.1:{Ports.Free()}");
 
+    public string Configuration { get; set; } = "";
+
+    public string? Folder { get; init; }
+
     public PraetorClient Client => field ??= new(new() { Addresses = { Address }, Token = RootToken });
 
     public async ValueTask InitializeAsync()
@@ -28,7 +32,7 @@ public sealed class AgentProcess : IAsyncLifetime
                     serf_wan = -1, dns = -1, grpc = -1 {{(IsConsul ? "" : ", grpc_tls = -1")}} }
             acl { enabled = true, default_policy = "deny", tokens { master = "{{RootToken}}", agent = "{{RootToken}}" } }
             """;
-        _process = Run("agent", "-dev", "-hcl", configuration);
+        _process = Run("agent", "-dev", "-hcl", configuration, "-hcl", Configuration);
         _process.BeginOutputReadLine();
         await Eventually.TrueAsync(async () => (await Client.Health.ListChecksAsync()).Value.Count > 0);
     }
@@ -40,6 +44,7 @@ public sealed class AgentProcess : IAsyncLifetime
         {
             StartInfo = new(Binary ?? "dotnet", [.. server, .. arguments])
             {
+                WorkingDirectory = Folder,
                 RedirectStandardOutput = true,
                 Environment = { ["CONSUL_HTTP_ADDR"] = Address.Authority, ["CONSUL_HTTP_TOKEN"] = RootToken },
             },

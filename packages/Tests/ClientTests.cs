@@ -213,4 +213,89 @@ public sealed class ClientTests(AgentProcess agent) : IClassFixture<AgentProcess
         Eventually.TrueAsync(async () =>
             (await _client.Health.ListInstancesAsync(service)).Value.Any(it => it.Status == status)
         );
+
+    // consul#3476
+    [Theory]
+    [InlineData("k/a b+c%2F?x#y&z")]
+    [InlineData("k/配置\\x;=:.")]
+    [InlineData("k/%2e%2e/x ")]
+    public async Task Key_keeps_its_characters(string key)
+    {
+        await _client.KeyValue.PutStringAsync(key, "1");
+        Assert.Equal(key, (await _client.KeyValue.GetAsync(key)).Value?.Key);
+    }
+
+    [Fact]
+    public async Task Transaction_spans_keys_nodes_instances_and_checks()
+    {
+        var node = new CatalogNode { Name = "managed", Address = "203.0.113.1" };
+        var written = await _client.TransactAsync([
+            new NodeOperation(CatalogVerb.Set, node),
+            new ServiceOperation(
+                CatalogVerb.Set,
+                node.Name,
+                new()
+                {
+                    Id = "sql1",
+                    Name = "sql",
+                    Port = 1433,
+                }
+            ),
+            new CheckOperation(
+                CatalogVerb.Set,
+                new()
+                {
+                    Node = node.Name,
+                    CheckId = "up",
+                    ServiceId = "sql1",
+                    Status = CheckStatus.Warning,
+                }
+            ),
+            new KeyValueOperation(KeyValueVerb.Set, "managed"),
+        ]);
+        await Assert.ThrowsAsync<PraetorConflictException>(() =>
+            _client.TransactAsync([
+                new CheckOperation(CatalogVerb.Delete, written.Checks.Single()),
+                new NodeOperation(CatalogVerb.Cas, node),
+            ])
+        );
+        var found = Assert.Single((await _client.Health.ListInstancesAsync("sql")).Value);
+        Assert.Equal((node.Address, 1433, CheckStatus.Warning), (found.Host, found.Service.Port, found.Status));
+
+        await _client.TransactAsync([
+            new CheckOperation(CatalogVerb.DeleteCas, written.Checks.Single()),
+            new ServiceOperation(CatalogVerb.DeleteCas, node.Name, written.Services.Single()),
+            new NodeOperation(CatalogVerb.DeleteCas, written.Nodes.Single()),
+            new KeyValueOperation(KeyValueVerb.DeleteCas, "managed") { Index = written.Keys.Single().ModifyIndex },
+        ]);
+        Assert.Empty((await _client.Health.ListInstancesAsync("sql")).Value);
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("bare")]
+    public async Task Check_is_registered_and_removed_alone(string? serviceId)
+    {
+        await _client.Agent.RegisterServiceAsync(new() { Name = "bare" });
+        await _client.Agent.RegisterCheckAsync(
+            new()
+            {
+                CheckId = "alone",
+                Name = "Disk",
+                Ttl = TimeSpan.FromHours(1),
+                Status = CheckStatus.Warning,
+            },
+            serviceId
+        );
+        await Eventually.TrueAsync(async () =>
+            (await _client.Health.ListChecksAsync()).Value.Any(it =>
+                (it.CheckId, it.ServiceId, it.Status) == ("alone", serviceId ?? "", CheckStatus.Warning)
+            )
+        );
+        await _client.Agent.DeregisterCheckAsync("alone");
+        await Eventually.TrueAsync(async () =>
+            (await _client.Health.ListInstancesAsync("bare")).Value is [{ Status: CheckStatus.Passing }]
+        );
+        await _client.Agent.DeregisterServiceAsync("bare");
+    }
 }

@@ -44,6 +44,7 @@ public sealed class LockTests(AgentProcess agent) : IClassFixture<AgentProcess>
             .WaitAsync(Eventually.Limit);
     }
 
+    // consul#619
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
@@ -101,6 +102,7 @@ public sealed class LockTests(AgentProcess agent) : IClassFixture<AgentProcess>
         Assert.True(terms is [var first, var second] && second > first);
     }
 
+    // PlayFab/consuldotnet#109
     [Fact]
     public async Task Lease_is_renewed_beyond_its_ttl_and_lost_without_an_agent()
     {
@@ -120,9 +122,30 @@ public sealed class LockTests(AgentProcess agent) : IClassFixture<AgentProcess>
         );
         lease.Lost.Register(() => throw new InvalidOperationException("This must not end the process."));
 
-        await Eventually.TrueAsync(() => spans.Count(it => it.DisplayName == "PUT /v1/session/renew/") >= 4);
+        await Eventually.TrueAsync(() =>
+            spans.Count(it =>
+                it.DisplayName == "PUT /v1/session/renew/" && own.Address.Port.Equals(it.GetTagItem("server.port"))
+            ) >= 4
+        );
         Assert.False(lease.Lost.IsCancellationRequested);
         await own.KillAsync();
         await Eventually.TrueAsync(() => lease.Lost.IsCancellationRequested);
+    }
+
+    // PlayFab/consuldotnet#7 and #4; consul#4902
+    [Fact]
+    public async Task Destroyed_session_loses_the_slot_and_it_can_be_taken_again()
+    {
+        await using var lease = await _client.AcquireSemaphoreAsync("destroyed", 1);
+        await _client.Sessions.DestroyAsync(lease.SessionId);
+        await Eventually.TrueAsync(() => lease.Lost.IsCancellationRequested);
+        await using var again = await _client.AcquireSemaphoreAsync("destroyed", 1).WaitAsync(Eventually.Limit);
+    }
+
+    [Fact]
+    public async Task Semaphore_without_holders_takes_a_new_limit()
+    {
+        await (await _client.AcquireSemaphoreAsync("resized", 2)).DisposeAsync();
+        await using var lease = await _client.AcquireSemaphoreAsync("resized", 3);
     }
 }

@@ -49,7 +49,31 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
     {
         await using var other = await ServeAsync(Results.Text("<html>", statusCode: status).ExecuteAsync);
         using var client = ClientOf(new Uri(other.Urls.Single()));
-        await Assert.ThrowsAsync<PraetorException>(() => client.KeyValue.ListAsync("k"));
+        await Assert.ThrowsAsync<PraetorUnreachableException>(() => client.KeyValue.ListAsync("k"));
+        await Assert.ThrowsAsync<PraetorUnreachableException>(() => client.KeyValue.PutStringAsync("k", "1"));
+    }
+
+    [Fact]
+    public async Task Page_of_an_error_is_not_read_to_its_end()
+    {
+        await using var endless = await ServeAsync(async it =>
+        {
+            it.Response.StatusCode = 502;
+            await it.Response.WriteAsync(new string('x', 5000));
+            await Gateway.HangAsync(it);
+        });
+        using var client = ClientOf(new Uri(endless.Urls.Single()));
+        var failure = await Assert.ThrowsAsync<PraetorException>(() => client.KeyValue.ListAsync("k"));
+        Assert.Equal(HttpStatusCode.BadGateway, failure.StatusCode);
+    }
+
+    // consul#10354; Ecwid/consul-api#77
+    [Fact]
+    public async Task Path_of_the_address_is_kept()
+    {
+        await using var echo = await ServeAsync(it => it.Response.WriteAsync($"[\"{it.Request.Path}\"]"));
+        using var client = ClientOf(new Uri($"{echo.Urls.Single()}/consul"));
+        Assert.Equal(["/consul/v1/catalog/datacenters"], (await client.Catalog.ListDatacentersAsync()).Value);
     }
 
     [Fact]
@@ -94,8 +118,14 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
     {
         var services = new ServiceCollection();
         services.AddPraetorClient(it => it.Addresses.Add(agent.Address));
-        services.ConfigureHttpClientDefaults(it => it.AddHttpMessageHandler(() => new Refusing()));
+        services.ConfigureHttpClientDefaults(it =>
+            it.AddHttpMessageHandler(() => new Refusing())
+                .ConfigureHttpClient(http => http.DefaultRequestHeaders.Add("X-Api-Key", "secret"))
+        );
         await using var provider = services.BuildServiceProvider();
+        Assert.Empty(
+            provider.GetRequiredService<IHttpClientFactory>().CreateClient(PraetorClient.Name).DefaultRequestHeaders
+        );
         Assert.Single((await provider.GetRequiredService<IPraetorClient>().Catalog.ListDatacentersAsync()).Value);
     }
 

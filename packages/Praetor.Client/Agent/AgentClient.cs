@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace Praetor.Client;
 
 internal sealed class AgentClient(ApiTransport transport) : IAgentClient
@@ -47,6 +49,31 @@ internal sealed class AgentClient(ApiTransport transport) : IAgentClient
                 .For(serviceId)
                 .With("enable", enable ? "true" : "false")
                 .With("reason", reason),
+            cancellationToken
+        );
+
+    public Task RegisterCheckAsync(
+        CheckDefinition check,
+        string? serviceId,
+        RequestOptions? options,
+        CancellationToken cancellationToken
+    )
+    {
+        var body =
+            JsonSerializer.SerializeToNode(check, ApiJson.Default.CheckDefinition)?.AsObject()
+            ?? throw new ArgumentNullException(nameof(check));
+        // This endpoint has another name for the ID.
+        body.Remove(nameof(check.CheckId));
+        (body["ID"], body["ServiceID"]) = (check.CheckId, serviceId);
+        return transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "agent/check/register", options).WithJson(body, ApiJson.Default.JsonObject),
+            cancellationToken
+        );
+    }
+
+    public Task DeregisterCheckAsync(string checkId, RequestOptions? options, CancellationToken cancellationToken) =>
+        transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "agent/check/deregister/", options).For(checkId),
             cancellationToken
         );
 

@@ -1,6 +1,6 @@
 namespace Praetor.Client;
 
-/// <summary>A check of an instance: either a TTL, or one target with an interval.</summary>
+/// <summary>A check of an instance or a node: either a TTL, or one target with an interval.</summary>
 public sealed class CheckDefinition
 {
     /// <summary>Unique on the agent; null lets the agent choose.</summary>

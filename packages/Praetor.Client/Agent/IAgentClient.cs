@@ -33,6 +33,21 @@ public interface IAgentClient
         CancellationToken cancellationToken = default
     );
 
+    /// <summary>Adds or replaces a check of an instance, or without one of the node. It needs a name, which is its ID by default. <c>PUT /v1/agent/check/register</c>.</summary>
+    Task RegisterCheckAsync(
+        CheckDefinition check,
+        string? serviceId = null,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    );
+
+    /// <summary>Removes a check, and leaves its instance. <c>PUT /v1/agent/check/deregister/:id</c>.</summary>
+    Task DeregisterCheckAsync(
+        string checkId,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    );
+
     /// <summary>Sets the result of a TTL check and starts its time again; fails if the agent does not know it. <c>PUT /v1/agent/check/update/:id</c>.</summary>
     Task UpdateCheckAsync(
         string checkId,

@@ -19,6 +19,9 @@ public sealed class CatalogNode
         get => field ?? ReadOnlyDictionary<string, string>.Empty;
         init;
     }
+
+    /// <summary>The index of the last write in the catalog, for <see cref="CatalogVerb.Cas"/>.</summary>
+    public ulong ModifyIndex { get; init; }
 }
 
 internal sealed record CatalogRegistration(

@@ -40,4 +40,7 @@ public sealed class ServiceInstance
         get => field ?? ReadOnlyDictionary<string, string>.Empty;
         init;
     }
+
+    /// <summary>The index of the last write in the catalog, for <see cref="CatalogVerb.Cas"/>.</summary>
+    public ulong ModifyIndex { get; init; }
 }

@@ -28,6 +28,9 @@ public sealed class CheckResult
         get => field ?? "";
         init;
     }
+
+    /// <summary>The index of the last write in the catalog, for <see cref="CatalogVerb.Cas"/>.</summary>
+    public ulong ModifyIndex { get; init; }
 }
 
 /// <summary>The health that a check reports, from worst to best.</summary>

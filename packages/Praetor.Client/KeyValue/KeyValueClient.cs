@@ -15,7 +15,7 @@ internal sealed class KeyValueClient(ApiTransport transport) : IKeyValueClient
                 cancellationToken
             )
             .ConfigureAwait(false);
-        return found.With(found.Value.SingleOrDefault());
+        return found.With(found.Value is [var entry, ..] ? entry : null);
     }
 
     public Task<QueryResult<IReadOnlyList<KeyValueEntry>>> ListAsync(
@@ -91,17 +91,7 @@ internal sealed class KeyValueClient(ApiTransport transport) : IKeyValueClient
         IEnumerable<KeyValueOperation> operations,
         RequestOptions? options,
         CancellationToken cancellationToken
-    )
-    {
-        var request = new ApiRequest(HttpMethod.Put, "txn", options).WithJson(
-            [.. operations.Select(it => new TransactionStep(it))],
-            ApiJson.Default.TransactionStepArray
-        );
-        var answer = await transport
-            .ReadAsync(request, ApiJson.Default.TransactionAnswer, cancellationToken)
-            .ConfigureAwait(false);
-        return [.. (answer.Results ?? []).Select(it => it.KV)];
-    }
+    ) => (await Transaction.ApplyAsync(transport, operations, options, cancellationToken).ConfigureAwait(false)).Keys;
 
     private static ApiRequest Below(string prefix, QueryOptions? options)
     {

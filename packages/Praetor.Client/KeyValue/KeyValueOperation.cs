@@ -1,7 +1,7 @@
 namespace Praetor.Client;
 
-/// <summary>One step of <see cref="IKeyValueClient.TransactAsync"/>.</summary>
-public sealed class KeyValueOperation(KeyValueVerb verb, string key)
+/// <summary>A step of a transaction that concerns a key or a tree.</summary>
+public sealed class KeyValueOperation(KeyValueVerb verb, string key) : TransactionOperation
 {
     /// <summary>What is done with the key.</summary>
     public KeyValueVerb Verb => verb;
@@ -61,9 +61,3 @@ public enum KeyValueVerb
     /// <summary>Deletes the key, which must have the index.</summary>
     DeleteCas,
 }
-
-internal sealed record TransactionStep(KeyValueOperation KV);
-
-internal sealed record TransactionAnswer(TransactionResult[]? Results);
-
-internal sealed record TransactionResult(KeyValueEntry KV);

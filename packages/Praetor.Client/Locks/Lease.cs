@@ -7,7 +7,11 @@ internal sealed class Lease(IPraetorClient client, IClaim claim, LockOptions opt
 {
     // A release must not hold up a shutdown. If it fails, the session expires.
     private static readonly RequestOptions Brief = new() { Timeout = TimeSpan.FromSeconds(5) };
-    private static readonly QueryOptions Consistent = new() { Consistency = Consistency.Consistent };
+    private static readonly QueryOptions Consistent = new()
+    {
+        Consistency = Consistency.Consistent,
+        WaitTime = TimeSpan.FromSeconds(15),
+    };
 
     // The holder has a source of its own: an exception of its callbacks would end the process on the timer's thread.
     // Neither is disposed, so that Lost stays usable; cancelling frees the timer.
@@ -96,8 +100,6 @@ internal sealed class Lease(IPraetorClient client, IClaim claim, LockOptions opt
 
     private async Task RenewAsync()
     {
-        // Leaves time to ask another agent if one hangs.
-        var request = new RequestOptions { Timeout = options.SessionTtl / 3 };
         var pause = options.SessionTtl / 3;
         while (true)
         {
@@ -105,7 +107,7 @@ internal sealed class Lease(IPraetorClient client, IClaim claim, LockOptions opt
             var sent = Stopwatch.GetTimestamp();
             try
             {
-                if (!await client.Sessions.TryRenewAsync(SessionId, request, _ended.Token).ConfigureAwait(false))
+                if (!await TryConfirmAsync().ConfigureAwait(false))
                 {
                     _ended.Cancel();
                     return;
@@ -120,6 +122,24 @@ internal sealed class Lease(IPraetorClient client, IClaim claim, LockOptions opt
                 pause = options.SessionTtl / 15;
             }
         }
+    }
+
+    /// <summary>Also reads the claim, so that safety does not rest on the watch, which may wait at an agent that hangs.</summary>
+    private async Task<bool> TryConfirmAsync()
+    {
+        // Leaves time to ask another agent.
+        var timeout = options.SessionTtl / 3;
+        var isAlive = await client
+            .Sessions.TryRenewAsync(SessionId, new() { Timeout = timeout }, _ended.Token)
+            .ConfigureAwait(false);
+        if (!isAlive || FencingIndex == 0)
+        {
+            return isAlive;
+        }
+
+        var query = new QueryOptions { Consistency = Consistency.Consistent, Timeout = timeout };
+        var found = await claim.ReadAsync(client, query, _ended.Token).ConfigureAwait(false);
+        return claim.IsHeld(found.Value, SessionId);
     }
 
     private async Task<bool> ContendAsync(bool waits, CancellationToken cancellationToken)
@@ -156,7 +176,9 @@ internal sealed class Lease(IPraetorClient client, IClaim claim, LockOptions opt
             var written = await client
                 .KeyValue.TransactAsync(operations, null, cancellationToken)
                 .ConfigureAwait(false);
-            FencingIndex = written[^1].ModifyIndex;
+            FencingIndex = written is [.., { ModifyIndex: > 0 } last]
+                ? last.ModifyIndex
+                : throw new PraetorUnreachableException("The agent's answer has no index.");
             _watching = WatchAsync();
             return true;
         }
@@ -170,7 +192,11 @@ internal sealed class Lease(IPraetorClient client, IClaim claim, LockOptions opt
     {
         try
         {
-            var watch = client.WatchAsync(claim.ReadAsync, new() { Query = Consistent }, _ended.Token);
+            var watch = client.WatchAsync(
+                claim.ReadAsync,
+                new() { Query = Consistent, ShouldRetry = _ => true },
+                _ended.Token
+            );
             await foreach (var found in watch.ConfigureAwait(false))
             {
                 if (!claim.IsHeld(found.Value, SessionId))

@@ -11,7 +11,7 @@ public static class LockExtensions
         string key,
         LockOptions? options = null,
         CancellationToken cancellationToken = default
-    ) => AcquireAsync(client, new LockClaim(key, options?.Value ?? default), options, cancellationToken);
+    ) => AcquireAsync(client, new LockClaim(key, options?.Value ?? default), options, IsOutage, cancellationToken);
 
     /// <summary>Takes the lock if it is free now, and otherwise returns null.</summary>
     /// <exception cref="PraetorException">A call failed, or the key is not a lock.</exception>
@@ -30,7 +30,7 @@ public static class LockExtensions
         );
 
     /// <summary>Waits for one of <paramref name="limit"/> slots, also while there is no agent or no leader.</summary>
-    /// <exception cref="PraetorConflictException">The prefix has a lock, or a semaphore with another limit.</exception>
+    /// <exception cref="PraetorConflictException">The prefix has a lock, or a semaphore that is held with another limit.</exception>
     /// <exception cref="PraetorException">The agent refuses the token or the options.</exception>
     public static Task<ILease> AcquireSemaphoreAsync(
         this IPraetorClient client,
@@ -46,13 +46,15 @@ public static class LockExtensions
             client,
             new SemaphoreClaim(prefix.TrimEnd('/') + "/", limit, options?.Value ?? default),
             options,
+            IsOutage,
             cancellationToken
         );
     }
 
     /// <summary>
     /// Runs the work whenever this process holds the lock. The work gets the fencing index, and a token that is cancelled at a loss; the
-    /// process is then a candidate again. Ends when the work throws, or returns while it still leads.
+    /// process is then a candidate again. Ends when the work throws, or returns while it still leads. It also outlasts a token that the
+    /// servers do not know, as before a restore; the client logs a warning.
     /// </summary>
     /// <inheritdoc cref="AcquireLockAsync" path="/exception"/>
     public static async Task RunAsLeaderAsync(
@@ -64,9 +66,11 @@ public static class LockExtensions
     )
     {
         ArgumentNullException.ThrowIfNull(work);
+        var claim = new LockClaim(key, options?.Value ?? default);
         while (true)
         {
-            var lease = await client.AcquireLockAsync(key, options, cancellationToken).ConfigureAwait(false);
+            var lease = await AcquireAsync(client, claim, options, IsOutageOrUnknownToken, cancellationToken)
+                .ConfigureAwait(false);
             await using var release = lease.ConfigureAwait(false);
             using var term = CancellationTokenSource.CreateLinkedTokenSource(lease.Lost, cancellationToken);
             try
@@ -88,6 +92,7 @@ public static class LockExtensions
         IPraetorClient client,
         IClaim claim,
         LockOptions? options,
+        Func<PraetorException, bool> shouldRetry,
         CancellationToken cancellationToken
     )
     {
@@ -105,7 +110,7 @@ public static class LockExtensions
                     return lease;
                 }
             }
-            catch (PraetorException failure) when (IsOutage(failure))
+            catch (PraetorException failure) when (shouldRetry(failure))
             {
                 // The next attempt has a new session, so it does not matter what this one has written.
             }
@@ -117,4 +122,7 @@ public static class LockExtensions
     // The servers refuse a TTL with status 500.
     private static bool IsOutage(PraetorException failure) =>
         failure.IsTransient && !failure.Message.Contains("Invalid Session TTL", StringComparison.Ordinal);
+
+    private static bool IsOutageOrUnknownToken(PraetorException failure) =>
+        IsOutage(failure) || failure.Message.Contains("ACL not found", StringComparison.Ordinal);
 }

@@ -20,7 +20,11 @@ internal sealed class SemaphoreClaim(string prefix, int limit, ReadOnlyMemory<by
 
     public KeyValueOperation[]? Acquire(IReadOnlyList<KeyValueEntry> entries, string session)
     {
-        var holders = HoldersOf(entries);
+        var holders =
+            HoldersOf(entries)
+            ?? throw new PraetorConflictException(
+                $"The key {StateKey} exists, and is not a semaphore with the limit {limit}."
+            );
         if (holders.Count >= limit)
         {
             return null;
@@ -44,23 +48,34 @@ internal sealed class SemaphoreClaim(string prefix, int limit, ReadOnlyMemory<by
         ];
     }
 
-    public bool IsHeld(IReadOnlyList<KeyValueEntry> entries, string session) => HoldersOf(entries).Contains(session);
+    public bool IsHeld(IReadOnlyList<KeyValueEntry> entries, string session) =>
+        HoldersOf(entries)?.Contains(session) is true;
 
     public KeyValueOperation Release(string session) => new(KeyValueVerb.Delete, prefix + session);
 
-    private List<string> HoldersOf(IReadOnlyList<KeyValueEntry> entries)
+    /// <summary>Null if the key is in use for something else. A semaphore without holders takes a new limit.</summary>
+    private List<string>? HoldersOf(IReadOnlyList<KeyValueEntry> entries)
     {
         if (entries.FirstOrDefault(it => it.Key == StateKey) is not { } entry)
         {
             return [];
         }
 
-        var state = entry.Flags == Mark ? ApiJson.Decode(entry.Value.Span, ApiJson.Default.SemaphoreState) : null;
-        return state?.Limit == limit
-            ? [.. (state.Holders ?? []).Keys.Intersect(entries.Select(it => it.Session ?? ""))]
-            : throw new PraetorConflictException(
-                $"The key {StateKey} exists, and is not a semaphore with the limit {limit}."
-            );
+        try
+        {
+            var state =
+                entry.Flags == Mark
+                    ? JsonSerializer.Deserialize(entry.Value.Span, ApiJson.Default.SemaphoreState)
+                    : null;
+            var holders = (state?.Holders ?? [])
+                .Keys.Intersect(entries.Select(it => it.Session).OfType<string>())
+                .ToList();
+            return state is not null && (state.Limit == limit || holders.Count == 0) ? holders : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
     }
 }
 

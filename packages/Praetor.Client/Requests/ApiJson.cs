@@ -13,6 +13,7 @@ namespace Praetor.Client;
     Converters = [
         typeof(DurationConverter),
         typeof(CheckStatusConverter),
+        typeof(WordConverter<CatalogVerb>),
         typeof(WordConverter<KeyValueVerb>),
         typeof(WordConverter<SessionBehavior>),
     ]
@@ -50,7 +51,7 @@ internal sealed partial class ApiJson : JsonSerializerContext
         }
         catch (JsonException failure)
         {
-            throw new PraetorException($"The agent's answer cannot be read: {failure.Message}", failure);
+            throw new PraetorUnreachableException($"The agent's answer cannot be read: {failure.Message}", failure);
         }
     }
 }

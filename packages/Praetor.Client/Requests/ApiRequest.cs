@@ -13,6 +13,9 @@ internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOption
 
     public bool IsLocal => Route.StartsWith("agent/", StringComparison.Ordinal);
 
+    /// <summary>Whether an agent answers an unknown name with a 404 that nothing tells apart from a proxy's.</summary>
+    public bool HasPlainNotFound => Route.Split('/')[0] is "agent" or "config" or "connect" or "query";
+
     public TimeSpan? Wait => Options is QueryOptions { WaitIndex: > 0 } query ? query.WaitTime : null;
 
     private string? Name { get; init; }

@@ -1,7 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
-using System.Net;
-using System.Text;
 using System.Text.Json.Serialization.Metadata;
 using Microsoft.Extensions.Logging;
 
@@ -10,12 +7,6 @@ namespace Praetor.Client;
 /// <summary>Sends calls: chooses the agent and the token, bounds the time, and turns every failure into a <see cref="PraetorException"/>.</summary>
 internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientOptions options, ILogger logger)
 {
-    // 500 values of the largest size. A longer answer fails the call.
-    private const int AnswerBytesMax = 384 * 1024 * 1024;
-
-    // An agent's errors are a line; a proxy's page is cut.
-    private const int ErrorBytesMax = 4096;
-
     private static readonly ActivitySource Activities = new(PraetorClient.Name);
 
     private readonly Uri[] _agents = options.ResolveAddresses();
@@ -25,12 +16,15 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
         options.Timeout > TimeSpan.Zero
             ? options.Timeout
             : throw new ArgumentException("The timeout must be positive.", nameof(options));
+    private readonly string? _serverName = options.Tls.ResolveServerName();
     private int _current;
+    private long _quietUntil;
 
     public static void Configure(HttpClient client)
     {
         client.Timeout = Timeout.InfiniteTimeSpan;
-        client.MaxResponseContentBufferSize = AnswerBytesMax;
+        // Those of ConfigureHttpClientDefaults are meant for others, and may have secrets.
+        client.DefaultRequestHeaders.Clear();
     }
 
     public async Task<T> ReadAsync<T>(ApiRequest request, JsonTypeInfo<T> type, CancellationToken cancellationToken) =>
@@ -48,7 +42,10 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
         var answer = await SendAsync(request, cancellationToken).ConfigureAwait(false);
         // Go writes some empty lists as null.
         var isEmpty = answer.Value is null || answer.Value.AsSpan().StartsWith("null"u8);
-        return answer.With<IReadOnlyList<T>>(isEmpty ? [] : ApiJson.Decode(answer.Value, type));
+        var items = isEmpty ? [] : ApiJson.Decode(answer.Value, type);
+        return Array.Exists(items, it => it is null)
+            ? throw new PraetorUnreachableException("The agent's answer cannot be read: an item is null.")
+            : answer.With<IReadOnlyList<T>>(items);
     }
 
     /// <summary>Returns the body of the answer; null for something that may be absent, and is.</summary>
@@ -66,8 +63,8 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
             }
             catch (PraetorException failure)
             {
-                LogFailed(logger, request.Route, _agents[agent].Authority, failure.Message);
-                if (failure.IsTransient)
+                Log(request, _agents[agent], failure);
+                if (failure.IsOutage)
                 {
                     Interlocked.CompareExchange(ref _current, (agent + 1) % _agents.Length, agent);
                 }
@@ -87,6 +84,19 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
         }
     }
 
+    /// <summary>Warns once a minute of what a failover or a retry would hide.</summary>
+    private void Log(ApiRequest request, Uri agent, PraetorException failure)
+    {
+        var (level, now) = (LogLevel.Debug, Environment.TickCount64);
+        if ((failure.IsOutage || failure is PraetorDeniedException) && now >= Volatile.Read(ref _quietUntil))
+        {
+            Volatile.Write(ref _quietUntil, now + 60_000);
+            level = LogLevel.Warning;
+        }
+
+        LogFailed(logger, level, request.Route, agent.Authority, failure.Message);
+    }
+
     private static bool MayRepeat(ApiRequest request, PraetorException failure)
     {
         var wasNotSent =
@@ -96,7 +106,7 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
                     or HttpRequestError.NameResolutionError
                     or HttpRequestError.SecureConnectionError
             };
-        return !request.IsLocal && failure.IsTransient && (request.Method == HttpMethod.Get || wasNotSent);
+        return !request.IsLocal && failure.IsOutage && (request.Method == HttpMethod.Get || wasNotSent);
     }
 
     private async Task<QueryResult<byte[]?>> AskAsync(
@@ -116,20 +126,20 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         deadline.CancelAfter(timeout);
         using var message = request.ToMessage(agent, _datacenter, token);
+        // The handler expects this name in the certificate.
+        message.Headers.Host = agent.Scheme == "https" ? _serverName : null;
         try
         {
-            using var response = await http().SendAsync(message, deadline.Token).ConfigureAwait(false);
-            return ResultOf(
-                request,
-                response,
-                await response.Content.ReadAsByteArrayAsync(deadline.Token).ConfigureAwait(false)
-            );
+            using var response = await http()
+                .SendAsync(message, HttpCompletionOption.ResponseHeadersRead, deadline.Token)
+                .ConfigureAwait(false);
+            return await ApiAnswer.ReadAsync(request, response, deadline.Token).ConfigureAwait(false);
         }
         catch (Exception failure)
             when (failure is HttpRequestException or IOException or System.Net.Sockets.SocketException)
         {
             throw new PraetorUnreachableException(
-                $"The agent at {agent.Authority} cannot be reached: {failure.Message}",
+                $"The agent at {agent.Authority} cannot be reached: {failure.GetBaseException().Message}",
                 failure
             );
         }
@@ -154,9 +164,7 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
         {
             var token = (await File.ReadAllTextAsync(_token.File, cancellationToken).ConfigureAwait(false)).Trim();
             // The file is being rewritten. Without a token the call would succeed, with empty lists.
-            return token.Length > 0
-                ? token
-                : throw new PraetorDeniedException($"The token file {_token.File} is empty.");
+            return token.Length > 0 ? token : throw new IOException($"{_token.File} is empty.");
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
@@ -164,33 +172,6 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
         }
     }
 
-    private static QueryResult<byte[]?> ResultOf(ApiRequest request, HttpResponseMessage response, byte[] body)
-    {
-        // A 404 without an index comes from a proxy or another program, and does not say that keys were deleted.
-        var isAbsent =
-            request.MayBeAbsent
-            && response.StatusCode == HttpStatusCode.NotFound
-            && Header("X-Consul-Index") is not null;
-        if (!response.IsSuccessStatusCode && !isAbsent)
-        {
-            throw PraetorException.Of(
-                response.StatusCode,
-                Encoding.UTF8.GetString(body, 0, Math.Min(body.Length, ErrorBytesMax)).Trim()
-            );
-        }
-
-        return new(isAbsent ? null : body, Number("X-Consul-Index"))
-        {
-            KnownLeader = Header("X-Consul-KnownLeader") == "true",
-            LastContact = TimeSpan.FromMilliseconds(Math.Min(Number("X-Consul-LastContact"), uint.MaxValue)),
-            IsFilteredByAcls = Header("X-Consul-Results-Filtered-By-ACLs") == "true",
-        };
-
-        string? Header(string name) => response.Headers.TryGetValues(name, out var values) ? values.First() : null;
-        ulong Number(string name) =>
-            ulong.TryParse(Header(name), CultureInfo.InvariantCulture, out var number) ? number : 0;
-    }
-
-    [LoggerMessage(1, LogLevel.Debug, "A call failed: route={Route} agent={Agent} error={Error}")]
-    private static partial void LogFailed(ILogger logger, string route, string agent, string error);
+    [LoggerMessage(EventId = 1, Message = "A call failed: route={Route} agent={Agent} error={Error}")]
+    private static partial void LogFailed(ILogger logger, LogLevel level, string route, string agent, string error);
 }

@@ -1,0 +1,45 @@
+namespace Praetor.Client;
+
+internal static class Transaction
+{
+    public static async Task<TransactionResult> ApplyAsync(
+        ApiTransport transport,
+        IEnumerable<TransactionOperation> operations,
+        RequestOptions? options,
+        CancellationToken cancellationToken
+    )
+    {
+        var steps = operations.Select(it => new TransactionStep(
+            it as KeyValueOperation,
+            it as NodeOperation,
+            it as ServiceOperation,
+            it as CheckOperation
+        ));
+        var request = new ApiRequest(HttpMethod.Put, "txn", options).WithJson(
+            [.. steps],
+            ApiJson.Default.TransactionStepArray
+        );
+        var answer = await transport
+            .ReadAsync(request, ApiJson.Default.TransactionAnswer, cancellationToken)
+            .ConfigureAwait(false);
+        var results = answer.Results ?? [];
+        return new()
+        {
+            Keys = [.. results.Select(it => it?.KV).OfType<KeyValueEntry>()],
+            Nodes = [.. results.Select(it => it?.Node).OfType<CatalogNode>()],
+            Services = [.. results.Select(it => it?.Service).OfType<ServiceInstance>()],
+            Checks = [.. results.Select(it => it?.Check).OfType<CheckResult>()],
+        };
+    }
+}
+
+internal sealed record TransactionStep(
+    KeyValueOperation? KV,
+    NodeOperation? Node,
+    ServiceOperation? Service,
+    CheckOperation? Check
+);
+
+internal sealed record TransactionAnswer(StepResult?[]? Results);
+
+internal sealed record StepResult(KeyValueEntry? KV, CatalogNode? Node, ServiceInstance? Service, CheckResult? Check);

@@ -1,0 +1,55 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Praetor.Packages.Tests;
+
+/// <summary>A proxy in front of an agent, which a test lets hang or answer by itself.</summary>
+internal sealed class Gateway : IAsyncDisposable
+{
+    private readonly WebApplication _app;
+    private int _faults;
+
+    private Gateway(WebApplication app) => _app = app;
+
+    public Uri Address => new(_app.Urls.Single());
+
+    /// <summary>The answer instead of the agent's; null forwards.</summary>
+    public Func<HttpRequest, RequestDelegate?> Fault { get; set; } = _ => null;
+
+    public static async Task<Gateway> StartAsync(AgentProcess agent)
+    {
+        var builder = Applications.Builder(agent);
+        builder.Services.AddHttpForwarder();
+        var gateway = new Gateway(builder.Build());
+        gateway._app.Use(gateway.AnswerAsync);
+        gateway._app.MapForwarder("/{**all}", $"{agent.Address}");
+        await gateway._app.StartAsync();
+        return gateway;
+    }
+
+    public static Task HangAsync(HttpContext context) => Task.Delay(Timeout.Infinite, context.RequestAborted);
+
+    public static RequestDelegate Answer(int status, string text, string? index = null) =>
+        context =>
+        {
+            context.Response.Headers["X-Consul-Index"] = index;
+            return Results.Text(text, statusCode: status).ExecuteAsync(context);
+        };
+
+    /// <summary>Waits for this many more faults.</summary>
+    public Task FaultsAsync(int count)
+    {
+        var total = _faults + count;
+        return Eventually.TrueAsync(() => _faults >= total);
+    }
+
+    public ValueTask DisposeAsync() => _app.DisposeAsync();
+
+    private Task AnswerAsync(HttpContext context, RequestDelegate forward)
+    {
+        var fault = Fault(context.Request);
+        Interlocked.Add(ref _faults, fault is null ? 0 : 1);
+        return (fault ?? forward)(context);
+    }
+}

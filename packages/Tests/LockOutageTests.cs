@@ -1,0 +1,82 @@
+namespace Praetor.Packages.Tests;
+
+public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentProcess>
+{
+    // G-Research/consuldotnet#103; PlayFab/consuldotnet#96
+    [Fact]
+    public async Task Wait_that_is_cancelled_leaves_no_session()
+    {
+        await using var gateway = await Gateway.StartAsync(agent);
+        using var client = ClientOf(gateway);
+        using var limit = new CancellationTokenSource();
+        await using var lease = await agent.Client.AcquireLockAsync("timed");
+        var before = await SessionsAsync();
+        gateway.Fault = it => it.Query.ContainsKey("index") ? _ => limit.CancelAsync() : null;
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            client.AcquireLockAsync("timed", null, limit.Token)
+        );
+        Assert.Empty((await SessionsAsync()).Except(before));
+
+        async Task<IEnumerable<string>> SessionsAsync() =>
+            (await agent.Client.Sessions.ListAsync()).Value.Select(it => it.Id);
+    }
+
+    [Fact]
+    public async Task Loss_is_noticed_while_the_watch_hangs()
+    {
+        await using var gateway = await Gateway.StartAsync(agent);
+        using var client = ClientOf(gateway);
+        gateway.Fault = it => it.Query.ContainsKey("index") ? Gateway.HangAsync : null;
+        var hangs = gateway.FaultsAsync(1);
+        await using var lease = await client.AcquireLockAsync("stalled");
+        await hangs;
+        await agent.Client.KeyValue.DeleteAsync("stalled");
+        await Eventually.TrueAsync(() => lease.Lost.IsCancellationRequested);
+    }
+
+    [Theory]
+    [InlineData(200, "<html>")]
+    [InlineData(404, "no route")]
+    [InlineData(403, "ACL not found")]
+    public async Task Holder_and_candidate_outlast_an_answer(int status, string text)
+    {
+        await using var gateway = await Gateway.StartAsync(agent);
+        using var client = ClientOf(gateway);
+        gateway.Fault = it => it.Query.ContainsKey("index") ? Gateway.Answer(status, text) : null;
+        await using (var lease = await client.AcquireLockAsync("held", new() { SessionTtl = Eventually.Limit }))
+        {
+            await gateway.FaultsAsync(2);
+            Assert.False(lease.Lost.IsCancellationRequested);
+        }
+
+        gateway.Fault = _ => Gateway.Answer(status, text);
+        await Assert.ThrowsAnyAsync<PraetorException>(() => client.Sessions.TryRenewAsync("any"));
+        var candidate = client.RunAsLeaderAsync("held", (_, _) => Task.CompletedTask);
+        await gateway.FaultsAsync(2);
+        gateway.Fault = _ => null;
+        await candidate.WaitAsync(Eventually.Limit);
+    }
+
+    // consul#855
+    [Fact]
+    public async Task Candidate_outlasts_the_rewriting_of_the_token_file()
+    {
+        var file = Path.Combine(Path.GetTempPath(), Path.GetRandomFileName());
+        using var client = new PraetorClient(new() { Addresses = { agent.Address }, TokenFile = file });
+        var candidate = client.RunAsLeaderAsync("rotated", (_, _) => Task.CompletedTask);
+        await File.WriteAllTextAsync(file, AgentProcess.RootToken);
+        await candidate.WaitAsync(Eventually.Limit);
+        File.Delete(file);
+    }
+
+    // No test may pass because a call has timed out.
+    private static PraetorClient ClientOf(Gateway gateway) =>
+        new(
+            new()
+            {
+                Addresses = { gateway.Address },
+                Token = AgentProcess.RootToken,
+                Timeout = Eventually.Limit,
+            }
+        );
+}
