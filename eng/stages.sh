@@ -122,8 +122,9 @@ stage_dotnet() {
   published
   dotnet build packages/Packages.slnx -p:RunAnalyzers=true -p:RestoreLockedMode=true -clp:ErrorsOnly -v quiet
   # The tests mostly wait.
-  OUTPUT=artifacts/dotnet xunit Tests -maxThreads 4
+  OUTPUT=artifacts/dotnet xunit Tests -maxThreads 4 -trait- Needs=Time
   [ "${PRAETOR_TESTS:-}" = full ] || return 0
+  OUTPUT=artifacts/dotnet xunit Tests -trait Needs=Time
   eng/setup.sh consul
   OUTPUT=artifacts/dotnet PRAETOR_BINARY=$PWD/artifacts/programs/consul/bin/consul xunit Tests -trait- Needs=Consul1.9
   eng/pack.sh

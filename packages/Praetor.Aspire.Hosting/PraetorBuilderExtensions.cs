@@ -38,7 +38,10 @@ public static class PraetorBuilderExtensions
                 "-dev",
                 "-log-level=info",
                 "-hcl",
-                "ports { serf_wan = -1, dns = -1, grpc = -1, grpc_tls = -1 }"
+                "ports { serf_wan = -1, dns = -1, grpc = -1, grpc_tls = -1 }",
+                // Against web pages that point their name at this machine. A container calls it by one of these.
+                "-hcl",
+                """http_config { allowed_hosts = ["host.docker.internal", "host.containers.internal", "aspire.dev.internal"] }"""
             )
             .WithArgs(
                 "-http-port",

@@ -8,10 +8,9 @@ internal static class ClientConfiguration
     /// <summary>Takes from the application's configuration what its code has not set. Aspire passes the address as a connection string.</summary>
     public static void Fill(PraetorClientOptions options, IConfiguration configuration)
     {
-        var section = configuration.GetSection("Praetor");
         if (
             options.Addresses.Count == 0
-            && (configuration.GetConnectionString("praetor") ?? section["Address"]) is { } addresses
+            && (Setting("ConnectionStrings:praetor") ?? Setting("Praetor:Address")) is { } addresses
         )
         {
             foreach (
@@ -27,9 +26,20 @@ internal static class ClientConfiguration
 
         if (options is { Token: null, TokenFile: null })
         {
-            (options.Token, options.TokenFile) = (section["Token"], section["TokenFile"]);
+            (options.Token, options.TokenFile) = (Setting("Praetor:Token"), Setting("Praetor:TokenFile"));
         }
 
-        options.Datacenter ??= section["Datacenter"];
+        options.Datacenter ??= Setting("Praetor:Datacenter");
+        options.Tls.CaFile ??= Setting("Praetor:Tls:CaFile");
+        options.Tls.CertificateFile ??= Setting("Praetor:Tls:CertificateFile");
+        options.Tls.KeyFile ??= Setting("Praetor:Tls:KeyFile");
+        options.Tls.ServerName ??= Setting("Praetor:Tls:ServerName");
+
+        // An empty setting is a placeholder, and must not hide Consul's variable.
+        string? Setting(string key) => configuration[key] is { Length: > 0 } value ? value : null;
     }
+
+    public static bool IsOwnSetting(string key) =>
+        key.StartsWith("Praetor:", StringComparison.OrdinalIgnoreCase)
+        || key.Equals("ConnectionStrings:praetor", StringComparison.OrdinalIgnoreCase);
 }

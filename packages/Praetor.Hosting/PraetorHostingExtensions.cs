@@ -24,6 +24,16 @@ public static class PraetorHostingExtensions
             .Configure(options => options.Name = serviceName)
             .BindConfiguration("Praetor:Service")
             .Configure(options => configure?.Invoke(options))
+            .Validate(
+                it =>
+                    it.Name.Length > 0
+                    && it.Name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '_'),
+                "Name must consist of letters, digits, '-' and '_', or it cannot be called."
+            )
+            .Validate(
+                it => it.Address is null or "" || Uri.CheckHostName(it.Address) != UriHostNameType.Unknown,
+                "Address must be a host name or an IP address, without a scheme or a port."
+            )
             .Validate(it => it.HeartbeatInterval.TotalMilliseconds >= 1, "HeartbeatInterval must be positive.")
             .Validate(it => it.DrainTime >= TimeSpan.Zero, "DrainTime must not be negative.")
             .Validate(

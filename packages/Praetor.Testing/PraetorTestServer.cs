@@ -37,6 +37,7 @@ public sealed class PraetorTestServer : IAsyncDisposable
         );
         var defaults = $$"""
             node_name = "test-{{Address.Port}}"
+            http_config { allowed_hosts = ["localhost"] }
             session_ttl_min = "1s"
             ports { http = {{Address.Port}}, server = {{FreePort()}}, serf_lan = {{FreePort()}} }
             ports { serf_wan = -1, dns = -1, grpc = -1, grpc_tls = -1 }

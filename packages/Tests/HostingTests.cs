@@ -5,19 +5,17 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.ServiceDiscovery;
 using Praetor.Hosting;
-using Yarp.ReverseProxy.Configuration;
 
 namespace Praetor.Packages.Tests;
 
-public sealed class HostingTests(AgentProcess agent) : IClassFixture<AgentProcess>
+public sealed class HostingTests(AgentProcess agent) : ApplicationTests(agent)
 {
     [Fact]
     public async Task Health_checks_are_published_without_their_descriptions()
     {
         var health = HealthStatus.Degraded;
-        var builder = Applications.Builder(agent);
+        var builder = Applications.Builder(Agent);
         builder.Configuration["Praetor:Service:HeartbeatInterval"] = "00:00:00.3";
         builder.Services.AddHealthChecks().AddCheck("db", () => new(health, "password"));
         await using var app = await StartAsync(builder, "checked");
@@ -26,7 +24,7 @@ public sealed class HostingTests(AgentProcess agent) : IClassFixture<AgentProces
         health = HealthStatus.Unhealthy;
         await Eventually.TrueAsync(() => HasAsync(CheckStatus.Critical));
         Assert.DoesNotContain(
-            (await agent.Client.Health.ListChecksAsync()).Value,
+            (await Agent.Client.Health.ListChecksAsync()).Value,
             it => it.Output.Contains("password", StringComparison.Ordinal)
         );
         await Eventually.TrueAsync(async () =>
@@ -36,15 +34,15 @@ public sealed class HostingTests(AgentProcess agent) : IClassFixture<AgentProces
         await AnswersAsync(app, "http://checked", app);
 
         async Task<bool> HasAsync(CheckStatus status) =>
-            (await agent.Client.Health.ListInstancesAsync("checked")).Value.Any(it => it.Status == status);
+            (await Agent.Client.Health.ListInstancesAsync("checked")).Value.Any(it => it.Status == status);
     }
 
     [Fact]
     public async Task Stopping_instance_still_serves_when_callers_have_dropped_it()
     {
-        await using var staying = await StartAsync(Applications.Builder(agent), "orders");
+        await using var staying = await StartAsync(Applications.Builder(Agent), "orders");
         await using var leaving = await StartAsync(
-            Applications.Builder(agent),
+            Applications.Builder(Agent),
             "orders",
             it => it.DrainTime = TimeSpan.FromHours(1)
         );
@@ -62,7 +60,7 @@ public sealed class HostingTests(AgentProcess agent) : IClassFixture<AgentProces
     [Fact]
     public async Task Tag_and_scheme_select_instances()
     {
-        var builder = Applications.Builder(agent);
+        var builder = Applications.Builder(Agent);
         builder.Configuration["Praetor:Service:Tags:0"] = "v2";
         await using var app = await StartAsync(builder, "tagged");
         await AnswersAsync(app, "http://_v2.tagged", app);
@@ -110,50 +108,35 @@ public sealed class HostingTests(AgentProcess agent) : IClassFixture<AgentProces
     public async Task Upstream_is_called_at_the_port_of_the_sidecar()
     {
         await using var app = await StartAsync(
-            Applications.Builder(agent),
+            Applications.Builder(Agent),
             "meshed",
             it => it.Upstreams["billing"] = 9191
         );
         var query = new QueryOptions { Filter = "Service.Proxy.Upstreams is not empty" };
         await Eventually.TrueAsync(async () =>
-            (await agent.Client.Health.ListInstancesAsync("meshed-sidecar-proxy", null, query)).Value.Count == 1
+            (await Agent.Client.Health.ListInstancesAsync("meshed-sidecar-proxy", null, query)).Value.Count == 1
         );
         Assert.Equal(["http://127.0.0.1:9191"], await ResolveAsync(app, "http://billing"));
     }
 
-    [Fact]
-    public async Task Yarp_finds_a_service_that_starts_later()
+    // microsoft/aspire#4605 and #16831
+    [Theory]
+    [InlineData("http", "behind")]
+    [InlineData("https+http", "later")]
+    public async Task Yarp_finds_a_service_that_starts_later_and_sends_its_host(string scheme, string name)
     {
-        var builder = Applications.Builder(agent);
-        var destinations = new Dictionary<string, DestinationConfig> { ["all"] = new() { Address = "http://behind" } };
-        builder
-            .Services.AddReverseProxy()
-            .LoadFromMemory(
-                [
-                    new()
-                    {
-                        RouteId = "r",
-                        ClusterId = "c",
-                        Match = new() { Path = "/" },
-                    },
-                ],
-                [new() { ClusterId = "c", Destinations = destinations }]
-            )
-            .AddServiceDiscoveryDestinationResolver();
-        builder.AddPraetorServiceDiscovery();
-        await using var proxy = builder.Build();
-        proxy.MapReverseProxy();
-        await proxy.StartAsync();
-        await using var behind = await StartAsync(Applications.Builder(agent), "behind");
-        await AnswersAsync(proxy, proxy.Urls.Single(), behind);
+        await using var proxy = await ProxyAsync($"{scheme}://{name}");
+        await using var app = await StartAsync(name);
+        await AnswersAsync(proxy, $"{proxy.Urls.Single()}/host", app);
     }
 
+    // microsoft/aspire#1158
     [Fact]
     public async Task Grpc_finds_a_service()
     {
         var health = new HealthServiceImpl();
         health.SetStatus("", HealthCheckResponse.Types.ServingStatus.Serving);
-        var builder = Applications.Builder(agent);
+        var builder = Applications.Builder(Agent);
         builder.Configuration["Kestrel:EndpointDefaults:Protocols"] = "Http2";
         builder.AddPraetor("rpc").Services.AddSingleton(health).AddGrpc();
         await using var app = builder.Build();
@@ -181,18 +164,5 @@ public sealed class HostingTests(AgentProcess agent) : IClassFixture<AgentProces
         app.MapGet("/", () => app.Urls.Single());
         await app.StartAsync();
         return app;
-    }
-
-    private static Task AnswersAsync(WebApplication caller, string address, WebApplication callee) =>
-        Eventually.TrueAsync(
-            async () =>
-                await caller.Services.GetRequiredService<HttpClient>().GetStringAsync(address) == callee.Urls.Single(),
-            address
-        );
-
-    private static async Task<string[]> ResolveAsync(WebApplication app, string name)
-    {
-        var found = await app.Services.GetRequiredService<ServiceEndpointResolver>().GetEndpointsAsync(name, default);
-        return [.. found.Endpoints.Select(it => $"{it}".TrimEnd('/'))];
     }
 }

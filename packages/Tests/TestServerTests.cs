@@ -78,4 +78,15 @@ public sealed class TestServerTests
         var failure = await Assert.ThrowsAsync<InvalidOperationException>(async () => await server.DisposeAsync());
         Assert.Equal("broken", failure.InnerException?.Message);
     }
+
+    [Fact]
+    public async Task Name_of_a_web_page_is_refused()
+    {
+        await using var server = await PraetorTestServer.StartAsync();
+        using var http = new HttpClient { DefaultRequestHeaders = { Host = "rebound.example" } };
+        var failure = await Assert.ThrowsAsync<HttpRequestException>(() =>
+            http.GetStringAsync($"{server.Address}v1/catalog/nodes")
+        );
+        Assert.NotNull(failure.StatusCode);
+    }
 }

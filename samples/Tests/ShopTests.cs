@@ -88,6 +88,10 @@ public sealed class ShopTests
         );
         var console = Assert.Single(praetor.Snapshot.Urls, it => it.DisplayProperties.DisplayName == "Console");
         Assert.Contains("<html", await http.GetStringAsync(console.Url));
+        http.DefaultRequestHeaders.Host = "rebound.example";
+        await Assert.ThrowsAsync<HttpRequestException>(() =>
+            http.GetStringAsync(new Uri(new(console.Url), "/v1/catalog/nodes"))
+        );
     }
 
     private static Task QuotesAsync(ShopProcess front, int price, ShopProcess orders) =>

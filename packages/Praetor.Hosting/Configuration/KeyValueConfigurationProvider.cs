@@ -1,3 +1,4 @@
+using System.Threading.Channels;
 using Microsoft.Extensions.Configuration;
 using Praetor.Client;
 
@@ -8,7 +9,13 @@ internal sealed class KeyValueConfigurationProvider(string prefix, PraetorConfig
     : ConfigurationProvider,
         IDisposable
 {
+    private static readonly TimeSpan CopyPause = TimeSpan.FromSeconds(2);
+
     private readonly CancellationTokenSource _stopping = new();
+    private readonly Channel<Dictionary<string, string?>> _copies = Channel.CreateBounded<Dictionary<string, string?>>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest }
+    );
+    private Task _copying = Task.CompletedTask;
     private Task? _watching;
     private string? _lastError;
 
@@ -23,18 +30,12 @@ internal sealed class KeyValueConfigurationProvider(string prefix, PraetorConfig
         try
         {
 #pragma warning disable VSTHRD002 // Configuration has no asynchronous load, and the client needs no SynchronizationContext.
-            Apply(
-                client
-                    .KeyValue.ListAsync(prefix, new() { Timeout = source.LoadTimeout })
-                    .GetAwaiter()
-                    .GetResult()
-                    .Value,
-                isFirst: true
-            );
+            Apply(ReadAsync(client, new() { Timeout = source.LoadTimeout }, default).GetAwaiter().GetResult().Value);
 #pragma warning restore VSTHRD002
         }
-        catch (PraetorException failure)
+        catch (Exception failure)
         {
+            // Also whatever the application's validation throws.
             Report(failure);
             var hasCopy = File.Exists(source.CacheFile) && Try(() => Data = LastGoodCopy.Read(source.CacheFile));
             if (!hasCopy && !source.Optional)
@@ -48,47 +49,115 @@ internal sealed class KeyValueConfigurationProvider(string prefix, PraetorConfig
         }
 
         _watching = WatchAsync(client);
+        if (source.CacheFile is { } path)
+        {
+            _copying = Task.Run(() => CopyAsync(path));
+        }
     }
 
-    public void Dispose() => _stopping.Cancel();
+    public void Dispose()
+    {
+        _stopping.Cancel();
+        _copies.Writer.TryComplete();
+#pragma warning disable VSTHRD002 // A short-lived process must leave its copy too, and configuration has no asynchronous disposal.
+        _copying.Wait(source.LoadTimeout);
+#pragma warning restore VSTHRD002
+    }
+
+    private async Task<QueryResult<IReadOnlyList<KeyValueEntry>>> ReadAsync(
+        IPraetorClient client,
+        QueryOptions query,
+        CancellationToken cancellationToken
+    )
+    {
+        var found = await client.KeyValue.ListAsync(prefix, query, cancellationToken).ConfigureAwait(false);
+        if (found.Value.Count > 0 && !found.IsFilteredByAcls)
+        {
+            return found;
+        }
+
+        // A list leaves out what the token may not read, but the read of one key is denied.
+        var now = new QueryOptions { Timeout = query.Timeout };
+        await client.KeyValue.GetAsync(prefix, now, cancellationToken).ConfigureAwait(false);
+        // The right may be newer than the first list.
+        return await client.KeyValue.ListAsync(prefix, now, cancellationToken).ConfigureAwait(false);
+    }
+
+    /// <summary>Apart from the watch, so that a slow or full disk delays neither the start nor a change.</summary>
+    private async Task CopyAsync(string path)
+    {
+        await foreach (var settings in _copies.Reader.ReadAllAsync().ConfigureAwait(false))
+        {
+            while (
+                !Try(() => LastGoodCopy.Write(path, settings))
+                && _copies.Reader.Count == 0
+                && !_stopping.IsCancellationRequested
+            )
+            {
+                await Task.Delay(CopyPause, _stopping.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            }
+        }
+    }
 
     private async Task WatchAsync(PraetorClient client)
     {
         using var owned = client;
         var options = new WatchOptions
         {
+            // An agent that hangs is noticed only after the wait.
+            Query = new() { WaitTime = TimeSpan.FromSeconds(10) },
             ShouldRetry = failure =>
             {
                 Report(failure);
                 return true;
             },
         };
-        await foreach (var found in client.WatchPrefixAsync(prefix, options, _stopping.Token).ConfigureAwait(false))
+        await foreach (var found in client.WatchAsync(ReadAsync, options, _stopping.Token).ConfigureAwait(false))
         {
             _lastError = null;
-            Apply(found.Value, isFirst: false);
+            Try(() => Apply(found.Value));
         }
     }
 
-    private void Apply(IReadOnlyList<KeyValueEntry> entries, bool isFirst)
+    private Dictionary<string, string?> SettingsOf(IReadOnlyList<KeyValueEntry> entries)
     {
         var settings = new Dictionary<string, string?>(StringComparer.OrdinalIgnoreCase);
         // The console stores a folder as a key that ends with a slash.
         foreach (var entry in entries.Where(it => !it.Key.EndsWith('/')))
         {
-            settings[entry.Key[prefix.Length..].Replace('/', ':')] = entry.GetString();
+            // Rights tell Db/Host from db/Host and Db:Host, so none may override another.
+            if (!settings.TryAdd(entry.Key[prefix.Length..].Replace('/', ':'), entry.GetString().TrimStart('\uFEFF')))
+            {
+                throw new InvalidOperationException($"The key {entry.Key} names the same setting as another.");
+            }
         }
 
-        if (!isFirst && settings.Count == Data.Count && settings.All(Data.Contains))
+        // Anyone who may write a key could otherwise have the token, or any file, sent to an address of theirs.
+        if (settings.Keys.Where(ClientConfiguration.IsOwnSetting).ToList() is [_, ..] own)
+        {
+            own.ForEach(it => settings.Remove(it));
+            Report(
+                new InvalidOperationException($"The keys below {prefix} that configure Praetor itself are ignored.")
+            );
+        }
+
+        return settings;
+    }
+
+    private void Apply(IReadOnlyList<KeyValueEntry> entries)
+    {
+        var settings = SettingsOf(entries);
+        if (_watching is not null && settings.Count == Data.Count && settings.All(Data.Contains))
         {
             return;
         }
 
-        Data = settings;
-        // A listener throws if a value cannot be bound to its option. Such settings are no good copy.
-        if (Try(OnReload) && source.CacheFile is { } path)
+        source.Validate?.Invoke(new ConfigurationBuilder().AddInMemoryCollection(settings).Build());
+        Data = new Dictionary<string, string?>(settings, settings.Comparer);
+        // A listener throws if a value cannot be bound, and new servers are empty until a restore. Neither is a good copy.
+        if (Try(OnReload) && settings.Count > 0)
         {
-            Try(() => LastGoodCopy.Write(path, settings));
+            _copies.Writer.TryWrite(settings);
         }
     }
 

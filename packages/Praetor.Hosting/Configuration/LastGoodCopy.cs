@@ -7,10 +7,12 @@ namespace Praetor.Hosting;
 internal static partial class LastGoodCopy
 {
     public static Dictionary<string, string?> Read(string path) =>
-        new(
-            JsonSerializer.Deserialize(File.ReadAllBytes(path), Json.Default.DictionaryStringString)!,
-            StringComparer.OrdinalIgnoreCase
-        ); // Null throws, as any other damage does.
+        !OperatingSystem.IsWindows() && File.GetUnixFileMode(path).HasFlag(UnixFileMode.OtherWrite)
+            ? throw new IOException($"Anyone may write {path}, so it is not used.")
+            : new(
+                JsonSerializer.Deserialize(File.ReadAllBytes(path), Json.Default.DictionaryStringString)!,
+                StringComparer.OrdinalIgnoreCase
+            ); // Null throws, as any other damage does.
 
     public static void Write(string path, Dictionary<string, string?> settings)
     {
@@ -20,6 +22,7 @@ internal static partial class LastGoodCopy
             options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
         }
 
+        new FileInfo(path).Directory?.Create();
         var temporary = $"{path}.{Path.GetRandomFileName()}";
         try
         {

@@ -11,9 +11,15 @@ public sealed class PraetorConfigurationSource(string prefix) : IConfigurationSo
 
     /// <summary>
     /// A file for the last good copy, which is used if the agent does not answer at the start; null means none. It is not encrypted; on Unix
-    /// only its owner can read it.
+    /// only its owner can read it. It is written in the background, and never with an empty list.
     /// </summary>
     public string? CacheFile { get; set; }
+
+    /// <summary>
+    /// Sees new settings first, without those of other sources: <c>it => it.Get&lt;Shop&gt;()</c>. If it throws, they are neither used nor copied, and
+    /// a start takes the copy.
+    /// </summary>
+    public Action<IConfiguration>? Validate { get; set; }
 
     /// <summary>Whether the application starts with neither an answer nor a copy, and gets the keys later; true by default.</summary>
     public bool Optional { get; set; } = true;

@@ -1,4 +1,4 @@
-using System.Collections.Concurrent;
+using System.Diagnostics;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Primitives;
 using Microsoft.Extensions.ServiceDiscovery;
@@ -11,17 +11,18 @@ internal sealed partial class CatalogEndpointProvider(
     IPraetorClient client,
     string service,
     ServiceEndpointQuery query,
-    ConcurrentDictionary<string, IReadOnlyList<ServiceEntry>> lastKnown,
+    InstanceReader reader,
     ILogger logger
 ) : IServiceEndpointProvider
 {
-    // How long an agent that hangs may delay the first call to a service.
-    private static readonly TimeSpan FirstAnswerMax = TimeSpan.FromSeconds(5);
+    // How long a call waits for an answer: long enough to pass two agents that hang, unless instances are known from before.
+    private static readonly TimeSpan FirstAnswerMax = TimeSpan.FromSeconds(12);
+    private static readonly TimeSpan RefreshMax = TimeSpan.FromSeconds(1);
 
     private readonly CancellationTokenSource _stopping = new();
     private readonly TaskCompletionSource _answered = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private CancellationTokenSource _changed = new();
-    private volatile IReadOnlyList<ServiceEntry> _instances = lastKnown.GetValueOrDefault(service, []);
+    private volatile IReadOnlyList<ServiceEntry> _instances = reader.LastKnown(service);
     private Task? _watching;
     private bool _isFailing;
 
@@ -30,13 +31,13 @@ internal sealed partial class CatalogEndpointProvider(
     {
         _watching ??= WatchAsync();
         await _answered
-            .Task.WaitAsync(FirstAnswerMax, cancellationToken)
+            .Task.WaitAsync(_instances.Count > 0 ? RefreshMax : FirstAnswerMax, cancellationToken)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         // The token first, so that no change after the reading of the instances is missed.
         endpoints.AddChangeToken(new CancellationChangeToken(Volatile.Read(ref _changed).Token));
-        foreach (var endpoint in Select(_instances))
+        foreach (var address in EndpointSelection.Select(_instances, query))
         {
-            endpoints.Endpoints.Add(endpoint);
+            endpoints.Endpoints.Add(ServiceEndpoint.Create(new UriEndPoint(address)));
         }
     }
 
@@ -44,56 +45,26 @@ internal sealed partial class CatalogEndpointProvider(
     {
         _stopping.Cancel();
         await (_watching ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        // The resolver drops a provider that nobody asks, and YARP asks only after a change.
+        await SignalChangeAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    /// <summary>Takes the first of the query's schemes that a healthy instance has. One that names no scheme has the last: <c>http</c> of <c>https+http</c>.</summary>
-    private IEnumerable<ServiceEndpoint> Select(IReadOnlyList<ServiceEntry> instances)
-    {
-        var schemes = query.IncludedSchemes.Count > 0 ? query.IncludedSchemes : ["https", "http"];
-        var byScheme = instances
-            .Where(it => it.Status != CheckStatus.Critical)
-            .Where(it =>
-                it.Service.Port is > 0 and <= ushort.MaxValue && Uri.CheckHostName(it.Host) != UriHostNameType.Unknown
-            )
-            .Where(it =>
-                query.EndpointName is not { Length: > 0 } tag
-                || it.Service.Tags.Contains(tag, StringComparer.OrdinalIgnoreCase)
-            )
-            .ToLookup(it => it.Service.Meta.GetValueOrDefault(OwnInstance.SchemeKey, schemes[^1]));
-        return from scheme in schemes.Where(byScheme.Contains).Take(1)
-            from instance in byScheme[scheme]
-            select ServiceEndpoint.Create(
-                new UriEndPoint(new UriBuilder(scheme, instance.Host, instance.Service.Port).Uri)
-            );
-    }
+    private Task SignalChangeAsync() => Interlocked.Exchange(ref _changed, new()).CancelAsync();
 
     private async Task WatchAsync()
     {
         // The watch outlives the request that started it, and is no part of its trace.
-        System.Diagnostics.Activity.Current = null;
-        // Stale, as in DNS, so that services are found without a leader.
-        var options = new WatchOptions
-        {
-            Query = new() { Consistency = Consistency.Stale },
-            ShouldRetry = OnFailure,
-        };
-        await foreach (var found in client.WatchServiceAsync(service, options, _stopping.Token).ConfigureAwait(false))
+        Activity.Current = null;
+        var watch = client.WatchAsync(
+            (from, options, token) => reader.ReadAsync(from, service, options.WaitIndex, token),
+            new() { ShouldRetry = OnFailure },
+            _stopping.Token
+        );
+        await foreach (var found in watch.ConfigureAwait(false))
         {
             _instances = found.Value;
             _isFailing = false;
-            if (found.Value.Count > 0)
-            {
-                lastKnown[service] = found.Value;
-            }
-            else
-            {
-                lastKnown.TryRemove(service, out _);
-            }
-
-            await Interlocked
-                .Exchange(ref _changed, new())
-                .CancelAsync()
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await SignalChangeAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             _answered.TrySetResult();
         }
     }
@@ -102,6 +73,7 @@ internal sealed partial class CatalogEndpointProvider(
     {
         LogNotFollowed(logger, _isFailing ? LogLevel.Debug : LogLevel.Warning, service, failure.Message);
         _isFailing = true;
+        reader.NoteFailure(service);
         _answered.TrySetResult();
         return true;
     }

@@ -1,7 +1,7 @@
-using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
 using System.Net;
 using System.Text.RegularExpressions;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Primitives;
@@ -10,16 +10,15 @@ using Praetor.Client;
 
 namespace Praetor.Hosting;
 
-/// <summary>Takes the hosts <c>SERVICE</c> and <c>SERVICE.service.consul</c>. The agent is not asked about any other.</summary>
+/// <summary>Takes the hosts <c>SERVICE</c> and <c>SERVICE.service.consul</c>. The agent is not asked about any other, nor about one in the section <c>Services</c>.</summary>
 internal sealed partial class EndpointProviderFactory(
     IPraetorClient client,
+    IConfiguration configuration,
     IOptions<PraetorServiceOptions> options,
     ILogger<CatalogEndpointProvider> logger
 ) : IServiceEndpointProviderFactory
 {
-    // Microsoft's resolver disposes of a provider after some idle seconds, and the agent may be away when the next one starts.
-    // It has only services with instances, so the catalog bounds it.
-    private readonly ConcurrentDictionary<string, IReadOnlyList<ServiceEntry>> _lastKnown = new();
+    private readonly InstanceReader _reader = new();
 
     public bool TryCreateProvider(
         ServiceEndpointQuery query,
@@ -30,8 +29,9 @@ internal sealed partial class EndpointProviderFactory(
         provider =
             name is "" or "localhost" ? null
             : options.Value.Upstreams.TryGetValue(name, out var port) ? new SidecarEndpointProvider(port)
-            : EndsWithPort().IsMatch($"{query}") ? null
-            : new CatalogEndpointProvider(client, name, query, _lastKnown, logger);
+            : EndsWithPort().IsMatch($"{query}") || configuration.GetSection($"Services:{query.ServiceName}").Exists()
+                ? null
+            : new CatalogEndpointProvider(client, name, query, _reader, logger);
         return provider is not null;
     }
 

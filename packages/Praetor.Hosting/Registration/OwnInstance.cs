@@ -7,8 +7,11 @@ namespace Praetor.Hosting;
 internal sealed class OwnInstance
 {
     public const string SchemeKey = "scheme";
+    public const string MachineKey = "praetor-machine";
+    private const string RunKey = "praetor-run";
 
     private readonly PraetorServiceOptions _options;
+    private readonly string _run = Guid.NewGuid().ToString("N")[..8];
     private readonly string? _address;
     private readonly int _port;
     private readonly Dictionary<string, string> _meta;
@@ -28,12 +31,26 @@ internal sealed class OwnInstance
             };
         _meta = new(options.Meta);
         _meta.TryAdd(SchemeKey, bound?.Scheme ?? "http");
-        Id = options.Id ?? $"{options.Name}-{_address ?? Environment.MachineName}-{_port}";
+        _meta.TryAdd(MachineKey, Environment.MachineName);
+        _meta[RunKey] = _run;
+        // With a configured port, the bound ones may be hidden behind a mapping.
+        if (options.Port is null && all.Find(it => it.Host == bound?.Host && it.Scheme != bound.Scheme) is { } other)
+        {
+            _meta.TryAdd(PortKey(other.Scheme), $"{other.Port}");
+        }
+
+        Id = options.Id ?? $"{options.Name}-{_address ?? Environment.MachineName}-{(_port > 0 ? $"{_port}" : _run)}";
     }
 
     public string Id { get; }
 
     public string CheckId => $"service:{Id}";
+
+    public static string PortKey(string scheme) => $"{scheme}-port";
+
+    /// <summary>Whether another process has registered with the same ID since.</summary>
+    public bool IsReplacedIn(IReadOnlyDictionary<string, ServiceInstance> registered) =>
+        registered.TryGetValue(Id, out var current) && current.Meta.GetValueOrDefault(RunKey) != _run;
 
     public ServiceRegistration ToRegistration(CheckStatus status) =>
         new()

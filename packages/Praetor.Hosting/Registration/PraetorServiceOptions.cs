@@ -3,10 +3,10 @@ namespace Praetor.Hosting;
 /// <summary>How the application is registered. Read once, at the start.</summary>
 public sealed class PraetorServiceOptions
 {
-    /// <summary>The name that all instances share.</summary>
+    /// <summary>The name that all instances share: letters, digits, <c>-</c> and <c>_</c>.</summary>
     public string Name { get; set; } = "";
 
-    /// <summary>Unique on the agent; null means <c>NAME-HOST-PORT</c>.</summary>
+    /// <summary>Unique on the agent; null means <c>NAME-HOST-PORT</c>, with a random word if there is no port.</summary>
     public string? Id { get; set; }
 
     /// <summary>
@@ -21,7 +21,7 @@ public sealed class PraetorServiceOptions
     /// <summary>Labels; callers select by one with <c>http://_TAG.SERVICE</c>.</summary>
     public IList<string> Tags { get; } = [];
 
-    /// <summary>Metadata of the instance. <c>scheme</c> is added, as <c>http</c> or <c>https</c>, unless it is set here.</summary>
+    /// <summary>Metadata of the instance. <c>scheme</c> is added, as <c>http</c> or <c>https</c>, unless it is set here; so are the port of a second scheme (<c>http-port</c>) and keys that begin with <c>praetor-</c>.</summary>
     public IDictionary<string, string> Meta { get; } = new Dictionary<string, string>();
 
     /// <summary>

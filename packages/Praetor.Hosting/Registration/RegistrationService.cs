@@ -17,13 +17,17 @@ internal sealed partial class RegistrationService(
     IServer? server = null
 ) : IHostedLifecycleService, IDisposable
 {
-    // A shutdown waits for at most four calls, which leaves time to drain within the host's 30 s.
+    // A check that ignores its token may hold a thread in each run.
+    private const int HangingRunsMax = 3;
+
+    // A shutdown waits for at most five calls, which leaves time to drain within the host's 30 s.
     private static readonly RequestOptions Brief = new() { Timeout = TimeSpan.FromSeconds(5) };
 
     private readonly PraetorServiceOptions _options = options.Value;
 
     // Never disposed: it has no timer, and a host may be stopped and disposed in any order.
     private readonly CancellationTokenSource _stopping = new();
+    private readonly List<Task<HealthReport>> _runs = [];
     private Task _running = Task.CompletedTask;
     private volatile bool _leaves;
     private bool _wasRegistered;
@@ -94,10 +98,7 @@ internal sealed partial class RegistrationService(
         deadline.CancelAfter(_options.HeartbeatInterval);
         try
         {
-            var report = await health
-                .CheckHealthAsync(it => _options.HealthCheckTag is not { } tag || it.Tags.Contains(tag), deadline.Token)
-                .WaitAsync(deadline.Token)
-                .ConfigureAwait(false);
+            var report = await RunChecksAsync(deadline.Token).WaitAsync(deadline.Token).ConfigureAwait(false);
             var status = report.Status switch
             {
                 HealthStatus.Healthy => CheckStatus.Passing,
@@ -113,6 +114,22 @@ internal sealed partial class RegistrationService(
             LogChecksFailed(logger, failure);
             return (CheckStatus.Critical, "The health checks did not complete.");
         }
+    }
+
+    private Task<HealthReport> RunChecksAsync(CancellationToken cancellationToken)
+    {
+        _runs.RemoveAll(it => it.IsCompleted);
+        if (_runs.Count == HangingRunsMax)
+        {
+            throw new TimeoutException("Earlier runs of the health checks have not ended.");
+        }
+
+        var run = health.CheckHealthAsync(
+            it => _options.HealthCheckTag is not { } tag || it.Tags.Contains(tag),
+            cancellationToken
+        );
+        _runs.Add(run);
+        return run;
     }
 
     /// <summary>Is not cancelled, because a registration that was abandoned could reach the agent after the deregistration.</summary>
@@ -141,7 +158,11 @@ internal sealed partial class RegistrationService(
     {
         try
         {
-            await client.Agent.DeregisterServiceAsync(instance.Id, Brief).ConfigureAwait(false);
+            if (!instance.IsReplacedIn(await client.Agent.ListServicesAsync(Brief).ConfigureAwait(false)))
+            {
+                await client.Agent.DeregisterServiceAsync(instance.Id, Brief).ConfigureAwait(false);
+            }
+
             await Task.Delay(_options.DrainTime).ConfigureAwait(false);
         }
         catch (PraetorException failure)

@@ -1,0 +1,157 @@
+using System.Collections.Concurrent;
+using System.Threading.Channels;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.ServiceDiscovery;
+
+namespace Praetor.Packages.Tests;
+
+public sealed class DiscoveryTests(AgentProcess agent) : ApplicationTests(agent)
+{
+    // dotnet/extensions#7013. Microsoft's resolver drops a provider that nobody has asked for 10 to 20 s.
+    [Fact]
+    [Trait("Needs", "Time")]
+    public async Task Yarp_follows_a_change_after_a_quiet_time()
+    {
+        await using var bystander = new Bystander();
+        await using var old = await StartAsync("quiet");
+        await using var proxy = await ProxyAsync(
+            "http://quiet",
+            it => it.Services.AddSingleton<IServiceEndpointProviderFactory>(bystander)
+        );
+        await Eventually.TrueAsync(() => bystander.WasDropped);
+        await using var next = await StartAsync("quiet");
+        await AnswersAsync(old, proxy.Urls.Single(), next);
+    }
+
+    // microsoft/aspire#16400; gravitee-io/issues#2069
+    [Fact]
+    public async Task Port_that_changes_during_a_refresh_is_followed()
+    {
+        await using var bystander = new Bystander();
+        await using var app = await StartAsync(
+            "slow",
+            it => it.Services.AddSingleton<IServiceEndpointProviderFactory>(bystander)
+        );
+        await using var other = await StartAsync("other");
+        await RegisterAsync("raced", app);
+        await AnswersAsync(app, "http://raced", app);
+        bystander.Steps.Writer.TryWrite(async () =>
+        {
+            await Eventually.TrueAsync(async () =>
+                (await Agent.Client.Health.ListInstancesAsync("raced")).Value[0].Service.Port == 1
+            );
+            await RegisterAsync("raced", other);
+            await AnswersAsync(other, "http://raced", other);
+        });
+        await Agent.Client.Agent.RegisterServiceAsync(new() { Name = "raced", Port = 1 });
+        await AnswersAsync(app, "http://raced", other);
+    }
+
+    // Ocelot#2117; Steeltoe#331
+    [Fact]
+    public async Task Url_and_loopback_address_of_another_node_are_skipped()
+    {
+        foreach (var address in new[] { "http://orders", "a\uFFFDb", "localhost", "127.0.0.1", "2001:db8::1" })
+        {
+            await Agent.Client.Catalog.RegisterAsync(
+                new() { Name = "far", Address = "203.0.113.9" },
+                new()
+                {
+                    Name = "far",
+                    Id = address,
+                    Address = address,
+                    Port = 81,
+                }
+            );
+        }
+
+        await using var app = await StartAsync("innocent");
+        await Eventually.TrueAsync(async () => await ResolveAsync(app, "http://far") is ["http://[2001:db8::1]:81"]);
+    }
+
+    [Fact]
+    public async Task Configured_address_wins_over_the_catalog()
+    {
+        await using var app = await StartAsync(
+            "vault",
+            it => it.Configuration["Services:vault:https:0"] = "https://vault.example:8200"
+        );
+        Assert.Contains("vault.example", Assert.Single(await ResolveAsync(app, "https+http://vault")));
+    }
+
+    [Fact]
+    [Trait("Needs", "Time")]
+    public async Task Unknown_names_hold_few_connections_and_are_still_followed()
+    {
+        var connections = new ConcurrentBag<string>();
+        await using var gateway = await Gateway.StartAsync(Agent);
+        await using var app = await StartAsync(
+            "flooded",
+            it => it.Configuration["Praetor:Address"] = $"{gateway.Address}"
+        );
+        gateway.Fault = it =>
+        {
+            connections.Add(it.HttpContext.Connection.Id);
+            return null;
+        };
+        await Task.WhenAll(Enumerable.Range(0, 100).Select(it => ResolveAsync(app, $"http://unknown{it}")));
+        await RegisterAsync("unknown99", app);
+        await Eventually.TrueAsync(async () => (await ResolveAsync(app, "http://unknown99")).SequenceEqual(app.Urls));
+        Assert.InRange(connections.Distinct().Count(), 1, 60);
+    }
+
+    // Steeltoe#343
+    [Fact]
+    [Trait("Needs", "Time")]
+    public async Task First_call_finds_a_service_while_the_first_agent_hangs()
+    {
+        await using var gateway = await Gateway.StartAsync(Agent);
+        gateway.Fault = _ => Gateway.HangAsync;
+        await using var callee = await StartAsync("there");
+        await using var caller = await StartAsync(
+            "there",
+            it => it.Configuration["Praetor:Address"] = $"{gateway.Address},{Agent.Address}"
+        );
+        Assert.Equal(callee.Urls, await ResolveAsync(caller, "http://there"));
+    }
+
+    [Fact]
+    [Trait("Needs", "Time")]
+    public async Task Instances_are_kept_for_a_while_when_the_agent_returns_without_them()
+    {
+        await using var gateway = await Gateway.StartAsync(Agent);
+        await using var app = await StartAsync(
+            "patient",
+            it => it.Configuration["Praetor:Address"] = $"{gateway.Address}"
+        );
+        await RegisterAsync("forgotten", app);
+        await AnswersAsync(app, "http://forgotten", app);
+        gateway.Fault = it => it.Method == "GET" ? Gateway.Answer(502, "") : null;
+        // The second shows that the client has seen the first.
+        await gateway.FaultsAsync(2);
+        gateway.Fault = it => it.Method == "GET" ? Gateway.Answer(200, "[]", "1") : null;
+        await gateway.FaultsAsync(2);
+        Assert.Equal(app.Urls, await ResolveAsync(app, "http://forgotten"));
+        await Eventually.TrueAsync(async () => !(await ResolveAsync(app, "http://forgotten")).SequenceEqual(app.Urls));
+    }
+
+    /// <summary>A provider after ours, which takes part in each refresh and is dropped with ours.</summary>
+    private sealed class Bystander : IServiceEndpointProviderFactory, IServiceEndpointProvider
+    {
+        public Channel<Func<Task>> Steps { get; } = Channel.CreateUnbounded<Func<Task>>();
+
+        public bool WasDropped { get; private set; }
+
+        public bool TryCreateProvider(ServiceEndpointQuery query, out IServiceEndpointProvider provider) =>
+            (provider = this) is not null;
+
+        public ValueTask PopulateAsync(IServiceEndpointBuilder endpoints, CancellationToken cancellationToken) =>
+            Steps.Reader.TryRead(out var step) ? new(step()) : default;
+
+        public ValueTask DisposeAsync()
+        {
+            WasDropped = true;
+            return default;
+        }
+    }
+}

@@ -1,0 +1,150 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
+
+namespace Praetor.Packages.Tests;
+
+public sealed class RegistrationTests(AgentProcess agent) : ApplicationTests(agent)
+{
+    // Steeltoe#307 and #14: the names that .NET applications have.
+    [Theory]
+    [InlineData("ClientManager")]
+    [InlineData("order_api")]
+    public async Task Registered_name_can_be_called(string name)
+    {
+        await using var app = await StartAsync(name);
+        await AnswersAsync(app, $"http://{name}.service.consul", app);
+    }
+
+    // Steeltoe#442; Ocelot#350, #954, #1370. The last is the order of the templates' launchSettings.json.
+    [Theory]
+    [InlineData("any", "http://*:0")]
+    [InlineData("four", "http://0.0.0.0:0")]
+    [InlineData("both", "https://127.0.0.1:0;http://127.0.0.1:0")]
+    public async Task Bound_address_can_be_called(string name, string urls)
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        using var certificate = new CertificateRequest("CN=x", key, HashAlgorithmName.SHA256).CreateSelfSigned(
+            DateTimeOffset.Now,
+            DateTimeOffset.Now.AddDays(1)
+        );
+        await using var app = await StartAsync(
+            name,
+            it =>
+            {
+                it.Configuration["urls"] = urls;
+                it.WebHost.UseKestrelHttpsConfiguration()
+                    .ConfigureKestrel(kestrel =>
+                        kestrel.ConfigureHttpsDefaults(https => https.ServerCertificate = certificate)
+                    );
+            }
+        );
+        await AnswersAsync(app, $"http://{name}", app);
+    }
+
+    // Steeltoe#540; Ocelot#2311
+    [Fact]
+    public async Task Configured_address_and_port_win()
+    {
+        await using var app = await StartAsync(
+            "mapped",
+            it =>
+                (it.Configuration["Praetor:Service:Address"], it.Configuration["Praetor:Service:Port"]) = (
+                    "10.1.2.3",
+                    "9030"
+                )
+        );
+        await Eventually.TrueAsync(async () => await ResolveAsync(app, "http://mapped") is ["http://10.1.2.3:9030"]);
+    }
+
+    [Fact]
+    public async Task Two_workers_on_one_machine_are_two_instances()
+    {
+        using IHost first = Worker(),
+            second = Worker();
+        await Task.WhenAll(first.StartAsync(), second.StartAsync());
+        await Eventually.TrueAsync(async () => await CountAsync("worker") == 2);
+
+        IHost Worker()
+        {
+            var builder = Host.CreateEmptyApplicationBuilder(
+                new() { Args = [$"--Praetor:Address={Agent.Address}", $"--Praetor:Token={AgentProcess.RootToken}"] }
+            );
+            builder.AddPraetor("worker");
+            return builder.Build();
+        }
+    }
+
+    // Ocelot#2117
+    [Theory]
+    [InlineData("url", "http://localhost")]
+    [InlineData("Orders.Api", "localhost")]
+    public Task Instance_that_nobody_could_call_does_not_start(string name, string address) =>
+        Assert.ThrowsAsync<OptionsValidationException>(() =>
+            StartAsync(name, it => it.Configuration["Praetor:Service:Address"] = address)
+        );
+
+    // spring-cloud-consul#691; containerpilot#225
+    [Fact]
+    public async Task Removed_instance_returns_as_passing()
+    {
+        await using var app = await StartAsync(
+            "removed",
+            it => it.Configuration["Praetor:Service:HeartbeatInterval"] = "00:00:00.3"
+        );
+        await Agent.Client.Agent.DeregisterServiceAsync($"removed-127.0.0.1-{new Uri(app.Urls.Single()).Port}");
+        await Eventually.TrueAsync(async () =>
+            (await Agent.Client.Health.ListInstancesAsync("removed")).Value is [{ Status: CheckStatus.Passing }]
+        );
+    }
+
+    [Fact]
+    public async Task Stopping_instance_leaves_its_successor_registered()
+    {
+        await using var old = await StartAsync("same", Configure);
+        await using var next = await StartAsync("same", Configure);
+        await AnswersAsync(next, "http://same", next);
+        await old.StopAsync();
+        Assert.Contains("same", await Agent.Client.Agent.ListServicesAsync());
+
+        static void Configure(IHostApplicationBuilder builder)
+        {
+            builder.Configuration["Praetor:Service:Id"] = "same";
+            builder.Configuration["Praetor:Service:DrainTime"] = "00:00:00";
+        }
+    }
+
+    [Fact]
+    public async Task Runs_of_a_check_that_hangs_do_not_pile_up()
+    {
+        var (runs, result) = (0, new TaskCompletionSource<HealthCheckResult>());
+        await using var gateway = await Gateway.StartAsync(Agent);
+        await using var app = await StartAsync(
+            "hanging",
+            it =>
+            {
+                it.Configuration["Praetor:Address"] = $"{gateway.Address}";
+                it.Configuration["Praetor:Service:HeartbeatInterval"] = "00:00:00.1";
+                it.Services.AddHealthChecks()
+                    .AddAsyncCheck(
+                        "db",
+                        () =>
+                        {
+                            Interlocked.Increment(ref runs);
+                            return result.Task;
+                        }
+                    );
+            }
+        );
+        await Eventually.TrueAsync(() => runs >= 3);
+        gateway.Fault = _ => Gateway.Answer(200, "");
+        await gateway.FaultsAsync(4);
+        Assert.Equal(3, runs);
+        result.SetResult(HealthCheckResult.Healthy());
+        await Eventually.TrueAsync(() => runs > 3);
+    }
+}
