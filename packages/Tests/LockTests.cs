@@ -93,7 +93,11 @@ public sealed class LockTests(AgentProcess agent) : IClassFixture<AgentProcess>
                     {
                         var entry = await _client.KeyValue.GetAsync("leader", null, lost);
                         await _client.Sessions.DestroyAsync(entry.Value?.Session ?? "", null, lost);
-                        await Task.Delay(Timeout.Infinite, lost);
+                        await Task.Delay(Timeout.Infinite, lost)
+                            .ConfigureAwait(
+                                ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext
+                            );
+                        throw new IOException("A driver reports the cancellation in its own way.");
                     }
                 },
                 new() { LockDelay = TimeSpan.FromMilliseconds(300) }

@@ -38,7 +38,7 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
             client.KeyValue.GetAsync("k", new() { Timeout = TimeSpan.FromMilliseconds(50) })
         );
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            client.KeyValue.GetAsync("k", null, new(canceled: true))
+            client.KeyValue.GetAsync("k", new() { Timeout = TimeSpan.MaxValue }, new(canceled: true))
         );
     }
 

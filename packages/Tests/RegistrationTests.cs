@@ -147,4 +147,17 @@ public sealed class RegistrationTests(AgentProcess agent) : ApplicationTests(age
         result.SetResult(HealthCheckResult.Healthy());
         await Eventually.TrueAsync(() => runs > 3);
     }
+
+    [Fact]
+    public async Task Instance_deregisters_although_it_cannot_look_for_a_successor()
+    {
+        await using var gateway = await Gateway.StartAsync(Agent);
+        gateway.Fault = it => it.Method == "GET" ? Gateway.Answer(403, "blocked") : null;
+        await using var app = await StartAsync(
+            "blind",
+            it => it.Configuration["Praetor:Address"] = $"{gateway.Address}"
+        );
+        await app.StopAsync();
+        Assert.DoesNotContain((await Agent.Client.Agent.ListServicesAsync()).Values, it => it.Name == "blind");
+    }
 }

@@ -19,7 +19,7 @@ public sealed class SettingsTests(AgentProcess agent) : IClassFixture<AgentProce
     public async Task Nested_prefix_follows_its_first_and_last_key()
     {
         await _keys.PutStringAsync("a/prod/app2/Other", "x");
-        using var settings = Load("/a/prod/app/");
+        using var settings = Load("/a/prod/app/", it => it.Optional = true);
         await _keys.PutStringAsync("a/prod/app/app/Foo", "a/b");
         await Eventually.TrueAsync(() => settings["app:Foo"] == "a/b");
         await _keys.PutStringAsync("a/prod/app/app/Foo", "");
@@ -64,8 +64,9 @@ public sealed class SettingsTests(AgentProcess agent) : IClassFixture<AgentProce
         await _keys.PutStringAsync("empty/Size", "5");
         Load("empty").Dispose();
         await _keys.DeleteTreeAsync("empty/");
-        Load("empty").Dispose();
-        Assert.Contains("5", await File.ReadAllTextAsync(Copy));
+        Load("empty", it => it.Optional = true).Dispose();
+        using var required = Load("empty");
+        Assert.Equal("5", required["Size"]);
     }
 
     [Fact]

@@ -160,11 +160,12 @@ internal sealed class Lease(IPraetorClient client, IClaim claim, LockOptions opt
                 return false;
             }
 
+            conflicts = operations is null ? 0 : conflicts + 1;
             if (operations is not null)
             {
                 // Another contender was faster, or the lock delay runs, whose end wakes no query.
                 index = 0;
-                await Backoff.WaitAsync(++conflicts, cancellationToken).ConfigureAwait(false);
+                await Backoff.WaitAsync(conflicts, cancellationToken).ConfigureAwait(false);
             }
         }
     }
@@ -179,6 +180,8 @@ internal sealed class Lease(IPraetorClient client, IClaim claim, LockOptions opt
             FencingIndex = written is [.., { ModifyIndex: > 0 } last]
                 ? last.ModifyIndex
                 : throw new PraetorUnreachableException("The agent's answer has no index.");
+            // Not only at the end of the watch, whose call may be slow to unwind.
+            _ended.Token.Register(() => _ = _lost.CancelAsync());
             _watching = WatchAsync();
             return true;
         }

@@ -53,7 +53,7 @@ public static class LockExtensions
 
     /// <summary>
     /// Runs the work whenever this process holds the lock. The work gets the fencing index, and a token that is cancelled at a loss; the
-    /// process is then a candidate again. Ends when the work throws, or returns while it still leads. It also outlasts a token that the
+    /// process is then a candidate again. Ends when the work throws or returns while it still leads. It also outlasts a token that the
     /// servers do not know, as before a restore; the client logs a warning.
     /// </summary>
     /// <inheritdoc cref="AcquireLockAsync" path="/exception"/>
@@ -81,8 +81,9 @@ public static class LockExtensions
                     return;
                 }
             }
-            catch (OperationCanceledException) when (term.IsCancellationRequested)
+            catch (Exception) when (term.IsCancellationRequested)
             {
+                // gRPC and SqlClient report a cancellation with exceptions of their own.
                 cancellationToken.ThrowIfCancellationRequested();
             }
         }

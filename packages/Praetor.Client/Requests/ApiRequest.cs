@@ -16,7 +16,7 @@ internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOption
     /// <summary>Whether an agent answers an unknown name with a 404 that nothing tells apart from a proxy's.</summary>
     public bool HasPlainNotFound => Route.Split('/')[0] is "agent" or "config" or "connect" or "query";
 
-    public TimeSpan? Wait => Options is QueryOptions { WaitIndex: > 0 } query ? query.WaitTime : null;
+    private TimeSpan Wait => Options is QueryOptions { WaitIndex: > 0 } query ? query.WaitTime : TimeSpan.Zero;
 
     private string? Name { get; init; }
 
@@ -54,6 +54,15 @@ internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOption
         };
 
     public ApiRequest OrAbsent() => this with { MayBeAbsent = true };
+
+    /// <summary>The agent adds up to a sixteenth to a wait. More than a timer can count means no limit.</summary>
+    public TimeSpan TimeoutWith(TimeSpan fallback)
+    {
+        var timeout = Options?.Timeout ?? fallback;
+        return timeout == Timeout.InfiniteTimeSpan || timeout.TotalMilliseconds > int.MaxValue
+            ? Timeout.InfiniteTimeSpan
+            : timeout + Wait * 17 / 16;
+    }
 
     public HttpRequestMessage ToMessage(Uri agent, string? datacenter, string? token)
     {

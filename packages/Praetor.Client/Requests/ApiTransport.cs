@@ -121,8 +121,7 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
             throw new PraetorDeniedException("The token is not one line of ASCII.");
         }
 
-        // The agent adds up to a sixteenth to a wait.
-        var timeout = (request.Options?.Timeout ?? _timeout) + (request.Wait ?? TimeSpan.Zero) * 17 / 16;
+        var timeout = request.TimeoutWith(_timeout);
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         deadline.CancelAfter(timeout);
         using var message = request.ToMessage(agent, _datacenter, token);

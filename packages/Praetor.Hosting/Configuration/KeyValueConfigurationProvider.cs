@@ -17,7 +17,7 @@ internal sealed class KeyValueConfigurationProvider(string prefix, PraetorConfig
     );
     private Task _copying = Task.CompletedTask;
     private Task? _watching;
-    private string? _lastError;
+    private volatile string? _lastError;
 
     public override void Load()
     {
@@ -114,8 +114,10 @@ internal sealed class KeyValueConfigurationProvider(string prefix, PraetorConfig
         };
         await foreach (var found in client.WatchAsync(ReadAsync, options, _stopping.Token).ConfigureAwait(false))
         {
-            _lastError = null;
-            Try(() => Apply(found.Value));
+            if (Try(() => Apply(found.Value)))
+            {
+                _lastError = null;
+            }
         }
     }
 
@@ -146,6 +148,11 @@ internal sealed class KeyValueConfigurationProvider(string prefix, PraetorConfig
 
     private void Apply(IReadOnlyList<KeyValueEntry> entries)
     {
+        if (entries.Count == 0 && !source.Optional)
+        {
+            throw new InvalidOperationException($"There are no keys below {prefix}.");
+        }
+
         var settings = SettingsOf(entries);
         if (_watching is not null && settings.Count == Data.Count && settings.All(Data.Contains))
         {

@@ -21,7 +21,7 @@ public sealed class PraetorConfigurationSource(string prefix) : IConfigurationSo
     /// </summary>
     public Action<IConfiguration>? Validate { get; set; }
 
-    /// <summary>Whether the application starts with neither an answer nor a copy, and gets the keys later; true by default.</summary>
+    /// <summary>Whether the application starts with neither an answer nor a copy, and gets the keys later; true by default. If false, an empty list is no answer.</summary>
     public bool Optional { get; set; } = true;
 
     /// <summary>How long the start waits for an agent that neither answers nor refuses; 5 seconds by default.</summary>

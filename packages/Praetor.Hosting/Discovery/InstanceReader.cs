@@ -10,8 +10,8 @@ internal sealed class InstanceReader
     // The pause before a retry, and two heartbeats.
     private static readonly TimeSpan RecoveryMax = TimeSpan.FromSeconds(15);
 
-    // Only services with instances, so the catalog bounds it.
-    private readonly ConcurrentDictionary<string, Known> _known = new();
+    // One entry for each service that had instances when it was last read. They do not expire, since an outage has no limit.
+    private readonly ConcurrentDictionary<string, Known> _known = new(StringComparer.OrdinalIgnoreCase);
 
     // An agent takes 200 connections from one address, and heartbeats and locks need some. A stranger may choose the unknown names.
     private readonly Budget _forKnown = new(Waits: new(64), Reads: new(8), Pause: TimeSpan.FromSeconds(1));

@@ -6,7 +6,7 @@ public sealed class PraetorServiceOptions
     /// <summary>The name that all instances share: letters, digits, <c>-</c> and <c>_</c>.</summary>
     public string Name { get; set; } = "";
 
-    /// <summary>Unique on the agent; null means <c>NAME-HOST-PORT</c>, with a random word if there is no port.</summary>
+    /// <summary>Unique on the agent; null means <c>NAME-HOST-PORT</c>, with a random word if there is no port. Processes with one ID share one check.</summary>
     public string? Id { get; set; }
 
     /// <summary>

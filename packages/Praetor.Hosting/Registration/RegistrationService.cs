@@ -158,7 +158,7 @@ internal sealed partial class RegistrationService(
     {
         try
         {
-            if (!instance.IsReplacedIn(await client.Agent.ListServicesAsync(Brief).ConfigureAwait(false)))
+            if (!await IsReplacedAsync(instance).ConfigureAwait(false))
             {
                 await client.Agent.DeregisterServiceAsync(instance.Id, Brief).ConfigureAwait(false);
             }
@@ -168,6 +168,19 @@ internal sealed partial class RegistrationService(
         catch (PraetorException failure)
         {
             LogNotDeregistered(logger, instance.Id, failure.Message);
+        }
+    }
+
+    private async Task<bool> IsReplacedAsync(OwnInstance instance)
+    {
+        try
+        {
+            return instance.IsReplacedIn(await client.Agent.ListServicesAsync(Brief).ConfigureAwait(false));
+        }
+        catch (PraetorException)
+        {
+            // A successor would register again, but a stopped instance would keep getting calls.
+            return false;
         }
     }
 
