@@ -14,7 +14,7 @@ public readonly record struct DecodedSize(long Values, long Records)
     // An ordinary registration has so many, most of them lists that are null. It must stay outside of the budgets.
     private const int RecordsFree = 64;
 
-    /// <summary>Without the texts.</summary>
+    /// <summary>The memory that the decoded values take, without their texts.</summary>
     public long Bytes => Math.Max(Values * ValueBytes, (Records - RecordsFree) * RecordBytes);
 
     /// <summary>An upper bound: punctuation within strings counts too.</summary>
