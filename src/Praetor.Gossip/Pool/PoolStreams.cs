@@ -307,7 +307,10 @@ internal sealed partial class PoolStreams(
         }
         catch (TransportException failure)
         {
-            return new SwimInput.StreamFailed(request.Stream, failure.Message) { IsDialFailure = doing == "dial" };
+            return new SwimInput.StreamFailed(request.Stream, failure.Message)
+            {
+                IsDialFailure = failure.IsAddressVacant,
+            };
         }
         catch (GossipFormatException refused)
         {

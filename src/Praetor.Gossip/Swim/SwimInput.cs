@@ -25,7 +25,7 @@ internal abstract record SwimInput
     /// <summary>A stream of <see cref="SwimEffects.Streams"/> ends without an answer.</summary>
     internal sealed record StreamFailed(long Stream, string Reason) : SwimInput
     {
-        /// <summary>Whether no connection came about. The kernel also accepts one for a process that is stalled.</summary>
+        /// <summary>Whether the address was vacant or silent; false after a local error. The kernel also accepts a connection for a process that is stalled.</summary>
         public bool IsDialFailure { get; init; }
     }
 
