@@ -53,6 +53,7 @@ public sealed partial class AgentEvents(
         }
         else if (received.Name == PoolEventNames.Restored)
         {
+            LogRestored(logger);
             leaderChanged();
         }
         else if (received.Name == PoolEventNames.OrderWaits)
@@ -167,6 +168,13 @@ public sealed partial class AgentEvents(
 
     [LoggerMessage(EventId = 11701, Level = LogLevel.Information, Message = "New leader elected: payload={Payload}")]
     private static partial void LogNewLeader(ILogger logger, string payload);
+
+    [LoggerMessage(
+        EventId = 11706,
+        Level = LogLevel.Information,
+        Message = "The servers have restored a snapshot; will sync this agent's services"
+    )]
+    private static partial void LogRestored(ILogger logger);
 
     [LoggerMessage(EventId = 11702, Level = LogLevel.Debug, Message = "new event: event_id={Id}")]
     private static partial void LogReceived(ILogger logger, string id);

@@ -5,6 +5,7 @@ using Praetor.Foundation.Wire;
 using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
+using Praetor.Model.Transactions;
 
 namespace Praetor.Agent.Streaming;
 
@@ -60,7 +61,7 @@ public sealed class StaleReads(
     {
         if (method != (object)HealthMethods.ServiceNodes || request is not ServiceSpecificRequest read || !Serves(read))
         {
-            return ChangesAnswers(method)
+            return ChangesAnswers(method, request)
                 ? WriteAsync(method, request, cancellationToken)
                 : inner.CallAsync(method, request, cancellationToken);
         }
@@ -105,10 +106,14 @@ public sealed class StaleReads(
         && (read.Datacenter.Length == 0 || read.Datacenter == datacenter)
         && StreamedHealth.FitsView(read);
 
-    private static bool ChangesAnswers(RpcMethod method) =>
+    private static bool ChangesAnswers<TRequest>(RpcMethod method, TRequest request) =>
         !method.IsRead
         && (
-            method.Name is "Catalog.Register" or "Catalog.Deregister" or "Txn.Apply"
+            method.Name is "Catalog.Register" or "Catalog.Deregister"
+            || (
+                request is TxnRequest { Ops: { } operations }
+                && operations.Any(static it => it is not { Node: null, Service: null, Check: null })
+            )
             || method.Name.StartsWith("ACL.", StringComparison.Ordinal)
         );
 
@@ -120,9 +125,12 @@ public sealed class StaleReads(
     )
     {
         var result = await inner.CallAsync(method, request, cancellationToken);
-        lock (_gate)
+        if (result.TryGet(out var reply, out _) && reply is not TxnResponse { Errors.Count: > 0 })
         {
-            _writtenAt = time.GetTimestamp();
+            lock (_gate)
+            {
+                _writtenAt = time.GetTimestamp();
+            }
         }
 
         return result;
