@@ -1,4 +1,6 @@
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
 using Microsoft.Extensions.ServiceDiscovery;
 using Praetor.Hosting;
 
@@ -58,6 +60,15 @@ public static class PraetorHostingExtensions
         }
 
         services.AddPraetorClient(options => ClientConfiguration.Fill(options, builder.Configuration));
+        // First, so that what AddPraetor is given in code wins.
+        services.Insert(
+            0,
+            ServiceDescriptor.Singleton<IConfigureOptions<PraetorServiceOptions>>(
+                new ConfigureOptions<PraetorServiceOptions>(options =>
+                    builder.Configuration.GetSection("Praetor:Service:Upstreams").Bind(options.Upstreams)
+                )
+            )
+        );
         // Before Microsoft's providers, which add endpoints only if there are none yet.
         services.Insert(0, ServiceDescriptor.Singleton<IServiceEndpointProviderFactory, EndpointProviderFactory>());
         services.AddServiceDiscovery();

@@ -70,6 +70,23 @@ public sealed class DiscoveryTests(AgentProcess agent) : ApplicationTests(agent)
     }
 
     [Fact]
+    public async Task Other_settings_of_a_service_do_not_hide_the_catalog()
+    {
+        await using var app = await StartAsync("timed", it => it.Configuration["Services:timed:Timeout"] = "5");
+        await AnswersAsync(app, "http://timed", app);
+    }
+
+    [Fact]
+    public async Task Application_that_does_not_register_uses_its_sidecar_too()
+    {
+        await using var app = await ProxyAsync(
+            "http://billing",
+            it => it.Configuration["Praetor:Service:Upstreams:billing"] = "9191"
+        );
+        Assert.Equal(["http://127.0.0.1:9191"], await ResolveAsync(app, "http://billing"));
+    }
+
+    [Fact]
     public async Task Configured_address_wins_over_the_catalog()
     {
         await using var app = await StartAsync(

@@ -29,11 +29,16 @@ internal sealed partial class EndpointProviderFactory(
         provider =
             name is "" or "localhost" ? null
             : options.Value.Upstreams.TryGetValue(name, out var port) ? new SidecarEndpointProvider(port)
-            : EndsWithPort().IsMatch($"{query}") || configuration.GetSection($"Services:{query.ServiceName}").Exists()
-                ? null
+            : EndsWithPort().IsMatch($"{query}") || HasConfiguredAddress(query) ? null
             : new CatalogEndpointProvider(client, name, query, _reader, logger);
         return provider is not null;
     }
+
+    // Applications keep other settings in that section too, such as Services:Orders:Timeout.
+    private bool HasConfiguredAddress(ServiceEndpointQuery query) =>
+        new[] { "http", "https", query.EndpointName ?? "default" }.Any(it =>
+            configuration.GetSection($"Services:{query.ServiceName}:{it}").Exists()
+        );
 
     [GeneratedRegex(@"^([\w-]+)(?:\.service\.consul)?$")]
     private static partial Regex ServiceHost();
