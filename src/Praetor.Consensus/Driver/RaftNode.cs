@@ -20,9 +20,6 @@ namespace Praetor.Consensus.Driver;
 /// <param name="seams">What the node is given of the world.</param>
 public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAsyncDisposable
 {
-    // Each has a thread. Another server opens two, and one for a snapshot or a probe; the rest is for those that broke unnoticed. More are closed.
-    private const int IncomingMax = 256;
-
     private readonly CoreInbox _inbox = new();
     private readonly RaftMetrics _metrics = new(seams.Meters, seams.Time);
     private readonly long _started = seams.Time.GetTimestamp();
@@ -37,7 +34,6 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     private MessageCodec? _codec;
     private RequestReceiver? _receiver;
     private LogIndex _lastAtStart;
-    private int _incoming;
     private volatile bool _hasCaughtUp;
 
     /// <summary>The latest view; never waits.</summary>
@@ -246,25 +242,10 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     /// Serves a connection that another server has opened for Raft, after the type byte. Completes when it has ended; the caller
     /// closes the stream.
     /// </summary>
-    /// <exception cref="IOException">The connection broke, or there are too many.</exception>
+    /// <exception cref="IOException">The connection broke.</exception>
     /// <exception cref="WireFormatException">The other server sent something that is not Raft.</exception>
-    public async Task ServeAsync(Stream connection, CancellationToken cancellationToken)
-    {
-        var incoming = new IncomingConnection(connection, Started(_codec), Started(_receiver));
-        try
-        {
-            if (Interlocked.Increment(ref _incoming) > IncomingMax)
-            {
-                throw new IOException($"more than {IncomingMax} connections for Raft");
-            }
-
-            await seams.Threads.RunAsync("raft-in", incoming.ServeAsync, cancellationToken);
-        }
-        finally
-        {
-            Interlocked.Decrement(ref _incoming);
-        }
-    }
+    public Task ServeAsync(Stream connection, CancellationToken cancellationToken) =>
+        new IncomingConnection(connection, Started(_codec), Started(_receiver)).ServeAsync(cancellationToken);
 
     /// <summary>
     /// Bootstraps a group. Each of its servers must be given the same configuration, with the servers in the same order. Refused if this

@@ -18,6 +18,9 @@ namespace Praetor.Rpc.Port;
 public sealed partial class ServerPort(ServerPortOptions options, TimeProvider time, ILogger<ServerPort> logger)
     : IDisposable
 {
+    // Each other voter opens two connections, and one for a snapshot. Further ones are served on the pool: refused, they could lock the leader out.
+    private const int RaftThreadsMax = 24;
+
     private readonly PortListener _listener = new([options.Address], "RPC", options.Descriptors, time, logger)
     {
         ConnectionsPerClientMax = options.ConnectionsPerClientMax,
@@ -25,6 +28,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
 
     private readonly PortMetrics _metrics = new(options.Meters);
     private readonly CallBudgets _budgets = new();
+    private int _raftConnections;
 
     /// <summary>How many connections a client address may have at once; 0 is no limit. May change at any time.</summary>
     public int ConnectionsPerClientMax
@@ -170,11 +174,25 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
             _metrics.Answered
         ).ServeAsync(stream, stopping);
 
-    private Task ServeRaftAsync(Stream stream, Socket socket, CancellationToken stopping)
+    private async Task ServeRaftAsync(Stream stream, Socket socket, CancellationToken stopping)
     {
         _metrics.ConnectedForRaft();
-        InlineCompletions.Enable(socket);
-        return options.Raft(stream, stopping);
+        try
+        {
+            if (Interlocked.Increment(ref _raftConnections) <= RaftThreadsMax && options.RaftThreads is { } threads)
+            {
+                InlineCompletions.Enable(socket);
+                await threads.RunAsync("raft-in", ended => options.Raft(stream, ended), stopping);
+            }
+            else
+            {
+                await options.Raft(stream, stopping);
+            }
+        }
+        finally
+        {
+            Interlocked.Decrement(ref _raftConnections);
+        }
     }
 
     private async Task ServeSessionAsync(Stream connection, IPAddress client, CancellationToken stopping)

@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using System.Net;
+using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Links;
 using Praetor.Rpc.Calls;
@@ -16,6 +17,9 @@ public sealed record ServerPortOptions
 
     /// <summary>Takes a connection for Raft; completes when the connection is done with.</summary>
     public required Func<Stream, CancellationToken, Task> Raft { get; init; }
+
+    /// <summary>Gives such a connection a thread of its own; null to serve it on the thread pool.</summary>
+    public ILoopThreads? RaftThreads { get; init; }
 
     /// <summary>Takes a connection that saves or restores a snapshot; null refuses them.</summary>
     public Func<Stream, IPAddress, CancellationToken, Task>? Snapshot { get; init; }

@@ -265,6 +265,7 @@ internal sealed class ServerRole : IAgentRole
                 client
             ),
             Raft = _server.ServeRaftAsync,
+            RaftThreads = new DedicatedThreads(),
             Snapshot = (connection, client, stopping) =>
                 SnapshotConnection.ServeAsync(
                     connection,
