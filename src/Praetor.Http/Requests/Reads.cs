@@ -94,8 +94,15 @@ internal static class Reads
             request.MaxStaleDuration > GoDuration.Zero
             && result.TryGet(out var reply, out _)
             && reply.LastContact > request.MaxStaleDuration;
-        return isTooOld
-            ? await agent.Server.CallAsync(method, (TRequest)(request with { AllowStale = false }), exchange.Aborted)
+        if (isTooOld)
+        {
+            request = (TRequest)(request with { AllowStale = false });
+            result = await agent.Server.CallAsync(method, request, exchange.Aborted);
+        }
+
+        // Consul's servers leave the level to the agent.
+        return result.TryGet(out var answer, out _) && answer.ConsistencyLevel.Length == 0
+            ? (TReply)(answer with { ConsistencyLevel = request.ConsistencyLevel })
             : result;
     }
 
