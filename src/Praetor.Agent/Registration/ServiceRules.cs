@@ -11,6 +11,9 @@ internal static class ServiceRules
 {
     private const int WeightMax = 65535;
 
+    // The servers refuse more too. An agent would first keep each copy in memory and in a file.
+    private const long RepeatedLengthMax = 8 * 1024 * 1024;
+
     /// <summary>Why a service is not valid; null if it is.</summary>
     public static RegistrationFault? FaultOf(ServiceDefinition definition)
     {
@@ -45,7 +48,7 @@ internal static class ServiceRules
 
         return StoredValues.FaultOf(WireRecords.Encode(new RegisterRequest { Service = service })) is { } unstorable
             ? RegistrationFault.Invalid(unstorable)
-            : FaultOfChecks(definition, "Invalid check: ");
+            : FaultOfChecks(definition, "Invalid check: ") ?? FaultOfRepetition(definition);
     }
 
     /// <summary>Why the checks of a service are not valid; null if they are.</summary>
@@ -84,4 +87,21 @@ internal static class ServiceRules
         : weights.Warning < 0 ? "Warning must be greater or equal than 0"
         : weights.Passing > WeightMax || weights.Warning > WeightMax ? "DNS Weight must be between 0 and 65535"
         : null;
+
+    /// <summary>Each check repeats the names, tags and token of its service, and a sidecar takes those of its owner.</summary>
+    private static RegistrationFault? FaultOfRepetition(ServiceDefinition definition)
+    {
+        ServiceDefinition[] services = definition.Connect?.SidecarService is { } sidecar
+            ? [definition, sidecar]
+            : [definition];
+        var checks = services.Sum(static it => ServiceDefinitions.ChecksOf(it).Count);
+        var length = services.Sum(static it =>
+            (it.Tags ?? []).Concat([it.ID, it.Name, it.Token]).Sum(static text => text.Length + 1L)
+        );
+        return checks * length > RepeatedLengthMax
+            ? RegistrationFault.Invalid(
+                $"The checks would repeat names and tags for more than {RepeatedLengthMax} bytes"
+            )
+            : null;
+    }
 }

@@ -5,6 +5,9 @@ namespace Praetor.Foundation.Decoding;
 /// <summary>Collects the errors of one text while it is decoded, with the texts of Consul's decoder.</summary>
 public sealed class DecodeErrors
 {
+    // Of each kind, and more than a person reads. Further ones are dropped: two bytes of a request can make one.
+    private const int CountMax = 1000;
+
     private readonly List<string> _errors = [];
     private readonly List<string> _unknown = [];
 
@@ -21,7 +24,15 @@ public sealed class DecodeErrors
             : string.Create(CultureInfo.InvariantCulture, $"{_errors.Count} error(s) decoding:\n\n")
                 + string.Join('\n', WrongValues.Select(error => "* " + error));
 
-    public void Unknown(string path) => _unknown.Add(path);
+    public void Unknown(string path) => Keep(_unknown, path);
 
-    public void Add(string error) => _errors.Add(error);
+    public void Add(string error) => Keep(_errors, error);
+
+    private static void Keep(List<string> texts, string text)
+    {
+        if (texts.Count < CountMax)
+        {
+            texts.Add(text);
+        }
+    }
 }

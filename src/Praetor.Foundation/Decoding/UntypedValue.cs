@@ -24,7 +24,8 @@ public static class UntypedValue
     public static SortedList<string, object?> Map(ObjectNode value)
     {
         var map = new SortedList<string, object?>(StringComparer.Ordinal);
-        foreach (var entry in value.Entries)
+        // In another order each key would move those behind it. Of equal keys the last one still counts.
+        foreach (var entry in value.Entries.OrderBy(static it => it.Key, StringComparer.Ordinal))
         {
             map[entry.Key] = Of(entry.Value);
         }

@@ -13,6 +13,9 @@ namespace Praetor.Foundation.Decoding;
 /// <remarks>Rules and words: https://pkg.go.dev/github.com/mitchellh/mapstructure, with weakly typed input.</remarks>
 public sealed class WeakDecoder
 {
+    // The path of each element below a key repeats it, so a longer key is cut there.
+    private const int PathKeyLengthMax = 128;
+
     private readonly DecodeErrors _errors = new();
 
     private WeakDecoder() { }
@@ -47,7 +50,7 @@ public sealed class WeakDecoder
 
     private byte[] Record(ObjectNode node, RecordShape shape, string path)
     {
-        var fields = new SortedList<string, byte[]>(StringComparer.Ordinal);
+        var fields = new SortedDictionary<string, byte[]>(StringComparer.Ordinal);
         foreach (var entry in node.Entries)
         {
             if (shape.Find(entry.Key) is not { } field)
@@ -65,11 +68,12 @@ public sealed class WeakDecoder
 
     private byte[] Map(ObjectNode node, MapShape shape, string path)
     {
-        var pairs = new SortedList<string, byte[]>(StringComparer.Ordinal);
+        var pairs = new SortedDictionary<string, byte[]>(StringComparer.Ordinal);
         foreach (var entry in node.Entries)
         {
+            var place = $"{path}[{entry.Key.AsSpan(0, Math.Min(entry.Key.Length, PathKeyLengthMax))}]";
             // Null is read as the zero value, because the key is present.
-            pairs[entry.Key] = Value(entry.Value, shape.Element, $"{path}[{entry.Key}]") ?? [0xc0];
+            pairs[entry.Key] = Value(entry.Value, shape.Element, place) ?? [0xc0];
         }
 
         return Pairs(pairs);
@@ -97,7 +101,7 @@ public sealed class WeakDecoder
 
     private static string Join(string path, string name) => path.Length == 0 ? name : $"{path}.{name}";
 
-    private static byte[] Pairs(SortedList<string, byte[]> pairs)
+    private static byte[] Pairs(SortedDictionary<string, byte[]> pairs)
     {
         var output = new ArrayBufferWriter<byte>();
         var writer = new MsgPackWriter(output);

@@ -27,7 +27,8 @@ public static class DecodeTurns
     ];
 
     /// <summary>Completes in a turn, which lasts until the caller next waits: continuations run on the thread that completes a task.</summary>
-    /// <param name="bytes">The length of the request plus its <see cref="DecodedSize"/>. A small one needs no turn.</param>
+    /// <remarks>If no other request waits, the turn may be over before the caller awaits it. The caller then goes on beside the turns.</remarks>
+    /// <param name="bytes">About the <see cref="DecodedSize"/> of the request. A small one needs no turn.</param>
     /// <param name="client">The client's address; null on a unix socket.</param>
     /// <exception cref="OperationCanceledException">The client has disconnected.</exception>
     public static ValueTask WaitAsync(long bytes, IPAddress? client, CancellationToken cancellationToken) =>

@@ -14,10 +14,16 @@ public readonly record struct DecodedSize(long Values, long Records)
     // An ordinary registration has so many, most of them lists that are null. It must stay outside of the budgets.
     private const int RecordsFree = 64;
 
+    // Records do not nest deeper. A body that does gets the error of its decoder, and not that of a full budget.
+    private const int RecordsPerElementMax = 8;
+
     /// <summary>The memory that the decoded values take, without their texts.</summary>
     public long Bytes => Math.Max(Values * ValueBytes, (Records - RecordsFree) * RecordBytes);
 
-    /// <summary>An upper bound: punctuation within strings counts too.</summary>
+    /// <summary>Punctuation within strings counts too. Configuration entries also take an empty list for a record.</summary>
     public static DecodedSize OfJson(ReadOnlySpan<byte> json) =>
-        new(json.CountAny(",:["u8), json.Count((byte)'{') + json.Count("null"u8));
+        new(
+            json.CountAny(",:["u8),
+            Math.Min(json.CountAny("{["u8) + json.Count("null"u8), (long)RecordsPerElementMax * json.Count((byte)','))
+        );
 }

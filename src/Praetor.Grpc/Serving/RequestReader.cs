@@ -28,6 +28,7 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
     private const int DecodedPerByte = 16;
 
     private static readonly Status Late = new(StatusCode.DeadlineExceeded, "the request has not arrived in time");
+    private static readonly Status NoRoom = new(StatusCode.ResourceExhausted, "too many bytes of requests at once");
 
     private bool _isFirst = true;
 
@@ -103,14 +104,19 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
 
         var prefix = new SequenceReader<byte>(result.Buffer);
         var length = 0;
-        var isAccepted =
-            !(prefix.TryRead(out var compressed) && prefix.TryReadBigEndian(out length))
-            || (compressed == 0 && (uint)length <= lengthMax && claim.TryResize(length));
+        var hasPrefix = prefix.TryRead(out var compressed) && prefix.TryReadBigEndian(out length);
+        var isAccepted = !hasPrefix || (compressed == 0 && (uint)length <= lengthMax);
         var missing = PrefixLength + (long)length - result.Buffer.Length;
         if (!isAccepted || (missing > 0 && result.IsCompleted) || (missing < 0 && !isStream))
         {
             body.AdvanceTo(result.Buffer.End);
             throw new RpcException(CallStatuses.Malformed);
+        }
+
+        if (!claim.TryResize(length))
+        {
+            body.AdvanceTo(result.Buffer.End);
+            throw new RpcException(NoRoom);
         }
 
         return missing <= 0 && (isStream || result.IsCompleted);

@@ -44,9 +44,8 @@ internal sealed record CallAdmission(
         CancellationToken cancellationToken
     )
     {
-        var bytes =
-            ((long)request.Length * (method.IsRead ? CopiesOfRead : 1))
-            + (SizeOfWrapped(request.Span) ?? decoded).Bytes;
+        decoded = SizeOfWrapped(request.Span) ?? decoded;
+        var bytes = ((long)request.Length * (method.IsRead ? CopiesOfRead : 1)) + decoded.Bytes;
         if (
             bytes > CallLimits.WithoutRightsBytesMax
             && DenialOfLarge is not null
@@ -61,7 +60,8 @@ internal sealed record CallAdmission(
             return Busy;
         }
 
-        await DecodeTurns.WaitAsync(bytes, Client, cancellationToken);
+        // A long string, such as the value of a key, is only copied.
+        await DecodeTurns.WaitAsync(decoded.Bytes, Client, cancellationToken);
 
         return null;
     }

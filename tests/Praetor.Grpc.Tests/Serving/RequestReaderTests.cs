@@ -66,7 +66,11 @@ public sealed class RequestReaderTests : IAsyncDisposable
         _ = _server.SendAsync(Once, EchoServer.Prefix(EchoServer.LengthMax), isEnded: false);
         await _server.UntilAsync(() => _server.Budgets.Requests.Held == 2 * EchoServer.LengthMax);
 
-        Assert.Equal(Malformed, await _server.SendAsync(Once, EchoServer.Prefix(100_000), isEnded: false));
+        Assert.StartsWith(
+            "8",
+            await _server.SendAsync(Once, EchoServer.Prefix(100_000), isEnded: false),
+            StringComparison.Ordinal
+        );
         Assert.Equal("0", await _server.SendAsync(Once, EchoServer.Prefix(0)));
     }
 
