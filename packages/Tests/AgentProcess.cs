@@ -32,9 +32,15 @@ public sealed class AgentProcess : IAsyncLifetime
                     serf_wan = -1, dns = -1, grpc = -1 {{(IsConsul ? "" : ", grpc_tls = -1")}} }
             acl { enabled = true, default_policy = "deny", tokens { master = "{{RootToken}}", agent = "{{RootToken}}" } }
             """;
-        _process = Run("agent", "-dev", "-hcl", configuration, "-hcl", Configuration);
-        _process.BeginOutputReadLine();
-        await Eventually.TrueAsync(async () => (await Client.Health.ListChecksAsync()).Value.Count > 0);
+        var process = _process = Run("agent", "-dev", "-hcl", configuration, "-hcl", Configuration);
+        process.BeginOutputReadLine();
+        await Eventually.TrueAsync(async () =>
+            process.HasExited || (await Client.Health.ListChecksAsync()).Value.Count > 0
+        );
+        if (process.HasExited)
+        {
+            throw new InvalidOperationException($"The agent exited with code {process.ExitCode}; see standard error.");
+        }
     }
 
     public Process Run(params string[] arguments)

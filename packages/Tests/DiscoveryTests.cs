@@ -47,6 +47,23 @@ public sealed class DiscoveryTests(AgentProcess agent) : ApplicationTests(agent)
         await AnswersAsync(app, "http://raced", other);
     }
 
+    [Fact]
+    public async Task Discovery_waits_at_the_agent_with_the_index_of_the_last_answer()
+    {
+        var indexes = new ConcurrentQueue<string?>();
+        await using var gateway = await Gateway.StartAsync(Agent);
+        gateway.Fault = it =>
+        {
+            indexes.Enqueue(it.Query["index"]);
+            return Gateway.Answer(200, "[]", "42");
+        };
+        await using var proxy = await ProxyAsync(
+            "http://awaited",
+            it => it.Configuration["Praetor:Address"] = $"{gateway.Address}"
+        );
+        await Eventually.TrueAsync(() => indexes.Contains("42"));
+    }
+
     // Ocelot#2117; Steeltoe#331
     [Fact]
     public async Task Url_and_loopback_address_of_another_node_are_skipped()

@@ -34,6 +34,18 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
         await Eventually.TrueAsync(() => lease.Lost.IsCancellationRequested);
     }
 
+    [Fact]
+    [Trait("Needs", "Time")]
+    public async Task Holder_that_is_cut_off_loses_the_lease_before_its_session_expires()
+    {
+        await using var gateway = await Gateway.StartAsync(agent);
+        using var client = ClientOf(gateway);
+        await using var lease = await client.AcquireLockAsync("cut", new() { SessionTtl = TimeSpan.FromSeconds(5) });
+        gateway.Fault = _ => Gateway.Answer(502, "");
+        await Eventually.TrueAsync(() => lease.Lost.IsCancellationRequested);
+        Assert.Equal(lease.SessionId, (await agent.Client.KeyValue.GetAsync("cut")).Value?.Session);
+    }
+
     [Theory]
     [InlineData(200, "<html>")]
     [InlineData(404, "no route")]

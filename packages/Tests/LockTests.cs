@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.Text.Json.Nodes;
 
 namespace Praetor.Packages.Tests;
 
@@ -18,6 +19,16 @@ public sealed class LockTests(AgentProcess agent) : IClassFixture<AgentProcess>
         Assert.True(second?.FencingIndex > first.FencingIndex);
         Assert.True(first.Lost.IsCancellationRequested);
         Assert.False(await _client.Sessions.TryRenewAsync(first.SessionId));
+    }
+
+    [Fact]
+    public async Task Session_has_the_lock_delay_of_the_options()
+    {
+        var options = new LockOptions { SessionTtl = TimeSpan.FromHours(1), LockDelay = TimeSpan.FromSeconds(42) };
+        await using var lease = await _client.AcquireLockAsync("delayed", options);
+        using var http = new HttpClient { DefaultRequestHeaders = { { "X-Consul-Token", AgentProcess.RootToken } } };
+        var sessions = JsonNode.Parse(await http.GetStringAsync($"{agent.Address}v1/session/info/{lease.SessionId}"));
+        Assert.Equal(options.LockDelay.TotalNanoseconds, (double?)sessions?[0]?["LockDelay"]);
     }
 
     [Theory]
@@ -108,6 +119,7 @@ public sealed class LockTests(AgentProcess agent) : IClassFixture<AgentProcess>
 
     // PlayFab/consuldotnet#109
     [Fact]
+    [Trait("Needs", "Time")]
     public async Task Lease_is_renewed_beyond_its_ttl_and_lost_without_an_agent()
     {
         await using var own = new AgentProcess();

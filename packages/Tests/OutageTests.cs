@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -111,6 +112,22 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
 
         Assert.Equal([0, 1, 7, 7, 3, 0, 3], asked);
         Assert.Equal([0, 7, 3, 3], yielded);
+    }
+
+    [Fact]
+    public async Task Watch_pauses_longer_after_each_failure()
+    {
+        var calls = 0;
+        var time = Stopwatch.StartNew();
+        var watch = agent.Client.WatchAsync(
+            (_, _, _) =>
+                ++calls > 4
+                    ? Task.FromResult(new QueryResult<int>(0, 1))
+                    : throw new PraetorUnreachableException("away")
+        );
+        await watch.FirstAsync();
+        // The shortest pauses are 0.1, 0.2, 0.4 and 0.8 s, and a timer may be a tick early. Load only adds to them.
+        Assert.InRange(time.Elapsed, TimeSpan.FromSeconds(1.4), TimeSpan.MaxValue);
     }
 
     [Fact]
