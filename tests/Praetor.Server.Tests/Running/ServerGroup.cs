@@ -151,13 +151,15 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
         }
     }
 
-    ValueTask<Stream> IRaftDialer.DialAsync(string address, CancellationToken cancellationToken)
+    async ValueTask<Stream> IRaftDialer.DialAsync(string address, CancellationToken cancellationToken)
     {
+        // The other server's side must not run on the dialer's thread, which ends with its link.
+        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         var server =
             Find(address) ?? throw new ConnectionRefusedException($"dial tcp {address}: connect: connection refused");
         var (here, there) = DuplexStream.Connect();
         server.Serve(there);
-        return ValueTask.FromResult<Stream>(here);
+        return here;
     }
 
     ValueTask<SnapshotChannel> ISnapshotDialer.DialAsync(ServerAddress server, CancellationToken cancellationToken)
