@@ -20,7 +20,9 @@ public readonly struct RegistrationRights(Authorizer rights, LocalView view, str
 
     public RpcError? RegisterSidecar(ServiceDefinition owner, ServiceDefinition sidecar) =>
         // Any port gives the default checks the IDs that they will have.
-        DenialOf(Sidecars.DefinitionOf(owner, sidecar, port: 1));
+        rights.AllowsEverything
+            ? null
+            : DenialOf(Sidecars.DefinitionOf(owner, sidecar, port: 1));
 
     public RegistrationFault? Register(CheckDefinition definition) =>
         ServiceRules.FaultOf(definition)

@@ -12,6 +12,9 @@ namespace Praetor.Http.Serving;
 /// </param>
 internal sealed class RequestRedaction(bool hidesAnyToken)
 {
+    // A search costs the product of both lengths, which a stranger chooses. Of a longer token the beginning is searched, and all behind it is hidden.
+    private const int SearchedLengthMax = 128;
+
     // The parameters that say what a request does. The others are left out: a filter or a mistyped "token" may hold a secret, and a
     // client must not be able to hide these behind many others.
     private static readonly string[] Parameters =
@@ -56,8 +59,14 @@ internal sealed class RequestRedaction(bool hidesAnyToken)
         AuditText.Bounded(
             secret is "" or AnonymousToken.Secret || !(hidesAnyToken || Guid.TryParseExact(secret, "D", out _))
                 ? text
-                : text.Replace(secret, AuditText.Hidden, StringComparison.OrdinalIgnoreCase)
+                : Without(text, secret)
         );
 
     public static string SourceOf(ApiExchange exchange) => exchange.ClientAddress?.ToString() ?? "unix";
+
+    private static string Without(string text, string secret) =>
+        secret.Length <= SearchedLengthMax ? text.Replace(secret, AuditText.Hidden, StringComparison.OrdinalIgnoreCase)
+        : text.IndexOf(secret[..SearchedLengthMax], StringComparison.OrdinalIgnoreCase) is >= 0 and var at
+            ? text[..at] + AuditText.Hidden
+        : text;
 }

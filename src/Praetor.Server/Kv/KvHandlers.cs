@@ -14,6 +14,9 @@ namespace Praetor.Server.Kv;
 /// <summary>The key/value store: <c>KVS.*</c>.</summary>
 internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, LockDelays lockDelays, AclSettings acl)
 {
+    // Clients use one byte. The search costs the length of each key times that of the separator, so a longer one is refused.
+    private const int SeparatorBytesMax = 256;
+
     public void AddTo(MethodTable table)
     {
         table.Add(KvMethods.Apply, AnsweredBy.Leader, ApplyAsync);
@@ -104,34 +107,38 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
     ) =>
         caller.Rights.RequireKeyList(request.Prefix.Span, acl) is { } denial
             ? ValueTask.FromResult<RpcResult<IndexedKeyList>>(denial)
-            : queries.RunAsync(
-                request,
-                caller,
-                (view, watch, rights) =>
+        : request.Separator.Length > SeparatorBytesMax
+            ? ValueTask.FromResult<RpcResult<IndexedKeyList>>(
+                RpcError.Invalid($"The separator is longer than {SeparatorBytesMax} bytes")
+            )
+        : queries.RunAsync(
+            request,
+            caller,
+            (view, watch, rights) =>
+            {
+                var isFiltered = false;
+                var (index, keys) = view.KvListKeys(
+                    watch,
+                    request.Prefix,
+                    request.Separator,
+                    rights.AllowsEverything ? null : IsVisible
+                );
+                return new IndexedKeyList
                 {
-                    var isFiltered = false;
-                    var (index, keys) = view.KvListKeys(
-                        watch,
-                        request.Prefix,
-                        request.Separator,
-                        rights.AllowsEverything ? null : IsVisible
-                    );
-                    return new IndexedKeyList
-                    {
-                        Index = index,
-                        Keys = keys,
-                        ResultsFilteredByAcls = isFiltered,
-                    };
+                    Index = index,
+                    Keys = keys,
+                    ResultsFilteredByAcls = isFiltered,
+                };
 
-                    bool IsVisible(ByteString key)
-                    {
-                        var isVisible = CanRead(rights, key);
-                        isFiltered |= !isVisible;
-                        return isVisible;
-                    }
-                },
-                cancellationToken
-            );
+                bool IsVisible(ByteString key)
+                {
+                    var isVisible = CanRead(rights, key);
+                    isFiltered |= !isVisible;
+                    return isVisible;
+                }
+            },
+            cancellationToken
+        );
 
     private static RpcError? DenialOfWrite(Authorizer rights, string op, ByteString key) =>
         op == KvOp.DeleteTree

@@ -118,6 +118,8 @@ public sealed class QueryTemplate
     /// <summary>Renders each text of a service, and notes the first fault.</summary>
     private sealed class Renderer(InterpolationScope scope, int valueLengthMax)
     {
+        private static readonly string[] Operands = ["name.", "agent.", "match"];
+
         private long _expressions;
 
         public string? Fault { get; private set; }
@@ -171,7 +173,8 @@ public sealed class QueryTemplate
                 return text;
             }
 
-            _expressions += text.AsSpan().Count("${");
+            // One expression can use the name many times, and each use parses, compares or quotes it.
+            _expressions += Math.Max(text.AsSpan().Count("${"), Operands.Sum(it => text.AsSpan().Count(it)));
             if (_expressions * valueLengthMax > RenderedMax)
             {
                 Fault ??= "The name is too long for a template with so many expressions";
