@@ -22,7 +22,7 @@ internal sealed class MemoryTrim(TimeProvider time)
     private const long CompactedMax = 256 * 1024 * 1024;
 
     // With a large heap, a burst is this part of its size. A round of keep-alive messages and reports for its connections is less.
-    private const int BurstDivisor = 32;
+    private const int BurstDivisor = 4;
 
     private long _trimAt;
     private bool _isCollected;
