@@ -63,7 +63,9 @@ class Estate(Bench):
             self.measure(self.agents[:3], self.agents[3:])
 
     def measure(self, servers, clients):
-        ask(clients, 6)  # the agents subscribe
+        # The agents subscribe ten at a time. Until then each question is a call, and those of all agents would overload a small machine.
+        for count in range(10, len(clients) + 20, 10):
+            ask(clients[:count], 5)
         before = cpu_seconds(servers)
         answered = ask(clients, self.seconds)
         used, memory = cpu_seconds(servers) - before, sum(a.rss() for a in servers)
