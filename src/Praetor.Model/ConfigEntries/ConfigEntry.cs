@@ -17,7 +17,7 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
     public const int RecordsMax = 25_000;
 
     /// <summary>Its name; the kinds of which there is only one entry do not all write it down.</summary>
-    public string Name => Kind == ConfigEntryKinds.Mesh ? ConfigEntryKinds.Mesh : Content.Text("Name"u8);
+    public string Name => Kind == ConfigEntryKinds.Mesh ? ConfigEntryKinds.Mesh : Content.Name;
 
     /// <summary>The hash that the entry was given when it was written (<see cref="WithHash"/>); 0 if a controller of Consul wrote it.</summary>
     public ulong Hash => Content.Number("Hash"u8);

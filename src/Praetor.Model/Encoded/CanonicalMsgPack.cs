@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Runtime.InteropServices;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Encoded;
@@ -13,7 +14,7 @@ internal static class CanonicalMsgPack
     /// <param name="reader">Reads the source. It bounds how deep values may nest.</param>
     /// <param name="source">All bytes that the reader was given.</param>
     /// <param name="output">Gets the value.</param>
-    public static void Copy(ref MsgPackReader reader, ReadOnlySpan<byte> source, IBufferWriter<byte> output)
+    public static void Copy(ref MsgPackReader reader, ReadOnlySpan<byte> source, ArrayBufferWriter<byte> output)
     {
         switch (reader.NextKind)
         {
@@ -72,40 +73,61 @@ internal static class CanonicalMsgPack
         return false;
     }
 
-    private static void CopyMap(ref MsgPackReader reader, ReadOnlySpan<byte> source, IBufferWriter<byte> output)
+    /// <summary>Most maps are in order already, so the pairs are copied as they come, and moved only if they must be.</summary>
+    private static void CopyMap(ref MsgPackReader reader, ReadOnlySpan<byte> source, ArrayBufferWriter<byte> output)
     {
         var pairs = new Pair[reader.EnterMap()];
-        for (var i = 0; i < pairs.Length; i++)
+        new MsgPackWriter(output).WriteMapHeader(pairs.Length);
+        var (start, isInOrder) = (output.WrittenCount, true);
+        for (var at = 0; at < pairs.Length; at++)
         {
-            pairs[i] = ReadPair(ref reader, source);
+            pairs[at] = CopyPair(ref reader, source, output);
+            isInOrder = isInOrder && (at == 0 || pairs[at - 1].CompareTo(pairs[at], output.WrittenSpan) <= 0);
         }
 
         reader.Leave();
-        Array.Sort(pairs, Compare);
-        new MsgPackWriter(output).WriteMapHeader(pairs.Length);
-        foreach (var pair in pairs)
+        if (!isInOrder)
         {
-            output.Write(pair.Encoded);
+            Sort(pairs, MemoryMarshal.AsMemory(output.WrittenMemory), start);
         }
     }
 
-    /// <summary>Keys that are there twice need an order too: otherwise the same record could have different bytes on two servers.</summary>
-    private static int Compare(Pair left, Pair right) =>
-        left.Order.AsSpan().SequenceCompareTo(right.Order) is var order && order != 0
-            ? order
-            : left.Encoded.AsSpan().SequenceCompareTo(right.Encoded);
-
-    private static Pair ReadPair(ref MsgPackReader reader, ReadOnlySpan<byte> source)
+    private static Pair CopyPair(ref MsgPackReader reader, ReadOnlySpan<byte> source, ArrayBufferWriter<byte> output)
     {
-        var pair = new ArrayBufferWriter<byte>(64);
+        var start = output.WrittenCount;
+        var key = reader;
+        Copy(ref reader, source, output);
+        var keyEnd = output.WrittenCount;
+        Copy(ref reader, source, output);
+
         // A text sorts by its bytes without the header, which holds its length. Some maps of Consul have structs as keys.
-        var ahead = reader;
-        var text = ahead.NextKind == MsgPackKind.Raw ? ahead.ReadRaw().ToArray() : null;
-        Copy(ref reader, source, pair);
-        var order = text ?? pair.WrittenSpan.ToArray();
-        Copy(ref reader, source, pair);
-        return new Pair(order, pair.WrittenSpan.ToArray());
+        var orderStart = key.NextKind == MsgPackKind.Raw ? keyEnd - key.ReadRaw().Length : start;
+        return new Pair(orderStart..keyEnd, start..output.WrittenCount);
     }
 
-    private readonly record struct Pair(byte[] Order, byte[] Encoded);
+    /// <summary>Sorts the pairs that take up the output from <paramref name="start"/> on.</summary>
+    private static void Sort(Pair[] pairs, Memory<byte> output, int start)
+    {
+        Array.Sort(pairs, (left, right) => left.CompareTo(right, output.Span));
+        using var sorted = MemoryPool<byte>.Shared.Rent(output.Length - start);
+        var length = 0;
+        foreach (var pair in pairs)
+        {
+            var encoded = output[pair.Encoded];
+            encoded.CopyTo(sorted.Memory[length..]);
+            length += encoded.Length;
+        }
+
+        sorted.Memory[..length].CopyTo(output[start..]);
+    }
+
+    /// <summary>Where in the output a key with its value is, and the bytes by which it sorts.</summary>
+    private readonly record struct Pair(Range Order, Range Encoded)
+    {
+        /// <summary>Keys that are there twice need an order too: otherwise the same record could have different bytes on two servers.</summary>
+        public int CompareTo(Pair other, ReadOnlySpan<byte> output) =>
+            output[Order].SequenceCompareTo(output[other.Order]) is var order && order != 0
+                ? order
+                : output[Encoded].SequenceCompareTo(output[other.Encoded]);
+    }
 }

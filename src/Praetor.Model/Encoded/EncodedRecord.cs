@@ -30,6 +30,9 @@ public sealed class EncodedRecord : IRaftIndexed
     /// <inheritdoc/>
     public ulong ModifyIndex => Number("ModifyIndex"u8);
 
+    /// <summary>The field <c>Name</c>. It is looked up once: rules ask for it in loops, and a megabyte of other fields may stand before it.</summary>
+    internal string Name => field ??= Text("Name"u8);
+
     /// <summary>The record as a msgpack map.</summary>
     public ReadOnlySpan<byte> Encoded => _encoded;
 
@@ -195,20 +198,31 @@ public sealed class EncodedRecord : IRaftIndexed
     /// <summary>The fields that another record does not have, whatever their values; <see cref="Empty"/> if there are none.</summary>
     public EncodedRecord Without(EncodedRecord other)
     {
-        var rest = Empty;
+        var known = other.Fields().Select(static field => field.Name).ToHashSet(StringComparer.Ordinal);
+        var rest = Fields().FindAll(field => !known.Contains(field.Name));
+        if (rest.Count == 0)
+        {
+            return Empty;
+        }
+
+        var output = new ArrayBufferWriter<byte>();
+        new MsgPackWriter(output).WriteMapHeader(rest.Count);
+        rest.ForEach(field => output.Write(_encoded.AsSpan(field.Pair)));
+        return new EncodedRecord(output.WrittenSpan.ToArray());
+    }
+
+    private List<(string Name, Range Pair)> Fields()
+    {
+        List<(string, Range)> fields = [];
         var reader = new MsgPackReader(_encoded);
         for (var pairs = reader.EnterMap(); pairs > 0; pairs--)
         {
-            var name = reader.ReadRaw();
-            var start = reader.Position;
+            var (start, name) = (reader.Position, reader.ReadString());
             reader.Skip();
-            if (other.Field(name).IsEmpty)
-            {
-                rest = rest.WithEncoded(name, _encoded.AsSpan(start, reader.Position - start));
-            }
+            fields.Add((name, start..reader.Position));
         }
 
-        return rest;
+        return fields;
     }
 
     /// <summary>The same record with another value in a field, which is added if the record does not have it.</summary>

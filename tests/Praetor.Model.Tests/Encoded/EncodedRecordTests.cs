@@ -1,3 +1,4 @@
+using System.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Encoded;
@@ -39,6 +40,41 @@ public sealed class EncodedRecordTests
         byte[] unordered = [0x82, 0xa1, 0x62, 0x82, 0xa1, 0x64, 1, 0xa1, 0x63, 2, 0xa1, 0x61, 3];
         byte[] ordered = [0x82, 0xa1, 0x61, 3, 0xa1, 0x62, 0x82, 0xa1, 0x63, 2, 0xa1, 0x64, 1];
         Assert.Equal(ordered, EncodedRecord.Decode(unordered).Encoded);
+    }
+
+    /// <summary>Bug: each level copied all that was within it.</summary>
+    [Fact]
+    public void Nested_maps_are_copied_once()
+    {
+        var text = EncodedRecord.Empty.With("a"u8, new string('x', 100_000));
+        var nested = Enumerable
+            .Range(0, 50)
+            .Aggregate(text, static (inner, _) => EncodedRecord.Empty.WithEncoded("a"u8, inner.Encoded));
+        var before = GC.GetAllocatedBytesForCurrentThread();
+
+        var copy = EncodedRecord.Decode(nested.Encoded);
+
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 1_000_000);
+        Assert.Equal(nested.Encoded, copy.Encoded);
+    }
+
+    /// <summary>Bug: each field copied those before it, so an entry with 20,000 unknown fields took 16 s to list.</summary>
+    [Fact]
+    public void Unknown_fields_are_collected_in_one_pass()
+    {
+        var unknown = Enumerable
+            .Range(0, 200)
+            .Aggregate(
+                EncodedRecord.Empty,
+                static (record, n) => record.With(Encoding.UTF8.GetBytes($"u{n}"), new string('x', 500))
+            );
+        var all = unknown.With("SecretID"u8, "other");
+        var before = GC.GetAllocatedBytesForCurrentThread();
+
+        var rest = all.Without(Token);
+
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 1_000_000);
+        Assert.Equal(unknown.Encoded, rest.Encoded);
     }
 
     [Fact]
