@@ -149,11 +149,17 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
             return null;
         }
 
-        var ids = new List<string>();
+        var (own, ids) = (name.Id, new List<string>());
         foreach (var change in ChangesOf(failover, name.Service).TakeWhile(_ => !compilation.HasFailed))
         {
             compilation.Count(StepBytes);
-            if (name.With(change, compilation.Own.Datacenter) is var other && other.Id != name.Id)
+            var other = name.With(change, compilation.Own.Datacenter);
+            if (other.Id == own)
+            {
+                // The target is left out, but its ID was made. Resolve counts those of the others.
+                compilation.Count(own.Length);
+            }
+            else
             {
                 var (resolved, entry, _) = Resolve(other, failover.SamenessGroup);
                 ids.Add(targets.Add(resolved, entry).ID);

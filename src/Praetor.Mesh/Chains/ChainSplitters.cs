@@ -38,13 +38,10 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
                     .TakeWhile(_ => !compilation.HasFailed)
                     .Select(split => Follow(split, target.Service, depth)),
             ];
-            _nested[key] = node with
-            {
-                Splits = splits,
-                LoadBalancer = splits
-                    .Select(split => compilation.Nodes.GetValueOrDefault(split.NextNode)?.LoadBalancer)
-                    .FirstOrDefault(static balancer => balancer?.IsHashBased() == true),
-            };
+            var balancer = splits
+                .Select(split => compilation.Nodes.GetValueOrDefault(split.NextNode)?.LoadBalancer)
+                .FirstOrDefault(static it => it?.IsHashBased() == true);
+            _nested[key] = compilation.Counted(node with { LoadBalancer = balancer }) with { Splits = splits };
         }
 
         return key;

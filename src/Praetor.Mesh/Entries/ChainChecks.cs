@@ -13,7 +13,7 @@ namespace Praetor.Mesh.Entries;
 /// <param name="before">The entries without the change.</param>
 /// <param name="changed">The entry that is written or deleted.</param>
 /// <param name="isDeleted">Which of the two.</param>
-internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isDeleted, ChainLimits limits)
+internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isDeleted)
 {
     private const string Wildcard = "*";
 
@@ -21,9 +21,6 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
 
     // Of the chains that were compiled, what gateways and intentions depend on.
     private readonly Dictionary<string, (string Protocol, bool IsRouted)> _compiled = new(StringComparer.Ordinal);
-
-    // Of the chains that depend on the change.
-    private long _bytes;
 
     /// <summary>The first fault, in Consul's words; null if there is none.</summary>
     public string? Fault()
@@ -89,7 +86,7 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
         var chain = CheckedChain.Of(_after, service, changed);
         if (chain is not null)
         {
-            if ((chain.Fault ?? FaultOfLimits(service, chain)) is { } fault)
+            if (chain.Fault is { } fault)
             {
                 return fault;
             }
@@ -102,32 +99,6 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
             ? null
             : exports.FaultOfResolvers(service)
                 ?? (chain?.DependsOn(changed) == false ? null : FaultOfExportedTargets(service));
-    }
-
-    /// <summary>A chain counts only for the writes that it depends on, so that it cannot bar the writes of other services.</summary>
-    private string? FaultOfLimits(string service, CheckedChain chain)
-    {
-        // A first intention makes the chain of its destination one that nearly every write checks.
-        var isTouched =
-            changed.Kind == ConfigEntryKinds.ServiceIntentions
-                ? before.Find(changed.Kind, service) is null
-                : chain.DependsOn(changed);
-        if (limits == default || !isTouched)
-        {
-            return null;
-        }
-
-        _bytes += chain.Bytes;
-        return limits switch
-        {
-            { HasConsulServers: true } when chain.StopsConsul =>
-                $"discovery chain {GoQuote.Quote(service)} has nested splitters with header changes that would stop the servers of Consul in this cluster",
-            { BoundsCost: true } when chain.Bytes > ChainLimits.BytesMax =>
-                $"discovery chain {GoQuote.Quote(service)} would be larger than {ChainLimits.BytesMax} bytes, which needs mesh:write",
-            { BoundsCost: true } when _bytes > ChainLimits.SumBytesMax =>
-                $"the discovery chains that depend on this entry are larger than {ChainLimits.SumBytesMax} bytes in sum, which needs mesh:write",
-            _ => null,
-        };
     }
 
     private string? FaultOfExportedTargets(string service) =>

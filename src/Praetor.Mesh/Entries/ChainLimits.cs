@@ -1,16 +1,73 @@
+using Praetor.Foundation.Text;
+using Praetor.Model.ConfigEntries;
+
 namespace Praetor.Mesh.Entries;
 
 /// <summary>
-/// What a leader demands of the chains of a write before it proposes it, beyond the checks that every server makes when it applies the log.
-/// The default demands nothing.
+/// What a leader demands of all discovery chains before it proposes a change, beyond the checks that every server makes when it applies the
+/// log. The default demands nothing.
 /// </summary>
-/// <param name="BoundsCost">Whether the chains that depend on the write must be cheap to compile.</param>
+/// <remarks>
+/// All chains count, not only those that this change makes the servers compile: a write of <c>proxy-defaults</c> compiles the others too, and
+/// a redirect of a hundred bytes repeats a whole chain. What is over a limit already may change as long as it does not grow.
+/// </remarks>
+/// <param name="BoundsCost">Whether the chains must be cheap to compile.</param>
 /// <param name="HasConsulServers">Whether servers of Consul will compile them too.</param>
 public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers)
 {
-    /// <summary>For one chain: a router with 2,000 routes, or some 20 ms of the compiler.</summary>
-    public const int BytesMax = 2 * 1024 * 1024;
+    // For one chain: a router with 2,000 routes, or some 20 ms of the compiler.
+    private const int BytesMax = 2 * 1024 * 1024;
 
-    /// <summary>For all chains that depend on one write. It leaves room for a service to which hundreds of routers lead.</summary>
-    public const int SumBytesMax = 8 * BytesMax;
+    // So much of each chain, some 16 routes, does not count for the sum: a token that uses up the sum does not bar the usual entries of others.
+    private const int BytesFree = 16 * 1024;
+
+    // A thousand routers with 50 routes each.
+    private const int SumBytesMax = 16 * BytesMax;
+
+    /// <summary>Why an entry is not written or deleted; null if the limits allow it.</summary>
+    internal string? FaultOf(EntrySet before, ConfigEntry changed, bool isDeleted)
+    {
+        if (this == default)
+        {
+            return null;
+        }
+
+        var sizes = CheckedChain
+            .AllIn(before, changed: null)
+            .ToDictionary(static it => it.Service, static it => it.Bytes, StringComparer.Ordinal);
+        var room = Math.Max(SumBytesMax, sizes.Values.Sum(ShareOfSum));
+        foreach (
+            var chain in CheckedChain.AllIn(
+                before.With(changed.Kind, changed.Name, isDeleted ? null : changed),
+                changed
+            )
+        )
+        {
+            if (HasConsulServers && chain.StopsConsul && (chain.DependsOn(changed) || IsFirstIntention(chain)))
+            {
+                return $"discovery chain {GoQuote.Quote(chain.Service)} has nested splitters with header changes that would stop the servers of Consul in this cluster";
+            }
+
+            if (BoundsCost && chain.Bytes > Math.Max(BytesMax, sizes.GetValueOrDefault(chain.Service)))
+            {
+                return $"discovery chain {GoQuote.Quote(chain.Service)} would be larger than {BytesMax} bytes, which needs mesh:write";
+            }
+
+            room -= ShareOfSum(chain.Bytes);
+            if (BoundsCost && room < 0)
+            {
+                return $"the discovery chains above {BytesFree} bytes would be larger than {SumBytesMax} bytes in sum, which needs mesh:write";
+            }
+        }
+
+        return null;
+
+        // It makes the chain of its destination one that nearly every write compiles.
+        bool IsFirstIntention(CheckedChain chain) =>
+            changed.Kind == ConfigEntryKinds.ServiceIntentions
+            && changed.Name == chain.Service
+            && before.Find(changed.Kind, changed.Name) is null;
+    }
+
+    private static long ShareOfSum(long bytes) => Math.Max(0, bytes - BytesFree);
 }

@@ -20,11 +20,10 @@ internal sealed class CheckedChain
     private static readonly ConditionalWeakTable<ConfigEntry, CheckedChain> Kept = [];
 
     private readonly Dictionary<(string Kind, string Name), ConfigEntry?> _inputs = [];
-    private readonly string _service;
 
     private CheckedChain(EntrySet entries, string service)
     {
-        _service = service;
+        Service = service;
         var (chain, compilation) = Compile(
             new EntrySet((kind, name) => _inputs[(kind, name)] = entries.Find(kind, name), entries.OfKind),
             service
@@ -34,6 +33,8 @@ internal sealed class CheckedChain
             ? ("", false)
             : (chain.Protocol, chain.Nodes?[chain.StartNode].Resolver is null);
     }
+
+    public string Service { get; }
 
     /// <summary>Why the chain cannot be compiled; null if it can.</summary>
     public string? Fault { get; }
@@ -49,6 +50,17 @@ internal sealed class CheckedChain
     /// <inheritdoc cref="Compilation.StopsConsul"/>
     public bool StopsConsul { get; }
 
+    /// <summary>The results for all services, one at a time. Intentions may spell a name in another way, which gives another chain.</summary>
+    /// <inheritdoc cref="Of" path="/param"/>
+    public static IEnumerable<CheckedChain> AllIn(EntrySet entries, ConfigEntry? changed) =>
+        RoutingEntries
+            .AllIn(entries)
+            .Concat(entries.OfKind(ConfigEntryKinds.ServiceIntentions))
+            .Select(static it => it.Name)
+            .Distinct(StringComparer.Ordinal)
+            .Select(service => Of(entries, service, changed))
+            .OfType<CheckedChain>();
+
     /// <summary>The result for a service; null if it has no router, splitter or resolver, since such a chain cannot fail.</summary>
     /// <param name="entries">With the change.</param>
     /// <param name="service">The service of the chain.</param>
@@ -63,7 +75,7 @@ internal sealed class CheckedChain
             return null;
         }
 
-        if (Kept.TryGetValue(first, out var kept) && kept._service == service && kept.HoldsIn(entries))
+        if (Kept.TryGetValue(first, out var kept) && kept.Service == service && kept.HoldsIn(entries))
         {
             return kept;
         }
@@ -81,11 +93,8 @@ internal sealed class CheckedChain
         ChainCompiler.Run(entries, new() { Name = service, EvaluateInDatacenter = Datacenter }, trustDomain: "");
 
     /// <summary>Whether the compiler has looked for the entry of this kind and name.</summary>
-    public bool DependsOn(ConfigEntry entry)
-    {
-        var name = entry.Name;
-        return _inputs.Keys.Any(input => input.Kind == entry.Kind && NameCase.Same(input.Name, name));
-    }
+    public bool DependsOn(ConfigEntry entry) =>
+        _inputs.Keys.Any(input => input.Kind == entry.Kind && NameCase.Same(input.Name, entry.Name));
 
     private bool HoldsIn(EntrySet entries) =>
         _inputs.All(input => ReferenceEquals(entries.Find(input.Key.Kind, input.Key.Name), input.Value));

@@ -16,11 +16,12 @@ public static class EntryChecks
         FaultOfDecoded(() =>
             FaultOfKind(entries, entry)
             ?? SamenessChecks.FaultOfWrite(entries, entry)
-            ?? new ChainChecks(entries, entry, isDeleted: false, limits).Fault()
+            ?? limits.FaultOf(entries, entry, isDeleted: false)
+            ?? new ChainChecks(entries, entry, isDeleted: false).Fault()
         );
 
     /// <summary>Why a stored entry cannot be deleted from a set, in Consul's words; null if it can.</summary>
-    public static string? FaultOfDeletion(EntrySet entries, ConfigEntry stored) =>
+    public static string? FaultOfDeletion(EntrySet entries, ConfigEntry stored, ChainLimits limits = default) =>
         FaultOfDecoded(() =>
             (stored.Kind == ConfigEntryKinds.JwtProvider ? FaultOfProviderInUse(entries, stored.Name) : null)
             ?? (
@@ -28,7 +29,8 @@ public static class EntryChecks
                     ? SamenessChecks.FaultOfDeletion(entries, stored.Name)
                     : null
             )
-            ?? new ChainChecks(entries, stored, isDeleted: true, limits: default).Fault()
+            ?? limits.FaultOf(entries, stored, isDeleted: true)
+            ?? new ChainChecks(entries, stored, isDeleted: true).Fault()
         );
 
     /// <summary>The services whose chains stop a server of Consul 1.16 that compiles them.</summary>

@@ -5,7 +5,7 @@ using Praetor.Model.ConfigEntries.Routing;
 
 namespace Praetor.Mesh.Entries;
 
-/// <summary>What the chain of a service must not contain while the service is exported to a peer. The texts are Consul's.</summary>
+/// <summary>What the chain of a service must not contain while the service is exported to a peer. The texts are Consul's. Not to be used again after a fault.</summary>
 internal sealed class ExportChecks(EntrySet entries)
 {
     private const string Wildcard = "*";
@@ -22,6 +22,10 @@ internal sealed class ExportChecks(EntrySet entries)
         select service.Name,
         StringComparer.Ordinal
     );
+
+    // The services whose entries were followed already, and had no fault. Many exported services may lead to the same large entries.
+    private readonly HashSet<string> _splitters = new(NameCase.Comparer);
+    private readonly HashSet<string> _resolvers = new(NameCase.Comparer);
 
     public bool IsExported(string service) =>
         service != Wildcard
@@ -45,16 +49,19 @@ internal sealed class ExportChecks(EntrySet entries)
             reached.AddRange(RoutingEntries.ServicesNamedBy(router));
         }
 
-        var fault = Extend(Extend(reached, ConfigEntryKinds.ServiceSplitter), ConfigEntryKinds.ServiceResolver)
+        var fault = Extend(
+                Extend(reached, ConfigEntryKinds.ServiceSplitter, _splitters),
+                ConfigEntryKinds.ServiceResolver,
+                _resolvers
+            )
             .Select(name => FaultOf(entries.ResolverOf(name) ?? ServiceResolver.Empty))
             .FirstOrDefault(static it => it is not null);
         return fault is null ? null : $"peer exported service {GoQuote.Quote(service)} {fault}";
     }
 
-    /// <summary>The services, and all that entries of one kind lead to from them, each once.</summary>
-    private List<string> Extend(List<string> services, string kind)
+    /// <summary>The services, and all that entries of one kind lead to from them, without those that were seen before.</summary>
+    private List<string> Extend(List<string> services, string kind, HashSet<string> seen)
     {
-        var seen = new HashSet<string>(NameCase.Comparer);
         var all = services.FindAll(seen.Add);
         for (var at = 0; at < all.Count; at++)
         {

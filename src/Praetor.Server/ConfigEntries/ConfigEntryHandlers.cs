@@ -117,12 +117,18 @@ internal sealed class ConfigEntryHandlers(
         return (
                 DenialOfWrite(request.Entry, caller.Rights)
                 ?? await intentions.FaultOfChangeAsync(request.Entry.Kind, cancellationToken)
-            ) ?? await turns.RunAsync(caller.Rights, (_, _) => RemoveAsync(request, caller.Rights), cancellationToken);
+            )
+            ?? await turns.RunAsync(
+                caller.Rights,
+                (_, limits) => RemoveAsync(request, caller.Rights, limits),
+                cancellationToken
+            );
     }
 
     private async ValueTask<RpcResult<ConfigEntryDeleteResponse>> RemoveAsync(
         ConfigEntryRequest request,
-        Authorizer rights
+        Authorizer rights,
+        EntryLimits limits
     )
     {
         // Also with a condition. So no kind reaches the log that Consul's servers do not know: they would stop at it.
@@ -136,7 +142,14 @@ internal sealed class ConfigEntryHandlers(
             return denial;
         }
 
-        // Nor do other fields of the caller, which they might not be able to decode.
+        // As in the log, a condition that fails comes before the checks.
+        var holds = request.Op != ConfigEntryOp.DeleteCas || request.Entry.ModifyIndex == stored.ModifyIndex;
+        if (holds && limits.FaultOfDeletion(stored) is { } fault)
+        {
+            return fault;
+        }
+
+        // No other field of the caller reaches the log: Consul's servers might not be able to decode it.
         var named = ConfigEntry.ForDeletion(request.Entry.Kind, request.Entry.Name, request.Entry.ModifyIndex);
         var op = request.Op == ConfigEntryOp.DeleteCas ? ConfigEntryOp.DeleteCas : ConfigEntryOp.Delete;
         var result = await ProposeAsync(request with { Entry = named, Op = op });
@@ -258,6 +271,7 @@ internal sealed class ConfigEntryHandlers(
             ? rights.RequireForCode(ProxyCode.In(entry.As<ServiceDefaults>()))
             : RoutingEntries
                 .ServicesNamedBy(entry)
+                .Distinct(StringComparer.Ordinal)
                 .Select(service => rights.RequireChainRead(view, service))
                 .FirstOrDefault(static denial => denial is not null);
 

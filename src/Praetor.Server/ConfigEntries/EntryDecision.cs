@@ -1,5 +1,7 @@
+using System.Text.Json;
 using Praetor.Foundation.Wire;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.Json;
 using Praetor.Model.Rpc;
 using Praetor.Server.Catalog;
 using Praetor.State;
@@ -42,6 +44,10 @@ internal static class EntryDecision
         {
             normalized = kind.Normalize(entry);
             fault = NameLength.FaultOf(("Name", normalized.Name)) ?? kind.FaultOf(normalized);
+
+            // Fields that no record has are first read here. One that has no JSON would break every listing of the kind.
+            using var json = new Utf8JsonWriter(Stream.Null, GoJson.Compact);
+            normalized.WriteJson(json);
         }
         catch (WireFormatException malformed)
         {

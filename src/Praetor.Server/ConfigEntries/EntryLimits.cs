@@ -1,3 +1,4 @@
+using System.Text;
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
@@ -7,6 +8,7 @@ using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
+using Praetor.Server.Catalog;
 using Praetor.State;
 
 namespace Praetor.Server.ConfigEntries;
@@ -58,7 +60,11 @@ internal sealed class EntryLimits(StateView view, Authorizer rights, string? con
         _limits == default
             ? null
             : FaultOfNewerFields(entry, consulServer)
-                ?? ErrorOf(FaultOfSize(entry) ?? EntryChecks.FaultOfWrite(view.EntrySet(null).Value, entry, _limits));
+                ?? ErrorOf(
+                    FaultOfSize(entry)
+                        ?? FaultOfNames(entry)
+                        ?? EntryChecks.FaultOfWrite(view.EntrySet(null).Value, entry, _limits)
+                );
 
     /// <summary>The same for the entry that the change of one intention leaves.</summary>
     public RpcError? FaultOf(string op, IntentionMutation mutation) =>
@@ -70,6 +76,15 @@ internal sealed class EntryLimits(StateView view, Authorizer rights, string? con
                 { Entry: { } entry, IsDeleted: false } => FaultOf(entry),
                 _ => null,
             };
+
+    /// <summary>The same for a deletion. It can enlarge a chain, since a splitter hides the resolver of its service.</summary>
+    public RpcError? FaultOfDeletion(ConfigEntry stored) =>
+        _limits == default ? null : ErrorOf(EntryChecks.FaultOfDeletion(view.EntrySet(null).Value, stored, _limits));
+
+    private string? FaultOfNames(ConfigEntry entry) =>
+        _limits.BoundsCost
+            ? NameLength.FaultOf(("A name in the entry", EntryNames.In(entry).MaxBy(Encoding.UTF8.GetByteCount) ?? ""))
+            : null;
 
     /// <summary>An entry that an operator or Consul has made larger than a limit may still be changed, as long as it does not grow.</summary>
     private string? FaultOfSize(ConfigEntry entry)

@@ -9,6 +9,12 @@ public sealed class ChainLimitsTests
 {
     private static readonly ChainLimits Bounded = new(BoundsCost: true, HasConsulServers: false);
 
+    private static readonly ConfigEntry Large = Entry(
+        "service-resolver",
+        "large",
+        $"'LoadBalancer':{{'Policy':'maglev','HashPolicies':[{{'Field':'header','FieldValue':'{new string('x', 400_000)}'}}]}}"
+    );
+
     /// <summary>Bug: only the result of a merge counted, so 50 KB of entries took every server seconds at each write.</summary>
     [Fact]
     public void Headers_that_a_merge_drops_count_for_the_size_of_a_chain()
@@ -28,7 +34,7 @@ public sealed class ChainLimitsTests
     }
 
     [Fact]
-    public void Costly_chain_bars_the_writes_that_it_depends_on_and_no_others()
+    public void Costly_chain_bars_the_changes_that_enlarge_it_and_no_others()
     {
         var router = Entry(
             "service-router",
@@ -46,11 +52,92 @@ public sealed class ChainLimitsTests
         );
         Assert.EndsWith(
             "needs mesh:write",
-            EntryChecks.FaultOfWrite(SetOf(AllHttp, router), intention, Bounded),
+            EntryChecks.FaultOfWrite(
+                stored,
+                Entry("service-resolver", "s1", "'Redirect':{'Datacenter':'dc2'}"),
+                Bounded
+            ),
             StringComparison.Ordinal
         );
         Assert.Null(EntryChecks.FaultOfWrite(stored, Entry("service-defaults", "db"), Bounded));
         Assert.Null(EntryChecks.FaultOfWrite(stored, intention, Bounded));
+    }
+
+    /// <summary>Bug: targets that equal their own resolver's did not count, and neither did deletions: all writes stopped for 20 s.</summary>
+    [Fact]
+    public void Deletion_that_uncovers_a_costly_failover_is_refused()
+    {
+        var splitter = Entry("service-splitter", "a", "'Splits':[{'Weight':100,'Service':'b'}]");
+        var stored = SetOf(
+            AllHttp,
+            splitter,
+            Entry("service-resolver", "a", $"'Redirect':{{'Service':'b','Datacenter':'{new string('d', 1000)}'}}"),
+            Entry("service-resolver", "b", $"'Failover':{{'*':{{'Targets':[{Times(3000, "{'Service':'b'}")}]}}}}")
+        );
+
+        Assert.EndsWith(
+            "needs mesh:write",
+            EntryChecks.FaultOfDeletion(stored, splitter, Bounded),
+            StringComparison.Ordinal
+        );
+    }
+
+    /// <summary>Bug: 450 KB of entries gave a chain of 200 MB.</summary>
+    [Fact]
+    public void Load_balancer_counts_for_each_splitter_that_repeats_it()
+    {
+        string[] spellings = ["abc", "abC", "aBc", "aBC", "Abc", "AbC"];
+        var routes = string.Join(',', spellings.Select(static name => $"{{'Destination':{{'Service':'{name}'}}}}"));
+        var stored = SetOf(
+            AllHttp,
+            Large,
+            Entry("service-splitter", "abc", "'Splits':[{'Weight':100,'Service':'large'}]")
+        );
+
+        Assert.EndsWith(
+            "needs mesh:write",
+            EntryChecks.FaultOfWrite(stored, Entry("service-router", "web", $"'Routes':[{routes}]"), Bounded),
+            StringComparison.Ordinal
+        );
+    }
+
+    /// <summary>Bug: chains were added one by one without a limit, and a write of proxy-defaults compiled all of them.</summary>
+    [Fact]
+    public void Large_chains_are_limited_in_sum_and_leave_room_for_small_ones()
+    {
+        List<ConfigEntry> redirects = [.. Enumerable.Range(0, 100).Select(static n => Redirect($"r{n}", to: "large"))];
+        var stored = SetOf([Large, .. redirects]);
+
+        Assert.Contains(
+            "in sum",
+            EntryChecks.FaultOfWrite(stored, Redirect("web", to: "large"), Bounded),
+            StringComparison.Ordinal
+        );
+        Assert.Null(EntryChecks.FaultOfWrite(stored, Redirect("web", to: "small"), Bounded));
+        Assert.Null(EntryChecks.FaultOfDeletion(stored, redirects[0], Bounded));
+    }
+
+    [Fact]
+    public void Entries_that_many_exported_services_lead_to_are_followed_once()
+    {
+        var exports = Entry("exported-services", "default", "'Services':[{'Name':'*','Consumers':[{'Peer':'p'}]}]");
+        var stored = SetOf(
+            Enumerable
+                .Range(0, 200)
+                .Select(static n => Entry("service-resolver", $"s{n}", $"'Failover':{{'*':{{'Service':'s{n + 1}'}}}}"))
+        );
+        var lookups = 0;
+        var counting = new EntrySet(
+            (kind, name) =>
+            {
+                lookups++;
+                return stored.Find(kind, name);
+            },
+            stored.OfKind
+        );
+
+        Assert.Null(EntryChecks.FaultOfWrite(counting, exports));
+        Assert.InRange(lookups, 200, 200 * 10);
     }
 
     /// <summary>The chain of web is two steps from the resolver, so the change itself is accepted.</summary>
@@ -94,6 +181,9 @@ public sealed class ChainLimitsTests
         );
         Assert.Equal(["a"], EntryChecks.ChainsThatStopConsul(SetOf(AllHttp, inner, outer)));
     }
+
+    private static ConfigEntry Redirect(string service, string to) =>
+        Entry("service-resolver", service, $"'Redirect':{{'Service':'{to}'}}");
 
     private static string Times(int count, string element) => string.Join(',', Enumerable.Repeat(element, count));
 }

@@ -1,3 +1,4 @@
+using System.Text;
 using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
@@ -249,6 +250,37 @@ public sealed class LimitedWriterTests : IAsyncLifetime
             "The entry has a key twice",
             (await _server.TryWriteAsync(new("service-intentions", EncodedRecord.Decode(twice)), _web))?.Text
         );
+    }
+
+    /// <summary>Bug: it was stored, and every listing of its kind then failed with status 500.</summary>
+    [Theory]
+    [InlineData("LastTransitionTime", "a178")]
+    [InlineData("TTL", "cfffffffffffffffff")]
+    [InlineData("Other", "810101")]
+    public async Task Unknown_field_without_a_JSON_form_is_refused(string name, string value)
+    {
+        var entry = Entry("service-defaults", "web");
+        var content = entry.Content.WithEncoded(Encoding.UTF8.GetBytes(name), Convert.FromHexString(value));
+
+        Assert.StartsWith(
+            "msgpack:",
+            (await _server.TryWriteAsync(entry with { Content = content }, _web))?.Text,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Theory]
+    [InlineData("service-defaults", "'ExternalSNI':'LONG'")]
+    [InlineData("service-router", "'Routes':[{'Destination':{'Namespace':'LONG'}}]")]
+    [InlineData("service-splitter", "'Splits':[{'Weight':100,'Service':'webLONG'}]")]
+    [InlineData("service-resolver", "'Redirect':{'Datacenter':'LONG'}")]
+    [InlineData("service-resolver", "'Failover':{'*':{'Targets':[{'Peer':'LONG'}]}}")]
+    [InlineData("service-intentions", "'Sources':[{'Name':'LONG','Action':'deny'}]")]
+    public async Task Names_within_an_entry_are_limited(string kind, string fields)
+    {
+        var entry = Entry(kind, "web", fields.Replace("LONG", new string('x', 1025), StringComparison.Ordinal));
+
+        Assert.Equal("A name in the entry is longer than 1024 bytes", (await _server.TryWriteAsync(entry, _web))?.Text);
     }
 
     /// <summary>Bug: a gateway named any destination, and a read with merge-central-config showed the defaults of that service.</summary>
