@@ -24,6 +24,9 @@ public abstract class ConfigEntryKind(string name)
     /// <summary>Why a normalized entry is not allowed, in Consul's words; null if it is.</summary>
     public abstract string? FaultOf(ConfigEntry entry);
 
+    /// <summary>Whether a field that the record of the kind does not have is set, and so would be shown beside the others.</summary>
+    public abstract bool HasUnknownFields(ConfigEntry entry);
+
     /// <summary>Appends the entry as Consul shows it.</summary>
     public abstract void WriteJson(Utf8JsonWriter writer, ConfigEntry entry);
 }
@@ -48,10 +51,16 @@ internal sealed class ConfigEntryKind<T>(string name) : ConfigEntryKind(name)
 
     public override string? FaultOf(ConfigEntry entry) => entry.As<T>().Fault();
 
+    public override bool HasUnknownFields(ConfigEntry entry) =>
+        !UntypedEntryJson.IsEmpty(new MsgPackReader(UnknownFieldsOf(entry).Encoded));
+
+    private static EncodedRecord UnknownFieldsOf(ConfigEntry entry) =>
+        entry.Content.Without(EncodedRecord.Of(entry.As<T>()));
+
     public override void WriteJson(Utf8JsonWriter writer, ConfigEntry entry)
     {
         var record = entry.As<T>();
-        var others = entry.Content.Without(EncodedRecord.Of(record));
+        var others = UnknownFieldsOf(entry);
         if (others == EncodedRecord.Empty)
         {
             record.WriteJson(writer);

@@ -111,7 +111,7 @@ internal static class UntypedEntryJson
     }
 
     /// <summary>Looks ahead: the reader is a copy.</summary>
-    private static bool IsEmpty(MsgPackReader reader)
+    public static bool IsEmpty(MsgPackReader reader)
     {
         switch (reader.NextKind)
         {

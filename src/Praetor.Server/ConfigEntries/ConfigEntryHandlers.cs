@@ -74,7 +74,7 @@ internal sealed class ConfigEntryHandlers(
         EntryLimits limits
     )
     {
-        if (!EntryDecision.OfWrite(request.Entry, view, limits.RecordsMax).TryGet(out var entry, out var refusal))
+        if (!EntryDecision.OfWrite(request.Entry, view, limits.IsLimited).TryGet(out var entry, out var refusal))
         {
             return refusal;
         }

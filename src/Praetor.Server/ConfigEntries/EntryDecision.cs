@@ -1,7 +1,5 @@
-using System.Text.Json;
 using Praetor.Foundation.Wire;
 using Praetor.Model.ConfigEntries;
-using Praetor.Model.Json;
 using Praetor.Model.Rpc;
 using Praetor.Server.Catalog;
 using Praetor.State;
@@ -11,11 +9,15 @@ namespace Praetor.Server.ConfigEntries;
 /// <summary>Decides what of a client's configuration entry goes into the log. Pure.</summary>
 internal static class EntryDecision
 {
+    // They are shown unchecked: one without a JSON form breaks every listing of the kind, and a Go client takes "name" for the entry's name.
+    private const string UnknownFields =
+        "The entry has a field that this version does not know, which needs mesh:write";
+
     /// <summary>The entry as it is stored; null if the state has one that says the same; or why it is refused.</summary>
     /// <param name="entry">As the client sent it.</param>
     /// <param name="view">The state on which it will be applied.</param>
-    /// <param name="recordsMax">See <see cref="EntryLimits.RecordsMax"/>.</param>
-    public static RpcResult<ConfigEntry?> OfWrite(ConfigEntry entry, StateView view, int recordsMax)
+    /// <param name="isLimited">See <see cref="EntryLimits.IsLimited"/>.</param>
+    public static RpcResult<ConfigEntry?> OfWrite(ConfigEntry entry, StateView view, bool isLimited)
     {
         if (ConfigEntryKinds.FindWritable(entry.Kind) is not { } kind)
         {
@@ -28,9 +30,12 @@ internal static class EntryDecision
             return RpcError.Invalid(unstorable);
         }
 
-        if (StoredValues.RecordsIn(entry.Content.Encoded) > recordsMax)
+        // Before it is decoded: one byte of an empty record becomes kilobytes.
+        if (isLimited && StoredValues.RecordsIn(entry.Content.Encoded) > ConfigEntry.RecordsMax)
         {
-            return RpcError.Invalid($"The entry has more than {recordsMax} records, which needs mesh:write");
+            return RpcError.Invalid(
+                $"The entry has more than {ConfigEntry.RecordsMax} records, which needs mesh:write"
+            );
         }
 
         if (entry.HasRepeatedKey())
@@ -43,11 +48,10 @@ internal static class EntryDecision
         try
         {
             normalized = kind.Normalize(entry);
-            fault = NameLength.FaultOf(("Name", normalized.Name)) ?? kind.FaultOf(normalized);
-
-            // Fields that no record has are first read here. One that has no JSON would break every listing of the kind.
-            using var json = new Utf8JsonWriter(Stream.Null, GoJson.Compact);
-            normalized.WriteJson(json);
+            fault =
+                NameLength.FaultOf(("Name", normalized.Name))
+                ?? kind.FaultOf(normalized)
+                ?? (isLimited && kind.HasUnknownFields(normalized) ? UnknownFields : null);
         }
         catch (WireFormatException malformed)
         {

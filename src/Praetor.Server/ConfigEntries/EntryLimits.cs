@@ -34,8 +34,8 @@ internal sealed class EntryLimits(StateView view, Authorizer rights, string? con
         HasConsulServers: consulServer is not null
     );
 
-    /// <summary>How many records an entry may have before it is decoded: one byte of an empty record becomes kilobytes.</summary>
-    public int RecordsMax => _limits.BoundsCost ? ConfigEntry.RecordsMax : int.MaxValue;
+    /// <summary>Whether the token lacks <c>mesh:write</c>.</summary>
+    public bool IsLimited => _limits.BoundsCost;
 
     /// <summary>Why a server of Consul must not get an entry; null if it may, or if there is no such server.</summary>
     public static RpcError? FaultOfNewerFields(ConfigEntry entry, string? consulServer)

@@ -94,7 +94,7 @@ public sealed class RecordedStepsTests
                         is { Op: ConfigEntryOp.Upsert, Entry: { Name: not "" } written }
                         && ProxyProtocol.TryCopy(written, out _, out _) => (
                     true,
-                    EntryDecision.OfWrite(written, _store.View(), limits.RecordsMax).Error ?? limits.FaultOf(written)
+                    EntryDecision.OfWrite(written, _store.View(), limits.IsLimited).Error ?? limits.FaultOf(written)
                 ),
                 _ => (false, null),
             };

@@ -252,20 +252,24 @@ public sealed class LimitedWriterTests : IAsyncLifetime
         );
     }
 
-    /// <summary>Bug: it was stored, and every listing of its kind then failed with status 500.</summary>
+    /// <summary>Bug: it was stored, and every listing of its kind then failed with status 500, or showed it under another name.</summary>
     [Theory]
     [InlineData("LastTransitionTime", "a178")]
     [InlineData("TTL", "cfffffffffffffffff")]
     [InlineData("Other", "810101")]
-    public async Task Unknown_field_without_a_JSON_form_is_refused(string name, string value)
+    [InlineData("name", "a26462")]
+    public async Task Unknown_field_is_refused_unless_it_is_empty(string name, string value)
     {
         var entry = Entry("service-defaults", "web");
         var content = entry.Content.WithEncoded(Encoding.UTF8.GetBytes(name), Convert.FromHexString(value));
 
-        Assert.StartsWith(
-            "msgpack:",
+        Assert.Contains(
+            "does not know",
             (await _server.TryWriteAsync(entry with { Content = content }, _web))?.Text,
             StringComparison.Ordinal
+        );
+        Assert.Null(
+            await _server.TryWriteAsync(entry with { Content = content.WithNil(Encoding.UTF8.GetBytes(name)) }, _web)
         );
     }
 
