@@ -1,4 +1,4 @@
-"""Reads msgpack as Consul writes it: strings may hold any bytes, and there are no extensions."""
+"""Reads and writes msgpack as Consul does: strings may hold any bytes, and there are no extensions."""
 import io, struct
 
 NUMBERS = {0xca: "f", 0xcb: "d", 0xcc: "B", 0xcd: "H", 0xce: "I", 0xcf: "Q", 0xd0: "b", 0xd1: "h", 0xd2: "i", 0xd3: "q"}
@@ -35,3 +35,20 @@ def unpack_all(raw):
     while file.tell() < len(raw):
         values.append(unpack(file))
     return values
+
+
+def pack(value):
+    """A bytearray is taken as encoded already."""
+    if isinstance(value, bytearray):
+        return bytes(value)
+    if value is None or isinstance(value, bool):
+        return bytes(code for code, constant in CONSTANTS.items() if constant is value)
+    if isinstance(value, (int, float)):
+        code = 0xcb if isinstance(value, float) else 0xd3 if value < 0 else 0xcf
+        return struct.pack(">B" + NUMBERS[code], code, value)
+    if isinstance(value, list):
+        return struct.pack(">BI", 0xdd, len(value)) + b"".join(map(pack, value))
+    if isinstance(value, dict):
+        return struct.pack(">BI", 0xdf, len(value)) + b"".join(pack(key) + pack(inner) for key, inner in value.items())
+    raw = value.encode() if isinstance(value, str) else value
+    return struct.pack(">BI", 0xdb, len(raw)) + raw
