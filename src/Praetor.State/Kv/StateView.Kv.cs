@@ -1,5 +1,6 @@
 using Praetor.Foundation.Bytes;
 using Praetor.Model.Kv;
+using Praetor.State.Store;
 using Praetor.State.Tables;
 using Praetor.State.Watches;
 
@@ -102,12 +103,8 @@ public sealed partial class StateView
     /// </summary>
     private ulong DeletionAbove(ByteString prefix)
     {
-        var index = 0UL;
-        for (var length = 1; length < prefix.Length; length++)
-        {
-            index = Math.Max(index, Schema.Tombstones.Find(_view, prefix.Span[..length])?.Index ?? 0);
-        }
-
-        return index;
+        var above = new List<RadixLeaf>();
+        _view.Tree(Schema.Tombstones.Tree).AddPrefixesOf(prefix.Span, above);
+        return above.Select(static it => ((Tombstone)it.Value).Index).DefaultIfEmpty().Max();
     }
 }

@@ -59,19 +59,30 @@ internal readonly struct RadixTree(RadixNode? root, int count)
     /// <summary>The leaf with the longest key that the given key begins with; null if there is none.</summary>
     public RadixLeaf? LongestPrefix(ReadOnlySpan<byte> key)
     {
-        RadixLeaf? longest = null;
-        var node = Root;
-        while (node?.Inner is { } inner && inner.PathLength <= key.Length)
+        var found = new List<RadixLeaf>();
+        AddPrefixesOf(key, found);
+        return found.LastOrDefault();
+    }
+
+    /// <summary>Adds the leaves whose keys the given key begins with, the shortest first. The time is linear in the length of the key.</summary>
+    public void AddPrefixesOf(ReadOnlySpan<byte> key, List<RadixLeaf> found)
+    {
+        var (node, compared) = (Root, 0);
+        while (node?.Inner is { } inner && key[compared..].StartsWith(inner.Path[compared..]))
         {
-            if (inner.Terminal is { } terminal && key.StartsWith(terminal.Key))
+            if (inner.Terminal is { } terminal)
             {
-                longest = terminal;
+                found.Add(terminal);
             }
 
-            node = inner.PathLength < key.Length ? inner.Child(key[inner.PathLength]) : null;
+            compared = inner.PathLength;
+            node = compared < key.Length ? inner.Child(key[compared]) : null;
         }
 
-        return node is RadixLeaf leaf && key.StartsWith(leaf.Key) ? leaf : longest;
+        if (node is RadixLeaf leaf && key.StartsWith(leaf.Key))
+        {
+            found.Add(leaf);
+        }
     }
 
     /// <summary>All leaves whose keys begin with the prefix, in order of their bytes.</summary>

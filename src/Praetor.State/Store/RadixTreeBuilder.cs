@@ -9,6 +9,9 @@ namespace Praetor.State.Store;
 /// <remarks>Used by one thread. No method recurses: a chain of keys that nest may be deeper than a stack.</remarks>
 internal sealed class RadixTreeBuilder
 {
+    // A branch can outlive the leaf whose key it borrows as its path. If more of that key is unused, the branch takes a copy of its part.
+    private const int UnusedPathBytesMax = 1024;
+
     private readonly long _stamp;
     private RadixNode? _root;
     private int _count;
@@ -172,7 +175,8 @@ internal sealed class RadixTreeBuilder
 
     private RadixInner4 Split(RadixLeaf leaf, RadixNode present, int shared)
     {
-        var branching = new RadixInner4(leaf.Key, shared, _stamp);
+        var path = leaf.Key.Length - shared > UnusedPathBytesMax ? leaf.Key[..shared] : leaf.Key;
+        var branching = new RadixInner4(path, shared, _stamp);
         if (leaf.Key.Length == shared)
         {
             branching.Terminal = leaf;

@@ -95,11 +95,14 @@ internal sealed class WatchRegistry
                 {
                     _trees[tree].Covering(key, points);
                 }
-            }
 
-            foreach (var point in points)
-            {
-                WakeLocked(point, ref woken);
+                // At once: a point that was woken is gone, so the other keys with its prefix do not find it again.
+                foreach (var point in points)
+                {
+                    WakeLocked(point, ref woken);
+                }
+
+                points.Clear();
             }
         }
 

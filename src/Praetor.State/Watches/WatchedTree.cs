@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using Praetor.State.Store;
 
 namespace Praetor.State.Watches;
 
@@ -6,22 +7,22 @@ namespace Praetor.State.Watches;
 internal sealed class WatchedTree
 {
     private readonly Dictionary<byte[], WatchPoint> _keys = new(BytesComparer.Instance);
-    private readonly Dictionary<byte[], WatchPoint> _prefixes = new(BytesComparer.Instance);
 
-    // How many prefixes of which length: a changed key is looked up once for each length that occurs. There are as
-    // many lengths as clients have habits, some tens, however many watchers there are.
-    private readonly SortedList<int, int> _prefixLengths = [];
+    // A tree that is changed in place: one walk finds all prefixes of a key, however many lengths the watchers have chosen.
+    private readonly RadixTreeBuilder _prefixes = new(default, stamp: 1);
+    private readonly List<RadixLeaf> _found = [];
 
     public WatchPoint PointFor(WatchedRange range)
     {
-        var points = range.IsPrefix ? _prefixes : _keys;
-        if (!points.TryGetValue(range.Key, out var point))
+        if (!range.IsPrefix)
         {
-            points[range.Key] = point = new WatchPoint(range);
-            if (range.IsPrefix)
-            {
-                _prefixLengths[range.Key.Length] = _prefixLengths.GetValueOrDefault(range.Key.Length) + 1;
-            }
+            return _keys.TryGetValue(range.Key, out var exact) ? exact : _keys[range.Key] = new WatchPoint(range);
+        }
+
+        if (_prefixes.Current.Find(range.Key)?.Value is not WatchPoint point)
+        {
+            point = new WatchPoint(range);
+            _prefixes.Set(new RadixLeaf(range.Key, point));
         }
 
         return point;
@@ -29,22 +30,13 @@ internal sealed class WatchedTree
 
     public void Drop(WatchPoint point)
     {
-        var key = point.Range.Key;
-        if (!point.Range.IsPrefix)
+        if (point.Range.IsPrefix)
         {
-            _keys.Remove(key);
-            return;
-        }
-
-        _prefixes.Remove(key);
-        var remaining = _prefixLengths[key.Length] - 1;
-        if (remaining == 0)
-        {
-            _prefixLengths.Remove(key.Length);
+            _prefixes.Remove(point.Range.Key);
         }
         else
         {
-            _prefixLengths[key.Length] = remaining;
+            _keys.Remove(point.Range.Key);
         }
     }
 
@@ -56,24 +48,22 @@ internal sealed class WatchedTree
             points.Add(exact);
         }
 
-        foreach (var length in _prefixLengths.Keys)
+        _prefixes.Current.AddPrefixesOf(key, _found);
+        foreach (var leaf in _found)
         {
-            if (length > key.Length)
-            {
-                break;
-            }
-
-            if (_prefixes.GetAlternateLookup<ReadOnlySpan<byte>>().TryGetValue(key[..length], out var prefix))
-            {
-                points.Add(prefix);
-            }
+            points.Add((WatchPoint)leaf.Value);
         }
+
+        _found.Clear();
     }
 
     public void All(List<WatchPoint> points)
     {
         points.AddRange(_keys.Values);
-        points.AddRange(_prefixes.Values);
+        foreach (var leaf in _prefixes.Current.Prefix([]))
+        {
+            points.Add((WatchPoint)leaf.Value);
+        }
     }
 
     private sealed class BytesComparer

@@ -165,6 +165,23 @@ public sealed class KvTests
         Assert.Equal([ByteString.Copy([0xff]), odd], _state.Now.KvListKeys(null, default, default).Value);
     }
 
+    /// <summary>Bug: the tombstones were searched from their root for each byte of the prefix, which here is 20,000 million steps.</summary>
+    [Fact]
+    public void The_deletion_above_a_long_prefix_is_found_in_one_walk()
+    {
+        var state = new StateStoreTesting();
+        var prefix = new string('k', 20_000_000);
+        foreach (
+            var key in Enumerable.Range(1, 1000).Select(it => prefix[..it] + "b").Concat([prefix, "k", "kkk", "kkc"])
+        )
+        {
+            state.Set(key);
+            state.Apply(transaction => transaction.KvDelete(key));
+        }
+
+        Assert.Equal(state.Index - 2, state.Now.KvList(null, prefix).Index);
+    }
+
     private IEnumerable<string> Names(string prefix, string separator) =>
         _state.Now.KvListKeys(null, prefix, separator).Value.Select(key => key.ToString());
 }

@@ -115,6 +115,18 @@ public sealed class RadixTreeTests
         Assert.Null(builder.Finish().Root);
     }
 
+    [Fact]
+    public void A_branch_does_not_keep_the_long_key_that_made_it()
+    {
+        var builder = new RadixTreeBuilder(default, stamp: 1);
+        var key = new byte[100_000];
+        builder.Set(new RadixLeaf([0, 1], 1));
+        builder.Set(new RadixLeaf(key, 2));
+
+        builder.Current.CheckShape();
+        Assert.False(builder.Current.Root!.Inner!.Path.Overlaps(key));
+    }
+
     private static void Apply(Change change, RadixTreeBuilder builder, SortedDictionary<byte[], object> model)
     {
         switch (change.Kind)

@@ -154,6 +154,22 @@ public sealed class WatchTests
         Assert.Equal(0, store.Watches.Count);
     }
 
+    /// <summary>Bug: each changed key was looked up, and noted, once for each length of a watched prefix.</summary>
+    [Fact]
+    public void A_commit_finds_each_watched_prefix_once()
+    {
+        var store = Store();
+        var watches = Enumerable.Range(1, 500).Select(it => Watch(store, new string('k', it), isPrefix: true)).ToList();
+        string[] keys = [.. Enumerable.Range(0, 1000).Select(static it => $"{new string('k', 500)}{it}")];
+
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        Commit(store, set: keys);
+
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 2_000_000);
+        Assert.All(watches, static it => Assert.True(it.Changed.IsCompleted));
+        watches.ForEach(static it => it.Dispose());
+    }
+
     private static async Task FollowAsync(VersionedStore store, int last)
     {
         await Task.Yield();
