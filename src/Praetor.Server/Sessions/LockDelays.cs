@@ -16,11 +16,24 @@ internal sealed class LockDelays(TimeProvider time)
     // How far the clocks of two servers may differ without shortening a delay.
     private static readonly TimeSpan ClockSkewMax = TimeSpan.FromMinutes(1);
 
-    // Guards _delays.
+    // Guards the two fields below.
     private readonly Lock _gate = new();
 
     // Until is a timestamp of this server; InvalidatedAt is by the clock of the leader.
     private readonly Dictionary<ByteString, (long Until, DateTimeOffset? InvalidatedAt, TimeSpan Length)> _delays = [];
+    private int _countAfterScan;
+
+    /// <summary>How many delays are kept, with past ones that are not removed yet.</summary>
+    public int Count
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _delays.Count;
+            }
+        }
+    }
 
     /// <summary>Forbids locking the key for a while from now, unless the invalidation is long past: a start applies the log again.</summary>
     /// <param name="key">The key whose holder was invalidated.</param>
@@ -68,8 +81,8 @@ internal sealed class LockDelays(TimeProvider time)
 
     private void RemovePastLocked(long now)
     {
-        // Only when the table has grown, so that the scan costs no more than the additions that made it grow.
-        if (_delays.Count < 64 || _delays.Count != _delays.EnsureCapacity(0))
+        // Only when the table has doubled, so that the scan costs no more than the additions that made it grow.
+        if (_delays.Count < 64 || _delays.Count < 2 * _countAfterScan)
         {
             return;
         }
@@ -81,5 +94,10 @@ internal sealed class LockDelays(TimeProvider time)
                 _delays.Remove(key);
             }
         }
+
+        _countAfterScan = _delays.Count;
+
+        // A scan also visits the places of removed entries.
+        _delays.TrimExcess();
     }
 }

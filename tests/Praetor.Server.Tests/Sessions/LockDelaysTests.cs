@@ -52,4 +52,22 @@ public sealed class LockDelaysTests
 
         Assert.Equal(isDelayed, delays.IsDelayed("k"));
     }
+
+    /// <summary>Bug: when long delays had all but filled the table, it was scanned for each short one.</summary>
+    [Fact]
+    public void Past_delays_are_removed_in_few_scans()
+    {
+        var (delays, scans) = (new LockDelays(_clock), 0);
+        for (var key = 0; key < 4000; key++)
+        {
+            var before = delays.Count;
+
+            // 919 is one of the capacities of a dictionary.
+            delays.Arm($"{key}", key < 918 ? LockDelays.DelayMax : TimeSpan.FromMilliseconds(1));
+            _clock.Advance(TimeSpan.FromMilliseconds(1));
+            scans += delays.Count > before ? 0 : 1;
+        }
+
+        Assert.InRange(scans, 1, 5);
+    }
 }
