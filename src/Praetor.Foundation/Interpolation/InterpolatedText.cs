@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using Praetor.Foundation.Limits;
 
 namespace Praetor.Foundation.Interpolation;
 
@@ -40,9 +41,11 @@ public static class InterpolatedText
 /// <summary>What expressions may name.</summary>
 /// <param name="Variables">The value of each variable.</param>
 /// <param name="Functions">Functions of one whole number.</param>
+/// <param name="Budget">For a client's text: each operand spends its length and a constant, and the text is refused when nothing is left.</param>
 public sealed record InterpolationScope(
     IReadOnlyDictionary<string, string> Variables,
-    IReadOnlyDictionary<string, Func<long, string>> Functions
+    IReadOnlyDictionary<string, Func<long, string>> Functions,
+    StepBudget? Budget = null
 );
 
 /// <summary>Why a text cannot be rendered.</summary>

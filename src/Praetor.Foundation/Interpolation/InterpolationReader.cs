@@ -12,6 +12,9 @@ internal sealed class InterpolationReader(string text, InterpolationScope scope)
     /// <summary>People nest two or three; each level takes a part of the thread's stack.</summary>
     private const int DepthMax = 64;
 
+    /// <summary>Looking for the operator behind an operand takes as long as reading so many characters.</summary>
+    private const int OperandSteps = 16;
+
     /// <summary>Operators that stand between two values, those that bind least first. An operator stands before those that begin it.</summary>
     private static readonly string[][] Operators =
     [
@@ -92,7 +95,7 @@ internal sealed class InterpolationReader(string text, InterpolationScope scope)
     {
         if (level == Operators.Length)
         {
-            return ReadValue();
+            return ReadOperand();
         }
 
         var left = ReadOperation(level + 1);
@@ -140,6 +143,15 @@ internal sealed class InterpolationReader(string text, InterpolationScope scope)
             "/" => first / second,
             _ => (object)(first % second),
         };
+    }
+
+    /// <summary>Each use of a value copies, parses, compares or quotes it, also at each level of nesting.</summary>
+    private object ReadOperand()
+    {
+        var value = ReadValue();
+        return scope.Budget?.TrySpend(OperandSteps + ((value as string)?.Length ?? 0)) is false
+            ? throw Syntax(_at, "expression is too large")
+            : value;
     }
 
     private object ReadValue()
@@ -192,7 +204,7 @@ internal sealed class InterpolationReader(string text, InterpolationScope scope)
             throw Syntax(_at, "expression nests too deeply");
         }
 
-        var value = ReadValue();
+        var value = ReadOperand();
         _depth--;
         return value;
     }

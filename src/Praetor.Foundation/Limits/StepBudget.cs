@@ -10,6 +10,10 @@ public sealed class StepBudget(long steps, CancellationToken cancellationToken)
 {
     private long _left = steps;
 
+    /// <summary>For work that only its steps end.</summary>
+    public StepBudget(long steps)
+        : this(steps, CancellationToken.None) { }
+
     /// <summary>Whether steps were refused. The results of the work mean nothing then.</summary>
     public bool IsExhausted => _left < 0;
 

@@ -10,6 +10,7 @@ using Praetor.Server.Commands;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
 using Praetor.State;
+using Praetor.State.PreparedQueries;
 
 namespace Praetor.Server.PreparedQueries;
 
@@ -115,6 +116,8 @@ internal sealed class PreparedQueryHandlers(
             : DenialOfQuery(query, rights) is { } excess ? excess
             : GoPattern.IsTooLarge(query.Template.Regexp)
                 ? RpcError.Invalid("Invalid prepared query: the regular expression of the template is too large")
+            : !QueryTemplate.TryRead(query, out _, out var unread) && unread == QueryTemplate.TooLarge
+                ? RpcError.Invalid($"Invalid prepared query: {unread}")
             : request with { Query = query };
     }
 

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using Praetor.Foundation.Interpolation;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.PreparedQueries;
@@ -12,9 +13,15 @@ namespace Praetor.State.PreparedQueries;
 /// </summary>
 public sealed class QueryTemplate
 {
-    // The most characters that the expressions of a template may yield: thousands of them with the longest name of DNS. Beyond it the
-    // template or the name is refused; a long name in many expressions would take gigabytes, also while the log is applied.
-    private const int RenderedMax = 1024 * 1024;
+    /// <summary>The fault of a template that needs more steps than it may take. Consul has no such limit.</summary>
+    public const string TooLarge = "The template or the name is too long for so many expressions";
+
+    // The characters that a rendering may read and yield: thousands of expressions with the longest name of DNS, 20 ms at most. A long name
+    // in many expressions would take gigabytes, also while the log is applied.
+    private const int RenderStepsMax = 1024 * 1024;
+
+    // What each text counts, also one without expressions.
+    private const int TextSteps = 16;
 
     // Any caller may execute a template, and its regular expression runs over the whole name: sixteen times the longest name of DNS.
     private const int MatchedLengthMax = 4096;
@@ -84,15 +91,15 @@ public sealed class QueryTemplate
             return false;
         }
 
-        var valueLengthMax = Math.Max(_query.Name.Length, Math.Max(name.Length, segment.Length));
-        var renderer = new Renderer(ScopeOf(name, segment), valueLengthMax);
+        var budget = new StepBudget(RenderStepsMax);
+        var renderer = new Renderer(ScopeOf(name, segment) with { Budget = budget }, budget);
         var service = renderer.Service(_query.Service);
         if (_query.Template.RemoveEmptyTags)
         {
             service = service with { Tags = [.. (service.Tags ?? []).Where(static tag => tag.Length > 0)] };
         }
 
-        fault = renderer.Fault;
+        fault = budget.IsExhausted ? TooLarge : renderer.Fault;
         rendered = fault is null ? _query with { Service = service } : null;
         return rendered is not null;
     }
@@ -115,13 +122,9 @@ public sealed class QueryTemplate
         );
     }
 
-    /// <summary>Renders each text of a service, and notes the first fault.</summary>
-    private sealed class Renderer(InterpolationScope scope, int valueLengthMax)
+    /// <summary>Renders each text of a service, up to the first fault or the end of the budget.</summary>
+    private sealed class Renderer(InterpolationScope scope, StepBudget budget)
     {
-        private static readonly string[] Operands = ["name.", "agent.", "match"];
-
-        private long _expressions;
-
         public string? Fault { get; private set; }
 
         public ServiceQuery Service(ServiceQuery service) =>
@@ -168,17 +171,10 @@ public sealed class QueryTemplate
         private string Text(string field, string text)
         {
             // Nearly all texts are plain, and most queries are asked for often.
-            if (!text.Contains("${", StringComparison.Ordinal))
+            var isPlain = !text.Contains("${", StringComparison.Ordinal);
+            if (Fault is not null || !budget.TrySpend(TextSteps + text.Length) || isPlain)
             {
                 return text;
-            }
-
-            // One expression can use the name many times, and each use parses, compares or quotes it.
-            _expressions += Math.Max(text.AsSpan().Count("${"), Operands.Sum(it => text.AsSpan().Count(it)));
-            if (_expressions * valueLengthMax > RenderedMax)
-            {
-                Fault ??= "The name is too long for a template with so many expressions";
-                return "";
             }
 
             if (InterpolatedText.TryRender(text, scope, out var rendered, out var fault))
@@ -186,7 +182,7 @@ public sealed class QueryTemplate
                 return rendered;
             }
 
-            Fault ??= $"Bad {(fault.IsSyntax ? "format" : "evaluation for")} '{text}' in Service.{field}: {fault.Text}";
+            Fault = $"Bad {(fault.IsSyntax ? "format" : "evaluation for")} '{text}' in Service.{field}: {fault.Text}";
             return "";
         }
     }

@@ -28,14 +28,7 @@ public sealed partial class StateTransaction
             return WriteOutcome.Refused($"invalid session \"{query.Session}\"");
         }
 
-        // Consul's servers store an expression that is too large only for us. Our leader proposes none; here it fails when it is executed.
-        var compiled = GoPattern.IsTooLarge(query.Template.Regexp)
-            ? query with
-            {
-                Template = query.Template with { Regexp = "" },
-            }
-            : query;
-        if (query.Template.Type.Length > 0 && !QueryTemplate.TryRead(compiled, out _, out var fault))
+        if (query.Template.Type.Length > 0 && FaultOfTemplate(query) is { } fault)
         {
             return WriteOutcome.Refused($"failed compiling template: {fault}");
         }
@@ -79,6 +72,14 @@ public sealed partial class StateTransaction
             : null;
 
         bool IsOther(PreparedQuery? found) => found is not null && !NameCase.Same(found.ID, query.ID);
+    }
+
+    /// <summary>Consul's servers store a template that is too large only for us. Our leader proposes none; here it fails when it is executed.</summary>
+    private static string? FaultOfTemplate(PreparedQuery query)
+    {
+        var regexp = GoPattern.IsTooLarge(query.Template.Regexp) ? "" : query.Template.Regexp;
+        var compiled = query with { Template = query.Template with { Regexp = regexp } };
+        return QueryTemplate.TryRead(compiled, out _, out var fault) || fault == QueryTemplate.TooLarge ? null : fault;
     }
 
     private void DeletePreparedQueriesOfSession(string session)

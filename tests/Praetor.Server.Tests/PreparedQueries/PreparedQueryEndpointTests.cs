@@ -98,6 +98,22 @@ public sealed class PreparedQueryEndpointTests
         Assert.All(elsewhere.Asked, static request => Assert.Equal(5, request.Limit));
     }
 
+    [Fact]
+    public async Task The_leader_does_not_propose_a_template_that_is_too_large()
+    {
+        await using var server = await RunningServer.StartAsync();
+        var query = Query(new string('a', 600_000)) with
+        {
+            Template = new() { Type = QueryTemplateOptions.NamePrefixMatch },
+            Service = new() { Service = "${name.prefix}${name.prefix}" },
+        };
+
+        Assert.Equal(
+            "Invalid prepared query: The template or the name is too long for so many expressions",
+            (await TryApplyAsync(server, PreparedQueryOp.Create, query)).Error?.Text
+        );
+    }
+
     private static GossipPool PoolOf(string name, SilentTransport? network) =>
         LonePool.Of(name, RunningServer.Tags("dc1"), TimeProvider.System, null, network);
 

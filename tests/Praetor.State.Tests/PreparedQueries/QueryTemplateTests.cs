@@ -112,7 +112,7 @@ public sealed class QueryTemplateTests
     [Fact]
     public void A_long_name_in_many_expressions_is_refused()
     {
-        var name = new string('a', 2000);
+        var name = new string('a', 3000);
         var query = Query(string.Concat(Enumerable.Repeat("${name.prefix}${name.suffix}", 500))) with
         {
             Template = new QueryTemplateOptions { Type = QueryTemplateOptions.NamePrefixMatch },
@@ -121,7 +121,36 @@ public sealed class QueryTemplateTests
         Assert.False(QueryTemplate.TryRead(query with { Name = name }, out _, out _));
         Assert.True(QueryTemplate.TryRead(query, out var template, out _));
         Assert.False(template.TryRender(name, "", out _, out var fault));
-        Assert.Equal("The name is too long for a template with so many expressions", fault);
+        Assert.Equal("The template or the name is too long for so many expressions", fault);
+    }
+
+    /// <summary>Bugs: each level of nesting copied its text, each faulty text threw an exception, and our own limit decided a log entry.</summary>
+    [Theory]
+    [InlineData("nested", true)]
+    [InlineData("names", true)]
+    [InlineData("faults", false)]
+    public void A_costly_template_is_decided_cheaply_and_as_in_Consul(string shape, bool isStored)
+    {
+        string[] tags = shape switch
+        {
+            "nested" => [Times("${\"", 60) + Times("a", 200_000) + Times("\"}", 60)],
+            "names" => [Times("${name.prefix}", 50_000)],
+            _ => [.. Enumerable.Repeat("${", 20_000)],
+        };
+        var query = Query("web") with
+        {
+            Name = Times("n", 50),
+            Template = new() { Type = QueryTemplateOptions.NamePrefixMatch },
+            Service = new() { Tags = tags },
+        };
+
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        var outcome = new StateStoreTesting().Apply(transaction => transaction.SetPreparedQuery(query));
+
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 10_000_000);
+        Assert.Equal(isStored, outcome.IsDone);
+
+        static string Times(string text, int count) => string.Concat(Enumerable.Repeat(text, count));
     }
 
     private static void AssertSame(ServiceQuery expected, ServiceQuery actual) =>
