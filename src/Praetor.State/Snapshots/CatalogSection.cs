@@ -14,6 +14,20 @@ internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
     // Registrations are nearly always shorter.
     private const int UsualLengthMax = 16 * 1024;
 
+    // Above this length, what a record repeats of its node or service is worth sharing.
+    private const int ShortLengthMax = 2 * 1024;
+
+    // A node's metadata has no limit, so its copies could fill the disk. After so many bytes, the other records of a long node only name it.
+    private const int NodeCopiesBytesMax = 4 * 1024 * 1024;
+
+    // The tags of the long checks that were restored. Checks share them in the state that was saved, and must do so again.
+    private readonly HashSet<IReadOnlyList<string>> _tags = new(
+        EqualityComparer<IReadOnlyList<string>>.Create(
+            static (left, right) => ContentEquality.Lists(left, right, static (a, b) => a == b),
+            static tags => tags.Aggregate(0, HashCode.Combine)
+        )
+    );
+
     public override IEnumerable<ReadOnlyMemory<byte>> Encode(StoreView view, ArrayBufferWriter<byte> output)
     {
         // Consul has the nodes of peers before our own.
@@ -57,7 +71,7 @@ internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
         }
     }
 
-    private static void Put(StoreTransaction content, RegistrationParts record, ReadOnlySpan<byte> value)
+    private void Put(StoreTransaction content, RegistrationParts record, ReadOnlySpan<byte> value)
     {
         var (peer, node) = (record.PeerName, record.Node);
         if (Schema.Nodes.Find(content, Keys.In(stackalloc byte[KeyWriter.StackSize], peer, node)) is null)
@@ -75,7 +89,7 @@ internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
 
         if (record.Check is { } single)
         {
-            PutCheck(single);
+            PutCheck(value.Length > ShortLengthMax ? WithSharedTags(single) : single);
         }
 
         foreach (var check in record.Checks ?? [])
@@ -88,6 +102,24 @@ internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
                 content,
                 check.Node == node && check.PeerName == peer ? check : check with { Node = node, PeerName = peer }
             );
+    }
+
+    private HealthCheck WithSharedTags(HealthCheck check)
+    {
+        if (check.ServiceTags is not { } tags)
+        {
+            return check;
+        }
+
+        if (!_tags.TryGetValue(tags, out var shared))
+        {
+            _tags.Add(shared = tags);
+        }
+
+        return check with
+        {
+            ServiceTags = shared,
+        };
     }
 
     private static void PutNode(StoreTransaction content, RegisterRequest request)
@@ -118,17 +150,31 @@ internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
             CreateIndex = node.CreateIndex,
             ModifyIndex = node.ModifyIndex,
         };
-        yield return Record(output, request, WireRecords.Encode);
+        var first = Record(output, request, WireRecords.Encode);
+        var copiesLeft = first.Length > ShortLengthMax ? NodeCopiesBytesMax / first.Length : int.MaxValue;
+        yield return first;
         var services = Schema.Services.Prefix(view, Keys.Of(node.PeerName, node.Name));
         while (services.MoveNext())
         {
-            yield return Record(output, request with { Service = services.Current.Service }, WireRecords.Encode);
+            yield return Record(output, Next() with { Service = services.Current.Service }, WireRecords.Encode);
         }
 
         var checks = Schema.Checks.Prefix(view, Keys.Of(node.PeerName, node.Name));
         while (checks.MoveNext())
         {
-            yield return Record(output, request with { Check = checks.Current }, WireRecords.Encode);
+            yield return Record(output, Next() with { Check = checks.Current }, WireRecords.Encode);
         }
+
+        RegisterRequest Next() =>
+            copiesLeft-- > 0
+                ? request
+                : request with
+                {
+                    SkipNodeUpdate = true,
+                    Datacenter = "",
+                    TaggedAddresses = null,
+                    NodeMeta = null,
+                    Locality = null,
+                };
     }
 }

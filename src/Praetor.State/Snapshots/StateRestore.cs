@@ -16,6 +16,9 @@ public sealed class StateRestore
     private readonly VersionedStore _versions;
     private readonly StoreTransaction _content;
     private readonly StoreObservers _observers;
+
+    // Its own, because that section remembers what it has read.
+    private readonly CatalogSection _catalog = new();
     private bool _hasHeader;
 
     internal StateRestore(VersionedStore versions, StoreObservers observers)
@@ -109,7 +112,7 @@ public sealed class StateRestore
         reader.Leave();
     }
 
-    private static SnapshotSection SectionOf(byte type, int position) =>
-        SnapshotSections.Find(type)
+    private SnapshotSection SectionOf(byte type, int position) =>
+        (type == (byte)_catalog.Type ? _catalog : SnapshotSections.Find(type))
         ?? throw new WireFormatException(position, $"a snapshot record has type {type}, which does not exist");
 }

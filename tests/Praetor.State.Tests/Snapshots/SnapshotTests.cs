@@ -200,6 +200,40 @@ public sealed class SnapshotTests
         Assert.Equal(3UL, restored.NodeChecks(null, "n").Index);
     }
 
+    /// <summary>Bugs: a registration of 250 KB made snapshots of 600 MB, and each restored check had its own copy of the tags.</summary>
+    [Fact]
+    public void Checks_multiply_neither_a_long_node_in_the_file_nor_their_tags_in_memory()
+    {
+        var state = new StateStoreTesting();
+        var request = new RegisterRequest
+        {
+            Node = "n",
+            NodeMeta = WireMap.FromArrays(["a"], [new string('m', 200_000)]),
+            Service = new()
+            {
+                ID = "web",
+                Service = "web",
+                Tags = [new string('t', 3000)],
+            },
+            Checks =
+            [
+                .. Enumerable
+                    .Range(0, 100)
+                    .Select(static it => new HealthCheck { CheckID = $"{it}", ServiceID = "web" }),
+            ],
+        };
+        state.Apply(transaction => transaction.EnsureRegistration(request));
+
+        var saved = Save(state.Store, 1);
+        var restored = Restore(saved).View();
+
+        Assert.Equal(state.Now.Hash(), restored.Hash());
+        Assert.Multiple(
+            () => Assert.InRange(saved.Length, 0, 5_000_000),
+            () => Assert.Same(restored.FindCheck("n", "0")!.ServiceTags, restored.FindCheck("n", "99")!.ServiceTags)
+        );
+    }
+
     /// <summary>What Consul 1.10 would have written: index records without peers, and none for nodes.</summary>
     private static byte[] WithoutPeers(StateStore store)
     {
