@@ -80,7 +80,7 @@ internal sealed partial class ServerParts
         Tokens = CreateTokenResolver();
         _turns = new CallTurns(Environment.ProcessorCount, seams.Time, Tokens.StillHasAsync);
         _recordLocks = new RecordLocks(settings.Acl.Enabled, Tokens.StillHasAsync);
-        var pace = new WritePace(seams.Time, Tokens.StillHasAsync);
+        var pace = new WritePace(seams.Time, _store, Tokens.StillHasAsync);
         _callers = new CallerRights(Tokens, _store, _turns, pace, namesAuthors: settings.Journal.IsOn);
         _queries = CreateQueries();
         _jitter = new Jitter(NewRandom());

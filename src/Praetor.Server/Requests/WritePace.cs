@@ -1,10 +1,9 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Loops;
 using Praetor.Model.ConfigEntries;
-using Praetor.Model.Kv;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
-using Praetor.Model.Transactions;
+using Praetor.State;
 
 namespace Praetor.Server.Requests;
 
@@ -18,9 +17,11 @@ namespace Praetor.Server.Requests;
 /// changes of configuration entries: so a caller with many tokens does not delay the keys and registrations of others.
 /// </remarks>
 /// <param name="time">The clock of the debts.</param>
+/// <param name="store">Tells which writes may be large.</param>
 /// <param name="stillHas">Whether a token still has the rights that it was resolved to.</param>
 internal sealed class WritePace(
     TimeProvider time,
+    StateStore store,
     Func<string, Authorizer, CancellationToken, ValueTask<bool>> stillHas
 )
 {
@@ -44,7 +45,7 @@ internal sealed class WritePace(
     // Proposals are made deep within the methods, which would otherwise all have to pass their caller on.
     private static readonly AsyncLocal<Account?> Running = new();
 
-    // Transactions that may be large, of all tokens together: another write waits for at most so many of them, also before a cost is known.
+    // Writes that may be large, of all tokens together: another write waits for at most so many of them, also before a cost is known.
     private readonly AsyncSlots _large = new(4);
     private readonly Account?[] _accounts = new Account?[Accounts];
     private readonly long _began = time.GetTimestamp();
@@ -82,7 +83,7 @@ internal sealed class WritePace(
                 method == ConfigEntryMethods.Apply
                 || method == ConfigEntryMethods.Delete
                 || method == IntentionMethods.Apply;
-            var isLarge = request is TxnRequest { Ops: { } operations } && operations.Any(MayBeLarge);
+            var isLarge = LargeWrites.Includes(request, store);
             return changesEntry || isLarge || PauseOf(account, changesEntry) > TimeSpan.Zero
                 ? await RunAloneAsync(changesEntry, isLarge)
                 : await RunChargedAsync(hasWaited);
@@ -136,9 +137,6 @@ internal sealed class WritePace(
             return await write();
         }
     }
-
-    /// <summary>Whether an operation can concern any number of records. A transaction that is rolled back leaves them for the next one.</summary>
-    private static bool MayBeLarge(TxnOp operation) => operation.KV?.Verb is null or KvOp.DeleteTree or KvOp.GetTree;
 
     private Account AccountOf(Authorizer rights)
     {

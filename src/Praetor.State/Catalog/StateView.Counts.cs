@@ -11,6 +11,19 @@ public sealed partial class StateView
     public int CheckCount(string node, string service) =>
         Instances.CountOf(Schema.ChecksByService.Prefix(_view, Keys.Of("", node, service)));
 
+    /// <summary>Whether a node of this datacenter has more instances and checks than the count. It visits no more than those.</summary>
+    public bool HasMoreRecords(string node, int count)
+    {
+        var left = count - ServiceCountOn(node, "", countMax: count + 1);
+        var checks = Schema.Checks.Prefix(_view, Keys.Of("", node));
+        while (left >= 0 && checks.MoveNext())
+        {
+            left--;
+        }
+
+        return left < 0;
+    }
+
     /// <summary>Counts instances and checks on a node of this datacenter.</summary>
     /// <param name="node">The name of the node.</param>
     /// <param name="isCounted">Gets the name of a record's service; null for a check of the node itself.</param>

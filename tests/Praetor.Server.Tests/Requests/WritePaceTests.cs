@@ -1,10 +1,12 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Rules;
+using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
 using Praetor.Model.Transactions;
 using Praetor.Server.Requests;
+using Praetor.State;
 using Praetor.TestKit.Simulation;
 using Xunit;
 
@@ -16,10 +18,11 @@ public sealed class WritePaceTests
     private static readonly TimeSpan Cost = TimeSpan.FromMilliseconds(500);
 
     private readonly SimWorld _world = new(seed: 1);
+    private readonly StateStore _store = new();
     private readonly WritePace _pace;
     private bool _isValid = true;
 
-    public WritePaceTests() => _pace = new(_world, (_, _, _) => ValueTask.FromResult(_isValid));
+    public WritePaceTests() => _pace = new(_world, _store, (_, _, _) => ValueTask.FromResult(_isValid));
 
     [Fact]
     public void Token_gets_a_quarter_of_the_time_and_delays_no_other() =>
@@ -63,10 +66,38 @@ public sealed class WritePaceTests
     [InlineData(KvOp.DeleteTree, 100, 4)]
     [InlineData(KvOp.Set, 1, 100)]
     public void Few_transactions_that_may_be_large_are_in_the_log_at_once(string verb, int tokens, int expected) =>
+        AssertAtOnce(expected, tokens, new TxnRequest { Ops = [new TxnOp { KV = new TxnKvOp { Verb = verb } }] });
+
+    /// <summary>Bug: 150 checks of a node with 20,000 instances, sent at once, stopped all writes for ten seconds.</summary>
+    [Theory]
+    [InlineData(511, true, 100)]
+    [InlineData(511, false, 100)]
+    [InlineData(512, true, 1)]
+    [InlineData(512, false, 1)]
+    public void Checks_of_a_large_node_are_changed_one_at_a_time(int checks, bool isDeletion, int expected)
+    {
+        HealthCheck[] all = [.. Enumerable.Range(0, checks).Select(static it => new HealthCheck { CheckID = $"{it}" })];
+        var request = new RegisterRequest
+        {
+            Node = "n",
+            Service = new() { ID = "web", Service = "web" },
+        };
+        using var transaction = _store.Begin(1);
+        transaction.EnsureRegistration(request with { Checks = all });
+        transaction.Commit();
+
+        AssertAtOnce(
+            expected,
+            tokens: 1,
+            isDeletion ? new DeregisterRequest { Node = "N", CheckID = "0" } : request with { Check = all[0] }
+        );
+    }
+
+    private void AssertAtOnce(int expected, int tokens, object request) =>
         Run(async () =>
         {
             var (running, most) = (0, 0);
-            var request = new TxnRequest { Ops = [new TxnOp { KV = new TxnKvOp { Verb = verb } }] };
+
             await Task.WhenAll(
                 Enumerable
                     .Range(0, 100)
