@@ -11,9 +11,6 @@ internal static class ServiceRules
 {
     private const int WeightMax = 65535;
 
-    // The servers refuse more too. An agent would first keep each copy in memory and in a file.
-    private const long RepeatedLengthMax = 8 * 1024 * 1024;
-
     /// <summary>Why a service is not valid; null if it is.</summary>
     public static RegistrationFault? FaultOf(ServiceDefinition definition)
     {
@@ -95,13 +92,11 @@ internal static class ServiceRules
             ? [definition, sidecar]
             : [definition];
         var checks = services.Sum(static it => ServiceDefinitions.ChecksOf(it).Count);
-        var length = services.Sum(static it =>
-            (it.Tags ?? []).Concat([it.ID, it.Name, it.Token]).Sum(static text => text.Length + 1L)
+        var bytes = services.Sum(static it =>
+            CheckCopies.BytesPerCheck("", ServiceDefinitions.ServiceOf(it)) + it.Token.Length
         );
-        return checks * length > RepeatedLengthMax
-            ? RegistrationFault.Invalid(
-                $"The checks would repeat names and tags for more than {RepeatedLengthMax} bytes"
-            )
+        return checks * bytes > CheckCopies.BytesMax
+            ? RegistrationFault.Invalid(CheckCopies.TooLong("one request"))
             : null;
     }
 }

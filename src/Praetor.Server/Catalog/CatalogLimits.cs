@@ -1,7 +1,9 @@
+using System.Text;
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
 using Praetor.State;
 
 namespace Praetor.Server.Catalog;
@@ -13,15 +15,14 @@ namespace Praetor.Server.Catalog;
 /// </summary>
 internal sealed class CatalogLimits(StateStore store)
 {
-    // Each check repeats the names of its node and service, in its keys too, and the service's tags, in every answer and snapshot. For one
-    // instance, for the checks of a node itself, and for one request: 10,000 checks that repeat 700 bytes, or 200 that repeat 40 KiB.
-    private const long RepeatedBytesMax = 8 * 1024 * 1024;
-
     // A change of a node visits all its instances and checks. Five times an external node with 5,000 instances that have a check each.
     private const int RecordsMax = 50_000;
 
     // Each upstream costs the loop that applies the log time, and the server port takes requests of 64 MiB. Eight times the body of an HTTP request.
     private const long ServiceBytesMax = 4 * 1024 * 1024;
+
+    // Of one request: with long names they take that loop up to a fifth of a second.
+    private const int ChecksMax = 2000;
 
     // Guards _unapplied, whose arrays are replaced and never changed. Its size is bounded by the budget of requests.
     private readonly Lock _gate = new();
@@ -42,19 +43,35 @@ internal sealed class CatalogLimits(StateStore store)
 
         // Taken last: a write that was no longer among the unapplied ones is in this view.
         var view = store.View();
-        var (bytesLeft, fault) = (RepeatedBytesMax, (string?)null);
+        var (bytesLeft, fault) = (CheckCopies.BytesMax, (string?)null);
         foreach (var ofNode in unapplied)
         {
             fault ??= FaultOfChecks(view, ofNode, ref bytesLeft) ?? FaultOfCount(view, ofNode, rights);
         }
 
-        return new Admission(this, writes, fault ?? FaultOfLength(services, rights));
+        return new Admission(
+            this,
+            writes,
+            fault ?? (rights.AllowsEverything ? null : FaultOfLength(view, services, checks))
+        );
     }
 
-    private static string? FaultOfLength(IEnumerable<(string Node, NodeService Service)> services, Authorizer rights) =>
-        !rights.AllowsEverything && services.Sum(static it => WireRecords.LengthOf(it.Service)) > ServiceBytesMax
+    private static string? FaultOfLength(
+        StateView view,
+        IEnumerable<(string Node, NodeService Service)> services,
+        IEnumerable<HealthCheck> checks
+    ) =>
+        services.Sum(it => WireRecords.LengthOf(it.Service) + AddressBytesOf(view, it.Service)) > ServiceBytesMax
             ? $"The services of one request are longer than {ServiceBytesMax} bytes"
-            : null;
+        : checks.Count() > ChecksMax ? $"One request cannot have more than {ChecksMax} checks"
+        : null;
+
+    /// <summary>An instance of a terminating gateway is stored with an address for each service of its entry, which is about as long as those.</summary>
+    private static int AddressBytesOf(StateView view, NodeService service) =>
+        service.Kind == ServiceKinds.TerminatingGateway
+        && view.ConfigEntry(null, ConfigEntryKinds.TerminatingGateway, service.Service).Value is { } entry
+            ? entry.Content.Encoded.Length
+            : 0;
 
     /// <returns>The unapplied writes to the node, the given one last.</returns>
     private NodeWrite[] Add(NodeWrite write)
@@ -81,7 +98,7 @@ internal sealed class CatalogLimits(StateStore store)
         var write = unapplied[^1];
         foreach (var (id, own) in write.Owners)
         {
-            var bytes = write.BytesPerCheck(view.FindService(write.Node, id));
+            var bytes = CheckCopies.BytesPerCheck(write.Node, view.FindService(write.Node, id));
             var (written, added) = (0L, 0L);
             foreach (var any in unapplied)
             {
@@ -92,27 +109,29 @@ internal sealed class CatalogLimits(StateStore store)
             }
 
             // Stored checks keep the tags that they were written with.
-            if (written > 0 && bytes * (view.CheckCount(write.Node, id) + added) > RepeatedBytesMax)
+            if (written > 0 && bytes * (view.CheckCount(write.Node, id) + added) > CheckCopies.BytesMax)
             {
-                return Repeated(id.Length > 0 ? $"service {GoQuote.Quote(id)}" : $"node {GoQuote.Quote(write.Node)}");
+                return CheckCopies.TooLong(
+                    id.Length > 0 ? $"service {GoQuote.Quote(id)}" : $"node {GoQuote.Quote(write.Node)}"
+                );
             }
 
             bytesLeft -= bytes * own.Checks;
         }
 
-        return bytesLeft < 0 ? Repeated("one request") : null;
+        return bytesLeft < 0 ? CheckCopies.TooLong("one request") : null;
     }
-
-    private static string Repeated(string owner) =>
-        $"The checks of {owner} would repeat names and tags for more than {RepeatedBytesMax} bytes";
 
     private static string? FaultOfCount(StateView view, NodeWrite[] unapplied, Authorizer rights)
     {
-        // The whole catalog is counted at no cost, the records of one node are not.
+        // The name of the node is in all keys of its records.
         var node = unapplied[^1].Node;
+        var recordsMax = RecordsMax / (1 + (Encoding.UTF8.GetByteCount(node) / CheckCopies.UsualNameBytesMax));
+
+        // The whole catalog is counted at no cost, the records of one node are not.
         if (
             unapplied[^1].Added == 0
-            || view.ServiceAndCheckCount + unapplied.Sum(static it => (long)it.Added) <= RecordsMax
+            || view.ServiceAndCheckCount + unapplied.Sum(static it => (long)it.Added) <= recordsMax
         )
         {
             return null;
@@ -123,8 +142,8 @@ internal sealed class CatalogLimits(StateStore store)
             .SelectMany(static it => it.Owners)
             .Where(it => MayWrite(it.Value.Service ?? view.FindService(node, it.Key)?.Service))
             .Sum(static it => (long)it.Value.AddedInstances + it.Value.AddedChecks);
-        return stored + added > RecordsMax
-            ? $"Node {GoQuote.Quote(node)} would have more than {RecordsMax} services and checks"
+        return stored + added > recordsMax
+            ? $"Node {GoQuote.Quote(node)} would have more than {recordsMax} services and checks"
             : null;
 
         bool MayWrite(string? service) =>

@@ -1,4 +1,3 @@
-using System.Text;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.State;
@@ -8,10 +7,6 @@ namespace Praetor.Server.Catalog;
 /// <summary>What one request writes on one node, in the quantities that <see cref="CatalogLimits"/> bounds. It does not change once it is made.</summary>
 internal sealed class NodeWrite
 {
-    // What a check takes beside the names and tags, and a tag beside its text: about their lengths in a snapshot.
-    private const int CheckBytes = 128;
-    private const int TagBytes = 3;
-
     private NodeWrite(string node) => Node = node;
 
     public string Node { get; }
@@ -45,16 +40,6 @@ internal sealed class NodeWrite
         NodeWrite On(string node) => writes.TryGetValue(node, out var write) ? write : writes[node] = new(node);
     }
 
-    /// <summary>The bytes that each check of an instance repeats; of the node itself for null.</summary>
-    public long BytesPerCheck(NodeService? service) =>
-        CheckBytes
-        + BytesOf(Node)
-        + BytesOf(service?.ID)
-        + BytesOf(service?.Service)
-        + (service?.Tags?.Sum(static tag => TagBytes + BytesOf(tag)) ?? 0);
-
-    private static long BytesOf(string? text) => Encoding.UTF8.GetByteCount(text ?? "");
-
     private void Add(StateView view, NodeService service)
     {
         var owner = Owners.GetValueOrDefault(service.ID);
@@ -63,7 +48,7 @@ internal sealed class NodeWrite
         Owners[service.ID] = owner with
         {
             Service = service.Service,
-            BytesPerCheck = Math.Max(owner.BytesPerCheck, BytesPerCheck(service)),
+            BytesPerCheck = Math.Max(owner.BytesPerCheck, CheckCopies.BytesPerCheck(Node, service)),
             AddedInstances = owner.AddedInstances + added,
         };
     }

@@ -1,3 +1,4 @@
+using System.Text;
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Ids;
 using Praetor.Foundation.Text;
@@ -23,6 +24,10 @@ internal sealed class SessionHandlers(
     IIdSource ids
 )
 {
+    // Each check of a session has a key in an index, with the name of the node. Room for 256 checks on a node whose name has 64 bytes.
+    private const int CheckKeysBytesMax = 32 * 1024;
+    private const int CheckKeyBytes = 64;
+
     private static readonly TimeSpan TtlMax = TimeSpan.FromHours(24);
 
     public void AddTo(MethodTable table)
@@ -54,6 +59,11 @@ internal sealed class SessionHandlers(
         if (DenialOfWrite(caller, session) is { } denial)
         {
             return denial;
+        }
+
+        if (FaultOfSize(session) is { } excess)
+        {
+            return RpcError.Invalid(excess);
         }
 
         if (!TryCheck(session, out var text))
@@ -196,6 +206,18 @@ internal sealed class SessionHandlers(
 
     private RpcError? DenialOfWrite(Caller caller, Session session) =>
         caller.Rights.RequireWriteOnNode(store.View(), AclResource.Session, session.Node);
+
+    private static string? FaultOfSize(Session session)
+    {
+        var checks =
+            (session.Checks?.Count ?? 0) + (session.NodeChecks?.Count ?? 0) + (session.ServiceChecks?.Count ?? 0);
+        var checksMax = CheckKeysBytesMax / (CheckKeyBytes + Encoding.UTF8.GetByteCount(session.Node));
+
+        // The leader parses the TTL of every session again when one is created or destroyed.
+        return checks > checksMax
+            ? $"A session of this node cannot have more than {checksMax} checks"
+            : NameLength.FaultOf(("Session TTL", session.Ttl));
+    }
 
     private bool TryCheck(Session session, out string refusal)
     {

@@ -24,7 +24,7 @@ internal static class FeedWeight
         var present = SetOf(after.Where(part => !before.Contains(part)).SelectMany(RecordsOf));
 
         // A new list of checks mostly has the records of the old one: then only its references count.
-        var replaced = old.Where(present.Add).Sum(LengthOf);
+        var replaced = old.Where(present.Add).Sum(record => LengthOf(record, present));
         return ((long)ChangeBytes * writes.Count) + (sizeof(long) * (long)old.Count) + (BytesPerEncodedByte * replaced);
     }
 
@@ -39,11 +39,18 @@ internal static class FeedWeight
 
     private static IEnumerable<object> RecordsOf(object part) => part as IEnumerable<object> ?? [part];
 
-    private static long LengthOf(object record) =>
+    private static long LengthOf(object record, HashSet<object> counted) =>
         record switch
         {
             Node node => WireRecords.LengthOf(node),
             NodeService service => WireRecords.LengthOf(service),
+            // The checks of an instance share the list of its tags.
+            HealthCheck { ServiceTags: { Count: > 0 } tags } check when !counted.Add(tags) => WireRecords.LengthOf(
+                check with
+                {
+                    ServiceTags = null,
+                }
+            ),
             _ => WireRecords.LengthOf((HealthCheck)record),
         };
 }

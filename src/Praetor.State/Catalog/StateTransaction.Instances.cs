@@ -19,20 +19,23 @@ public sealed partial class StateTransaction
 
     private SortedSet<Unjoined>? _unjoined;
 
-    /// <summary>A check of a service concerns that service, one of the node all services there.</summary>
+    /// <summary>A check of a service concerns that service, one of the node all services there. Once is enough for an entry.</summary>
     private void MoveServicesOfCheck(HealthCheck check)
     {
         if (check.ServiceID.Length == 0)
         {
             MoveServicesOfNode(check.PeerName, check.Node);
         }
-        else if (Schema.Services.Find(_store, Keys.Of(check.PeerName, check.Node, check.ServiceID)) is { } service)
+        else if (
+            JoinLater(check.PeerName, check.Node, check.ServiceID)
+            && Schema.Services.Find(_store, Keys.Of(check.PeerName, check.Node, check.ServiceID)) is { } record
+        )
         {
-            MoveService(service);
+            MoveIndexes(record.Service);
         }
     }
 
-    /// <summary>An instance or its checks changed.</summary>
+    /// <summary>An instance was written.</summary>
     private void MoveService(ServiceRecord record)
     {
         MoveIndexes(record.Service);

@@ -70,7 +70,7 @@ public sealed partial class StateTransaction
             return service;
         }
 
-        var addresses = new SortedList<string, ServiceAddress>(StringComparer.Ordinal);
+        var addresses = new SortedDictionary<string, ServiceAddress>(StringComparer.Ordinal);
         if (new ServiceRecord(node, service).ProxiedName is { Length: > 0 } name)
         {
             addresses[VirtualAddressTag] = new ServiceAddress

@@ -1,6 +1,8 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Rules;
 using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Model.Proxies;
 using Praetor.Server.Catalog;
 using Praetor.State;
@@ -74,6 +76,50 @@ public sealed class CatalogLimitsTests
         Assert.Equal(Full, FaultOf(db, []));
         Assert.Null(FaultOf(Web, checks[..1]));
         Assert.Null(FaultOf(db, [], new Authorizer(new RuleSet(rules, allowsByDefault: false), "a")));
+    }
+
+    [Fact]
+    public void Checks_of_a_limited_token_are_limited_in_number()
+    {
+        Assert.Null(FaultOf(Web, Checks(2000, "web"), Authorizer.DenyAll));
+        Assert.Equal(
+            "One request cannot have more than 2000 checks",
+            FaultOf(Web, Checks(2001, "web"), Authorizer.DenyAll)
+        );
+    }
+
+    [Fact]
+    public void Node_with_a_long_name_has_room_for_fewer_records()
+    {
+        var node = new string('n', 1024);
+        using var admission = _limits.Admit(
+            Enumerable.Range(0, 10_001).Select(it => (node, Web with { ID = $"{it}" })),
+            [],
+            Authorizer.ManageAll
+        );
+
+        Assert.EndsWith("more than 10000 services and checks", admission.Fault, StringComparison.Ordinal);
+    }
+
+    /// <summary>Bug: a transaction of 86 KB made the state build a million addresses.</summary>
+    [Theory]
+    [InlineData(10, false)]
+    [InlineData(500, true)]
+    public void Instances_of_a_terminating_gateway_count_with_their_addresses(int count, bool isRefused)
+    {
+        var entry = new TerminatingGateway
+        {
+            Name = "web",
+            Services = [.. Enumerable.Range(0, 1000).Select(static it => new LinkedService { Name = $"s{it}" })],
+        };
+        using var transaction = _store.Begin(1);
+        transaction.SetConfigEntry(ConfigEntry.Of(ConfigEntryKinds.TerminatingGateway, entry));
+        transaction.Commit();
+
+        var gateway = Web with { Kind = ServiceKinds.TerminatingGateway };
+        using var admission = _limits.Admit(Enumerable.Repeat(("n", gateway), count), [], Authorizer.DenyAll);
+
+        Assert.Equal(isRefused, admission.Fault is not null);
     }
 
     private static HealthCheck[] Checks(int count, string service) =>

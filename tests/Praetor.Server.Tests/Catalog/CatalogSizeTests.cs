@@ -1,5 +1,6 @@
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.Sessions;
 using Praetor.Model.Transactions;
 using Praetor.Server.Tests.Running;
 using Xunit;
@@ -140,12 +141,43 @@ public sealed class CatalogSizeTests
         var request = OnNode with
         {
             Node = node,
-            Checks = [.. Checks(8000, "").Select(static it => it with { Node = "" })],
+            Checks = [.. Checks(800, "").Select(static it => it with { Node = "" })],
         };
 
         var result = await server.TryAsync(CatalogMethods.Register, request);
 
         Assert.Equal($"The checks of node \"{node}\" {Repeated}", result.Error?.Text);
+    }
+
+    /// <summary>Bug: fifty sessions of 30 KB took 500 MB, for the keys of their checks.</summary>
+    [Fact]
+    public async Task Sessions_do_not_repeat_the_name_of_their_node_without_end()
+    {
+        await using var server = await RunningServer.StartAsync();
+        var session = new Session { Node = new string('n', 960), NodeChecks = [.. Enumerable.Repeat("c", 32)] };
+        await server.CallAsync(
+            CatalogMethods.Register,
+            OnNode with
+            {
+                Node = session.Node,
+                Check = new() { CheckID = "c", Status = HealthStatus.Passing },
+            }
+        );
+
+        Assert.Null(await CreateAsync(session));
+        Assert.Equal(
+            "A session of this node cannot have more than 32 checks",
+            await CreateAsync(session with { Checks = ["c"] })
+        );
+        Assert.Equal(
+            "Session TTL is longer than 1024 bytes",
+            await CreateAsync(session with { Ttl = new string('0', 1024) + "1m" })
+        );
+
+        async Task<string?> CreateAsync(Session it) =>
+            (await server.TryAsync(SessionMethods.Apply, new SessionRequest { Op = SessionOp.Create, Session = it }))
+                .Error
+                ?.Text;
     }
 
     private static HealthCheck[] Checks(int count, string service) =>

@@ -94,6 +94,16 @@ public sealed class InstanceFeedTests
         Assert.Null(stalled.Feed.Snapshot);
     }
 
+    /// <summary>Bug: the tags of an instance were encoded once for each of its checks.</summary>
+    [Fact]
+    public void Tags_that_checks_share_count_once()
+    {
+        string[] tags = [new('t', 100_000)];
+        HealthCheck[] checks = [.. Enumerable.Range(0, 50).Select(_ => new HealthCheck { ServiceTags = tags })];
+
+        Assert.InRange(FeedWeight.Of([new(new() { Checks = checks }, null)]), 16 * 100_000, 16 * 200_000);
+    }
+
     private static CheckServiceNode Huge() => new() { Service = Web with { Tags = [new string('x', 9 << 20)] } };
 
     private FeedCursor Enter(string service) => _feeds.Enter(new FeedSubject(isConnect: false, "", service));

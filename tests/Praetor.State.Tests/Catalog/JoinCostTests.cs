@@ -89,6 +89,26 @@ public sealed class JoinCostTests
         Assert.Empty(Assert.Single(_state.Now.CheckServiceNodes(null, "web").Value).Checks!);
     }
 
+    /// <summary>Bug: each check built the names of its service's indexes again.</summary>
+    [Fact]
+    public void Checks_do_not_repeat_the_kind_of_their_service()
+    {
+        Assert.InRange(BytesWith(new string('k', 1000)), 0, BytesWith("") + BytesMax);
+
+        static long BytesWith(string kind)
+        {
+            var request = new RegisterRequest
+            {
+                Node = "n",
+                Service = Web("web") with { Kind = kind },
+                Checks = [.. Enumerable.Range(0, Checks).Select(static it => Check($"c{it}", "web"))],
+            };
+            return AllocatedBy(() =>
+                Assert.True(new StateStoreTesting().Apply(it => it.EnsureRegistration(request)).IsDone)
+            );
+        }
+    }
+
     private void Register(string id, IEnumerable<HealthCheck> checks)
     {
         var request = new RegisterRequest
