@@ -106,7 +106,10 @@ internal sealed class CentralConfigQuery
         var overrides =
             ServiceConfigResolution.Defaults(view, watch, request.Name).UpstreamConfig?.Overrides?.Count ?? 0;
         _bytesLeft -= (long)overrides * OverrideBytes;
-        _bytesLeft -= central is null ? ServiceConfigResolution.UpstreamBytesMax : WireRecords.Encode(central).Length;
+        _bytesLeft -= central is null
+            ? ServiceConfigResolution.UpstreamBytesMax
+            : WireRecords.LengthOf(central with { UpstreamConfigs = null })
+                + ServiceConfigResolution.MergedBytes(request, central.UpstreamConfigs ?? []);
         return central is null ? null : (central.Index, CentralConfig.Merge(proxy, central));
     }
 }

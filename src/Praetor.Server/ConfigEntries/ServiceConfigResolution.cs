@@ -33,7 +33,9 @@ internal static class ServiceConfigResolution
 
         // An entry is decoded once, in however many spellings the request names its service.
         var protocols = new Dictionary<string, string>(NameCase.Comparer);
-        return Upstreams(request, reply, service.UpstreamConfig, ProtocolOf) is { } upstreams
+        return
+            Upstreams(request, reply, service.UpstreamConfig, ProtocolOf) is { } upstreams
+            && MergedBytes(request, upstreams) <= UpstreamBytesMax
             ? reply with
             {
                 UpstreamConfigs = upstreams.Count > 0 ? upstreams : null,
@@ -49,6 +51,13 @@ internal static class ServiceConfigResolution
 
             return protocol.Length > 0 ? protocol : proxies.Protocol;
         }
+    }
+
+    /// <summary>The length of the settings once they are merged. A proxy may name one service as an upstream in many datacenters.</summary>
+    public static long MergedBytes(ServiceConfigRequest request, IReadOnlyList<UpstreamSettings> upstreams)
+    {
+        var counts = (request.UpstreamServiceNames ?? []).CountBy(static it => it).ToDictionary();
+        return upstreams.Sum(it => WireRecords.LengthOf(it) * counts.GetValueOrDefault(it.Upstream, 1));
     }
 
     /// <summary>The defaults of a service; empty ones if it has no entry.</summary>

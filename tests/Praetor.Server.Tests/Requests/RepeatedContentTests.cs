@@ -61,13 +61,16 @@ public sealed class RepeatedContentTests
         Assert.Equal("Transaction reads the same records too often", error);
     }
 
-    [Fact]
-    public async Task Upstreams_do_not_repeat_their_settings_without_end()
+    /// <summary>Bug: a service that was an upstream in thousands of datacenters counted once, and was merged into each.</summary>
+    [Theory]
+    [InlineData(100)]
+    [InlineData(1)]
+    public async Task Upstreams_do_not_repeat_their_settings_without_end(int services)
     {
         await using var server = await RunningServer.StartAsync();
         var names = Enumerable
             .Range(0, 100)
-            .Select(static it => new PeeredServiceName { ServiceName = new ServiceName { Name = $"s{it}" } });
+            .Select(it => new PeeredServiceName { ServiceName = new ServiceName { Name = $"s{it % services}" } });
         var request = new ServiceConfigRequest
         {
             Name = "web",
