@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Logging;
 using Praetor.Agent.Local;
 using Praetor.Agent.Loops;
@@ -5,6 +6,7 @@ using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
 using Praetor.Links;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.Proxies;
@@ -34,6 +36,9 @@ internal sealed partial class ProxyConfigLoop(
     private static readonly GoDuration WaitMax = GoDuration.FromSeconds(600);
 
     private readonly WakeSignal _wake = new(time);
+
+    // What each merged proxy was made of. A merge may make thousands of upstreams, and each change of one proxy visits all.
+    private readonly ConditionalWeakTable<ConnectProxyConfig, MergeSources> _merged = [];
 
     /// <summary>Updates the proxies until stopping.</summary>
     public async Task RunAsync(CancellationToken stopping)
@@ -126,8 +131,19 @@ internal sealed partial class ProxyConfigLoop(
             return view;
         }
 
+        if (
+            !entry.AwaitsCentralConfig
+            && _merged.TryGetValue(entry.Service.Proxy, out var last)
+            && ReferenceEquals(last.Registered, registered)
+            && ReferenceEquals(last.Central, central)
+        )
+        {
+            return view;
+        }
+
         var merged = CentralConfig.Merge(registered, central);
         var isSame = entry.Service.Proxy.SameContent(merged);
+        _merged.AddOrUpdate(isSame ? entry.Service.Proxy : merged, new(registered, central));
         return isSame && !entry.AwaitsCentralConfig
             ? view
             : view.With(
@@ -167,10 +183,12 @@ internal sealed partial class ProxyConfigLoop(
         Message = "Cannot read the central configuration of a proxy, will retry: service={Service} error={Fault}"
     )]
     private static partial void LogFailed(ILogger logger, string service, string fault);
+
+    private sealed record MergeSources(ConnectProxyConfig Registered, ServiceConfigResponse Central);
 }
 
 /// <summary>What the servers are asked about a proxy. Equal if it says the same: proxies with equal registrations share one query.</summary>
-internal sealed class ProxyQuery(ServiceConfigRequest request) : IEquatable<ProxyQuery>
+public sealed class ProxyQuery(ServiceConfigRequest request) : IEquatable<ProxyQuery>
 {
     public ServiceConfigRequest Request { get; } = request;
 
@@ -178,5 +196,9 @@ internal sealed class ProxyQuery(ServiceConfigRequest request) : IEquatable<Prox
 
     public override bool Equals(object? obj) => Equals(obj as ProxyQuery);
 
-    public override int GetHashCode() => HashCode.Combine(Request.Name, Request.Token);
+    public override int GetHashCode() =>
+        (Request.UpstreamServiceNames ?? []).Aggregate(
+            HashCode.Combine(Request.Name, Request.Token, Request.Mode, Request.MeshGateway),
+            HashCode.Combine
+        );
 }

@@ -77,6 +77,33 @@ public sealed class ProxyConfigLoopTests : IServerLink
             Assert.Empty(_waiting);
         });
 
+    /// <summary>Bug: each registration merged all proxies again. The first one is changed in place here, which only a merge would show.</summary>
+    [Fact]
+    public void A_new_proxy_does_not_have_the_others_merged_again() =>
+        Run(async () =>
+        {
+            var config = new SortedList<string, object?>();
+            Add("one", "web", config);
+            await _proxies.SettleAsync(TimeSpan.FromSeconds(7), CancellationToken.None);
+
+            config["protocol"] = "tcp";
+            Add("two", "web", config);
+            await Task.Delay(TimeSpan.FromSeconds(1), _world);
+
+            Assert.Equal(("http", "tcp"), (ProtocolOf("one"), ProtocolOf("two")));
+        });
+
+    /// <summary>Bug: the queries of one service had one hash, so each was compared with all others.</summary>
+    [Fact]
+    public void Queries_with_other_upstreams_have_other_hashes()
+    {
+        var queries = "abc".Select(static it => new ProxyQuery(
+            ServiceConfigRequest.For("web", new() { Upstreams = [new() { DestinationName = $"{it}" }] })
+        ));
+
+        Assert.NotEqual(1, queries.DistinctBy(static it => it.GetHashCode()).Count());
+    }
+
     [Fact]
     public void Without_a_leader_a_proxy_waits_and_its_client_does_not_wait_for_ever() =>
         Run(async () =>
@@ -166,9 +193,9 @@ public sealed class ProxyConfigLoopTests : IServerLink
         _waiting.ForEach(static changed => changed.TrySetResult());
     }
 
-    private void Add(string id, string destination)
+    private void Add(string id, string destination, SortedList<string, object?>? config = null)
     {
-        var proxy = new ConnectProxyConfig { DestinationServiceName = destination };
+        var proxy = new ConnectProxyConfig { DestinationServiceName = destination, Config = config };
         _local.Change(view =>
             view.With(
                 new ServiceEntry
