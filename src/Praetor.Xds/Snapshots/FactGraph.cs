@@ -69,12 +69,16 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         return new FactLease(this, top);
     }
 
-    /// <summary>Whose token a query is asked with. A common query takes one that was not refused; if there is none, another with each attempt.</summary>
+    /// <summary>
+    /// Whose token a query is asked with. A common query takes the one that needed it first, because servers give turns by token. Else it takes
+    /// one that was not refused; if there is none, another with each attempt.
+    /// </summary>
     public Scope? AskerOf(FactNode query, int attempt)
     {
         lock (_gate)
         {
             return query.Scope != _common ? query.Scope
+                : query.Payer is { Leases: > 0, IsRefused: false } ? query.Payer
                 : _readers.Count > 0 ? _readers.Find(static it => !it.IsRefused) ?? _readers[attempt % _readers.Count]
                 : null;
         }

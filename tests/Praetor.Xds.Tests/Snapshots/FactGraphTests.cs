@@ -64,6 +64,16 @@ public sealed class FactGraphTests : IAsyncDisposable
         Assert.Equal("few", _graph.AskerOf((await AskedAsync()).Node, attempt: 0)?.Token);
     }
 
+    /// <summary>Bug: all were asked with the oldest token, and waited for its turns behind thousands of queries of one proxy.</summary>
+    [Fact]
+    public async Task A_common_query_is_asked_with_the_token_that_needed_it()
+    {
+        using var older = _graph.Follow(new Capitals(), "older", Authorizer.ManageAll, static () => { });
+        using var lease = Follow("own", Authorizer.ManageAll);
+
+        Assert.Equal("own", _graph.AskerOf((await AskedAsync()).Node, attempt: 0)?.Token);
+    }
+
     [Fact]
     public async Task A_query_goes_on_with_another_token_and_ends_with_its_last_reader()
     {

@@ -36,8 +36,8 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         Hold(deletedTokens: 10);
         _graph.Follow(new Nothing(), Valid, Authorizer.ManageAll, static () => { });
 
-        Assert.Equal("answer", (await FirstStateAsync(new RootsQuery(), Valid)).Value);
-        Assert.Equal("answer", (await FirstStateAsync(new ServiceNamesQuery(), Valid)).Value);
+        Assert.Equal("answer", (await FirstStateAsync(new RootsQuery(), "deleted-0")).Value);
+        Assert.Equal("answer", (await FirstStateAsync(new ServiceNamesQuery(), "deleted-0")).Value);
         Assert.Equal(10, _refused.Count);
     }
 
