@@ -48,7 +48,11 @@ internal sealed class DeltaSession
     public void Offer(ResourceSet resources, bool isPartial)
     {
         // A registration that gets its virtual IP, for example, is rendered again to the same resources.
-        if (resources != _resources && _resources?.IsSameAs(resources) != true)
+        if (
+            resources != _resources
+            && Array.Exists(_subscriptions, static it => it is { IsPending: true } or { Rejection: not null })
+            && _resources?.IsSameAs(resources) != true
+        )
         {
             OfferRejectedAgain(isChange: true);
         }
