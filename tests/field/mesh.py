@@ -87,10 +87,10 @@ def decode(name, bytes_):
 class Envoy:
     """Follows a proxy's resources, and acknowledges all. `clusters`, `endpoints`, `listeners` and `routes` have them by name."""
 
-    def __init__(self, agent, proxy):
+    def __init__(self, agent, proxy, node=""):
         self.clusters, self.endpoints, self.listeners, self.routes = {}, {}, {}, {}
         self.received, self.wanted = [], {"endpoints": set(), "routes": set()}
-        self.node = text_field(1, text_field(1, proxy))
+        self.node = text_field(1, text_field(1, proxy) + text_field(3, text_field(1, text_field(1, "node_name") + text_field(2, text_field(3, node)))))
         self.connection = socket.create_connection((agent.host, 8502))
         call = {":method": "POST", ":scheme": "http", ":authority": "x",
                 ":path": "/envoy.service.discovery.v3.AggregatedDiscoveryService/DeltaAggregatedResources", "content-type": "application/grpc"}

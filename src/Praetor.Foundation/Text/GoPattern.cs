@@ -10,6 +10,9 @@ namespace Praetor.Foundation.Text;
 /// </remarks>
 public sealed class GoPattern
 {
+    /// <summary>The most <see cref="Work"/>. An expression that is refused may have cost as much.</summary>
+    public const int WorkMax = Re2Cursor.WorkMax;
+
     private readonly Re2Program _program;
 
     private GoPattern(Re2Program program) => _program = program;

@@ -32,9 +32,6 @@ internal sealed class RbacRules(Snapshot snapshot, string subject, IReadOnlyDict
     // Each permission repeats those before it, and each source the entry's JWT requirement. Enough for 250 permissions of one source.
     private const long BytesMax = 2 * 1024 * 1024;
 
-    // An intention that cannot be expressed may have cost as much as the largest regular expression.
-    private const long BytesPerFault = 128 * 1024;
-
     private readonly RenderBudget _budget = new(BytesMax);
     private readonly bool _allowsByDefault = snapshot.Site.AllowsByDefault;
 
@@ -170,7 +167,6 @@ internal sealed class RbacRules(Snapshot snapshot, string subject, IReadOnlyDict
         catch (RenderException fault)
         {
             snapshot.Note($"{subject}: the source {GoQuote.Quote(intention.SourceName)} is denied: {fault.Message}");
-            _budget.Spend(issuers is null ? 0 : BytesPerFault);
             return Denied(caller);
         }
     }

@@ -38,6 +38,7 @@ internal static class ExtensionPass
             {
                 if (Concerns(decoded, proxy.Service.Kind, envoy))
                 {
+                    budget.Charge(resources.IndexBytes);
                     var draft = new ResourceDraft(resources, budget, decoded.Extension.Required);
                     Change(snapshot, draft, decoded);
                     resources = draft.Finish();

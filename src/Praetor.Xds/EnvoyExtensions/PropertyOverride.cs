@@ -107,7 +107,9 @@ internal sealed class PropertyOverride
     {
         public override string Subject => Plain.Subject;
 
-        public override string Service => Plain.Service;
+        public override string Owner => Plain.Owner;
+
+        public override long TextLength => Plain.TextLength;
 
         /// <summary>The shared one, its copy and the patches have the usual bound each.</summary>
         public override long BytesMax => 3 * Plain.BytesMax;

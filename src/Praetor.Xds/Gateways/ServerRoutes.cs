@@ -102,7 +102,7 @@ internal sealed class ServerRoutes
     {
         public override string Subject => $"the endpoints of {GoQuote.Quote(Cluster)}";
 
-        public override string Service => "";
+        public override string Owner => "";
 
         public override bool IsCommon => true;
 

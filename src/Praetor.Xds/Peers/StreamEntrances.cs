@@ -105,7 +105,7 @@ internal sealed class StreamEntrances(Snapshot snapshot, Gateway gateway, Resour
     {
         public override string Subject => $"the endpoints of {GoQuote.Quote(Cluster)}";
 
-        public override string Service => "";
+        public override string Owner => "";
 
         protected abstract IEnumerable<LbEndpoint>? Find(Snapshot snapshot);
 

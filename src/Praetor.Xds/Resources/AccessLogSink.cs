@@ -14,6 +14,9 @@ internal sealed record AccessLogSink(AccessLogsConfig Logs) : Part<Any>
 {
     public override string Subject => "the access logs";
 
+    public override long TextLength =>
+        Logs.Type.Length + Logs.Path.Length + Logs.JsonFormat.Length + Logs.TextFormat.Length;
+
     public override bool IsCommon => true;
 
     /// <summary>The log of connections or requests that a filter has handled; none if logs are off or cannot be made.</summary>

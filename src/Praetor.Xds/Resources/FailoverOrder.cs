@@ -6,6 +6,9 @@ namespace Praetor.Xds.Resources;
 /// <summary>Orders the targets of a failover by its policy.</summary>
 internal static class FailoverOrder
 {
+    // So that a failover with thousands of targets is too large before their instances are asked for.
+    private const long BytesPerTarget = 4 * 1024;
+
     /// <summary>With <c>order-by-locality</c>: those in the caller's region, those in the policy's regions in that order, the others.</summary>
     public static IEnumerable<string> Of(Snapshot snapshot, DiscoveryChain chain, ChainFailover? failover, Place caller)
     {
@@ -14,6 +17,7 @@ internal static class FailoverOrder
             return failover?.Targets ?? [];
         }
 
+        snapshot.Budget.Charge(targets.Count * BytesPerTarget);
         var ranks = new Dictionary<string, int>(StringComparer.Ordinal);
         foreach (var region in (failover.Policy.Regions ?? []).Prepend(caller.Region).Where(static it => it.Length > 0))
         {
@@ -35,6 +39,8 @@ internal static class FailoverOrder
     private sealed record MainRegion(InstancesQuery Query) : Part<string>
     {
         public override string Subject => Query.Subject;
+
+        public override long TextLength => Query.TextLength;
 
         public override bool IsCommon => Query.IsCommon;
 

@@ -94,6 +94,7 @@ internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? valu
             return values?[key];
         }
 
+        snapshot.Budget.Charge(values.Count);
         var joined = IsInner ? key.Replace("_", "", StringComparison.Ordinal) : key;
         return values
             .FirstOrDefault(it => Ascii.EqualsIgnoreCase(it.Key, key) || Ascii.EqualsIgnoreCase(it.Key, joined))

@@ -29,6 +29,9 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
     /// <summary>The setting <c>max_request_headers_kb</c>; null for Envoy's default.</summary>
     public uint? HeadersKiB { get; init; }
 
+    /// <inheritdoc cref="Fact.TextLength"/>
+    public long TextLength => TracingJson.Length + new AccessLogSink(Logs).TextLength;
+
     public static ListenerStyle Of(ConnectProxyConfig proxy, FreeSettings settings) =>
         new(
             proxy.AccessLogs,
@@ -199,6 +202,8 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
     private sealed record UsersTracing(string Json) : Part<Tracing>
     {
         public override string Subject => "the setting envoy_listener_tracing_json";
+
+        public override long TextLength => Json.Length;
 
         public override bool IsCommon => true;
 

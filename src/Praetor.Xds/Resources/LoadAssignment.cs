@@ -10,7 +10,7 @@ namespace Praetor.Xds.Resources;
 internal abstract record Assignment : Part<XdsResource>
 {
     /// <summary>The service whose instances it has; empty for gateways and prepared queries.</summary>
-    public abstract string Service { get; }
+    public abstract override string Owner { get; }
 }
 
 /// <summary>The endpoints of a cluster. One is rendered for all proxies that call the service.</summary>
@@ -37,7 +37,9 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
 
     public override string Subject => $"the endpoints of {GoQuote.Quote(Cluster)}";
 
-    public override string Service =>
+    public override long TextLength => Query.TextLength;
+
+    public override string Owner =>
         Query switch
         {
             MeshInstancesQuery mesh => mesh.Service,

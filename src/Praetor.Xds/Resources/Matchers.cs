@@ -18,6 +18,7 @@ internal static class Matchers
     {
         if (!GoPattern.TryRead(regex, out var pattern, out var fault))
         {
+            budget.Spend(GoPattern.WorkMax);
             throw new RenderException(fault);
         }
 

@@ -2,7 +2,6 @@ using Envoy.Config.Cluster.V3;
 using Envoy.Config.Listener.V3;
 using Envoy.Config.Route.V3;
 using Envoy.Extensions.TransportSockets.Tls.V3;
-using Praetor.Foundation.Text;
 using Praetor.Model.Mesh;
 using Praetor.Xds.Snapshots;
 
@@ -16,9 +15,6 @@ internal sealed class ResourceSet(RenderBudget budget)
 {
     // The query for the instances, so that a chain with thousands of targets is too large before any is asked for.
     private const int BytesPerAssignment = 8 * 1024;
-
-    // Each subset of a service repeats its instances. Half a million endpoints, and an eighth of what a proxy may have.
-    private const int BytesPerServiceMax = 16 * 1024 * 1024;
 
     // A place in a dictionary.
     private const int BytesPerName = 48;
@@ -47,6 +43,9 @@ internal sealed class ResourceSet(RenderBudget budget)
 
     /// <summary>The load assignments, which are rendered apart: instances change far more often than anything else.</summary>
     public IReadOnlyList<Assignment> Assignments => _assignments;
+
+    /// <summary>What a pass over its names costs.</summary>
+    public long IndexBytes => BytesPerName * (_assignments.Count + _byType.Sum(static it => it?.Count ?? 0L));
 
     public IReadOnlyDictionary<string, XdsResource> this[ResourceType type] => _byType[(int)type] ?? None;
 
@@ -79,7 +78,7 @@ internal sealed class ResourceSet(RenderBudget budget)
 
     public void Add(Assignment assignment)
     {
-        budget.Charge(BytesPerAssignment);
+        budget.Charge(BytesPerAssignment + assignment.TextLength);
         _assignments.Add(assignment);
     }
 
@@ -99,31 +98,23 @@ internal sealed class ResourceSet(RenderBudget budget)
     {
         var whole = EmptyLike(snapshot.Budget);
         _byType.CopyTo(whole._byType, 0);
-        var bytes = new Dictionary<string, long>(NameCase.Comparer);
         foreach (var assignment in _assignments)
         {
-            var (service, spent) = (assignment.Service, snapshot.Budget.Spent);
-            if (bytes.GetValueOrDefault(service) > BytesPerServiceMax)
-            {
-                snapshot.Omit(assignment, "the subsets of its service have too many instances in sum");
-            }
-            else if (snapshot.Read(assignment) is { } resource)
+            if (snapshot.Read(assignment) is { } resource)
             {
                 whole.Add(resource);
-                bytes[service] = bytes.GetValueOrDefault(service) + snapshot.Budget.Spent - spent;
             }
         }
 
         return whole;
     }
 
-    /// <summary>A copy in which resources are replaced or added, and which has other load assignments.</summary>
+    /// <summary>A copy in which resources are replaced or added, and which has other load assignments. The caller charges <see cref="IndexBytes"/>.</summary>
     public ResourceSet With(IEnumerable<XdsResource> changed, IEnumerable<Assignment> assignments, RenderBudget copying)
     {
         var copy = EmptyLike(copying);
         foreach (var resource in ResourceTypes.All.SelectMany(type => this[type].Values).Concat(changed))
         {
-            copying.Charge(BytesPerName);
             (copy._byType[(int)resource.Type] ??= new(StringComparer.Ordinal))[resource.Name] = resource;
         }
 

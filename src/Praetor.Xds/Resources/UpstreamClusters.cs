@@ -29,6 +29,10 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
 
     public override string Subject => Upstream.Subject;
 
+    public override string Owner => Upstream.Service;
+
+    public override long TextLength => Upstream.TextLength;
+
     /// <summary>Finds the instances of a target of a chain.</summary>
     public static MeshInstancesQuery InstancesOf(ChainTarget target, Site site) =>
         new(target.Service, InstancesQuery.DatacenterOf(target.Datacenter, site), target.Subset.Filter);

@@ -19,6 +19,10 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
 {
     public override string Subject => Upstream.Subject;
 
+    public override string Owner => Upstream.Service;
+
+    public override long TextLength => Upstream.TextLength + Style.TextLength;
+
     public override bool IsCommon => true;
 
     protected override RoutedFilter? Render(Snapshot snapshot)

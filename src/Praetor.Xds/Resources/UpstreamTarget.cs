@@ -37,8 +37,13 @@ internal sealed record UpstreamTarget(string Name)
     /// <summary>The setting <c>envoy_cluster_json</c>; empty for none.</summary>
     public string ClusterJson { get; init; } = "";
 
-    /// <summary>Extensions know it by the name of its service or query alone.</summary>
-    public Traffic Traffic => Traffic.To(Chain?.Service ?? Query?.Name ?? Import?.Service ?? "");
+    /// <summary>The name of its service or query alone, by which extensions know it.</summary>
+    public string Service => Chain?.Service ?? Query?.Name ?? Import?.Service ?? "";
+
+    public Traffic Traffic => Traffic.To(Service);
+
+    /// <inheritdoc cref="Fact.TextLength"/>
+    public long TextLength => Protocol.Length + ClusterJson.Length + (Chain?.GatewayMode ?? GatewayMode).Length;
 
     public string Subject => $"the upstream {GoQuote.Quote(Name)}";
 

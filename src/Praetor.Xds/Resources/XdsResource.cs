@@ -85,9 +85,12 @@ internal sealed record XdsResource
     public XdsResource Changed<T>(Action<T> change, RenderBudget budget)
         where T : IMessage, new()
     {
+        // Decoding counts if the change fails. Otherwise the copy counts instead.
+        budget.Charge(Message.Resource.Value.Length);
         var value = new T();
         value.MergeFrom(Message.Resource.Value);
         change(value);
+        budget.Spend(-Message.Resource.Value.Length);
         return Of(Type, Name, value, budget) with
         {
             Children = Children,

@@ -146,10 +146,11 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
             var manager = filter?.TypedConfig.Unpack<HttpConnectionManager>();
             if (manager is not null && Protocols.IsHttp(protocol))
             {
-                var intentions = snapshot.Require(new RequestIntentions(proxy.Identity, _peers)) ?? [];
                 CallerPatterns.KeepHeader(manager, manager.RouteConfig, _peers);
                 foreach (var filters in ListenerStyle.FilterListsOf(manager))
                 {
+                    // Read for each list, so that each copy is charged.
+                    var intentions = snapshot.Require(new RequestIntentions(proxy.Identity, _peers)) ?? [];
                     intentions.Reverse().ToList().ForEach(it => filters.Insert(0, it));
                 }
             }

@@ -28,6 +28,10 @@ internal sealed record UpstreamListener(UpstreamTarget Upstream, ListenerStyle S
 
     public override string Subject => Upstream.Subject;
 
+    public override string Owner => Upstream.Service;
+
+    public override long TextLength => Upstream.TextLength + Style.TextLength;
+
     public override bool IsCommon => true;
 
     public static UpstreamListener Of(

@@ -1,3 +1,4 @@
+using Praetor.Agent.Proxies;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Chains;
@@ -55,6 +56,26 @@ internal sealed record EntriesQuery(string Kind, string Name = "") : Query<IRead
             before,
             after,
             static (one, other) => one.Content.Encoded.SequenceEqual(other.Content.Encoded)
+        );
+}
+
+/// <summary>What config entries say about one proxy.</summary>
+internal sealed record CentralSettingsQuery(ProxyQuery Proxy) : Query<ServiceConfigResponse>
+{
+    public override string Subject => $"the central settings of {GoQuote.Quote(Proxy.Request.Name)}";
+
+    public override bool IsCommon => true;
+
+    public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
+        asking.CallAsync(
+            ConfigEntryMethods.ResolveServiceConfig,
+            Proxy.Request with
+            {
+                Datacenter = asking.Datacenter,
+                AllowStale = true,
+            },
+            static reply => reply,
+            cancellationToken
         );
 }
 

@@ -15,6 +15,12 @@ internal abstract record Fact
     /// </summary>
     public virtual bool IsCommon => false;
 
+    /// <summary>The service whose entries or instances decide its size. A whole proxy limits the sum for each; null if it counts for none.</summary>
+    public virtual string? Owner => null;
+
+    /// <summary>The length of the texts in it that many facts may repeat. Each read hashes them, and is charged for that.</summary>
+    public virtual long TextLength => 0;
+
     /// <summary>Whether a new value is no news for the parts that read the old one.</summary>
     public abstract bool IsSame(object before, object after);
 }
@@ -36,7 +42,7 @@ internal enum Omission
 {
     None,
 
-    /// <summary>The parts that come after half of its budget is spent. The other half is for what it makes of the earlier ones.</summary>
+    /// <summary>The parts that come after their service's share or half of its budget is spent. The other half is for what it makes of the earlier ones.</summary>
     Excess,
 
     /// <summary>Those, and the parts that wait. It still waits for its own queries, and so while the servers are away.</summary>

@@ -15,11 +15,17 @@ internal sealed record FactState
     /// <summary>Whether something is left out because of an error. A proxy then keeps the resources that it has.</summary>
     public bool IsPartial { get; init; }
 
+    /// <summary>Whether the servers have called the last query invalid, so that waiting does not help.</summary>
+    public bool IsInvalid { get; init; }
+
     /// <summary>What an operator should know about it and about all that it has read.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
     /// <summary>Its size with all that it has read.</summary>
     public long Bytes { get; init; }
+
+    /// <summary>What it has cost beyond <see cref="Bytes"/>: renderings that failed or wait, and the chains that were read.</summary>
+    public long Overhead { get; init; }
 
     /// <summary>The memory that its own value takes, roughly.</summary>
     public long OwnBytes { get; init; }
@@ -38,8 +44,10 @@ internal sealed record FactState
             Notes = [Shorten($"{fact.Subject}: {cause}")],
         };
 
+    /// <summary>A cost that has doubled is news: the readers would otherwise go on counting the old one.</summary>
     public bool IsSameAs(FactState other, Fact fact) =>
         (IsWaiting, IsPartial) == (other.IsWaiting, other.IsPartial)
+        && long.Log2(Bytes + Overhead) == long.Log2(other.Bytes + other.Overhead)
         && Notes.SequenceEqual(other.Notes, StringComparer.Ordinal)
         && (Value is null || other.Value is null ? Value == other.Value : fact.IsSame(Value, other.Value));
 }

@@ -36,6 +36,8 @@ internal sealed record MeshInstancesQuery(string Service, string Datacenter, str
     public override string Subject =>
         $"the instances of {GoQuote.Quote(Service)}{Place}{(Filter.Length > 0 ? $" where {Filter}" : "")}";
 
+    public override long TextLength => Filter.Length;
+
     public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
         asking.CallAsync(
             HealthMethods.ServiceNodes,

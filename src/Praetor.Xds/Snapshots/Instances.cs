@@ -32,6 +32,9 @@ internal sealed record Instances(string Service, string Datacenter, IReadOnlyLis
 /// <summary>What proxies use of an instance. Most changes in the catalog, such as the output of a check, leave it equal and wake no stream.</summary>
 internal sealed record Instance
 {
+    // A longer text is no IP address, and each subset would repeat it.
+    private const int IPLengthMax = 45;
+
     /// <summary>An IP address or a host name; the <c>wan</c> address if the instance is in another datacenter.</summary>
     public required string Host { get; init; }
 
@@ -83,6 +86,7 @@ internal sealed record Instance
             Place = Place.Of(own.Locality ?? node.Locality),
         };
 
-        string Tagged(string tag) => own.TaggedAddresses?.GetValueOrDefault(tag)?.Address ?? "";
+        string Tagged(string tag) =>
+            own.TaggedAddresses?.GetValueOrDefault(tag)?.Address is { Length: <= IPLengthMax } address ? address : "";
     }
 }

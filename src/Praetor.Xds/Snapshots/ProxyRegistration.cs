@@ -1,6 +1,7 @@
 using Praetor.Agent.Local;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
 
@@ -72,11 +73,21 @@ internal sealed record RegisteredProxy(string Id, string Node) : Part<ProxyRegis
 
     private ProxyRegistration? OfCatalog(Snapshot snapshot)
     {
-        var services = snapshot.Read(new NodeServicesQuery(Node));
+        // Servers refuse to merge too much for one node. Each proxy then asks for its own settings, so that no service can stop the others.
+        var isMerged = !snapshot.IsInvalid(new NodeServicesQuery(Node, IsMerged: true));
+        var services = snapshot.Read(new NodeServicesQuery(Node, isMerged));
         var service = services?.GetValueOrDefault(Id);
         if (services is not null && service is null)
         {
             snapshot.Note($"{Subject}: not in the catalog on the node {GoQuote.Quote(Node)}");
+        }
+
+        if (service is not null && !isMerged)
+        {
+            var central = snapshot.Read(
+                new CentralSettingsQuery(new(ServiceConfigRequest.For(service.Service, service.Proxy)))
+            );
+            service = central is null ? null : service with { Proxy = CentralConfig.Merge(service.Proxy, central) };
         }
 
         return service is null ? null : new ProxyRegistration(service);
@@ -116,8 +127,8 @@ internal sealed record LocalServicesQuery : Query<LocalServices>
         && before.View.ProxyVersion == after.View.ProxyVersion;
 }
 
-/// <summary>The services of a node in the catalog by ID, with config entries merged in. All proxies of the node share the query.</summary>
-internal sealed record NodeServicesQuery(string Node) : Query<IReadOnlyDictionary<string, NodeService>>
+/// <summary>The services of a node in the catalog by ID, with or without config entries merged in. All proxies of the node share the query.</summary>
+internal sealed record NodeServicesQuery(string Node, bool IsMerged) : Query<IReadOnlyDictionary<string, NodeService>>
 {
     public override string Subject => $"the services of the node {GoQuote.Quote(Node)}";
 
@@ -130,7 +141,7 @@ internal sealed record NodeServicesQuery(string Node) : Query<IReadOnlyDictionar
             {
                 Datacenter = asking.Datacenter,
                 Node = Node,
-                MergeCentralConfig = true,
+                MergeCentralConfig = IsMerged,
                 AllowStale = true,
             },
             static reply =>

@@ -57,7 +57,12 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
             var result = await AskWithAnyTokenAsync(index, ended);
             if (!result.TryGet(out var answer, out var error))
             {
-                Publish(before => StateAfter(error, before, fact));
+                Publish(before =>
+                    StateAfter(error, before, fact) with
+                    {
+                        IsInvalid = error.Kind == RpcErrorKind.Invalid,
+                    }
+                );
                 return error;
             }
 

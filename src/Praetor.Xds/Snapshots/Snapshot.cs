@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net;
+using Praetor.Foundation.Text;
 
 namespace Praetor.Xds.Snapshots;
 
@@ -12,10 +13,18 @@ internal sealed class Snapshot
     // What following one more fact costs.
     private const int BytesPerRead = 256;
 
+    // Each subset of a service repeats its instances, and each upstream its chain. Half a million endpoints, or two upstreams of the largest size.
+    private const int BytesPerOwnerMax = 16 * 1024 * 1024;
+
+    // Its size is not known yet. So a sidecar asks for a thousand chains at a time, and for some 128 of one service.
+    private const int BytesPerAwaitedChain = 64 * 1024;
+
     private readonly Func<Fact, FactState> _find;
     private readonly IPart _part;
     private List<string>? _notes;
     private long _bytesRead;
+    private long _overhead;
+    private Dictionary<string, long>? _costs;
     private bool _isWaiting;
     private bool _isPartial;
 
@@ -25,6 +34,8 @@ internal sealed class Snapshot
     public Site Site { get; }
 
     public RenderBudget Budget { get; }
+
+    private long Cost => Budget.Spent + _overhead;
 
     /// <summary>The next state of a part, from the present states of what it reads.</summary>
     /// <param name="fact">A <see cref="Part{T}"/>.</param>
@@ -43,6 +54,7 @@ internal sealed class Snapshot
                 ? before with
                 {
                     IsWaiting = true,
+                    Overhead = snapshot.CostBeyond(before.Bytes),
                     Notes = notes,
                 }
                 : new FactState
@@ -51,12 +63,13 @@ internal sealed class Snapshot
                     IsPartial = snapshot._isPartial,
                     Notes = notes,
                     Bytes = snapshot.Budget.Spent,
+                    Overhead = snapshot.CostBeyond(snapshot.Budget.Spent),
                     OwnBytes = snapshot.Budget.Spent - snapshot._bytesRead,
                 };
         }
         catch (RenderException fault)
         {
-            return before.Failed(fact, fault.Message);
+            return before.Failed(fact, fault.Message) with { Overhead = snapshot.CostBeyond(before.Bytes) };
         }
     }
 
@@ -67,13 +80,30 @@ internal sealed class Snapshot
     public T? Read<T>(Fact<T> fact)
         where T : class
     {
-        if (_part.Omits != Omission.None && fact is IPart && Budget.Spent > _part.BytesMax / 2)
+        if (_part.Omits == Omission.None || fact is not IPart)
         {
-            Omit(fact, "the proxy is too large");
+            return Take(fact, waits: true);
+        }
+
+        var (owner, costBefore) = (fact.Owner, Cost);
+        var ofOwner = owner is null ? 0 : _costs?.GetValueOrDefault(owner) ?? 0;
+        var isFull = Budget.Spent > _part.BytesMax / 2 || Cost > _part.BytesMax;
+        if (isFull || ofOwner > BytesPerOwnerMax)
+        {
+            // The proxy keeps the resources that it has.
+            _isPartial = true;
+            var cause = isFull ? "the proxy is too large" : "the parts for its service are too large in sum";
+            Note($"{fact.Subject}: left out, because {cause}");
             return null;
         }
 
-        return Take(fact, waits: _part.Omits != Omission.ExcessAndLate || fact is not IPart);
+        var value = Take(fact, waits: _part.Omits != Omission.ExcessAndLate);
+        if (owner is not null)
+        {
+            (_costs ??= new(NameCase.Comparer))[owner] = ofOwner + Cost - costBefore;
+        }
+
+        return value;
     }
 
     /// <summary>The value of a fact without which the proxy gets nothing new.</summary>
@@ -85,12 +115,8 @@ internal sealed class Snapshot
         return value;
     }
 
-    /// <summary>Goes on without reading a fact. The proxy keeps the resources that it has.</summary>
-    public void Omit(Fact fact, string cause)
-    {
-        _isPartial = true;
-        Note($"{fact.Subject}: left out, because {cause}");
-    }
+    /// <inheritdoc cref="FactState.IsInvalid"/>
+    public bool IsInvalid(Fact query) => _find(query).IsInvalid;
 
     /// <summary>Renders a piece that the part can do without. Null, with a note, if the piece fails; a budget that is used up still fails the part.</summary>
     /// <param name="consequence">Begins the note: <c>the service "db" is left out</c>.</param>
@@ -119,6 +145,9 @@ internal sealed class Snapshot
     /// <summary>Tells the operator why the proxy does not get what it might expect. No secret may be in the text.</summary>
     public void Note(string note) => Add(FactState.Shorten(note), isFirst: false);
 
+    /// <summary>No part counts for more than its bound, so that one cannot displace all others.</summary>
+    private long CostBeyond(long bytes) => Math.Max(0, Math.Min(Cost, _part.BytesMax) - bytes);
+
     private T? Take<T>(Fact<T> fact, bool waits)
         where T : class
     {
@@ -130,8 +159,14 @@ internal sealed class Snapshot
             Add(state.Notes[at], isFirst: state.IsWaiting);
         }
 
-        _bytesRead += state.Bytes;
-        Budget.Charge(state.Bytes + BytesPerRead);
+        // Each combination of an upstream's settings has a chain of its own. Other answers are shared.
+        _overhead +=
+            fact is not ChainQuery ? state.Overhead
+            : state.IsWaiting ? BytesPerAwaitedChain
+            : state.OwnBytes;
+        var bytes = state.Bytes + fact.TextLength;
+        _bytesRead += bytes;
+        Budget.Charge(bytes + BytesPerRead);
         return state.IsWaiting ? null : (T?)state.Value;
     }
 

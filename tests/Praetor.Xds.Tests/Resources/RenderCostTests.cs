@@ -1,0 +1,169 @@
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Model.Mesh;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+using Xunit;
+using static Praetor.Xds.Tests.RenderedSidecar;
+
+namespace Praetor.Xds.Tests.Resources;
+
+/// <summary>Bug: only what became a resource was counted, so a few small writes could keep a server rendering for minutes.</summary>
+public sealed class RenderCostTests
+{
+    private static readonly string Paths =
+        $"'Expose':{{'Paths':[{Listed(1000, it => $"{{'Path':'/','ListenerPort':{it},'LocalPathPort':81}}")}]}}";
+    private static readonly string Upstreams =
+        $"'Upstreams':[{Listed(300, it => $"{{'DestinationName':'evil','Datacenter':'d{it}','LocalBindPort':{it}}}")},{{'DestinationName':'good','LocalBindPort':999}}]";
+
+    private readonly Dictionary<Fact, FactState> _states = [];
+    private GivenFacts _facts = new([]);
+    private Func<Fact, FactState, FactState> _change = static (_, made) => made;
+
+    [Fact]
+    public void Upstreams_that_fail_count_and_leave_room_for_other_services()
+    {
+        _change = static (fact, made) => fact is ChainQuery { Service: "evil" } ? made with { Bytes = 5 << 20 } : made;
+
+        var state = Render(Upstreams);
+
+        Assert.InRange(CountOf<ChainQuery>(), 2, 5);
+        Assert.Contains("good:127.0.0.1:999", Assert.IsType<ResourceSet>(state.Value)[ResourceType.Listener].Keys);
+        Assert.Contains(state.Notes, it => it.EndsWith("too large in sum", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(false, 10)]
+    [InlineData(true, 150)]
+    public void Chains_count_when_they_are_large_and_while_they_are_awaited(bool isWaiting, int countMax)
+    {
+        _change = (fact, made) =>
+            fact is not ChainQuery ? made
+            : isWaiting ? new FactState { IsWaiting = true }
+            : made with { OwnBytes = 1 << 20 };
+
+        Render(Upstreams);
+
+        Assert.InRange(CountOf<ChainQuery>(), 2, countMax);
+    }
+
+    [Fact]
+    public void A_part_that_has_become_costly_is_news_for_its_readers() =>
+        Assert.False(new FactState { Bytes = 1000 }.IsSameAs(new FactState { Bytes = 4000 }, new RootsQuery()));
+
+    [Fact]
+    public void A_long_setting_counts_for_each_upstream()
+    {
+        Render($"{Upstreams},'AccessLogs':{{'TextFormat':'{new string('x', 400_000)}'}}");
+
+        Assert.InRange(CountOf<ChainQuery>(), 2, 50);
+    }
+
+    [Fact]
+    public void A_long_setting_counts_for_each_exposed_path() =>
+        AssertTooLarge(
+            Render($"{Paths},'AccessLogs':{{'Enabled':true,'JSONFormat':'{{{new string(' ', 100_000)}}}'}}")
+        );
+
+    [Fact]
+    public void Searching_the_settings_counts() =>
+        AssertTooLarge(Render($"{Paths},'Config':{{{Listed(20_000, it => $"'{it}':1")}}}"));
+
+    [Fact]
+    public void Invalid_expressions_count()
+    {
+        var routes = Listed(100, _ => "{'PathRegex':'(','RequestsPerSecond':1}");
+        var defaults = Json<ServiceDefaults>(
+            "{'Name':'web','RateLimits':{'InstanceLevel':{'Routes':[" + routes + "]}}}"
+        );
+        _facts = new([ConfigEntry.Of(ConfigEntryKinds.ServiceDefaults, defaults)]);
+
+        var state = Render(Http);
+
+        AssertTooLarge(state);
+        Assert.NotNull(state.Value);
+    }
+
+    [Theory]
+    [InlineData(1500, 1, "order-by-locality")]
+    [InlineData(80, 60_000, "sequential")]
+    public void A_failover_is_too_large_before_its_instances_are_asked_for(int count, int filterLength, string mode)
+    {
+        var subsets = Listed(count, it => $"'s{it}':{{'Filter':'{it}{new string('x', filterLength)}'}}");
+        var targets = Listed(count, it => $"{{'ServiceSubset':'s{it}'}}");
+        var resolver = Json<ServiceResolver>(
+            $$"""{'Name':'evil','Subsets':{ {{subsets}} },'Failover':{'*':{'Policy':{'Mode':'{{mode}}'},'Targets':[{{targets}}]} } }"""
+        );
+        _facts = new([ConfigEntry.Of(ConfigEntryKinds.ServiceResolver, resolver)]);
+
+        AssertTooLarge(Render("'Upstreams':[{'DestinationName':'evil','LocalBindPort':1}]"));
+        Assert.Equal(0, CountOf<InstancesQuery>());
+    }
+
+    [Fact]
+    public void Extensions_that_fail_count()
+    {
+        const string Extension =
+            "{'Name':'builtin/ext-authz','Arguments':{'Config':{'GrpcService':{'Target':{'Service':{'Name':'none'}}}}}}";
+        Intention[] intentions = [new() { SourceName = new string('s', 400_000), Action = "allow" }];
+        _change = (fact, made) => fact is IntentionsQuery ? made with { Value = intentions } : made;
+
+        AssertTooLarge(Render($"'EnvoyExtensions':[{Listed(100, _ => Extension)}]"));
+    }
+
+    [Fact]
+    public void Intentions_count_for_each_list_of_filters_that_repeats_them()
+    {
+        var upgrades = Listed(20_000, _ => "{'filters':[{'name':'a'}]}");
+        var listener =
+            "{'@type':'x/envoy.config.listener.v3.Listener','filterChains':[{'filters':[{'name':'h','typedConfig':{"
+            + "'@type':'x/envoy.extensions.filters.network.http_connection_manager.v3.HttpConnectionManager',"
+            + "'statPrefix':'s','routeConfig':{},'upgradeConfigs':["
+            + upgrades
+            + "]}}]}]}";
+        Intention[] intentions = [new() { SourceName = new string('s', 150_000), Action = "allow" }];
+        _change = (fact, made) => fact is IntentionsQuery ? made with { Value = intentions } : made;
+
+        var quoted = listener.Replace("'", @"\'", StringComparison.Ordinal);
+        AssertTooLarge(Render($"'Config':{{'protocol':'http','envoy_public_listener_json':'{quoted}'}}"));
+    }
+
+    [Fact]
+    public void Subsets_do_not_repeat_the_long_texts_of_an_instance()
+    {
+        var text = new string('x', 2000);
+        var service = Json<NodeService>(
+            $$"""{'Locality':{'Region':'{{text}}'},'TaggedAddresses':{'virtual':{'Address':'{{text}}'} } }"""
+        );
+
+        var instance = Instance.Of(new CheckServiceNode { Service = service }, "web", isRemote: false);
+
+        Assert.Equal((Place.Unknown, ""), (instance.Place, instance.PlatformIP));
+    }
+
+    private static string Listed(int count, Func<int, string> item) =>
+        string.Join(',', Enumerable.Range(1, count).Select(item));
+
+    private static void AssertTooLarge(FactState state) =>
+        Assert.Contains(state.Notes, it => it.Contains("larger than", StringComparison.Ordinal));
+
+    private int CountOf<T>() => _states.Keys.OfType<T>().Count();
+
+    private FactState Render(string fields)
+    {
+        var service = Json<NodeService>(
+            $$"""{'Kind':'connect-proxy','ID':'p','Port':1,'Proxy':{'DestinationServiceName':'web','LocalServicePort':80,{{fields}} } }"""
+        );
+        return StateOf(new ProxyResources(new ProxyRegistration(service)));
+    }
+
+    private FactState StateOf(Fact fact) =>
+        _states.GetValueOrDefault(fact)
+        ?? (
+            _states[fact] =
+                fact is IPart
+                    ? Snapshot.Render(fact, new Site("dc1", AllowsByDefault: false, []), StateOf, new())
+                    : _change(fact, _facts.StateOf(fact))
+        );
+}
