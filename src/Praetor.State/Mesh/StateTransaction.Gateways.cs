@@ -1,4 +1,3 @@
-using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
@@ -22,8 +21,7 @@ public sealed partial class StateTransaction
 
     /// <summary>The entries of the terminating gateways that list the name.</summary>
     private IEnumerable<ConfigEntry> GatewaysListing(string service) =>
-        EntriesOf(ConfigEntryKinds.TerminatingGateway)
-            .Where(gateway => NamesListedBy(gateway).Exists(name => NameCase.Same(name, service)));
+        EntriesOf(ConfigEntryKinds.TerminatingGateway).Where(gateway => StateView.NamesOf(gateway).Contains(service));
 
     private List<(string Node, NodeService Service)> InstancesOf(ConfigEntry gateway) =>
         [

@@ -72,7 +72,7 @@ public sealed partial class StateView
         return false;
     }
 
-    private static HashSet<string> NamesOf(ConfigEntry gateway) =>
+    internal static HashSet<string> NamesOf(ConfigEntry gateway) =>
         ListedNames.GetValue(
             gateway,
             static it =>
