@@ -36,8 +36,11 @@ public sealed class CallTurns(
     private static readonly TimeSpan DebtFree = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan DebtMax = TimeSpan.FromSeconds(1);
 
-    private readonly AsyncSlots _ofBusyTokens = new(Math.Max(1, processors / 2));
-    private readonly AsyncSlots _ofBusyMethods = new(Math.Max(1, processors / 2));
+    private readonly AsyncSlots _ofBusyTokens = SlotsFor(processors);
+    private readonly AsyncSlots _ofBusyMethods = SlotsFor(processors);
+
+    // An account has only as many calls in the queues as can run at once, so the queues serve the accounts in rotation.
+    private readonly AsyncSlots?[] _places = new AsyncSlots?[Accounts];
     private readonly long _began = time.GetTimestamp();
 
     // Without a lock: a lost update forgives one call.
@@ -107,9 +110,15 @@ public sealed class CallTurns(
     )
     {
         Task<RpcResult<TResult>> begun;
-        await turns.AcquireAsync(cancellationToken);
+        var places = LazyInitializer.EnsureInitialized(ref _places[account.Token], () => SlotsFor(processors));
+        await places.AcquireAsync(cancellationToken);
+        AsyncSlots? held = null;
         try
         {
+            var queue = _tokens[account.Token].IsBusy(Now) ? _ofBusyTokens : turns;
+            await queue.AcquireAsync(cancellationToken);
+            held = queue;
+
             // Behind the work that waits for a thread.
             await Task.Yield();
 
@@ -123,11 +132,14 @@ public sealed class CallTurns(
         }
         finally
         {
-            turns.Release();
+            held?.Release();
+            places.Release();
         }
 
         return await begun;
     }
+
+    private static AsyncSlots SlotsFor(int processors) => new(Math.Max(1, processors / 2));
 
     private ValueTask<RpcResult<TResult>> RunChargedAsync<TArguments, TResult>(
         Account account,

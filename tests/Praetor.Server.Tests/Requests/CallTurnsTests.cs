@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Rules;
 using Praetor.Acl.Tokens;
@@ -90,6 +91,38 @@ public sealed class CallTurnsTests
         Assert.False(slow.IsCompleted);
         mayEnd.Set();
         await Task.WhenAll([slow, .. reads]);
+    }
+
+    /// <summary>Bug: a proxy waited for the renderings of thirty large proxies of one other token.</summary>
+    [Fact]
+    public async Task Call_does_not_wait_for_all_queued_calls_of_another_token()
+    {
+        // All four become busy in the same second.
+        await BusyAsync("abcd");
+        using var mayEnd = new ManualResetEventSlim();
+        var slow = ReadAsync(CallerOf('a'), () => mayEnd.Wait(TimeSpan.FromMinutes(1)));
+        var order = new ConcurrentQueue<char>();
+
+        // Two tokens may share an account, but not so many.
+        var reads = "aaabcd".Select(id => ReadAsync(CallerOf(id), () => order.Enqueue(id))).ToList();
+        mayEnd.Set();
+        await Task.WhenAll([slow, .. reads]);
+
+        Assert.NotEqual("aaa", string.Concat(order.Take(3)));
+
+        Task BusyAsync(string ids) =>
+            ReadAsync(
+                CallerOf(ids[0]),
+                ids.Length > 1
+                    ? () => Assert.True(BusyAsync(ids[1..]).IsCompleted)
+                    : () => _clock.Advance(TimeSpan.FromSeconds(1))
+            );
+
+        static Caller CallerOf(char id) =>
+            Stranger with
+            {
+                Rights = new(new RuleSet([], allowsByDefault: false), $"{id}"),
+            };
     }
 
     /// <summary>Bug: a deleted token read, 18 s later, what was written after its deletion.</summary>
