@@ -36,6 +36,9 @@ internal sealed record MeshInstancesQuery(string Service, string Datacenter, str
     public override string Subject =>
         $"the instances of {GoQuote.Quote(Service)}{Place}{(Filter.Length > 0 ? $" where {Filter}" : "")}";
 
+    /// <summary>The service's owner chooses what its filters cost. A terminating gateway needs the answer for the type of its cluster.</summary>
+    public override bool MayBeSlow => base.MayBeSlow || (Filter.Length > 0 && !IsBehindGateway);
+
     public override long TextLength => Filter.Length;
 
     public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>

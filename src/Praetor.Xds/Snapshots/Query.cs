@@ -7,7 +7,7 @@ namespace Praetor.Xds.Snapshots;
 /// <summary>A query, whatever the type of its answer.</summary>
 internal interface IQuery
 {
-    /// <summary>Whether another datacenter may have to answer. Proxies do not wait long for it, and go on without it.</summary>
+    /// <summary>Whether another datacenter may have to answer, or a filter may be costly. Proxies do not wait long for it, and go on without it.</summary>
     bool MayBeSlow { get; }
 
     /// <summary>How long a new value is held back, because another one is known to follow it.</summary>

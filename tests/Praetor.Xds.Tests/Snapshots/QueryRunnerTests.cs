@@ -10,7 +10,7 @@ using Xunit;
 
 namespace Praetor.Xds.Tests.Snapshots;
 
-/// <summary>With which token a common query is asked. The clock stands still, so nothing that follows a pause happens.</summary>
+/// <summary>How a common query is asked. Only one for instances moves the clock, so nothing that follows a pause happens.</summary>
 public sealed class QueryRunnerTests : IAsyncDisposable
 {
     private const string Valid = "valid";
@@ -18,12 +18,13 @@ public sealed class QueryRunnerTests : IAsyncDisposable
     private readonly CancellationTokenSource _stopping = new();
     private readonly Channel<bool> _wakes = Channel.CreateUnbounded<bool>();
     private readonly ConcurrentQueue<string> _refused = [];
+    private readonly TimerClock _clock = new();
     private readonly FactGraph _graph;
     private readonly Task _running;
 
     public QueryRunnerTests()
     {
-        var runner = new QueryRunner(AskAsync, new TimerClock(), new Jitter(new Random(1)), NullLogger.Instance);
+        var runner = new QueryRunner(AskAsync, _clock, new Jitter(new Random(1)), NullLogger.Instance);
         var site = new Site("dc1", AllowsByDefault: false, []);
         _graph = new FactGraph(site, runner.FollowAsync, 1 << 30, NullLogger.Instance);
         _running = _graph.RunAsync(_stopping.Token);
@@ -51,6 +52,13 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         Assert.EndsWith("no proxy's token may read it", Assert.Single(state.Notes), StringComparison.Ordinal);
         Assert.InRange(_refused.Count, 1, 13);
     }
+
+    /// <summary>Bug: an upstream with hundreds of costly filters kept a new caller from all its configuration.</summary>
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("costly", false)]
+    public async Task Proxies_do_not_wait_long_for_a_subset(string filter, bool isWaiting) =>
+        Assert.Equal(isWaiting, (await FirstStateAsync(new MeshInstancesQuery("db", "", filter), Valid)).IsWaiting);
 
     public async ValueTask DisposeAsync()
     {
@@ -81,6 +89,13 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         CancellationToken cancellationToken
     )
     {
+        if (query is MeshInstancesQuery)
+        {
+            _clock.Advance(TimeSpan.FromSeconds(3));
+            _wakes.Writer.TryWrite(true);
+            await new TaskCompletionSource().Task.WaitAsync(cancellationToken);
+        }
+
         if (token != Valid)
         {
             _refused.Enqueue(token);
