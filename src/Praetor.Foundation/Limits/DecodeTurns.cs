@@ -1,5 +1,5 @@
 using System.Net;
-using Praetor.Foundation.Loops;
+using System.Threading.Tasks.Sources;
 
 namespace Praetor.Foundation.Limits;
 
@@ -13,31 +13,86 @@ public static class DecodeTurns
     // The costliest request of this size takes less than a millisecond.
     private const int FreeBytes = 32 * 1024;
 
-    // Static, because the processors belong to the process. After each turn the thread goes back to the pool.
-    private static readonly TaskScheduler Turns = new ConcurrentExclusiveSchedulerPair(
-        TaskScheduler.Default,
-        maxConcurrencyLevel: Math.Max(1, Environment.ProcessorCount / 2),
-        maxItemsPerTask: 1
-    ).ConcurrentScheduler;
+    // Static, because the processors belong to the process.
+    private static readonly AddressTurns Turns = new(AddressTurns.HalfOfProcessors, AddressTurns.HalfOfProcessors);
 
-    // One request of an address waits for a turn at a time. Addresses share these by their hash.
-    private static readonly AsyncSlots[] OfAddresses =
-    [
-        .. Enumerable.Range(0, 64).Select(static _ => new AsyncSlots(1)),
-    ];
-
-    /// <summary>Completes in a turn, which lasts until the caller next waits: continuations run on the thread that completes a task.</summary>
-    /// <remarks>If no other request waits, the turn may be over before the caller awaits it. The caller then goes on beside the turns.</remarks>
-    /// <param name="bytes">About the <see cref="DecodedSize"/> of the request. A small one needs no turn.</param>
+    /// <summary>Hands a request over in a turn, which lasts until the method that awaits it next waits. That method should be the one that decodes.</summary>
+    /// <param name="arrival">The request, and about its <see cref="DecodedSize"/>. A small one needs no turn.</param>
     /// <param name="client">The client's address; null on a unix socket.</param>
     /// <exception cref="OperationCanceledException">The client has disconnected.</exception>
-    public static ValueTask WaitAsync(long bytes, IPAddress? client, CancellationToken cancellationToken) =>
-        bytes > FreeBytes ? QueueAsync(client, cancellationToken) : ValueTask.CompletedTask;
-
-    private static async ValueTask QueueAsync(IPAddress? client, CancellationToken cancellationToken)
+    public static ValueTask<T> AfterAsync<T>(
+        ValueTask<(T Request, long Bytes)> arrival,
+        IPAddress? client,
+        CancellationToken cancellationToken
+    )
     {
-        var queue = OfAddresses[(uint)(client?.GetHashCode() ?? 0) % OfAddresses.Length];
-        await queue.AcquireAsync(cancellationToken);
-        await Task.Factory.StartNew(queue.Release, CancellationToken.None, TaskCreationOptions.HideScheduler, Turns);
+        if (!arrival.IsCompletedSuccessfully)
+        {
+            return new(new Handover<T>(arrival, client, cancellationToken), token: 0);
+        }
+
+        var arrived = arrival.Result;
+        return arrived.Bytes <= FreeBytes
+            ? new(arrived.Request)
+            : new(new Handover<T>(new(arrived), client, cancellationToken), token: 0);
+    }
+
+    /// <summary>Begins only when it is awaited. A task could complete before that, and its caller would then go on outside of the turn.</summary>
+    private sealed class Handover<T>(
+        ValueTask<(T Request, long Bytes)> arrival,
+        IPAddress? client,
+        CancellationToken cancellationToken
+    ) : IValueTaskSource<T>
+    {
+        // Runs the continuation on the thread that sets the result.
+        private ManualResetValueTaskSourceCore<T> _source;
+
+        public T GetResult(short token) => _source.GetResult(token);
+
+        public ValueTaskSourceStatus GetStatus(short token) => _source.GetStatus(token);
+
+        public void OnCompleted(
+            Action<object?> continuation,
+            object? state,
+            short token,
+            ValueTaskSourceOnCompletedFlags flags
+        )
+        {
+            _source.OnCompleted(continuation, state, token, flags);
+
+            // Its result and its exception go to the continuation.
+            _ = RunAsync();
+        }
+
+        private async Task RunAsync()
+        {
+            var hasTurn = false;
+            try
+            {
+                var (request, bytes) = await arrival;
+                if (bytes > FreeBytes)
+                {
+                    await Turns.AcquireAsync(client, cancellationToken);
+                    hasTurn = true;
+
+                    // Behind the work that waits for a thread.
+                    await Task.Yield();
+                }
+
+                _source.SetResult(request);
+            }
+            catch (Exception failure)
+            {
+                // The boundary of a task: the caller gets the exception.
+                _source.SetException(failure);
+            }
+            finally
+            {
+                if (hasTurn)
+                {
+                    Turns.Release(client);
+                }
+            }
+        }
     }
 }

@@ -1,5 +1,5 @@
 using System.Net;
-using Praetor.Foundation.Loops;
+using Praetor.Foundation.Limits;
 
 namespace Praetor.Foundation.Network;
 
@@ -25,15 +25,9 @@ public sealed class HandshakeTurns(IPAddress? client) : IDisposable
     private const int Places = 65_536;
 
     // Static, because the processors belong to the process.
-    private static readonly AsyncSlots OfKnown = new(Environment.ProcessorCount);
-    private static readonly AsyncSlots OfNew = new(Math.Max(1, Environment.ProcessorCount / 2));
-    private static readonly AsyncSlots OfDoubtful = new(Math.Max(1, Environment.ProcessorCount / 2));
-
-    // One doubtful handshake of an address waits for a turn at a time. Addresses share these by their hash.
-    private static readonly AsyncSlots[] OfAddresses =
-    [
-        .. Enumerable.Range(0, 64).Select(static _ => new AsyncSlots(1)),
-    ];
+    private static readonly AddressTurns OfKnown = new(Environment.ProcessorCount, Environment.ProcessorCount);
+    private static readonly AddressTurns OfNew = new(AddressTurns.HalfOfProcessors, AddressTurns.HalfOfProcessors);
+    private static readonly AddressTurns OfDoubtful = new(AddressTurns.HalfOfProcessors, perAddress: 1);
 
     // The address whose handshake has succeeded last, until it begins the next. No stranger can change this.
     private static readonly IPAddress?[] Known = new IPAddress?[Places];
@@ -42,9 +36,9 @@ public sealed class HandshakeTurns(IPAddress? client) : IDisposable
     private static readonly bool[] IsUnproven = new bool[Places];
 
     private readonly uint _hash = (uint)(client?.GetHashCode() ?? 0);
-    private readonly Stack<AsyncSlots> _held = new(2);
     private int _bytes;
-    private AsyncSlots? _queue;
+    private AddressTurns? _queue;
+    private AddressTurns? _held;
 
     /// <summary>Whether the handshake has ended. From then on reads need no turn.</summary>
     public bool IsOver { get; private set; }
@@ -65,12 +59,8 @@ public sealed class HandshakeTurns(IPAddress? client) : IDisposable
     public async ValueTask ResumeAsync(int bytesArrived, CancellationToken cancellationToken)
     {
         _queue = _bytes + bytesArrived > UsualBytesMax ? OfDoubtful : _queue ?? ChooseQueue();
-        if (_queue == OfDoubtful)
-        {
-            await TakeAsync(OfAddresses[_hash % OfAddresses.Length], cancellationToken);
-        }
-
-        await TakeAsync(_queue, cancellationToken);
+        await _queue.AcquireAsync(client, cancellationToken);
+        _held = _queue;
     }
 
     /// <summary>Counts the bytes that the handshake has taken.</summary>
@@ -90,7 +80,7 @@ public sealed class HandshakeTurns(IPAddress? client) : IDisposable
         Release();
     }
 
-    private AsyncSlots ChooseQueue()
+    private AddressTurns ChooseQueue()
     {
         var followsUnproven = Interlocked.Exchange(ref IsUnproven[_hash % Places], true);
         ref var place = ref Known[_hash % Places];
@@ -103,17 +93,9 @@ public sealed class HandshakeTurns(IPAddress? client) : IDisposable
             : OfNew;
     }
 
-    private async ValueTask TakeAsync(AsyncSlots turns, CancellationToken cancellationToken)
-    {
-        await turns.AcquireAsync(cancellationToken);
-        _held.Push(turns);
-    }
-
     private void Release()
     {
-        while (_held.TryPop(out var turns))
-        {
-            turns.Release();
-        }
+        _held?.Release(client);
+        _held = null;
     }
 }

@@ -38,7 +38,11 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
 
     /// <summary>Completes when a whole message is there, or the end of a stream.</summary>
     /// <exception cref="RpcException">The message is late, compressed, cut off or too long, or the budget has no room for it.</exception>
-    public override async ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default)
+    public override ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default) =>
+        // The wait for the turn is not cancelled: the library must advance what was read.
+        DecodeTurns.AfterAsync(ReadMessageAsync(cancellationToken), Client, CancellationToken.None);
+
+    private async ValueTask<(ReadResult Message, long Bytes)> ReadMessageAsync(CancellationToken cancellationToken)
     {
         claim.TryResize(0);
 
@@ -58,9 +62,7 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
                 var result = await body.ReadAsync(late.Token);
                 if (IsReady(result, lengthMax))
                 {
-                    // Not cancelled: the library must advance what was read.
-                    await DecodeTurns.WaitAsync(DecodedPerByte * result.Buffer.Length, Client, CancellationToken.None);
-                    return result;
+                    return (result, DecodedPerByte * result.Buffer.Length);
                 }
 
                 body.AdvanceTo(result.Buffer.Start, result.Buffer.End);

@@ -195,17 +195,22 @@ internal sealed partial class ApiExchange : IDisposable
 
     /// <summary>Reads a body of JSON whole, up to a limit. Completes in a turn for decoding it, with the memory for that.</summary>
     /// <exception cref="BadHttpRequestException">The budget has no room; status 429.</exception>
-    public async ValueTask<RequestBody> ReadBodyAsync(long lengthMax)
+    public ValueTask<RequestBody> ReadBodyAsync(long lengthMax)
     {
-        var body = await ReadOpaqueBodyAsync(lengthMax);
-        if (body.Bytes is { } json)
+        return DecodeTurns.AfterAsync(MeasureAsync(), ClientAddress, Aborted);
+
+        async ValueTask<(RequestBody, long)> MeasureAsync()
         {
+            var body = await ReadOpaqueBodyAsync(lengthMax);
+            if (body.Bytes is not { } json)
+            {
+                return (body, 0);
+            }
+
             var decoded = DecodedSize.OfJson(json);
             Hold(json.Length, decoded);
-            await DecodeTurns.WaitAsync(json.Length + decoded.Bytes, ClientAddress, Aborted);
+            return (body, json.Length + decoded.Bytes);
         }
-
-        return body;
     }
 
     /// <summary>Reads a body that is not decoded, such as the value of a key, whole and up to a limit.</summary>

@@ -36,7 +36,20 @@ internal sealed record CallAdmission(
     public BudgetClaim NewLongReplyClaim() => new(Budgets.LongReplies, client: null, bytesFree: 0);
 
     /// <summary>Why a request that has arrived is refused; null if the claim now holds what it will take.</summary>
-    public async ValueTask<RpcError?> AdmitAsync(
+    public ValueTask<RpcError?> AdmitAsync(
+        RpcMethod method,
+        ReadOnlyMemory<byte> request,
+        DecodedSize decoded,
+        BudgetClaim claim,
+        CancellationToken cancellationToken
+    ) =>
+        DecodeTurns.AfterAsync(
+            ClaimAsync(method, request, decoded, claim, cancellationToken),
+            Client,
+            cancellationToken
+        );
+
+    private async ValueTask<(RpcError? Refusal, long Bytes)> ClaimAsync(
         RpcMethod method,
         ReadOnlyMemory<byte> request,
         DecodedSize decoded,
@@ -52,18 +65,16 @@ internal sealed record CallAdmission(
             && await DenialOfLarge(TokenOf(request.Span), cancellationToken) is { } denial
         )
         {
-            return denial;
+            return (denial, 0);
         }
 
         if (!claim.TryResize(bytes))
         {
-            return Busy;
+            return (Busy, 0);
         }
 
         // A long string, such as the value of a key, is only copied.
-        await DecodeTurns.WaitAsync(decoded.Bytes, Client, cancellationToken);
-
-        return null;
+        return (null, decoded.Bytes);
     }
 
     /// <summary>The change of a configuration entry is one string, each byte of which may be a value. Null for any other request.</summary>
