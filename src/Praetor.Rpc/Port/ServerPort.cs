@@ -204,7 +204,13 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         {
             while (await session.AcceptAsync(stopping) is { } stream)
             {
-                open.RemoveAll(static ended => ended.IsCompleted);
+                // Not for each stream: a frame of 12 bytes would cost a visit to thousands.
+                if (open.Count == open.Capacity)
+                {
+                    open.RemoveAll(static ended => ended.IsCompleted);
+                    open.EnsureCapacity(2 * open.Count);
+                }
+
                 open.Add(ServeStreamAsync((YamuxStream)stream, client, stopping));
             }
         }

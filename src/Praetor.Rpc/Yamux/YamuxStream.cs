@@ -159,13 +159,7 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
             lock (_gate)
             {
                 _hasPeerFinished = true;
-                if (!_hasFinished)
-                {
-                    return;
-                }
             }
-
-            session.Remove(this);
         }
     }
 
@@ -200,15 +194,10 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
         }
 
         session.Send(new YamuxHeader(FrameType.WindowUpdate, FrameFlags.Fin, id, 0), default);
-        lock (_gate)
-        {
-            if (!_hasPeerFinished)
-            {
-                return;
-            }
-        }
 
+        // Without waiting for the peer's end, which may never come: the stream and its unread bytes no longer count for any budget.
         session.Remove(this);
+        Break("stream closed");
     }
 
     private async ValueTask<int> RoomToSendAsync(int wanted, CancellationToken cancellationToken)

@@ -194,6 +194,19 @@ public sealed class YamuxSessionTests : IAsyncDisposable
         AssertEnded(later);
     }
 
+    /// <summary>Bug: until the peer ended it too, each kept 256 KiB outside of the budget, and a connection 2 GiB.</summary>
+    [Fact]
+    public async Task Stream_that_this_side_has_closed_is_forgotten()
+    {
+        var (session, input, _) = Listening();
+        await SendAsync(input, 1, FrameFlags.Syn);
+        await Assert.IsType<YamuxStream>(await session.AcceptAsync(CancellationToken.None)).DisposeAsync();
+
+        await SendAsync(input, 1, FrameFlags.Syn);
+
+        Assert.NotNull(await session.AcceptAsync(CancellationToken.None));
+    }
+
     [Fact]
     public async Task Peer_cannot_take_the_numbers_of_this_side()
     {
