@@ -34,7 +34,9 @@ public sealed class X509Issuer : ICertificateIssuer
     /// <inheritdoc/>
     public SigningRequest RequestOf(string request)
     {
-        var loaded = MeshCertificates.RequestFromPem(request);
+        var loaded = PemText.FaultOf(request) is { } fault
+            ? throw new CryptographicException(fault)
+            : MeshCertificates.RequestFromPem(request);
         return new SigningRequest(KeyOf(loaded.PublicKey), NamesIn(loaded.CertificateExtensions));
     }
 

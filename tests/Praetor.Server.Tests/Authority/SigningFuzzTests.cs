@@ -26,6 +26,12 @@ public sealed class SigningFuzzTests
     );
 
     [Fact]
+    public void Request_behind_many_blocks_without_an_end_is_refused() =>
+        Assert.Throws<CryptographicException>(static () =>
+            Issuer.RequestOf(string.Concat(Enumerable.Repeat("-----BEGIN A-----\n", 64)) + Request)
+        );
+
+    [Fact]
     [FuzzTarget(typeof(X509Issuer))]
     public void Broken_signing_request_is_refused_or_gives_names_that_can_be_written()
     {

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Praetor.Foundation.Text;
 
 namespace Praetor.Model.ConfigEntries.Gateways;
 
@@ -16,6 +17,11 @@ internal static class InlineCertificateRules
 
     public static string? FaultOf(InlineCertificate entry)
     {
+        if (PemText.FaultOf(entry.PrivateKey + entry.Certificate) is { } tooMany)
+        {
+            return tooMany;
+        }
+
         if (!PemEncoding.TryFind(entry.PrivateKey, out _))
         {
             return "failed to parse private key PEM";
