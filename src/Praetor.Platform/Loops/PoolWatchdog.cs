@@ -20,27 +20,25 @@ public static class PoolWatchdog
     public static Task RunAsync(CancellationToken stopping) =>
         new DedicatedThreads().RunAsync("pool-watchdog", WatchAsync, stopping);
 
+    /// <summary>How many threads are added after an interval, and for how many intervals there has been no stall.</summary>
+    internal static (int Added, long Quiet) Next((int Added, long Quiet) before, bool isStalled, int processors) =>
+        isStalled
+            ? (Math.Min(before.Added + (ThreadsAdded * processors), ThreadsMax * processors), 0)
+            : (before.Quiet + 1 < KeptIntervals ? before.Added : 0, before.Quiet + 1);
+
     private static Task WatchAsync(CancellationToken stopping)
     {
         ThreadPool.GetMinThreads(out var usual, out var forIO);
-        var (threads, quiet, completed) = (usual, 0L, 0L);
+        var state = (Added: 0, Quiet: 0L);
+        var completed = 0L;
         while (!stopping.WaitHandle.WaitOne(Interval))
         {
-            var before = completed;
+            var (before, added) = (completed, state.Added);
             completed = ThreadPool.CompletedWorkItemCount;
-            if (completed == before && ThreadPool.PendingWorkItemCount > 0)
+            state = Next(state, completed == before && ThreadPool.PendingWorkItemCount > 0, Environment.ProcessorCount);
+            if (state.Added != added)
             {
-                var processors = Environment.ProcessorCount;
-                (threads, quiet) = (
-                    Math.Min(threads + (ThreadsAdded * processors), usual + (ThreadsMax * processors)),
-                    0
-                );
-                ThreadPool.SetMinThreads(threads, forIO);
-            }
-            else if (++quiet == KeptIntervals)
-            {
-                threads = usual;
-                ThreadPool.SetMinThreads(threads, forIO);
+                ThreadPool.SetMinThreads(usual + state.Added, forIO);
             }
         }
 

@@ -4,12 +4,12 @@ using Praetor.Links;
 
 namespace Praetor.TestKit.Tokens;
 
-/// <summary>For tests of an agent that has access control off.</summary>
+/// <summary>For tests of an agent that has access control off, unless they give other settings.</summary>
 public static class OpenTokens
 {
-    public static TokenResolver Resolver(IServerLink servers, TimeProvider time) =>
+    public static TokenResolver Resolver(IServerLink servers, TimeProvider time, AclSettings? settings = null) =>
         new(
-            new AclSettings(),
+            settings ?? new AclSettings(),
             new TokenSeams
             {
                 NodeName = "",
