@@ -112,7 +112,8 @@ internal static class PeerResources
         using var bytes = new MemoryStream();
         using (var output = new CodedOutputStream(bytes, leaveOpen: true))
         {
-            foreach (var element in elements)
+            // A longer message is not sent. Its rest could take gigabytes, since each instance repeats its node.
+            foreach (var element in elements.TakeWhile(_ => bytes.Length <= PeerLimits.MessageBytesMax))
             {
                 output.WriteTag(ElementTag);
                 output.WriteBytes(element);

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
@@ -18,9 +19,12 @@ internal sealed class HealthEndpoints(ApiAgent agent)
     /// <summary>Larger answers are sent in parts, and are never in memory as a whole.</summary>
     private const int SharedInstancesMax = 1_000;
 
+    /// <summary>On average. Each instance repeats the checks of its node, so longer answers could together take far more memory than the state.</summary>
+    private const long SharedInstanceBytesMax = 16 * 1024;
+
     private static readonly EncodedOnce<CheckServiceNode> Instances = new(Normalized.Of);
     private static readonly EncodedOnce<HealthCheck> Checks = new(Normalized.Of);
-    private static readonly ConditionalWeakTable<InstanceList, SharedAnswer> Answers = [];
+    private static readonly ConditionalWeakTable<InstanceList, SharedAnswer?> Answers = [];
 
     public IEnumerable<Route> Routes =>
         [
@@ -139,12 +143,19 @@ internal sealed class HealthEndpoints(ApiAgent agent)
     ) => agent.TranslatesFor(exchange) ? instances?.Select(WanAddresses.Of).ToList() : instances;
 
     private static ValueTask AnswerInstancesAsync(ApiExchange exchange, IReadOnlyList<CheckServiceNode>? instances) =>
-        instances is InstanceList { Count: <= SharedInstancesMax } list && !exchange.IsIndented
-            ? exchange.AnswerSharedAsync(Answers.GetValue(list, Encode))
+        instances is InstanceList { Count: <= SharedInstancesMax } list
+        && !exchange.IsIndented
+        && Answers.GetValue(list, Encode) is { } shared
+            ? exchange.AnswerSharedAsync(shared)
             : exchange.AnswerJsonListAsync(instances, Instances.Write);
 
-    private static SharedAnswer Encode(InstanceList instances) =>
-        new(GoJson.EncodeList([.. instances.Select(Normalized.Of)], GoJson.Compact));
+    private static SharedAnswer? Encode(InstanceList instances)
+    {
+        var bytesLeft = instances.Count * SharedInstanceBytesMax;
+        return instances.All(it => (bytesLeft -= WireRecords.LengthOf(it)) >= 0)
+            ? new(GoJson.EncodeList([.. instances.Select(Normalized.Of)], GoJson.Compact))
+            : null;
+    }
 
     /// <summary>Present without a value means true, as a truth value otherwise.</summary>
     private static bool TryReadPassing(QueryParameters query, out bool passing)

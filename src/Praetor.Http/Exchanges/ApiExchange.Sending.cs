@@ -31,12 +31,22 @@ internal sealed partial class ApiExchange
     /// <summary>How long a client may take for a slice.</summary>
     private static readonly TimeSpan StallMax = TimeSpan.FromSeconds(30);
 
+    /// <summary>Four such buffers fit the budget, and each leaves as much garbage while it grows: half of the memory.</summary>
+    private static readonly long MemoryPerAnswer = Math.Clamp(
+        GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 16,
+        AnswerChargeMax,
+        4L * AnswerChargeMax
+    );
+
     private readonly AnswerBuffer _buffer;
     private GzipEncoder? _gzip;
     private BudgetClaim? _heldAnswer;
 
     /// <summary>What the buffers of all large answers may hold together; null for no limit.</summary>
     public ByteBudget? AnswerBudget { get; init; }
+
+    /// <summary>An answer that needs a longer buffer is refused as if the budget were used up.</summary>
+    public long AnswerBufferMax { get; init; } = MemoryPerAnswer;
 
     /// <summary>Begins a JSON answer that the caller writes itself, for answers whose single values are large.</summary>
     public Utf8JsonWriter BeginJson()
@@ -220,7 +230,7 @@ internal sealed partial class ApiExchange
         }
 
         _heldAnswer ??= new BudgetClaim(AnswerBudget, ClientAddress, AnswerFreeBytes);
-        if (!_heldAnswer.TryResize(Math.Min(length, AnswerChargeMax)))
+        if (length > AnswerBufferMax || !_heldAnswer.TryResize(Math.Min(length, AnswerChargeMax)))
         {
             const string Refusal = "Too many large answers at once, try again later";
             _buffer.Restart();

@@ -62,11 +62,11 @@ public static class InstanceFilter
 
     /// <summary>Whether all checks of an instance and its node pass.</summary>
     public static bool IsPassing(CheckServiceNode instance) =>
-        instance.Checks?.All(static check => check.Status == HealthStatus.Passing) ?? true;
+        JoinedChecks.Decisive(instance.Checks).All(static check => check.Status == HealthStatus.Passing);
 
     /// <summary>Whether no check of an instance or its node is critical, or says that its peer has it in maintenance.</summary>
     public static bool IsNotCritical(CheckServiceNode instance) =>
-        instance.Checks?.All(static check => !HealthStatus.IsDown(check.Status)) ?? true;
+        JoinedChecks.Decisive(instance.Checks).All(static check => !HealthStatus.IsDown(check.Status));
 
     /// <summary>Whether metadata has all of the wanted pairs.</summary>
     public static bool HasMeta(

@@ -21,8 +21,9 @@ internal static class Damage
     /// expected during it. Then comes a failed agent, whose other checks are out of date.
     /// </summary>
     public static HealthCheck? CauseOf(IEnumerable<HealthCheck>? checks) =>
-        checks
-            ?.Where(static check => check.Status != HealthStatus.Passing)
+        JoinedChecks
+            .Decisive(checks)
+            .Where(static check => check.Status != HealthStatus.Passing)
             .MinBy(static check => (Of(check) != Severity.Maintenance, Of(check), check.CheckID != SerfHealth));
 
     public static Severity Of(HealthCheck? cause) =>

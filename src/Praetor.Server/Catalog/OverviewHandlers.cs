@@ -61,7 +61,8 @@ internal sealed class OverviewHandlers(StateStore store, TimeProvider time)
             : Has(HealthStatus.Warning) ? HealthStatus.Warning
             : HealthStatus.Passing;
 
-        bool Has(string status) => (checks ?? []).Any(check => check.ServiceID == serviceId && check.Status == status);
+        bool Has(string status) =>
+            JoinedChecks.Decisive(checks).Any(check => check.ServiceID == serviceId && check.Status == status);
     }
 
     private static List<HealthCounts> ByName(IEnumerable<(string Name, string Status)> items) =>

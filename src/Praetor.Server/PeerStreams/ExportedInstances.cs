@@ -93,7 +93,7 @@ internal static class ExportedInstances
                         Node = origin.Node?.Name ?? "",
                         CheckID = $"{service.ID}:{OverallCheck}",
                         Name = OverallCheck,
-                        Status = StatusOf(checks),
+                        Status = StatusOf([.. JoinedChecks.Decisive(checks)]),
                         ServiceID = service.ID,
                         ServiceName = service.Service,
                     },

@@ -54,7 +54,8 @@ internal sealed class QueryExecutionHandlers(
         }
 
         // In a turn of its own, because a consistent read has waited since the call got its turn.
-        return await turns.RunAsync(caller, query, ExecuteFoundAsync, cancellationToken);
+        var result = await turns.RunAsync(caller, query, ExecuteFoundAsync, cancellationToken);
+        return result.TryGet(out var executed, out _) ? Repetitions.FaultOf(executed) ?? result : result;
 
         async ValueTask<RpcResult<PreparedQueryExecuteResponse>> ExecuteFoundAsync(PreparedQuery stored)
         {

@@ -187,11 +187,22 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
                 excluded: [.. all.Where(static tag => tag.StartsWith('!')).Select(static tag => tag[1..])]
             )
             : TagCondition.None;
+        var ofNodes = new Dictionary<IReadOnlyList<HealthCheck>, bool>();
         return instance =>
-            (instance.Checks ?? []).All(check => IsHealthy(query, check) || ignored?.Contains(check.CheckID) == true)
+            (
+                instance.Checks is JoinedChecks joined
+                    ? PassOnce(joined.OfNode) && Pass(joined.Own)
+                    : Pass(instance.Checks ?? [])
+            )
             && InstanceFilter.HasMeta(instance.Node?.Meta, query.NodeMeta)
             && InstanceFilter.HasMeta(instance.Service?.Meta, query.ServiceMeta)
             && tags.IsMetBy(instance.Service?.Tags);
+
+        bool PassOnce(IReadOnlyList<HealthCheck> shared) =>
+            ofNodes.TryGetValue(shared, out var pass) ? pass : ofNodes[shared] = Pass(shared);
+
+        bool Pass(IReadOnlyList<HealthCheck> checks) =>
+            checks.All(check => IsHealthy(query, check) || ignored?.Contains(check.CheckID) == true);
     }
 
     private static bool IsHealthy(ServiceQuery query, HealthCheck check) =>

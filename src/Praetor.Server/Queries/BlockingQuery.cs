@@ -200,6 +200,11 @@ internal sealed partial class BlockingQuery(
         }
 
         var reply = query(store.View(), watch, rights);
+        if (Repetitions.FaultOf(reply) is { } tooLong)
+        {
+            return tooLong;
+        }
+
         return (TReply)(
             reply with
             {

@@ -1,7 +1,6 @@
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.State;
-using Praetor.State.Tables;
 
 namespace Praetor.Server.Subscriptions;
 

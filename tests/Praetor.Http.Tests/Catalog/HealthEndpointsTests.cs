@@ -26,6 +26,21 @@ public sealed class HealthEndpointsTests
             }),
     ]);
 
+    /// <summary>Bug: a thousand instances on a node with a long check were encoded whole and kept, outside of the budget.</summary>
+    [Theory]
+    [InlineData(10_000, null)]
+    [InlineData(100_000, true)]
+    public async Task Long_instances_are_sent_in_parts(int length, bool? isChunked)
+    {
+        HealthCheck[] checks = [new() { Notes = new string('n', length) }];
+        var list = new InstanceList([.. Instances.Select(it => it with { Checks = checks })]);
+        await using var agent = await ScriptedAgent.StartAsync("", _ => new IndexedCheckServiceNodes { Nodes = list });
+
+        using var answer = await agent.Client.GetAsync("/v1/health/service/web");
+
+        Assert.Equal(isChunked, answer.EnsureSuccessStatusCode().Headers.TransferEncodingChunked);
+    }
+
     [Fact]
     public async Task Compressed_and_indented_answers_have_the_same_content()
     {

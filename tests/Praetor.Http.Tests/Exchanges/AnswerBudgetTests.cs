@@ -1,7 +1,5 @@
-using System.Net;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.Features;
 using Praetor.Foundation.Limits;
 using Praetor.Http.Exchanges;
 using Xunit;
@@ -28,20 +26,22 @@ public sealed class AnswerBudgetTests
         Assert.Equal(0, _budget.Held);
     }
 
+    [Fact]
+    public async Task One_answer_has_a_limit_also_if_the_budget_has_room()
+    {
+        using var exchange = Begin("GET", bufferMax: 280_000);
+
+        await Assert.ThrowsAsync<BadHttpRequestException>(() => AnswerAsync(exchange, 100_000));
+    }
+
     // The writer asks for three bytes for each character.
     private static async Task AnswerAsync(ApiExchange exchange, int length) =>
         await exchange.AnswerJsonAsync(new string('a', length), static (json, text) => json.WriteStringValue(text));
 
-    private ApiExchange Begin(string method)
+    private ApiExchange Begin(string method, long bufferMax = long.MaxValue)
     {
-        var features = new FeatureCollection();
-        features.Set<IHttpRequestFeature>(new HttpRequestFeature { Method = method });
-        features.Set<IHttpResponseFeature>(new HttpResponseFeature());
-        features.Set<IHttpResponseBodyFeature>(new StreamResponseBodyFeature(Stream.Null));
-        features.Set<IHttpRequestLifetimeFeature>(new HttpRequestLifetimeFeature());
-        features.Set<IHttpConnectionFeature>(new HttpConnectionFeature { RemoteIpAddress = IPAddress.Loopback });
-        var exchange = new ApiExchange { AnswerBudget = _budget };
-        exchange.Begin(features);
+        var exchange = new ApiExchange { AnswerBudget = _budget, AnswerBufferMax = bufferMax };
+        exchange.Begin(RequestFeatures.Of(method));
         return exchange;
     }
 }

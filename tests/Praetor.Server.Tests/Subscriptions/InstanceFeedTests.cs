@@ -1,7 +1,6 @@
 using Praetor.Model.Catalog;
 using Praetor.Server.Subscriptions;
 using Praetor.State;
-using Praetor.State.Tables;
 using Xunit;
 
 namespace Praetor.Server.Tests.Subscriptions;
