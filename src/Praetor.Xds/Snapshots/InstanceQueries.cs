@@ -36,8 +36,8 @@ internal sealed record MeshInstancesQuery(string Service, string Datacenter, str
     public override string Subject =>
         $"the instances of {GoQuote.Quote(Service)}{Place}{(Filter.Length > 0 ? $" where {Filter}" : "")}";
 
-    /// <summary>The service's owner chooses what its filters cost. A terminating gateway needs the answer for the type of its cluster.</summary>
-    public override bool MayBeSlow => base.MayBeSlow || (Filter.Length > 0 && !IsBehindGateway);
+    /// <summary>The service's owner chooses what its filters cost. A gateway's cluster has no endpoints until the answer tells its type.</summary>
+    public override bool MayBeSlow => base.MayBeSlow || Filter.Length > 0;
 
     public override long TextLength => Filter.Length;
 

@@ -53,12 +53,21 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         Assert.InRange(_refused.Count, 1, 13);
     }
 
-    /// <summary>Bug: an upstream with hundreds of costly filters kept a new caller from all its configuration.</summary>
+    /// <summary>Bug: an upstream with hundreds of costly filters kept a new caller, or its terminating gateway, from all its configuration.</summary>
     [Theory]
-    [InlineData("", true)]
-    [InlineData("costly", false)]
-    public async Task Proxies_do_not_wait_long_for_a_subset(string filter, bool isWaiting) =>
-        Assert.Equal(isWaiting, (await FirstStateAsync(new MeshInstancesQuery("db", "", filter), Valid)).IsWaiting);
+    [InlineData("", false, true)]
+    [InlineData("costly", false, false)]
+    [InlineData("costly", true, false)]
+    public async Task Proxies_do_not_wait_long_for_a_subset(string filter, bool isBehindGateway, bool isWaiting) =>
+        Assert.Equal(
+            isWaiting,
+            (
+                await FirstStateAsync(
+                    new MeshInstancesQuery("db", "", filter) { IsBehindGateway = isBehindGateway },
+                    Valid
+                )
+            ).IsWaiting
+        );
 
     public async ValueTask DisposeAsync()
     {
