@@ -46,7 +46,7 @@ internal sealed class CatalogLimits(StateStore store)
         var (bytesLeft, fault) = (CheckCopies.BytesMax, (string?)null);
         foreach (var ofNode in unapplied)
         {
-            fault ??= FaultOfChecks(view, ofNode, ref bytesLeft) ?? FaultOfCount(view, ofNode, rights);
+            fault ??= FaultOfChecks(view, ofNode, rights, ref bytesLeft) ?? FaultOfCount(view, ofNode, rights);
         }
 
         return new Admission(
@@ -93,13 +93,13 @@ internal sealed class CatalogLimits(StateStore store)
         }
     }
 
-    private static string? FaultOfChecks(StateView view, NodeWrite[] unapplied, ref long bytesLeft)
+    private static string? FaultOfChecks(StateView view, NodeWrite[] unapplied, Authorizer rights, ref long bytesLeft)
     {
         var write = unapplied[^1];
         foreach (var (id, own) in write.Owners)
         {
-            var bytes = CheckCopies.BytesPerCheck(write.Node, view.FindService(write.Node, id));
-            var (written, added) = (0L, 0L);
+            var stored = CheckCopies.BytesPerCheck(write.Node, view.FindService(write.Node, id));
+            var (bytes, written, added) = (stored, 0L, 0L);
             foreach (var any in unapplied)
             {
                 var owner = any.Owners.GetValueOrDefault(id);
@@ -114,6 +114,17 @@ internal sealed class CatalogLimits(StateStore store)
                 return CheckCopies.TooLong(
                     id.Length > 0 ? $"service {GoQuote.Quote(id)}" : $"node {GoQuote.Quote(write.Node)}"
                 );
+            }
+
+            // Only growth is refused: the health of what an operator or Consul has stored must stay writable.
+            if (
+                !rights.AllowsEverything
+                && id.Length > 0
+                && (own.AddedChecks > 0 || own.BytesPerCheck > stored)
+                && CheckCopies.FaultOfProportion(id, (view.CheckCount(write.Node, id) + added, bytes)) is { } fault
+            )
+            {
+                return fault;
             }
 
             bytesLeft -= bytes * own.Checks;

@@ -8,22 +8,23 @@ using Praetor.Model.Rpc;
 namespace Praetor.Server.Queries;
 
 /// <summary>
-/// Bounds what a reply repeats: each instance its node and that node's checks, each check the tags of its service. The state has these once, but
+/// Bounds what a reply repeats: each instance its node and that node's checks. The state has these once, but
 /// an agent that encodes, decodes or groups the reply has every copy. From any thread.
 /// </summary>
+/// <remarks>The tags that checks repeat are limited when they are written: any service could otherwise make an agent's read of its own node fail.</remarks>
 internal static class Repetitions
 {
-    // For each instance and check, so that no number of ordinary ones reaches the limit: a node with a dozen checks, or a hundred tags.
+    // For each instance, so that no number of ordinary ones reaches the limit: a node with a dozen checks.
     private const int FreeBytes = 8 * 1024;
 
     // 5,000 instances on a node with four checks that have the longest output.
     private const long BytesMax = 64 * 1024 * 1024;
 
-    // What a decoded tag, key or value takes beside its text.
+    // What a decoded key or value takes beside its text.
     private const int TextBytes = 32;
 
     private static readonly RpcError TooLong = RpcError.Invalid(
-        $"The answer would repeat nodes, their checks and tags for more than {BytesMax} bytes"
+        $"The answer would repeat nodes and their checks for more than {BytesMax} bytes"
     );
 
     // The state hands out the same list until an instance in it changes.
@@ -58,14 +59,11 @@ internal static class Repetitions
                         }
                     )
             ),
-            IndexedHealthChecks it => OfTags(it.HealthChecks),
-            IndexedNodeDump nodes => Sum(nodes.Dump, static it => OfTags(it.Checks)),
             _ => 0,
         };
 
     private static long OfInstances(IReadOnlyList<CheckServiceNode>? instances) =>
-        Sum(instances, static it => OfTags((it.Checks as JoinedChecks)?.Own ?? it.Checks))
-        + OfNodes(
+        OfNodes(
             instances,
             static it => (it.Node?.PeerName, it.Node?.Name),
             static it =>
@@ -83,9 +81,6 @@ internal static class Repetitions
         var lengths = new Dictionary<(string?, string?), long?>();
         return Sum(instances, it => lengths.TryAdd(nodeOf(it), null) ? 0 : Excess(lengths[nodeOf(it)] ??= measure(it)));
     }
-
-    private static long OfTags(IReadOnlyList<HealthCheck>? checks) =>
-        Sum(checks, static check => Excess(Sum(check.ServiceTags, static tag => tag.Length + TextBytes)));
 
     private static long LengthOf(Node node) =>
         WireRecords.LengthOf(node) + (2L * TextBytes * ((node.Meta?.Count ?? 0) + (node.TaggedAddresses?.Count ?? 0)));

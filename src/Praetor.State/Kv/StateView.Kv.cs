@@ -105,6 +105,6 @@ public sealed partial class StateView
     {
         var above = new List<RadixLeaf>();
         _view.Tree(Schema.Tombstones.Tree).AddPrefixesOf(prefix.Span, above);
-        return above.Select(static it => ((Tombstone)it.Value).Index).DefaultIfEmpty().Max();
+        return above.Aggregate(0UL, static (index, it) => Math.Max(index, ((Tombstone)it.Value).Index));
     }
 }

@@ -78,6 +78,25 @@ public sealed class CatalogLimitsTests
         Assert.Null(FaultOf(db, [], new Authorizer(new RuleSet(rules, allowsByDefault: false), "a")));
     }
 
+    /// <summary>Bug: 0.9 MB of registrations took the agent of a watcher to 1.8 GB.</summary>
+    [Fact]
+    public void Limited_token_cannot_multiply_tags_by_checks_in_either_order_but_updates_what_is_stored()
+    {
+        var (tagged, checks) = (Web with { Tags = [.. Enumerable.Repeat("", 1000)] }, Checks(101, "web"));
+
+        Assert.Null(FaultOf(tagged, checks[..8], Authorizer.DenyAll));
+        Assert.Contains(
+            "more than 8 checks",
+            FaultOf(tagged, checks[..9], Authorizer.DenyAll),
+            StringComparison.Ordinal
+        );
+        Register(Web, checks[..100]);
+        Assert.NotNull(FaultOf(tagged, [], Authorizer.DenyAll));
+        Register(tagged, checks[..100]);
+        Assert.NotNull(FaultOf(null, checks[100..], Authorizer.DenyAll));
+        Assert.Null(FaultOf(tagged, checks[..100], Authorizer.DenyAll));
+    }
+
     [Fact]
     public void Checks_of_a_limited_token_are_limited_in_number()
     {

@@ -67,7 +67,7 @@ public sealed class RepetitionsTests
     [Theory]
     [InlineData(7_000, false)]
     [InlineData(20_000, true)]
-    public void Only_long_nodes_and_tags_count(int length, bool isRefused)
+    public void Long_nodes_count_and_tags_do_not(int length, bool isRefused)
     {
         var text = new string('t', length);
         var instances = new IndexedServiceNodes
@@ -80,7 +80,7 @@ public sealed class RepetitionsTests
         };
 
         Assert.Equal(isRefused, Repetitions.FaultOf(instances) is not null);
-        Assert.Equal(isRefused, Repetitions.FaultOf(checks) is not null);
+        Assert.Null(Repetitions.FaultOf(checks));
     }
 
     [Fact]
