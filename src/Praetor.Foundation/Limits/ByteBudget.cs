@@ -15,6 +15,9 @@ public sealed class ByteBudget(long bytesMax)
     private readonly Dictionary<IPAddress, long> _byClient = [];
     private long _held;
 
+    /// <summary>The memory that it shares with other budgets.</summary>
+    public BudgetPool Pool { get; init; } = BudgetPool.OfProcess;
+
     /// <summary>What is held at this moment.</summary>
     public long Held => Volatile.Read(ref _held);
 
@@ -26,7 +29,7 @@ public sealed class ByteBudget(long bytesMax)
         lock (_gate)
         {
             var own = client is null ? 0 : _byClient.GetValueOrDefault(client);
-            var left = bytesMax - (_held - own);
+            var left = Math.Min(bytesMax, Pool.ShareOf(_held)) - (_held - own);
             if (own + bytes > (client is null ? left : left / 2))
             {
                 return false;
@@ -49,6 +52,7 @@ public sealed class ByteBudget(long bytesMax)
     private void AddLocked(long bytes, IPAddress? client)
     {
         _held += bytes;
+        Pool.Add(bytes);
         if (client is not null && (_byClient[client] = _byClient.GetValueOrDefault(client) + bytes) == 0)
         {
             _byClient.Remove(client);

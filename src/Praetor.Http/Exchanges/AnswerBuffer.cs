@@ -11,6 +11,9 @@ internal sealed class AnswerBuffer(Action<int>? growing = null) : IBufferWriter<
 {
     private const int LengthMin = 4096;
 
+    // The pool keeps dozens of arrays of each length, which count for no budget.
+    private const int PooledLengthMax = 1024 * 1024;
+
     private byte[] _bytes = [];
     private int _length;
 
@@ -22,11 +25,17 @@ internal sealed class AnswerBuffer(Action<int>? growing = null) : IBufferWriter<
     public void Release()
     {
         _length = 0;
-        if (_bytes.Length > 0)
+        Replace([]);
+    }
+
+    private void Replace(byte[] bytes)
+    {
+        if (_bytes.Length is > 0 and <= PooledLengthMax)
         {
             ArrayPool<byte>.Shared.Return(_bytes);
-            _bytes = [];
         }
+
+        _bytes = bytes;
     }
 
     /// <summary>Empties the buffer and keeps its memory: the content was sent, and more follows.</summary>
@@ -56,13 +65,11 @@ internal sealed class AnswerBuffer(Action<int>? growing = null) : IBufferWriter<
 
         var length = Math.Max(Math.Max(_bytes.Length * 2, _length + wanted), LengthMin);
         growing?.Invoke(length);
-        var larger = ArrayPool<byte>.Shared.Rent(length);
+        var larger =
+            length <= PooledLengthMax
+                ? ArrayPool<byte>.Shared.Rent(length)
+                : GC.AllocateUninitializedArray<byte>(length);
         _bytes.AsSpan(0, _length).CopyTo(larger);
-        if (_bytes.Length > 0)
-        {
-            ArrayPool<byte>.Shared.Return(_bytes);
-        }
-
-        _bytes = larger;
+        Replace(larger);
     }
 }

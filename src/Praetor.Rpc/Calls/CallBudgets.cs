@@ -20,9 +20,8 @@ internal sealed record CallBudgets
     /// <summary>Replies until they are sent. Half is 500 of the largest values at once, or two lists of any size.</summary>
     public ByteBudget Replies { get; init; } = new(4L * CallLimits.ReplyChargeMax);
 
-    /// <summary>What all replies have beyond <see cref="CallLimits.ReplyChargeMax"/>: the longest reply, unless that is more than a quarter of the memory.</summary>
-    public ByteBudget LongReplies { get; init; } =
-        new(Math.Min(CallLimits.ReplyBytesMax, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4));
+    /// <summary>What all replies have beyond <see cref="CallLimits.ReplyChargeMax"/>: the longest reply.</summary>
+    public ByteBudget LongReplies { get; init; } = new(CallLimits.ReplyBytesMax);
 
     /// <summary>
     /// Connections of clients without a certificate, each counted as <see cref="FirstCallBytes"/> from before its handshake. These are 512 at

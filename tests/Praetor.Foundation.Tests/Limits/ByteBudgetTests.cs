@@ -6,6 +6,21 @@ namespace Praetor.Foundation.Tests.Limits;
 
 public sealed class ByteBudgetTests
 {
+    /// <summary>Bug: the budgets added up to 3 GB whatever the machine had, and a server with 1 GiB ran out of memory.</summary>
+    [Fact]
+    public void Budget_gets_half_of_what_the_others_leave_of_their_pool()
+    {
+        var pool = new BudgetPool(400);
+        var (replies, requests) = (new ByteBudget(1000) { Pool = pool }, new ByteBudget(1000) { Pool = pool });
+
+        Assert.False(replies.TryTake(101, IPAddress.Loopback));
+        Assert.True(replies.TryTake(200));
+        Assert.False(replies.TryTake(1));
+        Assert.False(requests.TryTake(101));
+        replies.Give(200);
+        Assert.True(requests.TryTake(200));
+    }
+
     [Fact]
     public void Client_may_take_half_of_the_budget_that_other_clients_leave_free()
     {
