@@ -69,6 +69,14 @@ public sealed class QueryRunnerTests : IAsyncDisposable
             ).IsWaiting
         );
 
+    /// <summary>Bug: a service whose list the servers had no memory for kept all gateways from their listeners.</summary>
+    [Fact]
+    public async Task Proxies_do_not_wait_for_instances_that_get_a_rate_limit() =>
+        Assert.True(
+            await FirstStateAsync(new MeshInstancesQuery("long", "", ""), Valid)
+                is { IsWaiting: false, IsPartial: true }
+        );
+
     public async ValueTask DisposeAsync()
     {
         await _stopping.CancelAsync();
@@ -98,6 +106,11 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         CancellationToken cancellationToken
     )
     {
+        if (query is MeshInstancesQuery { Service: "long" })
+        {
+            return RpcError.Of(WellKnownErrors.RateLimited);
+        }
+
         if (query is MeshInstancesQuery)
         {
             _clock.Advance(TimeSpan.FromSeconds(3));
