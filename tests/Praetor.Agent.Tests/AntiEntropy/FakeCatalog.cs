@@ -40,12 +40,20 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
     /// <summary>All that was asked, by method.</summary>
     public List<object> Requests { get; } = [];
 
+    /// <summary>Whether every read gets the error of a rate limit.</summary>
+    public bool HasNoRoomForReplies { get; set; }
+
     public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
         CancellationToken cancellationToken
     )
     {
+        if (HasNoRoomForReplies && method.IsRead)
+        {
+            return RpcError.Of(WellKnownErrors.RateLimited);
+        }
+
         await Task.Delay(TimeSpan.FromMilliseconds(random.Next(1, 20)), time, cancellationToken);
         Requests.Add(request!); // No caller passes null.
         if (HoldsFor > TimeSpan.Zero)
