@@ -85,6 +85,9 @@ public sealed record ServerSettings
     /// <summary>How many requests the server takes, at first; see <see cref="PraetorServer.LimitRequests"/>.</summary>
     public RequestLimits RequestLimits { get; init; } = RequestLimits.None;
 
+    /// <summary>The memory that the process may use. What one service may store is a share of it.</summary>
+    public long MemoryBytes { get; init; } = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
+
     /// <summary>How long a request waits for a leader before it is refused.</summary>
     public TimeSpan RpcHoldTimeout { get; init; } = TimeSpan.FromSeconds(7);
 

@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using System.Text;
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Text;
@@ -13,7 +14,7 @@ namespace Praetor.Server.Catalog;
 /// measured together with the earlier writes to its node that are not applied yet, and only by records that its token may write: a verdict
 /// reveals nothing hidden, and one service cannot use up the room of another.
 /// </summary>
-internal sealed class CatalogLimits(StateStore store)
+internal sealed class CatalogLimits(StateStore store, ServiceQuota quota)
 {
     // A change of a node visits all its instances and checks. Five times an external node with 5,000 instances that have a check each.
     private const int RecordsMax = 50_000;
@@ -49,11 +50,21 @@ internal sealed class CatalogLimits(StateStore store)
             fault ??= FaultOfChecks(view, ofNode, rights, ref bytesLeft) ?? FaultOfCount(view, ofNode, rights);
         }
 
-        return new Admission(
-            this,
-            writes,
-            fault ?? (rights.AllowsEverything ? null : FaultOfLength(view, services, checks))
-        );
+        fault ??= rights.AllowsEverything ? null : FaultOfLength(view, services, checks);
+        var growth =
+            fault is null && !rights.AllowsEverything
+                ? quota.GrowthOf(services, checks)
+                : ReadOnlyDictionary<string, long>.Empty;
+        return new Admission(fault ?? quota.Reserve(growth), Release);
+
+        void Release()
+        {
+            quota.Release(growth);
+            foreach (var write in writes)
+            {
+                Remove(write);
+            }
+        }
     }
 
     private static string? FaultOfLength(
@@ -162,17 +173,11 @@ internal sealed class CatalogLimits(StateStore store)
     }
 
     /// <summary>A request that later ones are measured with, until this is disposed.</summary>
-    public sealed class Admission(CatalogLimits limits, IReadOnlyList<NodeWrite> writes, string? fault) : IDisposable
+    public sealed class Admission(string? fault, Action release) : IDisposable
     {
         /// <summary>Why the request must not be proposed; null if it may.</summary>
         public string? Fault => fault;
 
-        public void Dispose()
-        {
-            foreach (var write in writes)
-            {
-                limits.Remove(write);
-            }
-        }
+        public void Dispose() => release();
     }
 }

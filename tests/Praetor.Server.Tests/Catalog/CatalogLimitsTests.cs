@@ -21,7 +21,8 @@ public sealed class CatalogLimitsTests
     private readonly StateStore _store = new();
     private readonly CatalogLimits _limits;
 
-    public CatalogLimitsTests() => _limits = new CatalogLimits(_store);
+    public CatalogLimitsTests() =>
+        _limits = new CatalogLimits(_store, new ServiceQuota(_store, memoryBytes: 256 << 20));
 
     [Fact]
     public void Tags_and_checks_that_arrive_at_the_same_moment_are_measured_together()
@@ -95,6 +96,35 @@ public sealed class CatalogLimitsTests
         Register(tagged, checks[..100]);
         Assert.NotNull(FaultOf(null, checks[100..], Authorizer.DenyAll));
         Assert.Null(FaultOf(tagged, checks[..100], Authorizer.DenyAll));
+    }
+
+    /// <summary>Bug: a hundred sidecars with merged settings, 29 KB of requests, ended a server with 1 GiB.</summary>
+    [Fact]
+    public void Service_is_limited_in_sum_with_its_unapplied_writes_and_its_health_is_not()
+    {
+        var large = Web with { SocketPath = new string('p', 3 << 20) };
+        var check = Checks(1, "web")[0] with { Status = HealthStatus.Passing };
+        Register(large, [check]);
+        using (var second = _limits.Admit([("m", large)], [], Authorizer.DenyAll))
+        {
+            Assert.Null(second.Fault);
+            Assert.Contains(
+                "more memory",
+                FaultOf(large with { ID = "3" }, [], Authorizer.DenyAll),
+                StringComparison.Ordinal
+            );
+        }
+
+        Assert.Null(FaultOf(large with { ID = "3" }, [], Authorizer.DenyAll));
+        Register(large with { ID = "2" }, []);
+        Register(large with { ID = "3" }, []);
+
+        Assert.NotNull(FaultOf(large with { ID = "4" }, [], Authorizer.DenyAll));
+        Assert.NotNull(FaultOf(null, Checks(2, "web"), Authorizer.DenyAll));
+        Assert.Null(
+            FaultOf(large, [check with { Status = HealthStatus.Critical, Output = "down" }], Authorizer.DenyAll)
+        );
+        Assert.Null(FaultOf(large with { ID = "db", Service = "db" }, [], Authorizer.DenyAll));
     }
 
     [Fact]
