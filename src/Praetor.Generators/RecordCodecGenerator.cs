@@ -66,6 +66,11 @@ public sealed class RecordCodecGenerator : IIncrementalGenerator
         }
 
         ContentComparison.Write(text, record);
+        if (record.Namespace.StartsWith("Praetor.Model.", StringComparison.Ordinal))
+        {
+            HeapEstimate.Write(text, record);
+        }
+
         text.Close();
         context.AddSource($"{record.Namespace}.{record.Name}.g.cs", text.ToString());
     }

@@ -75,6 +75,10 @@ public sealed class EncodedRecord : IRaftIndexed
         return record;
     }
 
+    /// <summary>About how much memory the record takes once it is decoded too, which doubles the length of texts.</summary>
+    public long HeapBytes() =>
+        HeapSize.OfBytes(3L * _encoded.Length) + (HeapSize.OfObject(fields: 8) * StoredValues.RecordsIn(_encoded));
+
     /// <summary>Whether the record has the field, and it is not nil.</summary>
     public bool Has(ReadOnlySpan<byte> name) => Field(name) is { IsEmpty: false } value && value[0] != 0xc0;
 

@@ -50,6 +50,9 @@ public sealed class StoredRecord<T> : IWireRecord<StoredRecord<T>>, IContentReco
     public StoredRecord<T> WithIndexes(ulong createIndex, ulong modifyIndex) =>
         new(Content.WithIndexes(createIndex, modifyIndex));
 
+    /// <inheritdoc cref="EncodedRecord.HeapBytes"/>
+    public long HeapBytes() => Content.HeapBytes();
+
     /// <inheritdoc/>
     public bool SameContent(StoredRecord<T>? other) =>
         other is not null && Content.WithIndexes(0, 0).Encoded.SequenceEqual(other.Content.WithIndexes(0, 0).Encoded);

@@ -1,0 +1,56 @@
+namespace Praetor.Foundation.Wire;
+
+/// <summary>Estimates the bytes that values take in the managed heap of a 64-bit process. Quotas count by it, through the <c>HeapBytes</c> of records.</summary>
+public static class HeapSize
+{
+    private const long WordBytes = 8;
+
+    // The header of an array or string, with its length.
+    private const long ArrayBytes = 3 * WordBytes;
+
+    /// <summary>Without what its fields refer to.</summary>
+    public static long OfObject(int fields) => (2 + fields) * WordBytes;
+
+    public static long OfBytes(long length) => length == 0 ? 0 : ArrayBytes + length;
+
+    public static long OfText(string? text) => OfBytes(2L * (text?.Length ?? 0));
+
+    public static long OfList<T>(IReadOnlyList<T>? list, Func<T, long> sizeOf)
+    {
+        var bytes = list is null ? 0 : ArrayBytes;
+        for (var i = 0; i < list?.Count; i++)
+        {
+            bytes += WordBytes + sizeOf(list[i]);
+        }
+
+        return bytes;
+    }
+
+    /// <summary>As a <see cref="WireMap{T}"/>.</summary>
+    public static long OfMap<T>(IReadOnlyDictionary<string, T>? map, Func<T, long> sizeOf)
+    {
+        if (map is not { Count: > 0 })
+        {
+            return 0;
+        }
+
+        var bytes = OfObject(fields: 2) + (2 * ArrayBytes);
+        foreach (var (key, value) in map)
+        {
+            bytes += (2 * WordBytes) + OfText(key) + sizeOf(value);
+        }
+
+        return bytes;
+    }
+
+    /// <summary>Of a tree without a declared type.</summary>
+    public static long OfDynamic(object? value) =>
+        value switch
+        {
+            null => 0,
+            string text => OfText(text),
+            IReadOnlyDictionary<string, object?> map => OfMap(map, OfDynamic),
+            IReadOnlyList<object?> list => OfList(list, OfDynamic),
+            _ => OfObject(fields: 1),
+        };
+}
