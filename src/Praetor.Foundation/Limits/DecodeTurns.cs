@@ -14,7 +14,7 @@ public static class DecodeTurns
     private const int FreeBytes = 32 * 1024;
 
     // Static, because the processors belong to the process.
-    private static readonly AddressTurns Turns = new(AddressTurns.HalfOfProcessors, AddressTurns.HalfOfProcessors);
+    private static readonly OwnerTurns Turns = new(OwnerTurns.HalfOfProcessors, OwnerTurns.HalfOfProcessors);
 
     /// <summary>Hands a request over in a turn, which lasts until the method that awaits it next waits. That method should be the one that decodes.</summary>
     /// <param name="arrival">The request, and about its <see cref="DecodedSize"/>. A small one needs no turn.</param>

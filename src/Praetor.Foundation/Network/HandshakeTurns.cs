@@ -25,9 +25,9 @@ public sealed class HandshakeTurns(IPAddress? client) : IDisposable
     private const int Places = 65_536;
 
     // Static, because the processors belong to the process.
-    private static readonly AddressTurns OfKnown = new(Environment.ProcessorCount, Environment.ProcessorCount);
-    private static readonly AddressTurns OfNew = new(AddressTurns.HalfOfProcessors, AddressTurns.HalfOfProcessors);
-    private static readonly AddressTurns OfDoubtful = new(AddressTurns.HalfOfProcessors, perAddress: 1);
+    private static readonly OwnerTurns OfKnown = new(Environment.ProcessorCount, Environment.ProcessorCount);
+    private static readonly OwnerTurns OfNew = new(OwnerTurns.HalfOfProcessors, OwnerTurns.HalfOfProcessors);
+    private static readonly OwnerTurns OfDoubtful = new(OwnerTurns.HalfOfProcessors, perOwner: 1);
 
     // The address whose handshake has succeeded last, until it begins the next. No stranger can change this.
     private static readonly IPAddress?[] Known = new IPAddress?[Places];
@@ -37,8 +37,8 @@ public sealed class HandshakeTurns(IPAddress? client) : IDisposable
 
     private readonly uint _hash = (uint)(client?.GetHashCode() ?? 0);
     private int _bytes;
-    private AddressTurns? _queue;
-    private AddressTurns? _held;
+    private OwnerTurns? _queue;
+    private OwnerTurns? _held;
 
     /// <summary>Whether the handshake has ended. From then on reads need no turn.</summary>
     public bool IsOver { get; private set; }
@@ -80,7 +80,7 @@ public sealed class HandshakeTurns(IPAddress? client) : IDisposable
         Release();
     }
 
-    private AddressTurns ChooseQueue()
+    private OwnerTurns ChooseQueue()
     {
         var followsUnproven = Interlocked.Exchange(ref IsUnproven[_hash % Places], true);
         ref var place = ref Known[_hash % Places];
