@@ -97,7 +97,7 @@ public sealed class ServiceViews(
             return await link.CallAsync(HealthMethods.ServiceNodes, request, cancellationToken);
         }
 
-        return await filter.ApplyAsync(reply.Nodes ?? [], cancellationToken) is not { } matching
+        return await filter.ApplyAsync(reply.Nodes ?? [], request.ServiceName, cancellationToken) is not { } matching
             ? RpcError.Invalid(RecordFilter.TooMuchWork)
             : reply with
             {

@@ -1,4 +1,5 @@
-using Praetor.Foundation.Loops;
+using Praetor.Foundation.Limits;
+using Praetor.Foundation.Text;
 
 namespace Praetor.Foundation.Filters;
 
@@ -15,13 +16,22 @@ public static class CostlyFilters
     public const int CheapMax = 1024;
 
     // Static, because the processors belong to the process: a server and its agent share the turns.
-    private static readonly AsyncSlots Turns = new(Math.Max(1, Environment.ProcessorCount / 2));
+    private static readonly OwnerTurns Turns = new(OwnerTurns.HalfOfProcessors, OwnerTurns.HalfOfProcessors);
 
     /// <summary>Waits for a turn, and does the work in it. The work must not wait for anything but the processor.</summary>
+    /// <param name="service">
+    /// Whose instances are filtered; empty for other records. Services take turns, and not tokens: a gateway asks with one token for the
+    /// subsets of many services, whose owners choose both the filters and the texts that they search.
+    /// </param>
     /// <exception cref="OperationCanceledException">The client has disconnected.</exception>
-    public static async ValueTask<T> RunAsync<T>(Func<ValueTask<T>> work, CancellationToken cancellationToken)
+    public static async ValueTask<T> RunAsync<T>(
+        string service,
+        Func<ValueTask<T>> work,
+        CancellationToken cancellationToken
+    )
     {
-        await Turns.AcquireAsync(cancellationToken);
+        var owner = NameCase.Lower(service);
+        await Turns.AcquireAsync(owner, cancellationToken);
         try
         {
             // Behind the requests that wait for a thread; and the port notices a disconnect only after the request has yielded.
@@ -30,7 +40,7 @@ public static class CostlyFilters
         }
         finally
         {
-            Turns.Release();
+            Turns.Release(owner);
         }
     }
 }

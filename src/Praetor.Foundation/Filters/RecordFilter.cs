@@ -169,8 +169,13 @@ public sealed class RecordFilter<T>
         _matches is null ? records : [.. records.Where(_matches)];
 
     /// <summary>The same for a client's filter: it yields to the connection first, or waits for its turn.</summary>
+    /// <param name="service">See <see cref="CostlyFilters.RunAsync"/>.</param>
     /// <returns>Null if it needs <see cref="RecordFilter.TooMuchWork"/>.</returns>
-    public async ValueTask<IReadOnlyList<T>?> ApplyAsync(IReadOnlyList<T> records, CancellationToken cancellationToken)
+    public async ValueTask<IReadOnlyList<T>?> ApplyAsync(
+        IReadOnlyList<T> records,
+        string service,
+        CancellationToken cancellationToken
+    )
     {
         if (!IsCostly)
         {
@@ -182,6 +187,7 @@ public sealed class RecordFilter<T>
         }
 
         return await CostlyFilters.RunAsync(
+            service,
             () => ValueTask.FromResult(TryApply(records, isCheap: false)),
             cancellationToken
         );

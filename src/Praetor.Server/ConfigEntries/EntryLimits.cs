@@ -92,6 +92,7 @@ internal sealed class EntryLimits(StateView view, Authorizer rights, string? con
         var stored = view.ConfigEntry(null, entry.Kind, entry.Name).Value;
         return Exceeds(static it => it.WithIndexes(0, 0).Content.Encoded.Length, EntryBytesMax)
                 ? $"The entry would be larger than {EntryBytesMax} bytes, which needs mesh:write"
+            : Exceeds(SubsetCost.Of, SubsetCost.Max) ? SubsetCost.TooHigh
             : Exceeds(RepeatedBytesOf, RepeatedBytesMax)
                 ? $"JWT and Meta, repeated for each source, would be larger than {RepeatedBytesMax} bytes, which needs mesh:write"
             : null;

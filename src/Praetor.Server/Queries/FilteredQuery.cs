@@ -101,6 +101,7 @@ internal static class FilteredQuery
 
         ValueTask<RpcResult<T>> InTurnAsync<T>(Func<RecordFilter<TRecord>, ValueTask<RpcResult<T>>> use) =>
             CostlyFilters.RunAsync(
+                (options as ServiceSpecificRequest)?.ServiceName ?? "",
                 () =>
                     RecordFilter.TryRead<TRecord>(options.Filter, cancellationToken, out var filter, out var fault)
                         ? use(filter)

@@ -29,8 +29,8 @@ public sealed class FilterBudgetTests
     {
         var filter = Read($"Text not contains {new string('b', 30_000)}");
 
-        Assert.Single(await filter.ApplyAsync([Large], CancellationToken.None) ?? []);
-        Assert.Null(await filter.ApplyAsync([Large, Large, Large], CancellationToken.None));
+        Assert.Single(await filter.ApplyAsync([Large], "", CancellationToken.None) ?? []);
+        Assert.Null(await filter.ApplyAsync([Large, Large, Large], "", CancellationToken.None));
     }
 
     [Fact]
@@ -39,7 +39,7 @@ public sealed class FilterBudgetTests
         var filter = Read("b not in Tags");
 
         Assert.False(filter.IsCostly);
-        Assert.Single(await filter.ApplyAsync([Large], CancellationToken.None) ?? []);
+        Assert.Single(await filter.ApplyAsync([Large], "", CancellationToken.None) ?? []);
     }
 
     /// <summary>A filter that takes fewer steps for a record than the record adds is never exhausted. These fit even the small budget.</summary>

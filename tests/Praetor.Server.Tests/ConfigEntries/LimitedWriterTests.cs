@@ -287,6 +287,30 @@ public sealed class LimitedWriterTests : IAsyncLifetime
         Assert.Equal("A name in the entry is longer than 1024 bytes", (await _server.TryWriteAsync(entry, _web))?.Text);
     }
 
+    /// <summary>Bug: 300 subsets with regular expressions cost a server a minute for each change of the instances.</summary>
+    [Theory]
+    [InlineData("Service.ID == a", 0, 128)]
+    [InlineData("Service.ID == a", 1024, 16)]
+    [InlineData("Service.ID matches a", 0, 16)]
+    public async Task Filters_of_a_resolver_are_limited_together(string filter, int padding, int max)
+    {
+        Assert.Null(await WriteAsync(max, _web));
+        Assert.StartsWith("The subsets would have", (await WriteAsync(max + 1, _web))?.Text, StringComparison.Ordinal);
+        Assert.Null(await WriteAsync(max + 2, Root));
+        Assert.Null(await WriteAsync(max + 1, _web));
+
+        Task<RpcError?> WriteAsync(int count, string token)
+        {
+            var subsets = Enumerable
+                .Range(0, count)
+                .Select(n => $"'s{n}':{{'Filter':'{filter}{new string('a', padding)}'}}");
+            return _server.TryWriteAsync(
+                Entry("service-resolver", "web", $"'Subsets':{{'all':{{}},{string.Join(',', subsets)}}}"),
+                token
+            );
+        }
+    }
+
     /// <summary>Bug: a gateway named any destination, and a read with merge-central-config showed the defaults of that service.</summary>
     [Theory]
     [InlineData("terminating-gateway")]

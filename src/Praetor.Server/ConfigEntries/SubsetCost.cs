@@ -1,0 +1,41 @@
+using Praetor.Foundation.Filters;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Routing;
+
+namespace Praetor.Server.ConfigEntries;
+
+/// <summary>What the filters of a resolver count in <see cref="EntryLimits"/>. Each is a query, which every change of the instances repeats.</summary>
+internal static class SubsetCost
+{
+    /// <summary>Enough for a subset for each version or shard of a service.</summary>
+    public const int Max = 128;
+
+    // Sixteen turns of costly filters take some seconds at worst.
+    private const int OfCostlyFilter = 8;
+
+    public static string TooHigh =>
+        $"The subsets would have more than {Max} filters, which needs mesh:write. One that is long or has \"matches\" counts as {OfCostlyFilter}";
+
+    public static long Of(ConfigEntry entry)
+    {
+        if (entry.Kind != ConfigEntryKinds.ServiceResolver || entry.As<ServiceResolver>().Subsets is not { } subsets)
+        {
+            return 0;
+        }
+
+        long cost = 0;
+        foreach (var (_, subset) in subsets)
+        {
+            cost += Of(subset.Filter);
+        }
+
+        return cost;
+    }
+
+    // By the text alone, since compiling thousands of expressions would delay all other writes of entries.
+    private static int Of(string filter) =>
+        filter.Length == 0 ? 0
+        : filter.Length > CostlyFilters.CheapMax || filter.Contains("matches", StringComparison.Ordinal)
+            ? OfCostlyFilter
+        : 1;
+}
