@@ -77,6 +77,12 @@ internal sealed class ProxyCommand : AgentAskingCommand
                 $ consul connect proxy -service web -upstream db:5432
             """;
 
+    /// <summary>What Consul prints first, also before an error. A log in JSON has no other lines.</summary>
+    private string Banner =>
+        _logsJson.Value
+            ? ""
+            : $"==> Consul Connect proxy starting...\n{UnregisteredProxy.BannerOf(_proxy.ServiceAlone)}";
+
     protected override Task<int> ExecuteAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,
@@ -99,6 +105,11 @@ internal sealed class ProxyCommand : AgentAskingCommand
                         await PlanAsync(context, client, cancellationToken),
                         cancellationToken
                     );
+                }
+                catch (CommandException failure)
+                {
+                    context.Output.Write(Banner);
+                    throw new CommandException($"==> Error preparing configuration: {failure.Message}");
                 }
                 finally
                 {
@@ -263,7 +274,7 @@ internal sealed class ProxyCommand : AgentAskingCommand
         await using var output = new QueuedOutput(standardOutput, context.Clock);
         using var log = new AgentLog(output, LoggingOf(), context.Clock);
         using var loggers = new LoggerFactory([log]);
-        log.Open(banner: "");
+        log.Open(Banner);
         using var draining = new CancellationTokenSource();
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         using var signals = context.OnEndSignal(() =>

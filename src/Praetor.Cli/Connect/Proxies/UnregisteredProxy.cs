@@ -29,6 +29,10 @@ public sealed class UnregisteredProxy(GoFlagSet flags)
         "With -service and -register: added to the ID of the registration, to tell several apart."
     );
 
+    /// <summary>The lines that Consul prints at the start for such a sidecar; none if no service is named.</summary>
+    public static string BannerOf(string service) =>
+        service.Length == 0 ? "" : $"    Configuration mode: Flags\n               Service: {service}\n";
+
     /// <summary>The sidecar of a service; null if none is named.</summary>
     /// <param name="service">Empty if the command line names a registered proxy.</param>
     /// <param name="registers">The value of <c>-register</c>.</param>
@@ -40,8 +44,8 @@ public sealed class UnregisteredProxy(GoFlagSet flags)
             throw new CommandException(fault);
         }
 
-        var listen = _listen.Value.Length > 0 ? HostAndPort.Require(_listen.Value, "-listen") : null;
-        var application = listen is null ? null : HostAndPort.Require(_application.Value, "-service-addr");
+        var listen = _listen.Value.Length > 0 ? AddressOf(_listen.Value, "-listen") : null;
+        var application = listen is null ? null : AddressOf(_application.Value, "-service-addr");
         return service.Length == 0
             ? null
             : new AgentService
@@ -73,6 +77,11 @@ public sealed class UnregisteredProxy(GoFlagSet flags)
                     : _listen.Value.Length + _upstreams.Value.Count == 0
                         ? "-service needs -upstream or -listen"
                         : null;
+
+    private static HostAndPort AddressOf(string text, string flag) =>
+        text.Contains(':', StringComparison.Ordinal)
+            ? HostAndPort.Require(text, flag)
+            : throw new CommandException($"address {text}: missing port in address");
 
     private static AgentUpstream UpstreamOf(string text)
     {
