@@ -10,7 +10,7 @@ internal static class SubsetCost
     /// <summary>Enough for a subset for each version or shard of a service.</summary>
     public const int Max = 128;
 
-    // Sixteen turns of costly filters take some seconds at worst.
+    // Sixteen turns of costly filters take ten seconds or so at worst, in rotation with those of other services.
     private const int OfCostlyFilter = 8;
 
     public static string TooHigh =>
