@@ -77,6 +77,7 @@ internal sealed class ServerMetrics : IDisposable
     /// <summary>Reports levels of the server's parts.</summary>
     public void Observe(
         StateStore store,
+        StateQuota quota,
         RaftNode raft,
         GossipPool lan,
         AutopilotDuty autopilot,
@@ -84,6 +85,7 @@ internal sealed class ServerMetrics : IDisposable
     )
     {
         authority.Observe(_meter);
+        quota.Observe(_meter);
         _ = new StateMetrics(_meter, store, _datacenter);
         BackupMetrics.Observe(_meter, store, _time);
         _ = new GroupMetrics(_meter, raft, lan, autopilot, _datacenter);

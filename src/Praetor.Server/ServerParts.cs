@@ -72,7 +72,8 @@ internal sealed partial class ServerParts
         Metrics = new ServerMetrics(seams.Meters, settings.Datacenter, seams.Time);
         _journal = new JournalRecorder(settings.Journal, new JournalFile(seams.Disk, Logger<JournalFile>()));
         Raft = CreateRaft(raftOptions);
-        _proposals = new Proposals(Raft);
+        var quota = new StateQuota(_store, settings.StateBytesMax, seams.Time, Logger<StateQuota>());
+        _proposals = new Proposals(Raft, quota);
         _forwarding = CreateForwarding();
         _intentions = new IntentionMigration(_store, _proposals, _directory, _forwarding, settings);
         FollowerReads = CreateFollowerReads();
@@ -100,7 +101,7 @@ internal sealed partial class ServerParts
         _autopilot = CreateAutopilot();
         Gateways = CreateGatewayLocator();
         LeaderTasks = new LeaderTasks(seams.Threads, seams.Time);
-        Metrics.Observe(_store, Raft, seams.Lan, _autopilot, _authority);
+        Metrics.Observe(_store, quota, Raft, seams.Lan, _autopilot, _authority);
     }
 
     public ServerMetrics Metrics { get; }

@@ -88,6 +88,13 @@ public sealed record ServerSettings
     /// <summary>The memory that the process may use. What one service may store is a share of it.</summary>
     public long MemoryBytes { get; init; } = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
 
+    /// <summary>The quota of the state; 0 sets a quarter of the memory. Requests get a third, and a restore holds two states.</summary>
+    public long StateBytesMax
+    {
+        get => field > 0 ? field : MemoryBytes / 4;
+        init;
+    }
+
     /// <summary>How long a request waits for a leader before it is refused.</summary>
     public TimeSpan RpcHoldTimeout { get; init; } = TimeSpan.FromSeconds(7);
 

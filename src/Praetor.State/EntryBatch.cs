@@ -20,10 +20,14 @@ internal sealed class EntryBatch(VersionedStore versions)
 
     // How many writes the batch had when the open entry began; null between entries.
     private int? _savepoint;
+    private long _bytesAtSavepoint;
 
     public StoreObservers Observers { get; } = new();
 
     public WatchRegistry Watches => versions.Watches;
+
+    /// <summary>The size of the state with these entries.</summary>
+    public long Bytes => _writes?.Bytes ?? versions.Current.Bytes;
 
     /// <summary>Begins an entry, which sees the writes of the entries before it.</summary>
     public StoreTransaction BeginEntry()
@@ -31,6 +35,7 @@ internal sealed class EntryBatch(VersionedStore versions)
         Invariant.Check(_savepoint is null, "There is one writer.");
         _writes ??= versions.Begin();
         _savepoint = _writes.Touched.Count;
+        _bytesAtSavepoint = _writes.Bytes;
         return _writes;
     }
 
@@ -53,6 +58,7 @@ internal sealed class EntryBatch(VersionedStore versions)
         if (savepoint > 0)
         {
             writes.RollBackTo(savepoint);
+            writes.Bytes = _bytesAtSavepoint;
             return;
         }
 

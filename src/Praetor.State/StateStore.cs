@@ -16,6 +16,12 @@ public sealed class StateStore
 
     public StateStore() => _batch = new EntryBatch(_versions);
 
+    /// <summary>About how much memory the records and their indexes take. From any thread.</summary>
+    public long Bytes => _versions.Current.Bytes;
+
+    /// <summary><see cref="Bytes"/> with the transactions that are staged. From the loop that applies.</summary>
+    public long StagedBytes => _batch.Bytes;
+
     /// <summary>How many watches are registered: one for each thing that each waiting query looked at.</summary>
     public int WatchCount => _versions.Watches.Count;
 
@@ -56,6 +62,9 @@ public sealed class StateStore
     /// <summary>Begins to apply one entry of the log. One at a time, from the loop that applies.</summary>
     /// <param name="index">The entry's index: what it changes is marked with it.</param>
     public StateTransaction Begin(ulong index) => new(_batch, index);
+
+    /// <summary>Begins a transaction that shows what an entry would do now. It is disposed without being staged. From any thread.</summary>
+    public StateTransaction BeginTrial() => new(new EntryBatch(_versions.Copy()), index: 1);
 
     /// <summary>Makes the transactions visible that ended with <see cref="StateTransaction.Stage"/>. From the loop that applies.</summary>
     public void Publish() => _batch.Publish();

@@ -40,6 +40,12 @@ public sealed partial class StateTransaction : IDisposable
     /// </summary>
     public IReadOnlyList<LockDelay> LockDelays => _lockDelays;
 
+    /// <summary>
+    /// Of a trial: how much it has added to the records of clients. What it has removed is not subtracted, since many entries that are
+    /// proposed together can each remove the same record.
+    /// </summary>
+    public long EnlargedBytes => _store.EnlargedBytes;
+
     /// <summary>The keys that sessions acquired in this transaction.</summary>
     public ReadOnlySpan<ByteString> LockedKeys => CollectionsMarshal.AsSpan(_lockedKeys);
 

@@ -40,6 +40,9 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
     /// <summary>True for a management token and while access control is off: no answer needs to be filtered.</summary>
     public bool AllowsEverything { get; } = rules.AllowsEverything;
 
+    /// <summary>Equal, within one process, for tokens that have the same rules.</summary>
+    public int RulesHash => Rules.Hash;
+
     internal RuleSet Rules { get; } = rules;
 
     /// <summary>Whether this access to the one named thing is allowed.</summary>

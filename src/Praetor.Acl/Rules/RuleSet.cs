@@ -15,6 +15,11 @@ public sealed class RuleSet
     public RuleSet(IEnumerable<Rule> rules, bool allowsByDefault)
     {
         _rules = [.. rules];
+        foreach (var rule in _rules)
+        {
+            Hash = HashCode.Combine(Hash, rule.GetHashCode());
+        }
+
         _allowsByDefault = allowsByDefault;
         AllowsEverything = true;
         for (var resource = default(AclResource); (int)resource < _tables.Length; resource++)
@@ -28,6 +33,8 @@ public sealed class RuleSet
     }
 
     internal bool AllowsEverything { get; }
+
+    internal int Hash { get; }
 
     /// <summary>True for most tokens of services, whose lists of nodes and instances then need no look-ups.</summary>
     internal bool ReadsAll(AclResource resource) => (_readable & (1 << (int)resource)) != 0;

@@ -107,6 +107,14 @@ internal static class LimitKeys
         )
         .HasEffect();
 
+    public static readonly ConfigKey<ulong> StateSizeMax = Keys.Unsigned(
+            "limits.state_max_size_mb",
+            0,
+            "The memory up to which tokens with limited rights can enlarge the state; 0 for a quarter of the server's. Consul does not have this key."
+        )
+        .ServerOnly()
+        .HasEffect();
+
     public static readonly ConfigKey<double> CacheEntryFetchRate = Keys.Fraction(
             "cache.entry_fetch_rate",
             double.PositiveInfinity,

@@ -69,10 +69,21 @@ internal sealed class CatalogWriteHandlers(
             completed.Checks ?? [],
             caller.Rights
         );
-        return admission.Fault is { } excess
-            ? RpcError.Invalid(excess)
-            // The admission lasts until the entry is applied, also if the caller disconnects.
-            : await proposals.ProposeAsync(MessageType.Register, completed, CancellationToken.None);
+        return admission.Fault is { } excess ? RpcError.Invalid(excess) : await ProposeAsync(completed);
+    }
+
+    /// <summary>Waits until the entry is applied, also if the caller disconnects. A check that fails must be stored, if need be without its output.</summary>
+    private async ValueTask<RpcResult<EmptyReply>> ProposeAsync(RegisterRequest request)
+    {
+        var result = await proposals.ProposeAsync(MessageType.Register, request, CancellationToken.None);
+        return result.Error == StateQuota.Exceeded && request.Checks?.Any(static it => it.Output.Length > 0) == true
+            ? await ProposeAsync(
+                request with
+                {
+                    Checks = [.. request.Checks.Select(static it => it with { Output = "" })],
+                }
+            )
+            : result;
     }
 
     private async ValueTask<RpcResult<EmptyReply>> DeregisterAsync(

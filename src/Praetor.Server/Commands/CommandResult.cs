@@ -30,8 +30,8 @@ internal abstract record CommandResult : ApplyResult
         : outcome.IsDone ? Done
         : NotDone;
 
-    /// <summary>Another answer, to an entry that took longer than <see cref="Requests.WritePace.CheapMax"/>.</summary>
-    internal sealed record Costly(CommandResult Answer, TimeSpan Took) : CommandResult;
+    /// <summary>Another answer, to an entry that took longer than <see cref="Requests.WritePace.CheapMax"/>, or changed the size of the state.</summary>
+    internal sealed record Costly(CommandResult Answer, TimeSpan Took, long AddedBytes) : CommandResult;
 
     internal sealed record Applied : CommandResult;
 

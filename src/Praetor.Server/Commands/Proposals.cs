@@ -12,7 +12,7 @@ using Praetor.Server.Requests;
 namespace Praetor.Server.Commands;
 
 /// <summary>Proposes commands to Raft and returns the result of applying them.</summary>
-internal sealed class Proposals(RaftNode raft)
+internal sealed class Proposals(RaftNode raft, StateQuota quota)
 {
     private static readonly EmptyReply Nothing = new();
 
@@ -143,15 +143,33 @@ internal sealed class Proposals(RaftNode raft)
             return RpcError.Invalid(fault);
         }
 
-        command = CommandAuthor.AddTo(command);
+        if (quota.Admit(command.Span) is not { } admission)
+        {
+            return StateQuota.Exceeded;
+        }
 
-        // A caller must not escape the cost of its write by disconnecting.
-        var ended = WritePace.IsCharging ? CancellationToken.None : cancellationToken;
-        var outcome =
-            command.Length <= CommandChunks.BytesMax
-                ? Charged(await raft.ProposeAsync(command, LogEntryType.Command, ended))
-                : await ProposeChunksAsync(command);
-        return outcome.Status switch
+        var addedBytes = 0L;
+        try
+        {
+            command = CommandAuthor.AddTo(command);
+
+            // A caller must not escape the cost of its write by disconnecting.
+            var ended = admission != default || WritePace.IsCharging ? CancellationToken.None : cancellationToken;
+            var outcome =
+                command.Length <= CommandChunks.BytesMax
+                    ? await raft.ProposeAsync(command, LogEntryType.Command, ended)
+                    : await ProposeChunksAsync(command);
+            addedBytes = (outcome.Response as CommandResult.Costly)?.AddedBytes ?? 0;
+            return ResultOf(Charged(outcome), replyOf);
+        }
+        finally
+        {
+            quota.Settle(admission, addedBytes);
+        }
+    }
+
+    private static RpcResult<TReply> ResultOf<TReply>(ProposeOutcome outcome, Func<ApplyResult?, TReply> replyOf) =>
+        outcome.Status switch
         {
             ProposeStatus.Applied when outcome.Response is CommandResult.Refused refused => RpcError.Invalid(
                 refused.Text
@@ -163,7 +181,6 @@ internal sealed class Proposals(RaftNode raft)
             ProposeStatus.TooLarge => RpcError.Invalid("The command is too large for the log"),
             _ => throw new InvariantException($"Unknown outcome {outcome.Status}."),
         };
-    }
 
     /// <summary>
     /// Proposes a command that is too large for one entry, as Consul does: an entry of many megabytes would hold up heartbeats and the writes
@@ -176,9 +193,13 @@ internal sealed class Proposals(RaftNode raft)
         var proposals = parts.Select(part =>
             raft.ProposeAsync(part.Data, part.Extensions, LogEntryType.Command, CancellationToken.None).AsTask()
         );
-        foreach (var outcome in (await Task.WhenAll(proposals)).Select(Charged))
+        foreach (var outcome in await Task.WhenAll(proposals))
         {
-            if (!outcome.IsApplied || outcome.Response is not CommandResult.PartStored)
+            if (
+                !outcome.IsApplied
+                || outcome.Response
+                    is not (CommandResult.PartStored or CommandResult.Costly { Answer: CommandResult.PartStored })
+            )
             {
                 return outcome;
             }
@@ -196,7 +217,7 @@ internal sealed class Proposals(RaftNode raft)
             return outcome;
         }
 
-        WritePace.Charge(costly.Took);
+        WritePace.ChargeIfCostly(costly.Took);
         return outcome with { Response = costly.Answer };
     }
 

@@ -4,15 +4,7 @@ using Praetor.Consensus.Driver;
 using Praetor.Consensus.Log;
 using Praetor.Foundation;
 using Praetor.Foundation.Wire;
-using Praetor.Model.Catalog;
-using Praetor.Model.ConfigEntries;
-using Praetor.Model.Encoded;
-using Praetor.Model.Kv;
-using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
-using Praetor.Model.PreparedQueries;
-using Praetor.Model.Sessions;
-using Praetor.Model.Transactions;
 using Praetor.Server.Journal;
 using Praetor.Server.Requests;
 using Praetor.Server.Sessions;
@@ -36,6 +28,7 @@ internal sealed partial class ServerStateMachine(
     JournalRecorder? journal = null
 ) : IStateMachine
 {
+    private readonly StateCommands _commands = new(metrics);
     private LogIndex _applied;
 
     /// <summary>How the extensions of a checkpoint of Consul's log verifier begin; a range and its checksum follow. No chunk begins so.</summary>
@@ -44,9 +37,11 @@ internal sealed partial class ServerStateMachine(
     ApplyResult IStateMachine.Apply(LogEntry entry)
     {
         var began = metrics.Time.GetTimestamp();
+        var bytesBefore = store.StagedBytes;
         var answer = Apply(entry);
-        return metrics.Time.GetElapsedTime(began) is var took && took > WritePace.CheapMax
-            ? new CommandResult.Costly(answer, took)
+        var (took, addedBytes) = (metrics.Time.GetElapsedTime(began), store.StagedBytes - bytesBefore);
+        return took > WritePace.CheapMax || addedBytes != 0
+            ? new CommandResult.Costly(answer, took, addedBytes)
             : answer;
     }
 
@@ -142,71 +137,13 @@ internal sealed partial class ServerStateMachine(
         Invariant.Check(command.Length > 0, "A command has a type.");
         using (metrics.Begin((MessageType)(command[0] & ~Command.IgnoreUnknownFlag)))
         {
-            var answer = Apply(transaction, command[0], command[1..]);
+            var answer = _commands.Apply(transaction, command) ?? Unknown(command[0]);
             if (!answer.IsRefused)
             {
                 journal?.Record(transaction, entry, command);
             }
 
             return answer;
-        }
-    }
-
-    private CommandResult Apply(StateTransaction transaction, byte flaggedType, ReadOnlySpan<byte> record)
-    {
-        var type = (MessageType)(flaggedType & ~Command.IgnoreUnknownFlag);
-        switch (type)
-        {
-            case MessageType.Register:
-                return DoneUnlessRefused(transaction.EnsureRegistration(Read<RegisterRequest>(record)));
-            case MessageType.Deregister:
-                transaction.Deregister(Read<DeregisterRequest>(record));
-                return CommandResult.Done;
-            case MessageType.Kvs:
-                return Kvs(transaction, Read<KvsRequest>(record));
-            case MessageType.Session:
-                return Session(transaction, Read<SessionRequest>(record));
-            case MessageType.Tombstone:
-                return Tombstones(transaction, Read<TombstoneRequest>(record));
-            case MessageType.CoordinateBatchUpdate:
-                return Coordinates(transaction, record);
-            case MessageType.Txn:
-                return new CommandResult.Transaction(transaction.Txn(Read<TxnRequest>(record).Ops ?? []));
-            case MessageType.Autopilot:
-                return Autopilot(transaction, Read<AutopilotSetConfigRequest>(record));
-            case MessageType.SystemMetadata:
-                return SystemMetadata(transaction, Read<SystemMetadataRequest>(record));
-            case MessageType.PreparedQuery:
-                return PreparedQuery(transaction, Read<PreparedQueryRequest>(record));
-            case MessageType.AclBootstrap
-            or (>= MessageType.AclTokenSet and <= MessageType.AclPolicyDelete)
-            or (>= MessageType.AclRoleSet and <= MessageType.AclAuthMethodDelete):
-                return DoneUnlessRefused(AclCommands.Apply(transaction, type, record));
-            case MessageType.Intention:
-                return Intention(transaction, Read<IntentionRequest>(record));
-            case MessageType.ConnectCA:
-                return CertificateAuthority(transaction, Read<CARequest>(record));
-            case MessageType.ConnectCALeaf:
-                // Consul's leader asks for the index of an entry as a number that no certificate had before.
-                return new CommandResult.Serial(transaction.Index);
-            case MessageType.ConfigEntry:
-                return ConfigEntry(transaction, Read<ConfigEntryRequest>(record));
-            case MessageType.FederationState:
-                return FederationState(transaction, Read<FederationStateRequest>(record));
-            case >= MessageType.PeeringWrite and <= MessageType.PeeringSecretsWrite:
-                return DoneUnlessRefused(PeeringCommands.Apply(transaction, type, record));
-            case MessageType.ResourceOperation when ResourceCommands.Apply(transaction, record) is { } outcome:
-                return CommandResult.Of(outcome);
-            case MessageType.UpdateVirtualIP:
-                return ManualVirtualIPs(transaction, Read<ServiceVirtualIP>(record));
-            case MessageType.RaftLogVerifierCheckpoint:
-                return new CommandResult.Checkpoint(transaction.Index);
-            case MessageType.Journal:
-                return CommandResult.Done;
-            case MessageType.LegacyAcl:
-                return new CommandResult.Refused("legacy ACL command has been removed with the legacy ACL system");
-            default:
-                return Unknown(flaggedType);
         }
     }
 
@@ -230,135 +167,6 @@ internal sealed partial class ServerStateMachine(
                 "an operation of Consul's resource API in an unknown form; keep Consul on this server, and report the version of the leader",
             _ => "written by a newer server; upgrade this one",
         };
-
-    private static T Read<T>(ReadOnlySpan<byte> record)
-        where T : IWireRecord<T> => WireRecords.Decode<T>(record);
-
-    /// <summary>For a command whose proposer is told only of a refusal.</summary>
-    private static CommandResult DoneUnlessRefused(WriteOutcome outcome) =>
-        outcome.IsRefused ? new CommandResult.Refused(outcome.Refusal) : CommandResult.Done;
-
-    private CommandResult Kvs(StateTransaction transaction, KvsRequest request)
-    {
-        metrics.Operation(request.Op);
-        return CommandResult.Of(KvCommands.Apply(transaction, request));
-    }
-
-    private CommandResult Tombstones(StateTransaction transaction, TombstoneRequest request)
-    {
-        metrics.Operation(request.Op);
-        transaction.ReapTombstones(request.ReapIndex);
-        return CommandResult.Done;
-    }
-
-    private CommandResult ConfigEntry(StateTransaction transaction, ConfigEntryRequest request)
-    {
-        metrics.Operation(request.Op);
-        return CommandResult.Of(MeshCommands.ApplyConfigEntry(transaction, request));
-    }
-
-    private CommandResult PreparedQuery(StateTransaction transaction, PreparedQueryRequest request)
-    {
-        metrics.Operation(request.Op);
-        switch (request.Op)
-        {
-            case PreparedQueryOp.Create or PreparedQueryOp.Update:
-                return DoneUnlessRefused(transaction.SetPreparedQuery(request.Query));
-            case PreparedQueryOp.Delete:
-                transaction.DeletePreparedQuery(request.Query.ID);
-                return CommandResult.Done;
-            default:
-                return new CommandResult.Refused($"Invalid PreparedQuery operation: {request.Op}");
-        }
-    }
-
-    private CommandResult Intention(StateTransaction transaction, IntentionRequest request)
-    {
-        metrics.Operation(request.Op);
-        return DoneUnlessRefused(MeshCommands.ApplyIntention(transaction, request));
-    }
-
-    private CommandResult CertificateAuthority(StateTransaction transaction, CARequest request)
-    {
-        metrics.Operation(request.Op);
-        return MeshCommands.ApplyCertificateAuthority(transaction, request);
-    }
-
-    private CommandResult FederationState(StateTransaction transaction, FederationStateRequest request)
-    {
-        metrics.Operation(request.Op);
-        var state = request.State ?? StoredRecord<FederationState>.Empty;
-        switch (request.Op)
-        {
-            case FederationStateRequest.Upsert:
-                transaction.SetFederationState(state);
-                return CommandResult.Done;
-            case FederationStateRequest.Delete:
-                transaction.DeleteFederationState(state.Value.Datacenter);
-                return CommandResult.Done;
-            default:
-                return new CommandResult.Refused($"invalid federation state operation type: {request.Op}");
-        }
-    }
-
-    /// <summary>Answers which services lost an address; nothing if the service has no virtual address.</summary>
-    private static CommandResult ManualVirtualIPs(StateTransaction transaction, ServiceVirtualIP request) =>
-        transaction.AssignManualVirtualIPs(request.Service, request.ManualIPs) is { } losers
-            ? new CommandResult.AddressesTaken(losers)
-            : CommandResult.Done;
-
-    private CommandResult Session(StateTransaction transaction, SessionRequest request)
-    {
-        metrics.Operation(request.Op);
-        if (request.Op == SessionOp.Create)
-        {
-            return DoneUnlessRefused(transaction.SessionCreate(request.Session));
-        }
-
-        transaction.SessionDestroy(request.Session.ID);
-        return CommandResult.Done;
-    }
-
-    private static CommandResult Coordinates(StateTransaction transaction, ReadOnlySpan<byte> record)
-    {
-        var reader = new MsgPackReader(record);
-        transaction.UpdateCoordinates(
-            MsgPackCollections.ReadList(ref reader, Model.Coordinates.Coordinate.ReadMsgPack) ?? []
-        );
-        return CommandResult.Done;
-    }
-
-    private static CommandResult Autopilot(StateTransaction transaction, AutopilotSetConfigRequest request)
-    {
-        if (request.CompareAndSet)
-        {
-            return CommandResult.Of(
-                transaction.SetAutopilotConfigIfUnchanged(request.Config, request.Config.ModifyIndex)
-            );
-        }
-
-        transaction.SetAutopilotConfig(request.Config);
-        return CommandResult.Done;
-    }
-
-    private static CommandResult SystemMetadata(StateTransaction transaction, SystemMetadataRequest request)
-    {
-        if (request.Entry is not { } entry)
-        {
-            return CommandResult.Done;
-        }
-
-        if (request.Op == "delete")
-        {
-            transaction.DeleteSystemMetadata(entry.Key);
-        }
-        else
-        {
-            transaction.SetSystemMetadata(entry);
-        }
-
-        return CommandResult.Done;
-    }
 
     [LoggerMessage(
         EventId = 5001,

@@ -21,6 +21,10 @@ internal sealed class CoordinateHandlers(
     Func<IReadOnlyList<ServerCoordinate>> servers
 )
 {
+    // Consul's limits for the segments of an agent's configuration. The leader writes coordinates itself, outside of the state's quota.
+    private const int SegmentsMax = 64;
+    private const int SegmentLengthMax = 64;
+
     public void AddTo(MethodTable table)
     {
         table.Add(CoordinateMethods.Update, AnsweredBy.Leader, UpdateAsync);
@@ -53,6 +57,11 @@ internal sealed class CoordinateHandlers(
             return denial;
         }
 
+        if (!caller.Rights.AllowsEverything && request.Segment.Length > 0 && !HasRoomForSegment(request))
+        {
+            return RpcError.Invalid($"A node has at most {SegmentsMax} segments of {SegmentLengthMax} characters");
+        }
+
         pending.Add(
             new Coordinate
             {
@@ -63,6 +72,11 @@ internal sealed class CoordinateHandlers(
         );
         return new EmptyReply();
     }
+
+    private bool HasRoomForSegment(CoordinateUpdateRequest request) =>
+        request.Segment.Length <= SegmentLengthMax
+        && store.View().NodeCoordinates(null, request.Node).Value.Count(it => it.Segment != request.Segment)
+            < SegmentsMax;
 
     private ValueTask<RpcResult<IReadOnlyList<DatacenterMap>?>> ListDatacentersAsync(
         EmptyRequest request,

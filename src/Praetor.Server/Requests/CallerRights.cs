@@ -73,6 +73,7 @@ internal sealed class CallerRights(
 
         if (method is { Method.IsRead: false, AnsweredBy: AnsweredBy.Leader } && !rights.AllowsEverything)
         {
+            StateQuota.Limit(rights.AccessorId, rights.RulesHash);
             return await RunPacedAsync(method, request, caller, cancellationToken);
         }
 

@@ -61,6 +61,15 @@ internal sealed class WritePace(
     /// <summary>Charges the token of the method that runs, if its rights are limited.</summary>
     public static void Charge(TimeSpan took) => Running.Value?.Pace.Charge(Running.Value, took);
 
+    /// <summary>The same, unless it took no longer than <see cref="CheapMax"/>.</summary>
+    public static void ChargeIfCostly(TimeSpan took)
+    {
+        if (took > CheapMax)
+        {
+            Charge(took);
+        }
+    }
+
     /// <summary>Runs a method that writes: at once, or when the debts allow it.</summary>
     /// <returns>Its result; the error of a rate limit, on which clients repeat the call, if the token has changed in the queue.</returns>
     /// <exception cref="OperationCanceledException">The client has disconnected.</exception>

@@ -28,6 +28,9 @@ internal sealed class StoreRoot : StoreView
     /// <summary>How many transactions made it from the first version of its content.</summary>
     public long Version { get; }
 
+    /// <summary>About how much memory all trees and their records take.</summary>
+    public long Bytes { get; init; }
+
     public int TreeCount => _trees.Length;
 
     /// <inheritdoc/>

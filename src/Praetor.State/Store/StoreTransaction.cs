@@ -7,6 +7,9 @@ namespace Praetor.State.Store;
 /// </summary>
 internal sealed class StoreTransaction : StoreView
 {
+    // A leaf, the array of its key, and its part of the inner nodes.
+    private const int LeafBytes = 96;
+
     private readonly StoreRoot _origin;
     private readonly long _stamp;
     private readonly bool _isWatched;
@@ -22,6 +25,7 @@ internal sealed class StoreTransaction : StoreView
         _stamp = stamp;
         _isWatched = isWatched;
         _builders = new RadixTreeBuilder?[origin.TreeCount];
+        Bytes = origin.Bytes;
     }
 
     /// <summary>What it started from.</summary>
@@ -30,6 +34,12 @@ internal sealed class StoreTransaction : StoreView
     /// <summary>The keys written so far, in order; one may occur several times.</summary>
     public List<TouchedKey> Touched => _touched;
 
+    /// <summary>The next <see cref="StoreRoot.Bytes"/>. Keys are counted here, and tables add their records.</summary>
+    public long Bytes { get; set; }
+
+    /// <summary>What tables have added to single records, without regard to what they have removed.</summary>
+    public long EnlargedBytes { get; set; }
+
     /// <inheritdoc/>
     public override RadixTree Tree(int tree) => _builders[tree]?.Current ?? _origin.Tree(tree);
 
@@ -37,6 +47,7 @@ internal sealed class StoreTransaction : StoreView
     public object? Set(int tree, byte[] key, object value)
     {
         var replaced = Builder(tree).Set(new RadixLeaf(key, value));
+        Bytes += replaced is null ? LeafBytes + key.Length : 0;
         Touch(tree, key, replaced);
         return replaced?.Value;
     }
@@ -47,7 +58,7 @@ internal sealed class StoreTransaction : StoreView
         var leaf = Builder(tree).Remove(key);
         if (leaf is not null)
         {
-            Touch(tree, leaf.Key, leaf);
+            TouchRemoved(tree, leaf);
         }
 
         return leaf?.Value;
@@ -60,7 +71,7 @@ internal sealed class StoreTransaction : StoreView
         var leaves = RadixCursor.Below(removed);
         while (leaves.MoveNext())
         {
-            Touch(tree, leaves.Current.Key, leaves.Current);
+            TouchRemoved(tree, leaves.Current);
         }
 
         return RadixCursor.Below(removed);
@@ -88,7 +99,13 @@ internal sealed class StoreTransaction : StoreView
         }
 
         Invariant.Check(trees.Length == _origin.TreeCount, "A transaction keeps all trees.");
-        return new StoreRoot(trees, _origin.Epoch, _origin.Version + 1);
+        return new StoreRoot(trees, _origin.Epoch, _origin.Version + 1) { Bytes = Bytes };
+    }
+
+    private void TouchRemoved(int tree, RadixLeaf leaf)
+    {
+        Bytes -= LeafBytes + leaf.Key.Length;
+        Touch(tree, leaf.Key, leaf);
     }
 
     private void Touch(int tree, byte[] key, RadixLeaf? replaced)

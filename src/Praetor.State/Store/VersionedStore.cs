@@ -20,11 +20,18 @@ internal sealed class VersionedStore
         Watches = new WatchRegistry(trees, () => Current);
     }
 
+    private VersionedStore(VersionedStore original) =>
+        // No stamp of the original is negative, so no node of it is changed in place.
+        (_current, Watches, _stamps) = (original.Current, original.Watches, long.MinValue);
+
     /// <summary>The newest root that was committed.</summary>
     public StoreRoot Current => Volatile.Read(ref _current);
 
     /// <summary>The queries that wait for changes.</summary>
     public WatchRegistry Watches { get; }
+
+    /// <summary>A store with the current content, for a transaction that will be aborted. From any thread.</summary>
+    public VersionedStore Copy() => new(this);
 
     /// <summary>Begins the next version. One at a time.</summary>
     public StoreTransaction Begin()

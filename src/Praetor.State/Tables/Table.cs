@@ -10,6 +10,9 @@ namespace Praetor.State.Tables;
 internal sealed class Table<T>
     where T : class
 {
+    // So little does not count as enlarging a record: the status "critical" is longer than "passing".
+    private const int SlackBytes = 8;
+
     private readonly Func<T, byte[]> _key;
     private readonly TableIndex<T>[] _indexes;
 
@@ -47,10 +50,17 @@ internal sealed class Table<T>
     public T? Put(StoreTransaction transaction, T record)
     {
         var key = _key(record);
+        var bytesBefore = transaction.Bytes;
         var replaced = (T?)transaction.Set(Tree, key, record);
         foreach (var index in _indexes)
         {
             index.Replace(transaction, key, replaced, record);
+        }
+
+        if (RecordSize.Of(record) is > 0 and var bytes)
+        {
+            transaction.Bytes += bytes - RecordSize.Of(replaced);
+            transaction.EnlargedBytes += Math.Max(0, transaction.Bytes - bytesBefore - SlackBytes);
         }
 
         return replaced;
@@ -62,6 +72,7 @@ internal sealed class Table<T>
         var removed = (T?)transaction.Remove(Tree, key);
         if (removed is not null)
         {
+            transaction.Bytes -= RecordSize.Of(removed);
             var primaryKey = key.ToArray();
             foreach (var index in _indexes)
             {
@@ -80,6 +91,7 @@ internal sealed class Table<T>
         while (leaves.MoveNext())
         {
             count++;
+            transaction.Bytes -= RecordSize.Of(leaves.Current.Value);
             foreach (var index in _indexes)
             {
                 index.Replace(transaction, leaves.Current.Key, (T)leaves.Current.Value, null);

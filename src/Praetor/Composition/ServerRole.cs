@@ -325,6 +325,7 @@ internal sealed class ServerRole : IAgentRole
             LogVerificationInterval = config.Raft.VerificationInterval,
             Backups = config.Backups,
             Journal = config.Journal,
+            StateBytesMax = config.Limits.StateBytesMax,
             RpcHoldTimeout = config.Performance.RpcHoldTimeout.ToTimeout(),
             RequestLimits = RequestLimitsOf(config.Limits),
         };

@@ -30,6 +30,39 @@ public sealed class StateModelTests
             print: log => string.Join("\n", log.AsEnumerable())
         );
 
+    [Fact]
+    public void Size_is_that_of_the_kept_entries_after_trials_and_discarded_entries() =>
+        Command.Logs.Sample(
+            static log =>
+            {
+                var (disturbed, plain) = (new StateStore(), new StateStore());
+                foreach (var (place, command) in log.Index())
+                {
+                    using (var trial = disturbed.BeginTrial())
+                    {
+                        Apply(log[^(place + 1)], trial);
+                    }
+
+                    using var transaction = disturbed.Begin((ulong)place + 1);
+                    if (!Apply(command, transaction).IsRefused && place % 3 != 2)
+                    {
+                        (place % 4 == 0 ? transaction.Commit : (Action)transaction.Stage)();
+                        using var same = plain.Begin((ulong)place + 1);
+                        Apply(command, same);
+                        same.Commit();
+                    }
+                }
+
+                disturbed.Publish();
+                Assert.Equal(plain.Bytes, disturbed.Bytes);
+                Assert.Equal(
+                    Query.All().Select(it => it.Store(plain.View(), null)),
+                    Query.All().Select(it => it.Store(disturbed.View(), null))
+                );
+            },
+            iter: 100
+        );
+
     private static List<string> Answers(Command[] log, Action<StateTransaction> keep)
     {
         var store = new StateStore();

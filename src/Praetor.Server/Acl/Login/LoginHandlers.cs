@@ -6,6 +6,7 @@ using Praetor.Model.Acl;
 using Praetor.Model.Rpc;
 using Praetor.Server.Acl.Login.Oidc;
 using Praetor.Server.Acl.Objects;
+using Praetor.Server.Commands;
 using Praetor.Server.Requests;
 using Praetor.State;
 
@@ -138,6 +139,9 @@ internal sealed partial class LoginHandlers(
             Local = method.TokenLocality != "global",
             ExpirationTtl = method.MaxTokenTtl,
         };
+        var account = default(HashCode);
+        account.AddBytes(WireRecords.Encode(rights));
+        StateQuota.Limit(method.Name, account.ToHashCode());
         return await writer.CreateAsync(token, isFromLogin: true, cancellationToken);
     }
 

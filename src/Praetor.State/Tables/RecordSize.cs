@@ -1,0 +1,30 @@
+using Praetor.Foundation.Wire;
+using Praetor.Model.Acl;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Coordinates;
+using Praetor.Model.Kv;
+using Praetor.Model.PreparedQueries;
+using Praetor.Model.Sessions;
+
+namespace Praetor.State.Tables;
+
+/// <summary>Estimates the memory of the records that clients write, for <see cref="StateStore.Bytes"/>.</summary>
+internal static class RecordSize
+{
+    /// <summary>In bytes, without its keys in the trees. 0 for null, for derived records, and for those that only servers and operators write.</summary>
+    public static long Of(object? record) =>
+        record switch
+        {
+            DirEntry it => it.HeapBytes(),
+            HealthCheck it => it.HeapBytes(),
+            ServiceRecord it => it.Service.HeapBytes() + HeapSize.OfText(it.Node),
+            Node it => it.HeapBytes(),
+            Session it => it.HeapBytes(),
+            Coordinate it => it.HeapBytes(),
+            PreparedQuery it => it.HeapBytes(),
+            AclToken it => it.HeapBytes(),
+            ConfigEntry it => it.Content.HeapBytes(),
+            _ => 0,
+        };
+}

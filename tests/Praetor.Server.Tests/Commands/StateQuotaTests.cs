@@ -1,0 +1,299 @@
+using Praetor.Acl.Tokens;
+using Praetor.Model.Acl;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Coordinates;
+using Praetor.Model.Kv;
+using Praetor.Model.PreparedQueries;
+using Praetor.Model.Rpc;
+using Praetor.Model.Sessions;
+using Praetor.Model.Transactions;
+using Praetor.Server.Commands;
+using Praetor.Server.Tests.Running;
+using Xunit;
+
+namespace Praetor.Server.Tests.Commands;
+
+/// <summary>Bug: a token that may write any number of keys, nodes or services could fill the memory of all servers.</summary>
+public sealed class StateQuotaTests : IAsyncLifetime
+{
+    private const string Management = "11111111-2222-4333-8444-555555555555";
+    private const int QuotaBytes = 1024 * 1024;
+    private const int RecordBytes = 8 * 1024;
+    private const int QuotaRecords = QuotaBytes / RecordBytes;
+
+    private static readonly string Text = new('x', RecordBytes / 2);
+    private static readonly string[] Resources = ["key", "node", "service", "session", "query"];
+    private static readonly RegisterRequest OnNode = new() { Node = "a", Address = "10.0.0.1" };
+
+    private RunningServer _server = null!; // Set by InitializeAsync.
+    private string _token = "";
+    private int _policies;
+
+    public async ValueTask InitializeAsync()
+    {
+        _server = await RunningServer.StartAsync(
+            RunningServer.Settings with
+            {
+                Acl = new AclSettings
+                {
+                    Enabled = true,
+                    DefaultPolicy = "deny",
+                    InitialManagement = Management,
+                },
+                RpcHoldTimeout = TimeSpan.FromMinutes(1),
+                StateBytesMax = QuotaBytes,
+            }
+        );
+        _token = await TokenForAsync("a");
+        await _server.CallAsync(CatalogMethods.Register, OnNode with { Token = _token });
+    }
+
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
+
+    [Theory]
+    [InlineData("key")]
+    [InlineData("transaction")]
+    [InlineData("node")]
+    [InlineData("service")]
+    [InlineData("check")]
+    [InlineData("session")]
+    [InlineData("query")]
+    [InlineData("entry")]
+    public async Task Concurrent_writes_stop_at_the_quota_and_other_tokens_go_on(string kind)
+    {
+        var errors = await Task.WhenAll(Enumerable.Range(0, 2 * QuotaRecords).Select(i => WriteAsync(kind, $"a{i}")));
+
+        Assert.Equal([StateQuota.Exceeded], errors.OfType<RpcError>().Distinct());
+        Assert.InRange(errors.Count(static it => it is null), QuotaRecords / 4, QuotaRecords + 4);
+        Assert.Null(await PutAsync("b", await TokenForAsync("b")));
+    }
+
+    [Fact]
+    public async Task Full_state_takes_overwrites_and_deletions_which_make_room()
+    {
+        await FillAsync("a", _token);
+
+        Assert.Null(await PutAsync("a0", _token));
+        Assert.Equal(StateQuota.Exceeded, await PutAsync("a-new", _token));
+        await _server.CallAsync(
+            KvMethods.Apply,
+            new KvsRequest
+            {
+                Token = _token,
+                Op = KvOp.Delete,
+                Entry = new DirEntry { Key = "a1" },
+            }
+        );
+        Assert.Null(await PutAsync("a1", _token));
+    }
+
+    [Fact]
+    public async Task Token_with_the_same_rules_gets_no_new_share()
+    {
+        await FillAsync("a", _token);
+
+        Assert.Equal(StateQuota.Exceeded, await PutAsync("a-new", await TokenForAsync("a")));
+    }
+
+    [Fact]
+    public async Task Many_writers_use_up_the_reserve_and_a_management_token_still_writes()
+    {
+        var written = 0;
+        for (var prefix = 'a'; prefix <= 'z'; prefix++)
+        {
+            written += await FillAsync($"{prefix}", await TokenForAsync($"{prefix}"));
+        }
+
+        Assert.InRange(written, QuotaRecords, QuotaRecords * 5 / 4);
+        Assert.Null(await PutAsync("management", Management));
+    }
+
+    /// <summary>Many such transactions at once would each be credited with the same deletion.</summary>
+    [Fact]
+    public async Task Deletion_does_not_pay_for_a_new_key_in_the_same_transaction()
+    {
+        await FillAsync("a", _token);
+
+        Assert.Equal(
+            StateQuota.Exceeded,
+            await TransactAsync(OperationOn("a0", KvOp.Delete), OperationOn("a-", KvOp.Set))
+        );
+    }
+
+    /// <summary>A concurrent write could make the condition hold.</summary>
+    [Fact]
+    public async Task Write_whose_condition_fails_needs_room_too()
+    {
+        await FillAsync("a", _token);
+
+        Assert.Equal(
+            StateQuota.Exceeded,
+            await TransactAsync(OperationOn("a0", KvOp.CheckNotExists), OperationOn("a-", KvOp.Set))
+        );
+    }
+
+    [Fact]
+    public async Task Failure_of_a_check_is_stored_when_its_output_has_no_room()
+    {
+        var check = new HealthCheck { CheckID = "c", Status = HealthStatus.Passing };
+        Assert.Null(await RegisterAsync(OnNode with { Check = check }));
+        await Task.WhenAll(Enumerable.Range(0, 2 * QuotaRecords).Select(i => PutAsync($"m{i}", Management)));
+
+        Assert.Null(
+            await RegisterAsync(OnNode with { Check = check with { Status = HealthStatus.Critical, Output = Text } })
+        );
+
+        var stored = await _server.CallAsync(
+            HealthMethods.NodeChecks,
+            new NodeSpecificRequest { Token = _token, Node = "a" }
+        );
+        Assert.Equal(HealthStatus.Critical, Assert.Single(stored.HealthChecks ?? []).Status);
+    }
+
+    [Fact]
+    public async Task Coordinate_with_a_long_segment_is_refused()
+    {
+        var request = new CoordinateUpdateRequest
+        {
+            Token = _token,
+            Node = "a",
+            Coord = new() { Vec = new double[8] },
+        };
+
+        Assert.Null(await ErrorOfAsync(CoordinateMethods.Update, request with { Segment = "s" }));
+        Assert.NotNull(await ErrorOfAsync(CoordinateMethods.Update, request with { Segment = Text }));
+    }
+
+    private Task<RpcError?> WriteAsync(string kind, string name) =>
+        kind switch
+        {
+            "key" => PutAsync(name, _token),
+            "transaction" => TransactAsync(OperationOn(name, KvOp.Set)),
+            "node" => RegisterAsync(
+                OnNode with
+                {
+                    Node = name,
+                    TaggedAddresses = new SortedList<string, string> { ["t"] = Text },
+                }
+            ),
+            "service" => RegisterAsync(
+                OnNode with
+                {
+                    Service = new NodeService { Service = name, Tags = [Text] },
+                }
+            ),
+            "check" => RegisterAsync(
+                OnNode with
+                {
+                    Check = new HealthCheck { CheckID = name, Notes = Text },
+                }
+            ),
+            "session" => ErrorOfAsync(
+                SessionMethods.Apply,
+                new SessionRequest
+                {
+                    Token = _token,
+                    Op = SessionOp.Create,
+                    Session = new Session { Node = "a", Name = Text },
+                }
+            ),
+            "query" => ErrorOfAsync(
+                PreparedQueryMethods.Apply,
+                new PreparedQueryRequest
+                {
+                    Token = _token,
+                    Op = PreparedQueryOp.Create,
+                    Query = new()
+                    {
+                        Name = name,
+                        Service = new() { Service = "a", Tags = [Text] },
+                    },
+                }
+            ),
+            _ => ErrorOfAsync(
+                ConfigEntryMethods.Apply,
+                new ConfigEntryRequest(
+                    ConfigEntry.Of(
+                        ConfigEntryKinds.ServiceDefaults,
+                        new ServiceDefaults
+                        {
+                            Name = name,
+                            Expose = new() { Paths = [new() { Path = Text }] },
+                        }
+                    ),
+                    Token: _token
+                )
+            ),
+        };
+
+    /// <returns>How many keys were written.</returns>
+    private async Task<int> FillAsync(string prefix, string token)
+    {
+        var count = 0;
+        while (await PutAsync($"{prefix}{count}", token) is null)
+        {
+            Assert.InRange(++count, 0, 2 * QuotaRecords);
+        }
+
+        return count;
+    }
+
+    private Task<RpcError?> PutAsync(string key, string token) =>
+        ErrorOfAsync(
+            KvMethods.Apply,
+            new KvsRequest
+            {
+                Token = token,
+                Op = KvOp.Set,
+                Entry = EntryOf(key),
+            }
+        );
+
+    private Task<RpcError?> TransactAsync(params TxnOp[] operations) =>
+        ErrorOfAsync(TxnMethods.Apply, new TxnRequest { Token = _token, Ops = operations });
+
+    private Task<RpcError?> RegisterAsync(RegisterRequest request) =>
+        ErrorOfAsync(CatalogMethods.Register, request with { Token = _token });
+
+    /// <summary>Without the prefix that some methods give to the errors of proposals.</summary>
+    private async Task<RpcError?> ErrorOfAsync<TRequest, TReply>(
+        RpcMethod<TRequest, TReply> method,
+        TRequest request
+    ) =>
+        (await _server.TryAsync(method, request)).Error is { } error
+            ? error with
+            {
+                Text = error.Text.Split("apply failed: ")[^1],
+            }
+            : null;
+
+    private static TxnOp OperationOn(string key, string verb) =>
+        new()
+        {
+            KV = new() { Verb = verb, Entry = EntryOf(key) },
+        };
+
+    private static DirEntry EntryOf(string key) => new() { Key = key, Value = new byte[RecordBytes] };
+
+    private async Task<string> TokenForAsync(string prefix)
+    {
+        var rules = string.Concat(Resources.Select(it => $"{it}_prefix \"{prefix}\" {{ policy = \"write\" }}\n"));
+        var policy = await _server.CallAsync(
+            AclMethods.PolicySet,
+            new AclPolicySetRequest
+            {
+                Token = Management,
+                Policy = new AclPolicy { Name = $"p{++_policies}", Rules = rules },
+            }
+        );
+        var token = new AclToken { Policies = [new AclLink { ID = policy.ID }] };
+        var request = new AclTokenSetRequest
+        {
+            Token = Management,
+            Create = true,
+            AclToken = token,
+        };
+        return (await _server.CallAsync(AclMethods.TokenSet, request)).SecretID;
+    }
+}
