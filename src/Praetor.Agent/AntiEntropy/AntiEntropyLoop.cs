@@ -31,6 +31,10 @@ internal sealed partial class AntiEntropyLoop(
     ILogger<AntiEntropyLoop> logger
 )
 {
+    // Filters that leave only what tells whose node it is.
+    private const string NoServices = "ID == ``";
+    private const string OnlySerfHealth = $"CheckID == {CatalogComparison.SerfHealth}";
+
     private static readonly GoDuration StaleMax = GoDuration.FromSeconds(2);
 
     // As often as Consul: attempts without a leader follow each other faster here.
@@ -46,8 +50,8 @@ internal sealed partial class AntiEntropyLoop(
     private int _failures;
     private bool _readsFromLeader = true;
 
-    // Whether the last comparison that the servers answered has found the node to be this agent's.
-    private bool _hasNode;
+    // Whether the comparison under way may lack records that the catalog has.
+    private bool _isPartial;
 
     // Guards the fields below.
     private readonly Lock _gate = new();
@@ -148,14 +152,10 @@ internal sealed partial class AntiEntropyLoop(
         // After a failure it is unknown which requests were applied, so that everything is compared.
         var isFull = _failures > 0 || Now >= _fullDue;
         var error = isFull ? await CompareAsync(stopping) : null;
-        _hasNode = error is null || (_hasNode && error.Kind != RpcErrorKind.Invalid);
-        // Services have tokens of their own, which may be valid although the agent's is not. And records that others have put on the
-        // node can be too long for a reply, which must not keep the health of the services from the catalog.
-        var outcome =
-            error is null or { Kind: RpcErrorKind.PermissionDenied }
-            || (_hasNode && error.Kind == RpcErrorKind.RateLimited)
-                ? await _writer.WriteChangesAsync(stopping)
-                : null;
+        // Services have tokens of their own, which may be valid although the agent's is not.
+        var outcome = error is null or { Kind: RpcErrorKind.PermissionDenied }
+            ? await _writer.WriteChangesAsync(stopping)
+            : null;
         error ??= outcome?.Unreachable;
         var retry = SyncTiming.Retry(members(), random);
         if (error is null)
@@ -197,7 +197,8 @@ internal sealed partial class AntiEntropyLoop(
             AllowStale = !_readsFromLeader && _failures == 0,
             MaxStaleDuration = StaleMax,
         };
-        var services = await link.CallAsync(CatalogMethods.NodeServiceList, request, cancellationToken);
+        _isPartial = tokens().AreEnforced;
+        var services = await ReadAsync(CatalogMethods.NodeServiceList, request, NoServices, cancellationToken);
         if (!services.TryGet(out var remote, out var error))
         {
             return error;
@@ -208,7 +209,7 @@ internal sealed partial class AntiEntropyLoop(
             return refusal;
         }
 
-        var checks = await link.CallAsync(HealthMethods.NodeChecks, request, cancellationToken);
+        var checks = await ReadAsync(HealthMethods.NodeChecks, request, OnlySerfHealth, cancellationToken);
         if (!checks.TryGet(out var remoteChecks, out error))
         {
             return error;
@@ -223,11 +224,29 @@ internal sealed partial class AntiEntropyLoop(
             return RpcError.Invalid($"Node name {node.Name} is in use by a living agent at {node.Address}");
         }
 
-        var isFiltered = tokens().AreEnforced;
         local.Change(view =>
-            CatalogComparison.Compare(view, current, remote.NodeServices, remoteChecks.HealthChecks, isFiltered)
+            CatalogComparison.Compare(view, current, remote.NodeServices, remoteChecks.HealthChecks, _isPartial)
         );
         return null;
+    }
+
+    /// <summary>Others can put more on the node than fits a reply. The agent then sees none of its own records, and writes them all.</summary>
+    private async ValueTask<RpcResult<TReply>> ReadAsync<TReply>(
+        RpcMethod<NodeSpecificRequest, TReply> method,
+        NodeSpecificRequest request,
+        string shortFilter,
+        CancellationToken cancellationToken
+    )
+    {
+        var result = await link.CallAsync(method, request, cancellationToken);
+        if (result.Error is not { IsReplyTooLong: true } error)
+        {
+            return result;
+        }
+
+        LogTooLong(logger, method.Name, error.Text);
+        _isPartial = true;
+        return await link.CallAsync(method, request with { Filter = shortFilter }, cancellationToken);
     }
 
     /// <summary>
@@ -291,6 +310,13 @@ internal sealed partial class AntiEntropyLoop(
 
     [LoggerMessage(EventId = 11204, Level = LogLevel.Error, Message = "failed to sync remote state: error={Fault}")]
     private static partial void LogFailed(ILogger logger, string fault);
+
+    [LoggerMessage(
+        EventId = 11206,
+        Level = LogLevel.Warning,
+        Message = "Cannot read this node's records in the catalog, so the agent writes its own again: method={Method} error={Fault}"
+    )]
+    private static partial void LogTooLong(ILogger logger, string method, string fault);
 }
 
 /// <summary>The settings of anti-entropy from the agent's configuration.</summary>

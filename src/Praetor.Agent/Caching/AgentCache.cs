@@ -5,6 +5,7 @@ using Praetor.Acl.Tokens;
 using Praetor.Agent.Streaming;
 using Praetor.Configuration;
 using Praetor.Foundation.Bytes;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
 using Praetor.Links;
@@ -40,11 +41,15 @@ public sealed class AgentCache(
     /// <summary>As many as <see cref="ServiceViews"/> has. At the limit the reply that was not used for longest is dropped.</summary>
     private const int EntriesMax = 8000;
 
-    /// <summary>Of all requests and replies, encoded: some 100,000 usual instances. At the limit replies are dropped likewise.</summary>
-    private const long BytesMax = 128 * 1024 * 1024;
-
     /// <summary>Each entry keeps its request. One of more bytes, twice the longest filter that people were seen to use, goes to a server.</summary>
     private const int RequestLengthMax = 8 * 1024;
+
+    /// <summary>Of all requests and replies, encoded: with 2 GiB some 100,000 usual instances. At the limit replies are dropped as for the number.</summary>
+    private static readonly long BytesMax = Math.Clamp(
+        BudgetPool.MemoryBytes / 16,
+        32 * 1024 * 1024,
+        128 * 1024 * 1024
+    );
 
     private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(10);
 
@@ -283,7 +288,7 @@ public sealed class AgentCache(
     /// <summary>Notes the size of an entry's new reply, and drops replies until all fit.</summary>
     private void Measure<TReply>(CacheKey key, CacheEntry entry, WireCodec<TReply> codec, TReply reply)
     {
-        var bytes = key.Request.Length + codec.LengthOf(reply);
+        var bytes = key.Request.Length + Math.Max(codec.LengthOf(reply), ReplyCopies.BytesOf(reply));
         lock (_gate)
         {
             if (_entries.GetValueOrDefault(key) != entry)

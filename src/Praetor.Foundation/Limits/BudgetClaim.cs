@@ -11,6 +11,11 @@ public sealed class BudgetClaim(ByteBudget budget, IPAddress? client, long bytes
     private long _held;
     private bool _isDisposed;
 
+    public long BytesFree => bytesFree;
+
+    /// <summary>More than this fits never, or only in an idle process. So a caller that is refused more must not be told to try again.</summary>
+    public long UsualMax => budget.ShareMaxOf(client) / 4 * 3;
+
     /// <summary>Holds this many bytes from now on; false, and as many as before, if the budget lacks them. Fewer are never refused.</summary>
     public bool TryResize(long bytes)
     {

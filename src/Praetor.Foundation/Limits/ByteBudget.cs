@@ -49,6 +49,9 @@ public sealed class ByteBudget(long bytesMax)
         }
     }
 
+    /// <summary>What a client may hold while nothing else is held.</summary>
+    internal long ShareMaxOf(IPAddress? client) => Math.Min(bytesMax, Pool.ShareMax) / (client is null ? 1 : 2);
+
     private void AddLocked(long bytes, IPAddress? client)
     {
         _held += bytes;

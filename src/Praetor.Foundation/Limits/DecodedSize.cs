@@ -20,6 +20,9 @@ public readonly record struct DecodedSize(long Values, long Records)
     /// <summary>The memory that the decoded values take, without their texts.</summary>
     public long Bytes => Math.Max(Values * ValueBytes, (Records - RecordsFree) * RecordBytes);
 
+    /// <summary>The memory of a reply with its texts. A server sends all fields of a record, so half of the values are names, which are not kept.</summary>
+    public long OfReply(long length) => (sizeof(char) * length) + (Values / 2 * ValueBytes);
+
     /// <summary>Punctuation within strings counts too. Configuration entries also take an empty list for a record.</summary>
     public static DecodedSize OfJson(ReadOnlySpan<byte> json) =>
         new(

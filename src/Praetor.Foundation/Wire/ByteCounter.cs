@@ -10,8 +10,11 @@ public sealed class ByteCounter : IBufferWriter<byte>
     /// <summary>How many bytes were written so far.</summary>
     public long Count { get; private set; }
 
+    /// <summary>In how many pieces, which is about the number of values.</summary>
+    public long Pieces { get; private set; }
+
     /// <inheritdoc/>
-    public void Advance(int count) => Count += count;
+    public void Advance(int count) => (Count, Pieces) = (Count + count, Pieces + 1);
 
     /// <inheritdoc/>
     public Memory<byte> GetMemory(int sizeHint = 0) =>

@@ -1,8 +1,8 @@
 using System.Globalization;
-using System.Runtime.CompilerServices;
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
 using Praetor.Foundation;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Grpc.Messages;
@@ -20,11 +20,13 @@ internal static class DynamicMessage
     private const int MessagesPerMap = 3;
 
     // The library measures a nested message again at each level above it. So a stored map is encoded once, not for each subscriber.
-    private static readonly ConditionalWeakTable<IReadOnlyDictionary<string, object?>, ByteString> Encoded = [];
+    private static readonly KeptEncodings<IReadOnlyDictionary<string, object?>, ByteString> Encoded = new();
 
     /// <summary>The bytes of a map that never changes; empty for none.</summary>
     public static ByteString ToBytes(IReadOnlyDictionary<string, object?>? map) =>
-        map is { Count: > 0 } ? Encoded.GetValue(map, static it => StructOf(it).ToByteString()) : ByteString.Empty;
+        map is { Count: > 0 }
+            ? Encoded.Of(map, static it => StructOf(it).ToByteString(), static it => it.Length)
+            : ByteString.Empty;
 
     /// <summary>The map; null if it is empty.</summary>
     /// <exception cref="InvalidProtocolBufferException">The bytes are no such message, or are nested too deeply.</exception>

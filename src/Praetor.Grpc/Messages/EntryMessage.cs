@@ -1,6 +1,6 @@
-using System.Runtime.CompilerServices;
 using Google.Protobuf;
 using Praetor.Foundation;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
@@ -14,13 +14,13 @@ namespace Praetor.Grpc.Messages;
 internal static class EntryMessage
 {
     // So that an entry is encoded once, and not for each subscriber.
-    private static readonly ConditionalWeakTable<ConfigEntry, ByteString> Encoded = [];
+    private static readonly KeptEncodings<ConfigEntry, ByteString> Encoded = new();
 
     private delegate void Content(CodedOutputStream output, ref MsgPackReader reader);
 
     /// <summary>The bytes of the message, for a kind that has a topic.</summary>
     /// <exception cref="WireFormatException">The entry has fields of other types than its kind.</exception>
-    public static ByteString Of(ConfigEntry entry) => Encoded.GetValue(entry, Encode);
+    public static ByteString Of(ConfigEntry entry) => Encoded.Of(entry, Encode, static it => it.Length);
 
     private static ByteString Encode(ConfigEntry entry)
     {

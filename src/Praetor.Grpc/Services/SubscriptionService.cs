@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 using Praetor.Grpc.Messages;
 using Praetor.Grpc.Serving;
@@ -15,7 +16,8 @@ internal sealed class SubscriptionService(ISubscriptions source, RecentReads? re
         IGrpcService
 {
     // What an agent reads of one message. After this status it subscribes again, and a snapshot has a message for each instance.
-    private const long BatchLengthMax = 64 * 1024 * 1024;
+    // Less at a small server, whose budget would refuse the message only after it is made.
+    private static readonly long BatchLengthMax = Math.Min(64 * 1024 * 1024, BudgetPool.MemoryBytes / 24);
 
     private static readonly Status TooLong = new(StatusCode.ResourceExhausted, "the changes of one write are too long");
     private static readonly WriteOptions Buffered = new(WriteFlags.BufferHint);

@@ -1,4 +1,4 @@
-using System.Runtime.CompilerServices;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Http.Exchanges;
@@ -19,12 +19,20 @@ internal sealed class HealthEndpoints(ApiAgent agent)
     /// <summary>Larger answers are sent in parts, and are never in memory as a whole.</summary>
     private const int SharedInstancesMax = 1_000;
 
-    /// <summary>On average. Each instance repeats the checks of its node, so longer answers could together take far more memory than the state.</summary>
+    /// <summary>On average. A few long instances must not displace the answers of many services.</summary>
     private const long SharedInstanceBytesMax = 16 * 1024;
 
+    /// <summary>In msgpack; JSON can be six times as long, and is made outside of the budgets. In a container of 1 GiB, 1,000 usual instances.</summary>
+    private static readonly long SharedBytesMax = Math.Clamp(
+        BudgetPool.MemoryBytes / 512,
+        1024 * 1024,
+        16 * 1024 * 1024
+    );
+
+    private static readonly SharedAnswer NotShared = new([]);
     private static readonly EncodedOnce<CheckServiceNode> Instances = new(Normalized.Of);
     private static readonly EncodedOnce<HealthCheck> Checks = new(Normalized.Of);
-    private static readonly ConditionalWeakTable<InstanceList, SharedAnswer?> Answers = [];
+    private static readonly KeptEncodings<InstanceList, SharedAnswer> Answers = new();
 
     public IEnumerable<Route> Routes =>
         [
@@ -145,16 +153,18 @@ internal sealed class HealthEndpoints(ApiAgent agent)
     private static ValueTask AnswerInstancesAsync(ApiExchange exchange, IReadOnlyList<CheckServiceNode>? instances) =>
         instances is InstanceList { Count: <= SharedInstancesMax } list
         && !exchange.IsIndented
-        && Answers.GetValue(list, Encode) is { } shared
+        && Answers.Of(list, Encode, static it => it.Json.Length) is var shared
+        && shared != NotShared
+        && exchange.TryHoldAnswer(shared.Json.Length)
             ? exchange.AnswerSharedAsync(shared)
             : exchange.AnswerJsonListAsync(instances, Instances.Write);
 
-    private static SharedAnswer? Encode(InstanceList instances)
+    private static SharedAnswer Encode(InstanceList instances)
     {
-        var bytesLeft = instances.Count * SharedInstanceBytesMax;
+        var bytesLeft = Math.Min(SharedBytesMax, instances.Count * SharedInstanceBytesMax);
         return instances.All(it => (bytesLeft -= WireRecords.LengthOf(it)) >= 0)
             ? new(GoJson.EncodeList([.. instances.Select(Normalized.Of)], GoJson.Compact))
-            : null;
+            : NotShared;
     }
 
     /// <summary>Present without a value means true, as a truth value otherwise.</summary>

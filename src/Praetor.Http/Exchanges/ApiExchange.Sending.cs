@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Http;
 using Praetor.Foundation.Limits;
 using Praetor.Http.Serving;
 using Praetor.Model.Json;
+using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Exchanges;
 
@@ -33,7 +34,7 @@ internal sealed partial class ApiExchange
 
     /// <summary>Four such buffers fit the budget, and each leaves as much garbage while it grows: half of the memory.</summary>
     private static readonly long MemoryPerAnswer = Math.Clamp(
-        GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 16,
+        BudgetPool.MemoryBytes / 16,
         AnswerChargeMax,
         4L * AnswerChargeMax
     );
@@ -45,7 +46,7 @@ internal sealed partial class ApiExchange
     /// <summary>What the buffers of all large answers may hold together; null for no limit.</summary>
     public ByteBudget? AnswerBudget { get; init; }
 
-    /// <summary>An answer that needs a longer buffer is refused as if the budget were used up.</summary>
+    /// <summary>An answer that needs a longer buffer is refused as too long.</summary>
     public long AnswerBufferMax { get; init; } = MemoryPerAnswer;
 
     /// <summary>Begins a JSON answer that the caller writes itself, for answers whose single values are large.</summary>
@@ -88,6 +89,18 @@ internal sealed partial class ApiExchange
         _response.StatusCode = status;
         _response.Headers.ContentType = contentType;
         return _body.Stream;
+    }
+
+    /// <summary>Counts a buffer of the answer for the budget, until the request ends; false if there is no room.</summary>
+    public bool TryHoldAnswer(int length)
+    {
+        if (length <= AnswerFreeBytes || AnswerBudget is null)
+        {
+            return true;
+        }
+
+        _heldAnswer ??= new BudgetClaim(AnswerBudget, ClientAddress, AnswerFreeBytes);
+        return length <= AnswerBufferMax && _heldAnswer.TryResize(Math.Min(length, AnswerChargeMax));
     }
 
     /// <summary>Answers with JSON that other clients get too.</summary>
@@ -208,42 +221,44 @@ internal sealed partial class ApiExchange
     private async ValueTask WaitForClientAsync(ValueTask<FlushResult> write)
     {
         var written = write.AsTask();
-        try
+        if (await MayKeepReplyAsync(written))
         {
-            await written.WaitAsync(StallMax);
+            await ((Task)written).WaitAsync(StallMax, Time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (written.IsCompleted)
+            {
+                await written;
+                return;
+            }
         }
-        catch (TimeoutException)
-        {
-            Abort();
 
-            // A TLS stream must not be used again, even to close it, while a write is under way.
-            await ((Task)written).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            throw new ConnectionResetException("the client does not read its answer");
-        }
+        Abort();
+
+        // A TLS stream must not be used again, even to close it, while a write is under way.
+        await ((Task)written).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        throw new ConnectionResetException("the client does not read its answer");
     }
 
     private void HoldAnswer(int length)
     {
-        if (length <= AnswerFreeBytes || AnswerBudget is null)
+        if (!TryHoldAnswer(length))
         {
-            return;
-        }
-
-        _heldAnswer ??= new BudgetClaim(AnswerBudget, ClientAddress, AnswerFreeBytes);
-        if (length > AnswerBufferMax || !_heldAnswer.TryResize(Math.Min(length, AnswerChargeMax)))
-        {
-            const string Refusal = "Too many large answers at once, try again later";
             _buffer.Restart();
-
-            // A write has been done, so its client must not be told to repeat it.
-            throw HttpMethods.IsGet(Method)
-                ? new BadHttpRequestException(Refusal, StatusCodes.Status429TooManyRequests)
-                : new ConnectionResetException(Refusal);
+            var isTooLong = length > AnswerBufferMax || Math.Min(length, AnswerChargeMax) > _heldAnswer?.UsualMax;
+            throw RefusalOfAnswer(HttpMethods.IsGet(Method), isTooLong);
         }
+    }
+
+    /// <summary>A write has been done, so its client must not be told to repeat it.</summary>
+    private static IOException RefusalOfAnswer(bool isRead, bool isTooLong)
+    {
+        var text = isTooLong ? WellKnownErrors.ReplyTooLong : "Too many large answers at once, try again later";
+        var status = isTooLong ? StatusCodes.Status500InternalServerError : StatusCodes.Status429TooManyRequests;
+        return isRead ? new BadHttpRequestException(text, status) : new ConnectionResetException(text);
     }
 
     private void ReleaseAnswer()
     {
+        ReleaseReply();
         _heldAnswer?.Dispose();
         _heldAnswer = null;
         _buffer.Release();

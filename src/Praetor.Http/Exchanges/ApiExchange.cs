@@ -17,7 +17,7 @@ namespace Praetor.Http.Exchanges;
 
 /// <summary>
 /// One request and its answer, over Kestrel's features. An exchange belongs to one connection and is reused for the connection's
-/// requests, one after another. How the answer's bytes are sent is in the other part of this class.
+/// requests, one after another. How the answer's bytes are sent is in the other parts of this class.
 /// </summary>
 internal sealed partial class ApiExchange : IDisposable
 {

@@ -1,12 +1,12 @@
-using System.Runtime.CompilerServices;
 using System.Text.Json;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Json;
 
 namespace Praetor.Http.Exchanges;
 
 /// <summary>
-/// Keeps a short record's compact JSON beside it, for as long as the record is referenced. The state gives out the same
+/// Keeps a short record's compact JSON beside it. The state gives out the same
 /// object for an instance until a part of it changes, so each change is encoded once and shared by every reader.
 /// </summary>
 /// <param name="normalize">The form in which clients see the record.</param>
@@ -17,12 +17,12 @@ internal sealed class EncodedOnce<T>(Func<T, T> normalize)
     // with three checks that have the longest output fits.
     private const int KeptBytesMax = 16 * 1024;
 
-    private readonly ConditionalWeakTable<T, byte[]> _encoded = [];
+    private readonly KeptEncodings<T, byte[]> _encoded = new();
 
     /// <summary>Writes the record, indented if the writer is.</summary>
     public void Write(Utf8JsonWriter json, T record)
     {
-        if (!json.Options.Indented && _encoded.TryGetValue(record, out var kept))
+        if (!json.Options.Indented && _encoded.Find(record) is { } kept)
         {
             json.WriteRawValue(kept, skipInputValidation: true);
             return;
@@ -34,7 +34,8 @@ internal sealed class EncodedOnce<T>(Func<T, T> normalize)
         normalized.WriteJson(json);
         if (!json.Options.Indented && json.BytesCommitted + json.BytesPending - start <= KeptBytesMax)
         {
-            _encoded.TryAdd(record, GoJson.Encode(normalized, GoJson.Compact));
+            var encoded = GoJson.Encode(normalized, GoJson.Compact);
+            _encoded.Add(record, encoded, encoded.Length);
         }
     }
 }

@@ -72,6 +72,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
     {
         var request = options.ApplyTo(new KeyRequest { Datacenter = options.Datacenter, Key = exchange.PathRest });
         var result = await agent.Server.CallAsync(KvMethods.List, request, exchange.Aborted);
+        exchange.Keep(KvMethods.List, result);
         if (!result.TryGet(out var reply, out var error))
         {
             await exchange.AnswerErrorAsync(error);
@@ -101,6 +102,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
             }
         );
         var result = await agent.Server.CallAsync(KvMethods.ListKeys, request, exchange.Aborted);
+        exchange.Keep(KvMethods.ListKeys, result);
         if (!result.TryGet(out var reply, out var error))
         {
             await exchange.AnswerErrorAsync(error);

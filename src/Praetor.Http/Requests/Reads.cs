@@ -86,6 +86,7 @@ internal static class Reads
         {
             var cached = await agent.Agent.Cache.ReadAsync(method, request, exchange.Aborted);
             MetaHeaders.SetCache(exchange.Headers, cached);
+            exchange.Keep(method, cached.Result);
             return cached.Result;
         }
 
@@ -99,6 +100,8 @@ internal static class Reads
             request = (TRequest)(request with { AllowStale = false });
             result = await agent.Server.CallAsync(method, request, exchange.Aborted);
         }
+
+        exchange.Keep(method, result);
 
         // Consul's servers leave the level to the agent.
         return result.TryGet(out var answer, out _) && answer.ConsistencyLevel.Length == 0

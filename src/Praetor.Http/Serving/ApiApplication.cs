@@ -45,6 +45,9 @@ internal sealed partial class ApiApplication(
         Math.Max(HeldBytesMax, 8 * Math.Min(int.MaxValue, Math.Max(settings.KvValueSizeMax, settings.TxnBodySizeMax)))
     );
 
+    // Only the pool limits it.
+    private readonly ByteBudget _replies = new(long.MaxValue);
+
     public ApiExchange CreateContext(IFeatureCollection contextFeatures)
     {
         // Kestrel keeps one container a connection: the exchange and its buffers are made once for all its requests.
@@ -118,6 +121,7 @@ internal sealed partial class ApiApplication(
             AgentTokens = settings.AgentTokens,
             Budget = _budget,
             AnswerBudget = _answers,
+            ReplyBudget = _replies,
         };
 
     private static ValueTask RefuseAsync(ApiExchange exchange, int status, string text)

@@ -89,6 +89,7 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
             Ops = operations,
         };
         var result = await agent.Server.CallAsync(TxnMethods.Apply, request, exchange.Aborted);
+        exchange.Keep(TxnMethods.Apply, result);
         await (
             !result.TryGet(out var response, out var error) ? exchange.AnswerErrorAsync(error)
             : response is { Results: { } results, Errors: null } ? TxnJson.AnswerAsync(exchange, results, meta: null)
@@ -100,6 +101,7 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
     {
         var request = options.ApplyTo(new TxnReadRequest { Datacenter = options.Datacenter, Ops = operations });
         var result = await agent.Server.CallAsync(TxnMethods.Read, request, exchange.Aborted);
+        exchange.Keep(TxnMethods.Read, result);
         if (!result.TryGet(out var response, out var error))
         {
             await exchange.AnswerErrorAsync(error);

@@ -15,6 +15,9 @@ public sealed record RpcError(RpcErrorKind Kind, string Text)
     /// <summary>No prepared query has the ID or name.</summary>
     public static RpcError QueryNotFound { get; } = new(RpcErrorKind.NotFound, WellKnownErrors.QueryNotFound);
 
+    /// <summary>Whether the reply does not fit the memory of a server on its way.</summary>
+    public bool IsReplyTooLong => Text.EndsWith(WellKnownErrors.ReplyTooLong, StringComparison.Ordinal);
+
     /// <summary>Whether the server lacks the method, as those of Consul lack Praetor's own.</summary>
     public bool IsUnknownMethod => Text.Contains("rpc: can't find ", StringComparison.Ordinal);
 

@@ -1,4 +1,5 @@
 using System.Buffers;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Rpc;
@@ -19,6 +20,9 @@ public abstract class RpcMethod
 
     /// <summary>Calls the visitor with the types of the request and the reply.</summary>
     public abstract TResult Accept<TResult>(IRpcMethodVisitor<TResult> visitor);
+
+    /// <summary>About how much memory a reply of this method refers to. Takes as long as encoding it.</summary>
+    public abstract long MemoryOf(object reply);
 
     /// <inheritdoc/>
     public override string ToString() => Name;
@@ -50,6 +54,13 @@ public sealed class RpcMethod<TRequest, TReply> : RpcMethod
 
     /// <inheritdoc/>
     public override TResult Accept<TResult>(IRpcMethodVisitor<TResult> visitor) => visitor.Visit(this);
+
+    /// <inheritdoc/>
+    public override long MemoryOf(object reply)
+    {
+        var counter = ReplyCodec.Count((TReply)reply);
+        return new DecodedSize(counter.Pieces, Records: 0).OfReply(counter.Count);
+    }
 
     /// <summary>Appends the encoded request.</summary>
     public void EncodeRequest(IBufferWriter<byte> output, TRequest request)

@@ -87,6 +87,10 @@ public static class WellKnownErrors
     public const string LeaderRateLimited =
         "rate limit exceeded for operation that can only be performed by the leader, try again later";
 
+    /// <summary>Praetor's own: unlike after a rate limit, asking again does not help.</summary>
+    public const string ReplyTooLong =
+        "The answer is too long for the memory of a server or agent: ask for less with a filter or a longer prefix, remove records, or add memory";
+
     /// <summary>This agent sends more requests to servers than it may.</summary>
     public const string CallsRateLimited = "RPC rate limit exceeded";
 

@@ -12,12 +12,14 @@ public sealed class WireCodec<T>(MsgPackWrite<T> write, MsgPackRead<T> read)
     public void Write(ref MsgPackWriter writer, T value) => write(ref writer, value);
 
     /// <summary>How many bytes the value has when it is written.</summary>
-    public long LengthOf(T value)
+    public long LengthOf(T value) => Count(value).Count;
+
+    internal ByteCounter Count(T value)
     {
         var counter = new ByteCounter();
         var writer = new MsgPackWriter(counter);
         write(ref writer, value);
-        return counter.Count;
+        return counter;
     }
 
     /// <summary>Reads one value and moves the reader past it.</summary>

@@ -26,6 +26,14 @@ internal sealed record CallAdmission(
 
     public static readonly RpcError Busy = new(RpcErrorKind.RateLimited, WellKnownErrors.RateLimited);
 
+    public static readonly RpcError TooLong = RpcError.Invalid(WellKnownErrors.ReplyTooLong);
+
+    /// <summary>Resizes the claim of a reply. Null if there is room; otherwise an error that says whether to ask again.</summary>
+    public static RpcError? ClaimReply(BudgetClaim claim, long bytes) =>
+        claim.TryResize(bytes) ? null
+        : bytes > claim.UsualMax ? TooLong
+        : Busy;
+
     public BudgetClaim NewClaim() => new(Budgets.Requests, Client, CallLimits.FreeBytes);
 
     public BudgetClaim NewReadClaim() => new(Budgets.Reads, Client, CallLimits.FreeBytes);

@@ -33,6 +33,9 @@ public static class CallLimits
     /// <summary>A buffer, request or reply of this size is outside of <see cref="CallBudgets"/>. Nearly all are smaller.</summary>
     public const int FreeBytes = 16 * 1024;
 
+    /// <summary>The same for a reply that is received. Few such streams are idle, so each may keep a larger buffer.</summary>
+    public const int ReceivedFreeBytes = 64 * 1024;
+
     /// <summary>A request that is estimated to take more is decoded only for a token that may write. Several times the largest value.</summary>
     public const int WithoutRightsBytesMax = 4 * 1024 * 1024;
 

@@ -69,9 +69,9 @@ internal sealed class CallServer(
                 reply.Complete();
             }
             // A write has been done, so its caller must not be told to repeat it: its stream fails.
-            catch (IOException) when (reply.IsRefused && method is { IsRead: true })
+            catch (IOException) when (reply.Refusal is { } refusal && method is { IsRead: true })
             {
-                error = CallAdmission.Busy.Text;
+                error = refusal.Text;
                 reply.Clear();
             }
 

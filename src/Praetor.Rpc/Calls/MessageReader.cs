@@ -1,17 +1,18 @@
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
+using Praetor.Model.Rpc;
 
 namespace Praetor.Rpc.Calls;
 
 /// <summary>Reads msgpack values one after another from a stream that has no frames. One caller at a time.</summary>
 /// <param name="stream">The stream.</param>
-/// <param name="claim">Holds the size of the buffer; null for the replies to our own calls.</param>
+/// <param name="claim">Holds the size of the buffer; null for no limit.</param>
 internal sealed class MessageReader(Stream stream, BudgetClaim? claim = null)
 {
     private const int LengthFirst = 4096;
 
     // What one long message took is not kept for those that follow.
-    private readonly int _lengthKept = claim is null ? 64 * 1024 : CallLimits.FreeBytes;
+    private readonly int _lengthKept = (int)(claim?.BytesFree ?? CallLimits.ReceivedFreeBytes);
 
     private byte[] _buffer = new byte[LengthFirst];
     private int _start;
@@ -20,6 +21,9 @@ internal sealed class MessageReader(Stream stream, BudgetClaim? claim = null)
 
     /// <summary>What the last message will take when it is decoded.</summary>
     public DecodedSize Decoded { get; private set; }
+
+    /// <summary>Set if the budget had no room for a message.</summary>
+    public RpcError? Refusal { get; private set; }
 
     /// <summary>Whether bytes have arrived behind the last message.</summary>
     public bool HasUnread => _start < _end;
@@ -84,7 +88,8 @@ internal sealed class MessageReader(Stream stream, BudgetClaim? claim = null)
     /// </summary>
     public Task<bool> MoreAsync(CancellationToken cancellationToken) => _more ??= FillAsync(cancellationToken);
 
-    private async Task<bool> FillAsync(CancellationToken cancellationToken)
+    /// <summary>Gives up a long buffer if all of it is read. Not while <see cref="MoreAsync"/> waits.</summary>
+    public void Trim()
     {
         if (_start == _end)
         {
@@ -94,7 +99,11 @@ internal sealed class MessageReader(Stream stream, BudgetClaim? claim = null)
                 _buffer = NewBuffer(LengthFirst);
             }
         }
+    }
 
+    private async Task<bool> FillAsync(CancellationToken cancellationToken)
+    {
+        Trim();
         if (_end == _buffer.Length)
         {
             // Doubled only when it is full of one message, so a peer must send what it makes us hold.
@@ -109,7 +118,7 @@ internal sealed class MessageReader(Stream stream, BudgetClaim? claim = null)
     }
 
     private byte[] NewBuffer(int length) =>
-        claim?.TryResize(length) != false
+        claim is null || (Refusal = CallAdmission.ClaimReply(claim, length)) is null
             ? new byte[length]
             : throw new IOException("too many bytes of requests at once");
 }

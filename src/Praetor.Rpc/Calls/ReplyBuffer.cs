@@ -1,5 +1,6 @@
 using System.Buffers;
 using Praetor.Foundation.Limits;
+using Praetor.Model.Rpc;
 
 namespace Praetor.Rpc.Calls;
 
@@ -29,8 +30,8 @@ internal sealed class ReplyBuffer(BudgetClaim claim, BudgetClaim beyond) : IBuff
     /// <summary>All bytes of a reply that has one part.</summary>
     public ReadOnlyMemory<byte> LastPart => _last.WrittenMemory;
 
-    /// <summary>Whether a budget had no room for this reply.</summary>
-    public bool IsRefused { get; private set; }
+    /// <summary>Set if a budget had no room for this reply.</summary>
+    public RpcError? Refusal { get; private set; }
 
     public void Advance(int count) => _last.Advance(count);
 
@@ -47,7 +48,7 @@ internal sealed class ReplyBuffer(BudgetClaim claim, BudgetClaim beyond) : IBuff
     /// <summary>Forgets the reply, and gives its bytes back to the budgets.</summary>
     public void Clear()
     {
-        IsRefused = false;
+        Refusal = null;
         claim.TryResize(0);
         beyond.TryResize(0);
         _full.Clear();
@@ -78,9 +79,12 @@ internal sealed class ReplyBuffer(BudgetClaim claim, BudgetClaim beyond) : IBuff
     private void Claim(long length)
     {
         var charged = Math.Min(length, CallLimits.ReplyChargeMax);
-        if (length > CallLimits.ReplyBytesMax || !claim.TryResize(charged) || !beyond.TryResize(length - charged))
+        Refusal =
+            length > CallLimits.ReplyBytesMax
+                ? CallAdmission.TooLong
+                : CallAdmission.ClaimReply(claim, charged) ?? CallAdmission.ClaimReply(beyond, length - charged);
+        if (Refusal is not null)
         {
-            IsRefused = true;
             throw new IOException("too many bytes of replies at once");
         }
     }

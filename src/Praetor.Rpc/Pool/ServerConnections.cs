@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Diagnostics;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Links;
@@ -41,6 +42,9 @@ public sealed partial class ServerConnections(
 
     /// <summary>How long an answer may take, beside the time that a blocking query waits. May change at any time.</summary>
     public TimeSpan CallTimeout { get; set; } = callTimeout;
+
+    /// <summary>For replies while they arrive and are decoded; null for no limit.</summary>
+    public ByteBudget? Replies { get; init; }
 
     /// <summary>Half of the streams of a connection: that of a finished call counts until both ends have closed it.</summary>
     internal int CallsPerConnectionMax { get; init; } = 4096;
@@ -235,7 +239,7 @@ public sealed partial class ServerConnections(
     {
         await Task.Yield();
         var connection = await dialer.DialAsync(server, ConnectionKind.MultiplexedCalls, CancellationToken.None);
-        return new ServerSession(connection, time);
+        return new ServerSession(connection, time, Replies);
     }
 
     private List<Entry> TakeIdle()

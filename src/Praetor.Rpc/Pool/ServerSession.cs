@@ -1,4 +1,5 @@
 using System.Net.Security;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Rpc;
 using Praetor.Rpc.Calls;
@@ -13,6 +14,7 @@ internal sealed class ServerSession : IAsyncDisposable
     private const int IdleStreamsMax = 32;
 
     private readonly Stream _connection;
+    private readonly ByteBudget? _replies;
     private readonly YamuxSession _session;
     private readonly CancellationTokenSource _stopping = new();
     private readonly Task<string> _running;
@@ -23,8 +25,10 @@ internal sealed class ServerSession : IAsyncDisposable
 
     /// <param name="connection">The connection; the session owns it.</param>
     /// <param name="time">For timeouts.</param>
-    public ServerSession(Stream connection, TimeProvider time)
+    /// <param name="replies">For replies while they arrive and are decoded; null for no limit.</param>
+    public ServerSession(Stream connection, TimeProvider time, ByteBudget? replies)
     {
+        _replies = replies;
         _connection = connection;
         _session = new YamuxSession(connection, isClient: true, time);
         _running = _session.RunAsync(_stopping.Token);
@@ -69,7 +73,7 @@ internal sealed class ServerSession : IAsyncDisposable
         {
             var result = await client.CallAsync(method, request, cancellationToken);
             // After such an error the server closes the stream.
-            isReusable = result.Error is not { } error || !error.Text.StartsWith("rpc: ", StringComparison.Ordinal);
+            isReusable = !client.HasRefused && result.Error?.Text.StartsWith("rpc: ", StringComparison.Ordinal) != true;
             return result;
         }
         finally
@@ -97,7 +101,8 @@ internal sealed class ServerSession : IAsyncDisposable
         }
 
         var stream = await _session.OpenAsync(cancellationToken);
-        return (stream, new CallClient(stream));
+        var claim = _replies is null ? null : new BudgetClaim(_replies, client: null, CallLimits.ReceivedFreeBytes);
+        return (stream, new CallClient(stream, claim));
     }
 
     private void Return(YamuxStream stream, CallClient client, bool isReusable)

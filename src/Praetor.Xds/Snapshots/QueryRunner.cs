@@ -146,9 +146,6 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
             {
                 RpcErrorKind.PermissionDenied => failed with { IsPartial = false },
                 RpcErrorKind.Invalid or RpcErrorKind.NotFound => failed,
-
-                // A list that is too long for the memory of replies gets this error for ever.
-                RpcErrorKind.RateLimited when fact is InstancesQuery => failed,
                 _ => failed with { IsWaiting = !((IQuery)fact).MayBeSlow },
             };
 

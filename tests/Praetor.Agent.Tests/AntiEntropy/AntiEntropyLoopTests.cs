@@ -66,7 +66,7 @@ public sealed class AntiEntropyLoopTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void Changes_are_written_without_a_comparison_only_if_an_earlier_one_has_succeeded(bool hasCompared)
+    public void Changes_are_written_although_the_lists_of_the_node_are_too_long(bool hasCompared)
     {
         _simulation.Catalog.HasNoRoomForReplies = !hasCompared;
         _simulation.Run(
@@ -81,7 +81,7 @@ public sealed class AntiEntropyLoopTests
                 );
                 await _simulation.WaitAsync(TimeSpan.FromSeconds(40));
 
-                Assert.Equal(hasCompared, _simulation.Catalog.Services.ContainsKey("web"));
+                Assert.True(_simulation.Catalog.Services.ContainsKey("web"));
             },
             TimeSpan.FromMinutes(1)
         );

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Filters;
 using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
@@ -40,7 +41,7 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
     /// <summary>All that was asked, by method.</summary>
     public List<object> Requests { get; } = [];
 
-    /// <summary>Whether every read gets the error of a rate limit.</summary>
+    /// <summary>Whether the reply to every read without a filter is too long.</summary>
     public bool HasNoRoomForReplies { get; set; }
 
     public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
@@ -49,9 +50,9 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
         CancellationToken cancellationToken
     )
     {
-        if (HasNoRoomForReplies && method.IsRead)
+        if (HasNoRoomForReplies && request is QueryOptions { Filter: "" })
         {
-            return RpcError.Of(WellKnownErrors.RateLimited);
+            return RpcError.Of(WellKnownErrors.CallPrefix + WellKnownErrors.ReplyTooLong);
         }
 
         await Task.Delay(TimeSpan.FromMilliseconds(random.Next(1, 20)), time, cancellationToken);
@@ -87,20 +88,26 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
                 return new EmptyReply();
             case NodeSpecificRequest { AllowStale: true } when IsStarting:
                 return method == HealthMethods.NodeChecks ? new IndexedHealthChecks() : new IndexedNodeServiceList();
-            case NodeSpecificRequest:
-                return method == HealthMethods.NodeChecks ? Checked() : Listed();
+            case NodeSpecificRequest read:
+                return method == HealthMethods.NodeChecks ? Checked(read.Filter) : Listed(read.Filter);
             default:
                 throw new InvalidOperationException($"The agent does not ask this of its own accord: {request}");
         }
     }
 
-    private IndexedNodeServiceList Listed() =>
+    private IndexedNodeServiceList Listed(string filter) =>
         new()
         {
-            NodeServices = new NodeServiceList { Node = Node, Services = [.. Services.Values] },
+            NodeServices = new NodeServiceList { Node = Node, Services = Matching(filter, Services.Values) },
         };
 
-    private IndexedHealthChecks Checked() => new() { HealthChecks = [.. Checks.Values] };
+    private IndexedHealthChecks Checked(string filter) => new() { HealthChecks = Matching(filter, Checks.Values) };
+
+    private static IReadOnlyList<T> Matching<T>(string text, IEnumerable<T> records)
+        where T : IFilterRecord<T> =>
+        RecordFilter.TryRead<T>(text, CancellationToken.None, out var filter, out var fault)
+            ? filter.Apply([.. records])
+            : throw new InvalidOperationException(fault.Message);
 
     private object Register(RegisterRequest request)
     {

@@ -280,6 +280,49 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
         Assert.Equal(Enumerable.Range(0, 132), reply.Parts.Select(static part => (int)part.Span[0]));
     }
 
+    /// <summary>Bug: callers were told to try again, for ever.</summary>
+    [Fact]
+    public void Reply_that_an_idle_server_has_no_room_for_is_too_long()
+    {
+        var budget = new ByteBudget(BudgetBytes) { Pool = new BudgetPool(400_000) };
+        using var claim = new BudgetClaim(budget, IPAddress.Loopback, bytesFree: 0);
+        using var beyond = Admission.NewLongReplyClaim();
+        var reply = new ReplyBuffer(claim, beyond);
+
+        Assert.Throws<IOException>(() => reply.GetMemory(100_001));
+
+        Assert.True(reply.Refusal is { IsReplyTooLong: true, Kind: RpcErrorKind.Invalid });
+    }
+
+    /// <summary>Bug: a follower received and decoded the replies of its leader outside of all budgets.</summary>
+    [Theory]
+    [InlineData(100_000, 0, null, false)]
+    [InlineData(100_000, 850_000, WellKnownErrors.RateLimited, false)]
+    [InlineData(100_000, 950_000, WellKnownErrors.RateLimited, true)]
+    [InlineData(510_000, 0, WellKnownErrors.ReplyTooLong, false)]
+    [InlineData(900_000, 0, WellKnownErrors.ReplyTooLong, true)]
+    public async Task Received_reply_needs_room_to_arrive_and_to_be_decoded(
+        int length,
+        int taken,
+        string? error,
+        bool isCutOff
+    )
+    {
+        var budget = new ByteBudget(1_000_000);
+        Assert.True(budget.TryTake(taken));
+        using var claim = new BudgetClaim(budget, client: null, CallLimits.ReceivedFreeBytes);
+        var client = new CallClient(_connection, claim);
+
+        var result = await client.CallAsync(
+            KvMethods.Get,
+            new KeyRequest { Key = new string('k', length) },
+            _stop.Token
+        );
+
+        Assert.Equal((error, isCutOff, taken), (result.Error?.Text, client.HasRefused, (int)budget.Held));
+        Assert.Equal(result.TryGet(out var reply, out _), ReplyCopies.BytesOf(reply) >= length);
+    }
+
     [Fact]
     public async Task Client_that_has_not_taken_its_share_of_replies_gets_only_small_ones()
     {

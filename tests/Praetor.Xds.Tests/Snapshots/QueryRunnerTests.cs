@@ -71,7 +71,7 @@ public sealed class QueryRunnerTests : IAsyncDisposable
 
     /// <summary>Bug: a service whose list the servers had no memory for kept all gateways from their listeners.</summary>
     [Fact]
-    public async Task Proxies_do_not_wait_for_instances_that_get_a_rate_limit() =>
+    public async Task Proxies_do_not_wait_for_instances_that_are_too_long() =>
         Assert.True(
             await FirstStateAsync(new MeshInstancesQuery("long", "", ""), Valid)
                 is { IsWaiting: false, IsPartial: true }
@@ -108,7 +108,7 @@ public sealed class QueryRunnerTests : IAsyncDisposable
     {
         if (query is MeshInstancesQuery { Service: "long" })
         {
-            return RpcError.Of(WellKnownErrors.RateLimited);
+            return RpcError.Of(WellKnownErrors.ReplyTooLong);
         }
 
         if (query is MeshInstancesQuery)
