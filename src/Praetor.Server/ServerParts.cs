@@ -66,7 +66,7 @@ internal sealed partial class ServerParts
         (_settings, _seams, _local, _leaving) = (settings, seams, raftOptions.LocalId, leaving);
         _directory = new ServerDirectory(seams.Lan, seams.Wan, settings.Datacenter, settings.FederatesThroughGateways);
         _lockDelays = new LockDelays(seams.Time);
-        _catalogLimits = new CatalogLimits(_store, new ServiceQuota(_store, settings.MemoryBytes));
+        _catalogLimits = new CatalogLimits(_store, settings.MemoryBytes);
         _invalidations = new InvalidationLog(seams.Time, Logger<InvalidationLog>());
         _coordinates = new PendingCoordinates(settings.CoordinateBatchSize * settings.CoordinateBatchesMax);
         Metrics = new ServerMetrics(seams.Meters, settings.Datacenter, seams.Time);

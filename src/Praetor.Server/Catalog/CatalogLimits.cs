@@ -1,4 +1,3 @@
-using System.Collections.ObjectModel;
 using System.Text;
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Text;
@@ -14,7 +13,7 @@ namespace Praetor.Server.Catalog;
 /// measured together with the earlier writes to its node that are not applied yet, and only by records that its token may write: a verdict
 /// reveals nothing hidden, and one service cannot use up the room of another.
 /// </summary>
-internal sealed class CatalogLimits(StateStore store, ServiceQuota quota)
+internal sealed class CatalogLimits(StateStore store, long memoryBytes)
 {
     // A change of a node visits all its instances and checks. Five times an external node with 5,000 instances that have a check each.
     private const int RecordsMax = 50_000;
@@ -25,6 +24,12 @@ internal sealed class CatalogLimits(StateStore store, ServiceQuota quota)
     // Of one request: with long names they take that loop up to a fifth of a second.
     private const int ChecksMax = 2000;
 
+    // Each instance repeats its node. The most metadata that an agent accepts takes 85 KiB.
+    private const long NodeBytesMax = 128 * 1024;
+
+    private readonly CatalogQuota _ofServices = CatalogQuota.OfServices(store, memoryBytes);
+    private readonly CatalogQuota _ofNodes = CatalogQuota.OfNodes(store);
+
     // Guards _unapplied, whose arrays are replaced and never changed. Its size is bounded by the budget of requests.
     private readonly Lock _gate = new();
     private readonly Dictionary<string, NodeWrite[]> _unapplied = new(NameCase.Comparer);
@@ -33,10 +38,12 @@ internal sealed class CatalogLimits(StateStore store, ServiceQuota quota)
     /// <param name="services">The instances that it writes.</param>
     /// <param name="checks">The checks that it writes.</param>
     /// <param name="rights">The rights of its token.</param>
+    /// <param name="nodes">The nodes that it changes.</param>
     public Admission Admit(
         IEnumerable<(string Node, NodeService Service)> services,
         IEnumerable<HealthCheck> checks,
-        Authorizer rights
+        Authorizer rights,
+        params IEnumerable<Node> nodes
     )
     {
         var writes = NodeWrite.Of(store.View(), services, checks);
@@ -50,16 +57,16 @@ internal sealed class CatalogLimits(StateStore store, ServiceQuota quota)
             fault ??= FaultOfChecks(view, ofNode, rights, ref bytesLeft) ?? FaultOfCount(view, ofNode, rights);
         }
 
-        fault ??= rights.AllowsEverything ? null : FaultOfLength(view, services, checks);
+        fault ??= rights.AllowsEverything ? null : FaultOfLength(view, services, checks) ?? FaultOfNodes(nodes);
         var growth =
-            fault is null && !rights.AllowsEverything
-                ? quota.GrowthOf(services, checks)
-                : ReadOnlyDictionary<string, long>.Empty;
-        return new Admission(fault ?? quota.Reserve(growth), Release);
+            fault is null && !rights.AllowsEverything ? CatalogGrowth.Of(view, services, checks) : CatalogGrowth.None;
+        var (ofServices, ofNodes) = (_ofServices.Reserve(growth.OfServices), _ofNodes.Reserve(growth.OfNodes));
+        return new Admission(fault ?? ofServices ?? ofNodes, Release);
 
         void Release()
         {
-            quota.Release(growth);
+            _ofServices.Release(growth.OfServices);
+            _ofNodes.Release(growth.OfNodes);
             foreach (var write in writes)
             {
                 Remove(write);
@@ -83,6 +90,11 @@ internal sealed class CatalogLimits(StateStore store, ServiceQuota quota)
         && view.ConfigEntry(null, ConfigEntryKinds.TerminatingGateway, service.Service).Value is { } entry
             ? entry.Content.Encoded.Length
             : 0;
+
+    private static string? FaultOfNodes(IEnumerable<Node> nodes) =>
+        nodes.FirstOrDefault(static it => it.HeapBytes() > NodeBytesMax) is { } node
+            ? $"The addresses and metadata of node {GoQuote.Quote(node.Name)} would take more than {NodeBytesMax} bytes"
+            : null;
 
     /// <returns>The unapplied writes to the node, the given one last.</returns>
     private NodeWrite[] Add(NodeWrite write)

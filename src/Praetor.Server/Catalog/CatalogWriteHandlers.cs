@@ -4,6 +4,7 @@ using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
 using Praetor.Server.Requests;
 using Praetor.State;
+using Praetor.State.Catalog;
 
 namespace Praetor.Server.Catalog;
 
@@ -67,7 +68,8 @@ internal sealed class CatalogWriteHandlers(
         using var admission = limits.Admit(
             completed.Service is { } service ? [(completed.Node, service)] : [],
             completed.Checks ?? [],
-            caller.Rights
+            caller.Rights,
+            RightsOf(caller).ChangesNode(completed) ? [RegisteredNode.Of(completed)] : []
         );
         return admission.Fault is { } excess ? RpcError.Invalid(excess) : await ProposeAsync(completed);
     }

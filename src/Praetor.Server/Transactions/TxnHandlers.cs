@@ -113,21 +113,29 @@ internal sealed class TxnHandlers(
     {
         var services = new List<(string, NodeService)>();
         var checks = new List<HealthCheck>();
+        var nodes = new List<Node>();
 
         // Of an operation with several members the state takes the first, and only its rights were checked.
-        foreach (var operation in operations.Where(static it => it is { KV: null, Node: null }))
+        foreach (var operation in operations.Where(static it => it.KV is null))
         {
-            if (operation.Service is { Verb: TxnVerb.Set or TxnVerb.Cas } write)
+            if (operation.Node is { Verb: TxnVerb.Set or TxnVerb.Cas, Node: var node })
+            {
+                nodes.Add(node);
+            }
+            else if (operation is { Node: null, Service: { Verb: TxnVerb.Set or TxnVerb.Cas } write })
             {
                 services.Add((write.Node, write.Service));
             }
-            else if (operation is { Service: null, Check: { Verb: TxnVerb.Set or TxnVerb.Cas, Check: var check } })
+            else if (
+                operation is
+                { Node: null, Service: null, Check: { Verb: TxnVerb.Set or TxnVerb.Cas, Check: var check } }
+            )
             {
                 checks.Add(check);
             }
         }
 
-        return limits.Admit(services, checks, rights);
+        return limits.Admit(services, checks, rights, nodes);
     }
 
     private ValueTask<RpcResult<TxnReadResponse>> ReadAsync(

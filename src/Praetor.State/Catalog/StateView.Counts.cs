@@ -1,15 +1,26 @@
+using Praetor.Model.Catalog;
+using Praetor.State.Catalog;
 using Praetor.State.Tables;
 
 namespace Praetor.State;
 
 public sealed partial class StateView
 {
+    private static readonly BranchSums<CheckServiceNode> InstanceSums = new(Schema.Instances.Tree, QuotaBytes.Of);
+    private static readonly BranchSums<HealthCheck> CheckSums = new(Schema.ChecksByService.Tree, QuotaBytes.Of);
+
     /// <summary>How many instances and checks all nodes have. Takes constant time.</summary>
     public int ServiceAndCheckCount => Schema.Services.Count(_view) + Schema.Checks.Count(_view);
 
     /// <summary>How many checks a service of this datacenter has, without those of its node; for the empty ID, those of the node.</summary>
     public int CheckCount(string node, string service) =>
         Instances.CountOf(Schema.ChecksByService.Prefix(_view, Keys.Of("", node, service)));
+
+    /// <summary>The <see cref="QuotaBytes"/> of the instances and checks of a service of this datacenter.</summary>
+    public long BytesOfService(string service) => InstanceSums.Of(_view, Keys.Of("", service));
+
+    /// <summary>The same for the checks of a node itself.</summary>
+    public long BytesOfNodeChecks(string node) => CheckSums.Of(_view, Keys.Of("", node, ""));
 
     /// <summary>Whether a node of this datacenter has more instances and checks than the count. It visits no more than those.</summary>
     public bool HasMoreRecords(string node, int count)

@@ -21,8 +21,7 @@ public sealed class CatalogLimitsTests
     private readonly StateStore _store = new();
     private readonly CatalogLimits _limits;
 
-    public CatalogLimitsTests() =>
-        _limits = new CatalogLimits(_store, new ServiceQuota(_store, memoryBytes: 256 << 20));
+    public CatalogLimitsTests() => _limits = new CatalogLimits(_store, memoryBytes: 512 << 20);
 
     [Fact]
     public void Tags_and_checks_that_arrive_at_the_same_moment_are_measured_together()
@@ -125,6 +124,36 @@ public sealed class CatalogLimitsTests
             FaultOf(large, [check with { Status = HealthStatus.Critical, Output = "down" }], Authorizer.DenyAll)
         );
         Assert.Null(FaultOf(large with { ID = "db", Service = "db" }, [], Authorizer.DenyAll));
+    }
+
+    /// <summary>Bug: a leader kept its estimate of a service while an operator or another leader wrote to it.</summary>
+    [Fact]
+    public void Service_counts_with_what_was_written_without_an_admission()
+    {
+        Assert.Null(FaultOf(Web, [], Authorizer.DenyAll));
+        Register(Web with { ID = "2", SocketPath = new string('p', 9 << 20) }, []);
+        Assert.NotNull(FaultOf(Web, [], Authorizer.DenyAll));
+        Register(Web with { ID = "2" }, []);
+        Assert.Null(FaultOf(Web, [], Authorizer.DenyAll));
+    }
+
+    /// <summary>Bug: the token of one node made the lists of all services fail that had an instance there.</summary>
+    [Fact]
+    public void Limited_token_cannot_make_a_node_long_but_changes_its_health()
+    {
+        var checks = Checks(300, "");
+        Register(Tagged, [.. Checks(303, "web")[300..], .. checks[..200]]);
+        Assert.Null(FaultOf(null, checks[200..210], Authorizer.DenyAll));
+        Assert.NotNull(FaultOf(null, checks[200..], Authorizer.DenyAll));
+        Assert.NotNull(FaultOf(null, [checks[0] with { Notes = new string('n', 1 << 20) }], Authorizer.DenyAll));
+
+        Register(Web, checks);
+        var failed = checks[0] with { Status = HealthStatus.Warning, Output = new string('o', 4096) };
+        Assert.Null(FaultOf(null, [failed], Authorizer.DenyAll));
+
+        var node = new Node { Meta = new SortedList<string, string> { ["k"] = new('v', 100_000) } };
+        using var admission = _limits.Admit([], [], Authorizer.DenyAll, node);
+        Assert.StartsWith("The addresses and metadata", admission.Fault, StringComparison.Ordinal);
     }
 
     [Fact]
