@@ -95,6 +95,9 @@ public readonly ref struct MsgPackWriter(IBufferWriter<byte> output)
         output.Advance(header + value.Length);
     }
 
+    /// <summary>Begins a raw string, whose bytes the caller appends.</summary>
+    public void WriteRawHeader(int length) => output.Advance(PutRawHeader(output.GetSpan(RawHeaderMax), length));
+
     /// <summary>Appends text as UTF-8.</summary>
     public void WriteString(string value)
     {

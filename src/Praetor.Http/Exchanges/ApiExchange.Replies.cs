@@ -12,11 +12,12 @@ internal sealed partial class ApiExchange
 
     private RpcMethod? _method;
     private object? _uncounted;
+    private object? _slowKey;
     private long? _firstWait;
     private BudgetClaim? _heldReply;
 
     /// <summary>What the replies of all answers may hold together; null for no limit.</summary>
-    public ByteBudget? ReplyBudget { get; init; }
+    public SlowReplies? Replies { get; init; }
 
     /// <summary>For the waits for the client.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
@@ -31,20 +32,23 @@ internal sealed partial class ApiExchange
         }
 
         var copied = ReplyCopies.BytesOf(reply);
-        (_method, _uncounted) = (method, copied == 0 ? reply : null);
-        if (copied > 0 && ClaimOfReply() is { } claim && !claim.TryResize(copied))
+        if (copied <= AnswerFreeBytes || Replies is null)
         {
-            throw RefusalOfAnswer(method.IsRead, isTooLong: copied > claim.UsualMax);
+            (_method, _uncounted) = (method, reply);
+            return;
+        }
+
+        _heldReply ??= new BudgetClaim(Replies.Budget, ClientAddress, AnswerFreeBytes);
+        if (!_heldReply.TryResize(copied))
+        {
+            throw RefusalOfAnswer(method.IsRead, isTooLong: copied > _heldReply.UsualMax);
         }
     }
-
-    private BudgetClaim? ClaimOfReply() =>
-        ReplyBudget is null ? null : _heldReply ??= new BudgetClaim(ReplyBudget, ClientAddress, AnswerFreeBytes);
 
     /// <summary>Waits until the write is done or the client is slow. False if it is, and the budget has no room for its reply.</summary>
     private async ValueTask<bool> MayKeepReplyAsync(Task written)
     {
-        if (_uncounted is not { } reply || _method is not { } method || ClaimOfReply() is not { } claim)
+        if (_uncounted is not { } reply || _method is not { } method || Replies is null)
         {
             return true;
         }
@@ -59,14 +63,20 @@ internal sealed partial class ApiExchange
             }
         }
 
-        // One client at a time can so read a list of any length, such as an export of all keys.
-        _uncounted = null;
-        return claim.TryResize(Math.Min(method.MemoryOf(reply), claim.UsualMax));
+        var bytes = method.MemoryOf(reply);
+        var key = Method == "GET" && reply is QueryMeta meta ? $"{meta.Index} {bytes} {RawTarget}" : new object();
+        (_uncounted, _slowKey) = (null, Replies.TryEnter(key, ClientAddress, bytes) ? key : null);
+        return _slowKey is not null || bytes <= AnswerFreeBytes;
     }
 
     private void ReleaseReply()
     {
+        if (_slowKey is not null)
+        {
+            Replies?.Leave(_slowKey);
+        }
+
         _heldReply?.Dispose();
-        (_heldReply, _uncounted, _firstWait) = (null, null, null);
+        (_heldReply, _uncounted, _slowKey, _firstWait) = (null, null, null, null);
     }
 }

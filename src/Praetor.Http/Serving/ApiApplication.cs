@@ -46,7 +46,7 @@ internal sealed partial class ApiApplication(
     );
 
     // Only the pool limits it.
-    private readonly ByteBudget _replies = new(long.MaxValue);
+    private readonly SlowReplies _replies = new(new ByteBudget(long.MaxValue));
 
     public ApiExchange CreateContext(IFeatureCollection contextFeatures)
     {
@@ -121,7 +121,7 @@ internal sealed partial class ApiApplication(
             AgentTokens = settings.AgentTokens,
             Budget = _budget,
             AnswerBudget = _answers,
-            ReplyBudget = _replies,
+            Replies = _replies,
         };
 
     private static ValueTask RefuseAsync(ApiExchange exchange, int status, string text)

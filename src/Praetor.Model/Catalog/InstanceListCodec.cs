@@ -17,6 +17,9 @@ internal static class InstanceListCodec
     // These bytes hold the names and indexes of the first instance's checks and node.
     private const int HashedLength = 1024;
 
+    // Some 5,000 usual instances. The buffer counts for no budget, so the rest of a longer list goes directly to the reply, which does.
+    private const int SentLengthMax = 7 * 1024 * 1024;
+
     // Apart, because the bytes of another version's server may differ from those that we write for the same list.
     private static readonly WeakReference<EncodedList?>?[] Sent = new WeakReference<EncodedList?>?[Slots];
     private static readonly WeakReference<EncodedList?>?[] Received = new WeakReference<EncodedList?>?[Slots];
@@ -30,15 +33,26 @@ internal static class InstanceListCodec
         }
 
         var slot = SlotOf(Sent, RuntimeHelpers.GetHashCode(list));
-        if (!slot.TryGetTarget(out var known) || known.List != list)
+        if (slot.TryGetTarget(out var known) && known.List == list)
         {
-            var output = new ArrayBufferWriter<byte>();
-            var own = new MsgPackWriter(output);
-            WriteEach(ref own, list);
-            slot.SetTarget(known = new EncodedList(list, output.WrittenMemory));
+            writer.WriteEncoded(known.Bytes.Span);
+            return;
         }
 
-        writer.WriteEncoded(known.Bytes.Span);
+        var (output, next) = (new ArrayBufferWriter<byte>(), 0);
+        var own = new MsgPackWriter(output);
+        own.WriteArrayHeader(list.Count);
+        while (next < list.Count && output.WrittenCount < SentLengthMax)
+        {
+            list[next++].WriteMsgPack(ref own);
+        }
+
+        slot.SetTarget(next == list.Count ? new EncodedList(list, output.WrittenMemory) : null);
+        writer.WriteEncoded(output.WrittenSpan);
+        while (next < list.Count)
+        {
+            list[next++].WriteMsgPack(ref writer);
+        }
     }
 
     /// <exception cref="WireFormatException">The bytes are no list of instances.</exception>

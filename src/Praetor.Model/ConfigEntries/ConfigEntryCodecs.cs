@@ -1,4 +1,3 @@
-using System.Buffers;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Encoded;
 using Praetor.Model.Rpc;
@@ -12,13 +11,13 @@ namespace Praetor.Model.ConfigEntries;
 internal static class ConfigEntryCodecs
 {
     /// <summary>The kind, empty if there is no entry; the entry; the index and freshness.</summary>
-    public static readonly WireCodec<ConfigEntryResponse> One = new(WriteOne, ReadOne);
+    public static readonly WireCodec<ConfigEntryResponse> One = InRaw(WriteOne, ReadOne);
 
     /// <summary>The number of entries; their kind; the entries within the record of the index and freshness.</summary>
-    public static readonly WireCodec<IndexedConfigEntries> OfKind = new(WriteOfKind, ReadOfKind);
+    public static readonly WireCodec<IndexedConfigEntries> OfKind = InRaw(WriteOfKind, ReadOfKind);
 
     /// <summary>The number of entries; each kind with its entry; the index and freshness.</summary>
-    public static readonly WireCodec<IndexedGenericConfigEntries> OfKinds = new(WriteOfKinds, ReadOfKinds);
+    public static readonly WireCodec<IndexedGenericConfigEntries> OfKinds = InRaw(WriteOfKinds, ReadOfKinds);
 
     /// <summary>A record in a raw string, as Consul writes those that encode themselves.</summary>
     public static WireCodec<T> Wrapped<T>()
@@ -28,14 +27,25 @@ internal static class ConfigEntryCodecs
             static (ref reader) => WireRecords.Decode<T>(reader.ReadRaw())
         );
 
+    /// <summary>The content is written twice, first for its length: a buffer for all entries would count for no budget.</summary>
+    private static WireCodec<T> InRaw<T>(MsgPackWrite<T> writeContent, MsgPackRead<T> read)
+    {
+        var content = new WireCodec<T>(writeContent, read);
+        return new(
+            (ref writer, reply) =>
+            {
+                writer.WriteRawHeader(checked((int)content.LengthOf(reply)));
+                content.Write(ref writer, reply);
+            },
+            read
+        );
+    }
+
     private static void WriteOne(ref MsgPackWriter writer, ConfigEntryResponse reply)
     {
-        var content = new ArrayBufferWriter<byte>();
-        var inner = new MsgPackWriter(content);
-        inner.WriteString(reply.Entry?.Kind ?? "");
-        reply.Entry?.WriteContent(ref inner);
-        new PlainQueryMeta(reply).WriteMsgPack(ref inner);
-        writer.WriteRaw(content.WrittenSpan);
+        writer.WriteString(reply.Entry?.Kind ?? "");
+        reply.Entry?.WriteContent(ref writer);
+        new PlainQueryMeta(reply).WriteMsgPack(ref writer);
     }
 
     private static ConfigEntryResponse ReadOne(ref MsgPackReader reader)
@@ -49,26 +59,22 @@ internal static class ConfigEntryCodecs
 
     private static void WriteOfKind(ref MsgPackWriter writer, IndexedConfigEntries reply)
     {
-        var entries = new ArrayBufferWriter<byte>();
-        var list = new MsgPackWriter(entries);
-        list.WriteArrayHeader(reply.Entries.Count);
+        // The entries take the place of the empty list.
+        var record = EncodedRecord
+            .Of(new PlainQueryMeta(reply))
+            .With("Kind"u8, reply.Kind)
+            .WithEncoded("Entries"u8, [0x90]);
+        _ = record.Encoded.Overlaps(record.Field("Entries"u8), out var place);
+        writer.WriteInt64(reply.Entries.Count);
+        writer.WriteString(reply.Kind);
+        writer.WriteEncoded(record.Encoded[..place]);
+        writer.WriteArrayHeader(reply.Entries.Count);
         foreach (var entry in reply.Entries)
         {
-            entry.WriteContent(ref list);
+            entry.WriteContent(ref writer);
         }
 
-        var content = new ArrayBufferWriter<byte>();
-        var inner = new MsgPackWriter(content);
-        inner.WriteInt64(reply.Entries.Count);
-        inner.WriteString(reply.Kind);
-        inner.WriteEncoded(
-            EncodedRecord
-                .Of(new PlainQueryMeta(reply))
-                .With("Kind"u8, reply.Kind)
-                .WithEncoded("Entries"u8, entries.WrittenSpan)
-                .Encoded
-        );
-        writer.WriteRaw(content.WrittenSpan);
+        writer.WriteEncoded(record.Encoded[(place + 1)..]);
     }
 
     private static IndexedConfigEntries ReadOfKind(ref MsgPackReader reader)
@@ -77,35 +83,37 @@ internal static class ConfigEntryCodecs
         var inner = new MsgPackReader(content);
         inner.Skip();
         var kind = inner.ReadString();
-        var record = EncodedRecord.Decode(content[inner.Position..]);
-        var field = record.Field("Entries"u8);
-        var list = new MsgPackReader(field.IsEmpty ? [0xc0] : field);
-        var entries = new ConfigEntry[list.EnterArray()];
-        for (var at = 0; at < entries.Length; at++)
+        var meta = WireRecords.Decode<PlainQueryMeta>(inner.Unread);
+        var entries = new List<ConfigEntry>();
+        for (var fields = inner.EnterMap(); fields > 0; fields--)
         {
-            entries[at] = ReadEntry(kind, field, ref list);
+            if (!inner.ReadRaw().SequenceEqual("Entries"u8))
+            {
+                inner.Skip();
+                continue;
+            }
+
+            for (var left = inner.EnterArray(); left > 0; left--)
+            {
+                entries.Add(ReadEntry(kind, content, ref inner));
+            }
+
+            break;
         }
 
-        return new IndexedConfigEntries(WireRecords.Decode<PlainQueryMeta>(record.Encoded))
-        {
-            Kind = kind,
-            Entries = entries,
-        };
+        return new IndexedConfigEntries(meta) { Kind = kind, Entries = entries };
     }
 
     private static void WriteOfKinds(ref MsgPackWriter writer, IndexedGenericConfigEntries reply)
     {
-        var content = new ArrayBufferWriter<byte>();
-        var inner = new MsgPackWriter(content);
-        inner.WriteInt64(reply.Entries.Count);
+        writer.WriteInt64(reply.Entries.Count);
         foreach (var entry in reply.Entries)
         {
-            inner.WriteString(entry.Kind);
-            entry.WriteContent(ref inner);
+            writer.WriteString(entry.Kind);
+            entry.WriteContent(ref writer);
         }
 
-        new PlainQueryMeta(reply).WriteMsgPack(ref inner);
-        writer.WriteRaw(content.WrittenSpan);
+        new PlainQueryMeta(reply).WriteMsgPack(ref writer);
     }
 
     private static IndexedGenericConfigEntries ReadOfKinds(ref MsgPackReader reader)

@@ -1,6 +1,7 @@
 using System.Buffers;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
+using Praetor.Model.Catalog;
 
 namespace Praetor.Model.Rpc;
 
@@ -58,6 +59,12 @@ public sealed class RpcMethod<TRequest, TReply> : RpcMethod
     /// <inheritdoc/>
     public override long MemoryOf(object reply)
     {
+        if (reply is IndexedCheckServiceNodes instances)
+        {
+            // Their codec writes them in one piece.
+            return instances.HeapBytes();
+        }
+
         var counter = ReplyCodec.Count((TReply)reply);
         return new DecodedSize(counter.Pieces, Records: 0).OfReply(counter.Count);
     }

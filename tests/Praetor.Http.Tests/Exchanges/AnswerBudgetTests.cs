@@ -75,7 +75,7 @@ public sealed class AnswerBudgetTests
         features.Set<IHttpRequestLifetimeFeature>(lifetime);
         var value = new byte[2 << 20];
         features.Set<IHttpResponseBodyFeature>(new StreamResponseBodyFeature(connection.Writer.AsStream()));
-        using var exchange = new ApiExchange { ReplyBudget = _budget, Time = clock };
+        using var exchange = new ApiExchange { Replies = new(_budget), Time = clock };
         exchange.Begin(features);
         exchange.Keep(KvMethods.List, RpcResult.Of(new IndexedDirEntries { Entries = [new() { Value = value }] }));
         Assert.True(hasRoom || _budget.TryTake(1 << 20));
@@ -97,6 +97,19 @@ public sealed class AnswerBudgetTests
         Assert.Equal(isCutOff ? typeof(ConnectionResetException) : null, failure?.GetType());
     }
 
+    [Fact]
+    public void Equal_replies_count_once_until_their_last_client_has_left()
+    {
+        var replies = new SlowReplies(_budget);
+
+        Assert.True(replies.TryEnter("a", client: null, 600_000));
+        Assert.True(replies.TryEnter("a", client: null, 600_000));
+        replies.Leave("a");
+        Assert.False(replies.TryEnter("b", client: null, 600_000));
+        replies.Leave("a");
+        Assert.True(replies.TryEnter("b", client: null, 600_000));
+    }
+
     // The writer asks for three bytes for each character.
     private static async Task AnswerAsync(ApiExchange exchange, int length) =>
         await exchange.AnswerJsonAsync(new string('a', length), static (json, text) => json.WriteStringValue(text));
@@ -106,7 +119,7 @@ public sealed class AnswerBudgetTests
         var exchange = new ApiExchange
         {
             AnswerBudget = _budget,
-            ReplyBudget = _budget,
+            Replies = new(_budget),
             AnswerBufferMax = bufferMax,
         };
         exchange.Begin(RequestFeatures.Of(method));
