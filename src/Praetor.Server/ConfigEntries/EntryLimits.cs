@@ -29,6 +29,12 @@ internal sealed class EntryLimits(StateView view, Authorizer rights, string? con
     /// <summary>For the JWT requirement and the metadata of an entry, which each of its intentions repeats when it is read.</summary>
     public const int RepeatedBytesMax = 2 * 1024 * 1024;
 
+    // What the defaults of a service add to each of its proxies: 400 overrides that each repeat limits and a passive health check.
+    private const int ProxyBytesMax = 256 * 1024;
+
+    // What they add to each upstream, of which a registration can have thousands. Defaults and an override with every setting fit.
+    private const int UpstreamBytesMax = 1024;
+
     private readonly ChainLimits _limits = new(
         BoundsCost: !rights.Allows(AclResource.Mesh, AclAccess.Write, ""),
         HasConsulServers: consulServer is not null
@@ -95,6 +101,11 @@ internal sealed class EntryLimits(StateView view, Authorizer rights, string? con
             : Exceeds(SubsetCost.Of, SubsetCost.Max) ? SubsetCost.TooHigh
             : Exceeds(RepeatedBytesOf, RepeatedBytesMax)
                 ? $"JWT and Meta, repeated for each source, would be larger than {RepeatedBytesMax} bytes, which needs mesh:write"
+            : entry.Kind != ConfigEntryKinds.ServiceDefaults ? null
+            : Exceeds(static it => UpstreamBytesOf(it.As<ServiceDefaults>()), UpstreamBytesMax)
+                ? $"The entry would add more than {UpstreamBytesMax} bytes to each upstream, which needs mesh:write"
+            : Exceeds(ProxyBytesOf, ProxyBytesMax)
+                ? $"The entry would add more than {ProxyBytesMax} bytes to each proxy, which needs mesh:write"
             : null;
 
         bool Exceeds(Func<ConfigEntry, long> sizeOf, int max) =>
@@ -106,6 +117,29 @@ internal sealed class EntryLimits(StateView view, Authorizer rights, string? con
         && entry.As<ServiceIntentions>() is { Sources: { } sources } intentions
             ? sources.Count * WireRecords.LengthOf(intentions with { Sources = null })
             : 0;
+
+    /// <summary>An override is repeated too, for each datacenter in which a registration names its service.</summary>
+    private static long UpstreamBytesOf(ServiceDefaults service)
+    {
+        var longest = 0L;
+        foreach (var upstream in service.UpstreamConfig?.Overrides ?? [])
+        {
+            longest = Math.Max(longest, WireRecords.LengthOf(upstream with { Name = "", Peer = "" }));
+        }
+
+        return CommonBytesOf(service) + longest;
+    }
+
+    private static long ProxyBytesOf(ConfigEntry entry)
+    {
+        var service = entry.As<ServiceDefaults>();
+        return entry.WithIndexes(0, 0).Content.Encoded.Length
+            + ((service.UpstreamConfig?.Overrides?.Count ?? 0) * CommonBytesOf(service));
+    }
+
+    private static long CommonBytesOf(ServiceDefaults service) =>
+        WireRecords.LengthOf(service.MeshGateway)
+        + (service.UpstreamConfig?.Defaults is { } defaults ? WireRecords.LengthOf(defaults) : 0);
 
     private static RpcError? ErrorOf(string? fault) => fault is null ? null : RpcError.Invalid(fault);
 }

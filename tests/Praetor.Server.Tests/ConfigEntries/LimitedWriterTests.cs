@@ -22,6 +22,11 @@ public sealed class LimitedWriterTests : IAsyncLifetime
     private const string Lua =
         "'EnvoyExtensions':[{'Name':'builtin/lua','Arguments':{'Listener':'inbound','Script':'x'}}]";
 
+    private static readonly string Overrides = string.Join(
+        ',',
+        Enumerable.Range(0, 400).Select(static n => $"{{'Name':'upstream-{n}'}}")
+    );
+
     private RunningServer _server = null!; // Set by InitializeAsync.
     private string _web = "";
 
@@ -309,6 +314,43 @@ public sealed class LimitedWriterTests : IAsyncLifetime
                 token
             );
         }
+    }
+
+    /// <summary>Bug: an entry of 16 KB added 4 MiB to each sidecar of its service.</summary>
+    [Theory]
+    [InlineData("'UpstreamConfig':{'Defaults':{'Protocol':'LONG'}}", 1000, "each upstream")]
+    [InlineData("'UpstreamConfig':{'Overrides':[{'Name':'db','Protocol':'LONG'}]}", 1000, "each upstream")]
+    [InlineData("'UpstreamConfig':{'Defaults':{'Protocol':'LONG'},'Overrides':[MANY]}", 600, "each proxy")]
+    [InlineData("'Expose':{'Paths':[{'Path':'/LONG','ListenerPort':2,'LocalPathPort':1}]}", 270_000, "each proxy")]
+    public async Task What_defaults_add_to_a_proxy_may_not_grow_beyond_a_limit(string fields, int length, string where)
+    {
+        var entry = Entry(
+            "service-defaults",
+            "web",
+            fields
+                .Replace("LONG", new string('x', length), StringComparison.Ordinal)
+                .Replace("MANY", Overrides, StringComparison.Ordinal)
+        );
+
+        Assert.Contains(where, (await _server.TryWriteAsync(entry, _web))?.Text, StringComparison.Ordinal);
+        Assert.Null(await _server.TryWriteAsync(entry, Root));
+        Assert.Null(await _server.TryWriteAsync(entry, _web));
+    }
+
+    [Fact]
+    public async Task Defaults_with_all_settings_and_400_overrides_fit()
+    {
+        const string All = """
+            'Protocol':'http2','ConnectTimeoutMs':90000,'MeshGateway':{'Mode':'remote'},'BalanceOutboundConnections':'exact_balance',
+            'Limits':{'MaxConnections':90000},'PassiveHealthCheck':{'Interval':'10s','BaseEjectionTime':'30s'}
+            """;
+        var entry = Entry(
+            "service-defaults",
+            "web",
+            $"'UpstreamConfig':{{'Defaults':{{{All}}},'Overrides':[{{'Name':'db',{All}}},{Overrides}]}}"
+        );
+
+        Assert.Null(await _server.TryWriteAsync(entry, _web));
     }
 
     /// <summary>Bug: a gateway named any destination, and a read with merge-central-config showed the defaults of that service.</summary>
