@@ -26,6 +26,8 @@ internal sealed partial class CatalogWriter(
 
     private const string NodeInfo = "node info";
 
+    private readonly RefusedRecords _refused = new();
+
     /// <summary>
     /// Writes everything that is not in sync. One entry that the catalog refuses does not stop the others.
     /// </summary>
@@ -40,7 +42,7 @@ internal sealed partial class CatalogWriter(
         }
 
         // 2. Services and checks, several at once.
-        var pending = new ConcurrentQueue<IReadOnlyList<PendingSync>>(SyncPlan.Pending(local.View));
+        var pending = new ConcurrentQueue<IReadOnlyList<PendingSync>>(_refused.RoundOf(local.View));
 
         var writers = Enumerable
             .Range(0, Math.Min(UnderWayMax, pending.Count))
@@ -87,6 +89,7 @@ internal sealed partial class CatalogWriter(
         switch (await SendAsync(step, cancellationToken))
         {
             case null:
+                _refused.Note(step, isRefused: false);
                 MarkSynced(step, isRefused: false);
                 break;
             case { Kind: RpcErrorKind.NoLeader or RpcErrorKind.Unavailable or RpcErrorKind.RateLimited } error:
@@ -94,19 +97,24 @@ internal sealed partial class CatalogWriter(
                 break;
             case { Kind: RpcErrorKind.PermissionDenied } error:
                 metrics.Denied(step);
+                _refused.Note(step, isRefused: true);
                 LogRefused(logger, Describe(step), error.Text);
                 MarkSynced(step, isRefused: true);
                 break;
             case { } error:
                 LogItemFailed(logger, Describe(step), error.Text);
+                if (_refused.Note(step, isRefused: true))
+                {
+                    outcome.HasFailures = true;
+                }
+
+                // The node stays out of sync: registrations must go on to contain it, or the catalog would store this agent's
+                // services under whatever node has its name.
                 if (step is not SyncStep.Register { Service: null, Checks: [] })
                 {
                     MarkSynced(step, isRefused: true);
                 }
 
-                // The node stays out of sync: registrations must go on to contain it, or the catalog would store this agent's
-                // services under whatever node has its name.
-                outcome.HasFailures = true;
                 break;
         }
     }
@@ -272,7 +280,7 @@ internal sealed class WriteOutcome
         set => _unreachable = value;
     }
 
-    /// <summary>Whether the catalog refused an entry for another reason than missing rights.</summary>
+    /// <summary>Whether the catalog refused an entry for the first time, and for another reason than missing rights.</summary>
     public bool HasFailures
     {
         get => _hasFailures;
