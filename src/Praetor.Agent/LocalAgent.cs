@@ -34,6 +34,7 @@ namespace Praetor.Agent;
 /// </summary>
 public sealed class LocalAgent
 {
+    private readonly LocalQuota _quota = new(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
     private readonly AgentSeams _seams;
     private readonly CheckRunner _runner;
     private readonly AliasChecks _aliases;
@@ -321,6 +322,7 @@ public sealed class LocalAgent
     private ProxyConfigLoop CreateProxyConfigLoop(AgentConfig config, AgentSeams seams, Jitter jitter) =>
         new(
             Local,
+            _quota,
             seams.Server,
             config.Node.Datacenter,
             entry => Tokens.Of(entry),
@@ -337,6 +339,7 @@ public sealed class LocalAgent
             new RegistrationSettings
             {
                 NodeName = config.Node.Name,
+                Quota = _quota,
                 AllowRemoteScripts = config.Checks.EnableScripts,
                 AllowLocalScripts = config.Checks.EnableScripts || config.Checks.EnableLocalScripts,
                 MergesCentralConfig = config.Connect.MergesServiceConfig,
@@ -379,9 +382,9 @@ public sealed class LocalAgent
 
     private ILogger<T> Logger<T>() => _seams.Loggers.CreateLogger<T>();
 
-    private async ValueTask FlushAsync(CancellationToken cancellationToken)
+    private async ValueTask FlushAsync(string account, CancellationToken cancellationToken)
     {
-        await _proxies.SettleAsync(_config.Performance.RpcHoldTimeout.ToTimeSpan(), cancellationToken);
+        await _proxies.SettleAsync(account, _config.Performance.RpcHoldTimeout.ToTimeSpan(), cancellationToken);
         _exposed.Update();
         await _antiEntropy.FlushAsync(cancellationToken);
     }

@@ -13,6 +13,9 @@ internal sealed record AliasResult(ProbeResult Result, IEnumerable<HealthCheck> 
 /// <summary>Computes the results of alias checks. Pure.</summary>
 internal static class AliasHealth
 {
+    // Names beyond this are left out of an output: each alias repeats those of all checks on its way.
+    private const int PrefixLengthMax = 1024;
+
     /// <summary>
     /// The worst result among the checks of this node that belong to no service; null if all pass. It counts for every alias of this node,
     /// and is computed once for all of them: each alias check without a service is itself one of these checks.
@@ -126,5 +129,5 @@ internal static class AliasHealth
         new(HealthStatus.Passing, hasChecks ? "All checks passing." : "No checks found.");
 
     private static string PrefixOf(string outer, HealthCheck check) =>
-        $"{outer}Aliased check \"{check.Name}\" failing: ";
+        outer.Length + check.Name.Length > PrefixLengthMax ? outer : $"{outer}Aliased check \"{check.Name}\" failing: ";
 }

@@ -82,9 +82,7 @@ internal sealed class CheckSchedule(Random random)
     /// Removes and returns the next expired TTL; null if there is none. The next report sets a new deadline.
     /// </summary>
     public DueCheck? TakeExpired(TimeSpan now) =>
-        Take(_expiries, now) is { } check
-            ? new DueCheck(check.Id, check.Registration, null, ExpiryOf(check.LastOutput))
-            : null;
+        Take(_expiries, now) is { } check ? new DueCheck(check.Id, check.Registration, null, Expire(check)) : null;
 
     /// <summary>Whether a TTL check has a deadline: false from its expiry until the next report.</summary>
     public bool IsRenewed(string id) => _checks.TryGetValue(id, out var check) && _expiries.Contains(check);
@@ -118,8 +116,17 @@ internal sealed class CheckSchedule(Random random)
         return check.Due + check.Interval * Math.Max(intervals, 1);
     }
 
-    private static string ExpiryOf(string lastOutput) =>
-        lastOutput.Length == 0 ? "TTL expired" : $"TTL expired (last output before timeout follows): {lastOutput}";
+    /// <summary>The output of an expired check. It replaces the last one, which would otherwise be in memory twice.</summary>
+    private static string Expire(Scheduled check)
+    {
+        const string Prefix = "TTL expired (last output before timeout follows): ";
+        if (check.LastOutput.Length > 0 && !check.LastOutput.StartsWith(Prefix, StringComparison.Ordinal))
+        {
+            check.LastOutput = Prefix + check.LastOutput;
+        }
+
+        return check.LastOutput.Length == 0 ? "TTL expired" : check.LastOutput;
+    }
 
     private SortedSet<Scheduled> DeadlinesOf(Scheduled check) => check.Kind == CheckKind.Ttl ? _expiries : _runs;
 

@@ -73,7 +73,13 @@ internal sealed partial class RemoteNodes(IServerLink link, string datacenter, I
 /// <summary>Another node of the datacenter, as the owner of a token sees it.</summary>
 /// <param name="Name">Its name.</param>
 /// <param name="Token">The token.</param>
-internal readonly record struct RemoteNode(string Name, string Token);
+internal readonly record struct RemoteNode(string Name, string Token)
+{
+    /// <summary>Without regard to the case of the name, or each spelling would keep its own copy of the node's checks.</summary>
+    public bool Equals(RemoteNode other) => NameCase.Same(Name, other.Name) && Token == other.Token;
+
+    public override int GetHashCode() => HashCode.Combine(NameCase.Lower(Name), Token);
+}
 
 /// <summary>The checks and services of a node in the catalog.</summary>
 /// <param name="Checks">Its checks, and those of its services.</param>

@@ -4,7 +4,13 @@ using Praetor.Model.Services;
 namespace Praetor.Agent.Registration;
 
 /// <param name="ReplacesChecks">Whether to remove checks of the service that are not in the definition.</param>
-internal sealed record ServiceRequest(ServiceDefinition Definition, EntrySource Source, bool ReplacesChecks);
+/// <param name="Account">See <see cref="Registrant.Account"/>.</param>
+internal sealed record ServiceRequest(
+    ServiceDefinition Definition,
+    EntrySource Source,
+    bool ReplacesChecks,
+    string Account = ""
+);
 
 /// <summary>What a <see cref="ServiceRequest"/> will change: nothing if it has a fault.</summary>
 internal sealed record ServicePlan

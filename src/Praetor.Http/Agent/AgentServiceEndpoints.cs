@@ -150,7 +150,7 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
     {
         if (
             await AgentRequests.DecodeBodyAsync<ServiceDefinition>(exchange, settings) is not { } definition
-            || !await _rights.MayChangeAsync(exchange, rights => rights.Register(definition))
+            || await _rights.RegistrantAsync(exchange, rights => rights.Register(definition)) is not { } client
             || !await _rights.MayRegisterSidecarAsync(exchange, definition)
         )
         {
@@ -160,12 +160,7 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
         var replace = exchange.Query.Has(ReplaceChecks) && exchange.Query.Get(ReplaceChecks) is "" or "true";
         await AgentRequests.AnswerAsync(
             exchange,
-            await agent.Agent.Registrar.RegisterServiceAsync(
-                definition,
-                exchange.PresentedToken,
-                replace,
-                exchange.Aborted
-            )
+            await agent.Agent.Registrar.RegisterServiceAsync(definition, client, replace, exchange.Aborted)
         );
     }
 
@@ -197,7 +192,7 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
             return;
         }
 
-        if (!await _rights.MayChangeAsync(exchange, rights => rights.ChangeService(id)))
+        if (await _rights.RegistrantAsync(exchange, rights => rights.ChangeService(id)) is not { } client)
         {
             return;
         }
@@ -208,7 +203,7 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
                 id,
                 isEnabled,
                 exchange.Query.Get("reason"),
-                exchange.PresentedToken,
+                client,
                 exchange.Aborted
             )
         );

@@ -1,4 +1,4 @@
-using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Logging;
 using Praetor.Agent.AntiEntropy;
 using Praetor.Agent.Local;
 using Praetor.Agent.Loops;
@@ -10,6 +10,7 @@ using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
+using Praetor.TestKit.Logging;
 using Praetor.TestKit.Simulation;
 using Xunit;
 
@@ -19,6 +20,7 @@ namespace Praetor.Agent.Tests.Proxies;
 public sealed class ProxyConfigLoopTests : IServerLink
 {
     private readonly SimWorld _world = new(seed: 4);
+    private readonly LogRecorder _log = new();
     private readonly LocalState _local = new();
     private readonly ProxyConfigLoop _proxies;
     private readonly List<TaskCompletionSource> _waiting = [];
@@ -29,12 +31,13 @@ public sealed class ProxyConfigLoopTests : IServerLink
     public ProxyConfigLoopTests() =>
         _proxies = new ProxyConfigLoop(
             _local,
+            new LocalQuota(memoryBytes: 1_200_000),
             this,
             "dc1",
             static entry => entry.Token,
             _world,
             new Jitter(new Random(1)),
-            NullLogger<ProxyConfigLoop>.Instance
+            _log.CreateLogger<ProxyConfigLoop>()
         );
 
     [Fact]
@@ -49,8 +52,8 @@ public sealed class ProxyConfigLoopTests : IServerLink
         Run(async () =>
         {
             Add("web-sidecar", "web");
-            Assert.True(_local.View.AwaitsCentralConfig);
-            await _proxies.SettleAsync(TimeSpan.FromSeconds(7), CancellationToken.None);
+            Assert.True(_local.View.AwaitsCentralConfig(""));
+            await _proxies.SettleAsync("", TimeSpan.FromSeconds(7), CancellationToken.None);
             Assert.Equal("http", ProtocolOf("web-sidecar"));
 
             _local.Change(static view => view.With(view.Services["web-sidecar"] with { IsInSync = true }));
@@ -84,7 +87,7 @@ public sealed class ProxyConfigLoopTests : IServerLink
         {
             var config = new SortedList<string, object?>();
             Add("one", "web", config);
-            await _proxies.SettleAsync(TimeSpan.FromSeconds(7), CancellationToken.None);
+            await _proxies.SettleAsync("", TimeSpan.FromSeconds(7), CancellationToken.None);
 
             config["protocol"] = "tcp";
             Add("two", "web", config);
@@ -110,8 +113,8 @@ public sealed class ProxyConfigLoopTests : IServerLink
         {
             _error = RpcError.NoLeader;
             Add("web-sidecar", "web");
-            await _proxies.SettleAsync(TimeSpan.FromSeconds(7), CancellationToken.None);
-            Assert.True(_local.View.AwaitsCentralConfig);
+            await _proxies.SettleAsync("", TimeSpan.FromSeconds(7), CancellationToken.None);
+            Assert.True(_local.View.AwaitsCentralConfig(""));
 
             _error = null;
             await Task.Delay(TimeSpan.FromMinutes(1), _world);
@@ -124,8 +127,8 @@ public sealed class ProxyConfigLoopTests : IServerLink
         {
             _error = RpcError.PermissionDenied;
             Add("web-sidecar", "web");
-            await _proxies.SettleAsync(TimeSpan.FromSeconds(7), CancellationToken.None);
-            Assert.False(_local.View.AwaitsCentralConfig);
+            await _proxies.SettleAsync("", TimeSpan.FromSeconds(7), CancellationToken.None);
+            Assert.False(_local.View.AwaitsCentralConfig(""));
             Assert.Null(ProtocolOf("web-sidecar"));
         });
 
@@ -152,6 +155,64 @@ public sealed class ProxyConfigLoopTests : IServerLink
         Assert.Null(SyncPlan.StepOf(PendingSync.OfService("web-sidecar"), view, facts, tokens));
         Assert.Null(SyncPlan.StepOf(PendingSync.OfCheck("c"), view, facts, tokens));
     }
+
+    /// <summary>Bug: each registration of 135 bytes made the agent hold megabytes. With another token, it has a query of its own.</summary>
+    [Theory]
+    [InlineData("", 1)]
+    [InlineData("other", 61)]
+    public void A_proxy_over_the_quota_waits_for_room_and_delays_no_other(string token, int seconds) =>
+        Run(async () =>
+        {
+            Change(new string('x', 15_000));
+            Add("one", "web", account: "a");
+            await Task.Delay(TimeSpan.FromSeconds(1), _world);
+            Add("two", "web", account: "a", token: token);
+            Assert.Equal((true, false), (_local.View.AwaitsCentralConfig("a"), _local.View.AwaitsCentralConfig("b")));
+            Add("unrelated", "web", account: "b");
+            await Task.Delay(TimeSpan.FromMinutes(5), _world);
+
+            Assert.Equal((_protocol, _protocol), (ProtocolOf("one"), ProtocolOf("unrelated")));
+            Assert.True(_local.View.Services["two"] is { AwaitsCentralConfig: true, IsOverQuota: true });
+            Assert.False(_local.View.AwaitsCentralConfig("a"));
+            Assert.Single(_waiting);
+            Assert.EndsWith("service=two accessorID=a", Assert.Single(_log.Lines).Text, StringComparison.Ordinal);
+
+            _local.Change(static view => view.WithoutService("one"));
+            await Task.Delay(TimeSpan.FromSeconds(1), _world);
+            _local.Change(static view => view.RemoveDeleted(view.Services["one"]));
+            await Task.Delay(TimeSpan.FromSeconds(seconds), _world);
+            Assert.Equal(_protocol, ProtocolOf("two"));
+        });
+
+    [Fact]
+    public void An_answer_is_dropped_with_the_last_proxy_that_had_room_for_it() =>
+        Run(async () =>
+        {
+            Change(new string('x', 15_000));
+            Add("one", "web", account: "a");
+            Add("two", "web", account: "a");
+            await Task.Delay(TimeSpan.FromSeconds(1), _world);
+            Assert.Single(_waiting);
+
+            _local.Change(static view => view.WithoutService("one"));
+            await Task.Delay(TimeSpan.FromSeconds(1), _world);
+            Assert.Empty(_waiting);
+        });
+
+    [Fact]
+    public void A_proxy_keeps_its_configuration_while_the_next_one_does_not_fit() =>
+        Run(async () =>
+        {
+            Add("one", "web", account: "a");
+            await Task.Delay(TimeSpan.FromSeconds(1), _world);
+            Change(new string('x', 30_000));
+            await Task.Delay(TimeSpan.FromMinutes(5), _world);
+            Assert.Equal(("http", LogLevel.Error), (ProtocolOf("one"), Assert.Single(_log.Lines).Level));
+
+            Change("grpc");
+            await Task.Delay(TimeSpan.FromSeconds(61), _world);
+            Assert.Equal(("grpc", false), (ProtocolOf("one"), _local.View.Services["one"].IsOverQuota));
+        });
 
     public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
@@ -193,7 +254,13 @@ public sealed class ProxyConfigLoopTests : IServerLink
         _waiting.ForEach(static changed => changed.TrySetResult());
     }
 
-    private void Add(string id, string destination, SortedList<string, object?>? config = null)
+    private void Add(
+        string id,
+        string destination,
+        SortedList<string, object?>? config = null,
+        string account = "",
+        string token = ""
+    )
     {
         var proxy = new ConnectProxyConfig { DestinationServiceName = destination, Config = config };
         _local.Change(view =>
@@ -206,6 +273,8 @@ public sealed class ProxyConfigLoopTests : IServerLink
                         Proxy = proxy,
                     },
                     RegisteredProxy = proxy,
+                    Charge = Charge.Of(account, 1),
+                    Token = token,
                     AwaitsCentralConfig = true,
                 }
             )
