@@ -35,6 +35,7 @@ internal sealed partial class ApplyLoop
     // What the state has seen, as a snapshot of it would say.
     private SnapshotMark _at;
     private ulong _applied;
+    private long _appliedBytes;
     private ulong _ledTerm;
 
     // The job being performed: its callers must be answered if the state machine throws.
@@ -58,6 +59,9 @@ internal sealed partial class ApplyLoop
 
     /// <summary>The last entry the state machine has seen, of whatever type. From any thread.</summary>
     public LogIndex Applied => new(Volatile.Read(ref _applied));
+
+    /// <summary>The length of all entries that this process has applied. From any thread.</summary>
+    public long AppliedBytes => Volatile.Read(ref _appliedBytes);
 
     /// <summary>
     /// The term in which this server leads, once the state has everything that was committed before; zero while it does not
@@ -176,6 +180,7 @@ internal sealed partial class ApplyLoop
                 break;
         }
 
+        _appliedBytes += entry.Data.Length;
         _at = new SnapshotMark(entry.Index, entry.Term, configuration, configurationIndex);
         if (at < awaited.Length && awaited[at].Index == entry.Index)
         {

@@ -22,6 +22,9 @@ internal sealed partial class SnapshotLoop(
     ILogger logger
 )
 {
+    // The policy counts entries, and its defaults would let 13 GB of large ones stay on disk. With this average they allow 512 MiB twice.
+    private const long EntryBytesUsualMax = 32 * 1024;
+
     // Null checks whether a snapshot is due. Callers wait for room; a check that finds the inbox full is dropped.
     private readonly Channel<TaskCompletionSource<SnapshotMeta>?> _requests =
         Channel.CreateBounded<TaskCompletionSource<SnapshotMeta>?>(
@@ -31,12 +34,22 @@ internal sealed partial class SnapshotLoop(
     // The request being handled: its caller must be answered when the loop ends.
     private TaskCompletionSource<SnapshotMeta>? _current;
     private LogIndex _last = lastSnapshot;
+    private long _appliedBytesAtLast;
+    private long _lastSnapshotBytes;
     private volatile bool _isDue;
     private volatile SnapshotPolicy _policy = new(
         options.SnapshotInterval,
         options.SnapshotThreshold,
         options.TrailingLogs
     );
+
+    /// <summary>
+    /// Whether the entries since the last snapshot are enough for followers that lag, however few they are. They are longer than that snapshot,
+    /// so a follower that is faster than the writes can install one before the entries behind it are removed.
+    /// </summary>
+    private bool IsLogLong =>
+        apply.AppliedBytes - _appliedBytesAtLast
+        > Math.Max(Math.Max(_policy.Threshold, _policy.TrailingLogs) * EntryBytesUsualMax, 2 * _lastSnapshotBytes);
 
     /// <summary>Replaces the policy and wakes the loop, which sets its timer. From any thread.</summary>
     public void Apply(SnapshotPolicy policy)
@@ -100,7 +113,7 @@ internal sealed partial class SnapshotLoop(
     {
         // The state goes back where a leader's snapshot replaces a restore that was never committed.
         _last = apply.Applied < _last ? default : _last;
-        if (request is null && !_isDue && apply.Applied.Value - _last.Value < (ulong)_policy.Threshold)
+        if (request is null && !_isDue && !IsLogLong && apply.Applied.Value - _last.Value < (ulong)_policy.Threshold)
         {
             return;
         }
@@ -125,6 +138,10 @@ internal sealed partial class SnapshotLoop(
     private async ValueTask<SnapshotMeta> WriteAsync(CancellationToken stopping)
     {
         var began = time.GetTimestamp();
+        var trailing = IsLogLong
+            ? Math.Min(_policy.TrailingLogs, int.CreateSaturating(apply.Applied.Value - _last.Value))
+            : _policy.TrailingLogs;
+        var appliedBytes = apply.AppliedBytes;
         var taken = new TaskCompletionSource<CapturedState>(TaskCreationOptions.RunContinuationsAsynchronously);
         await apply.AddAsync(new ApplyJob.CaptureState(taken), stopping);
         var captured = await taken.Task;
@@ -133,7 +150,8 @@ internal sealed partial class SnapshotLoop(
         await source.WriteAsync(writer.State, stopping);
         var meta = await writer.CompleteAsync();
         (_last, _isDue) = (meta.Index, false);
-        inbox.AddInternal(new RaftInput.SnapshotTaken(captured.Mark, _policy.TrailingLogs));
+        (_appliedBytesAtLast, _lastSnapshotBytes) = (appliedBytes, meta.Size);
+        inbox.AddInternal(new RaftInput.SnapshotTaken(captured.Mark, trailing));
         var took = time.GetElapsedTime(began);
         metrics.SnapshotTaken(took);
         LogSnapshotTaken(logger, meta.Id, meta.Size, took.TotalSeconds);

@@ -175,6 +175,36 @@ public sealed class RaftNodeTests
         );
     }
 
+    /// <summary>Bug: only the number of entries counted, so a writer of large ones could fill the disk with a state that stayed small.</summary>
+    [Fact]
+    public void Few_large_entries_cause_a_snapshot_and_stay_only_until_the_next()
+    {
+        Run(
+            async node =>
+            {
+                await ReadyAsync(node);
+                await WriteUntilSnapshotAsync(node, entries: 8);
+                await WriteUntilSnapshotAsync(node, entries: 17);
+                await ProposeAsync(node, "last");
+            },
+            static it => Small(it) with { SnapshotThreshold = 30, TrailingLogs = 30 }
+        );
+
+        // Each of these entries fills a segment.
+        Assert.InRange(_disk.List("raft/log").Count, 17, 20);
+
+        async Task WriteUntilSnapshotAsync(RaftNode node, int entries)
+        {
+            for (var n = 0; n < entries; n++)
+            {
+                await ProposeAsync(node, new string('x', 128 * 1024));
+            }
+
+            await Task.Delay(TimeSpan.FromSeconds(31), _world);
+            Assert.Equal(node.Applied, node.View.Snapshot);
+        }
+    }
+
     [Fact]
     public void Only_the_newest_snapshots_are_kept()
     {
