@@ -20,8 +20,12 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
     /// <summary>As far down the list Consul looks for the node itself, which is nearer than any neighbour.</summary>
     private const int OwnPlaceMax = 10;
 
+    // About 10 MB, or thousands of usual expressions. One of 100 characters can take a megabyte, which the quota of the state does not count.
+    private const int KeptWorkMax = 1_000_000;
+
     // The state gives out the same object until the query is changed.
     private readonly ConditionalWeakTable<PreparedQuery, QueryTemplate> _templates = [];
+    private int _keptWork;
 
     // Guards random: Random is not thread-safe.
     private readonly Lock _randomLock = new();
@@ -46,12 +50,23 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
                 return RpcError.Invalid(unreadable);
             }
 
-            _templates.AddOrUpdate(query, template);
+            Keep(query, template);
         }
 
         return template.TryRender(request.QueryIDOrName, request.Agent.Segment, out var rendered, out var fault)
             ? rendered
             : RpcError.Invalid(fault);
+    }
+
+    private void Keep(PreparedQuery query, QueryTemplate template)
+    {
+        if (Interlocked.Add(ref _keptWork, template.PatternWork) > KeptWorkMax)
+        {
+            _keptWork = template.PatternWork;
+            _templates.Clear();
+        }
+
+        _templates.AddOrUpdate(query, template);
     }
 
     /// <summary>The healthy instances that the query asks for, in random order.</summary>
