@@ -61,12 +61,14 @@ internal sealed class SubscriptionService(ISubscriptions source, RecentReads? re
                 return;
             }
 
-            if (IsTooLong(events.Current))
+            var length = LengthOf(events.Current);
+            if (length > BatchLengthMax)
             {
                 context.Status = TooLong;
                 return;
             }
 
+            (body as ReplyWriter)?.Reserve(length);
             await responseStream.WriteAsync(events.Current.ToMessage(), aborted);
             if (body.UnflushedBytes >= ReplyWriter.SliceLength)
             {
@@ -88,21 +90,30 @@ internal sealed class SubscriptionService(ISubscriptions source, RecentReads? re
             : null;
 
     /// <summary>Measured before the message is made: each instance repeats the checks of its node, so a short write can change gigabytes.</summary>
-    private static bool IsTooLong(SubscriptionEvent it) =>
+    private static long LengthOf(SubscriptionEvent it) =>
         it switch
         {
-            InstancesChanged { Changes.Count: > 1 } batch => IsTooLong(
+            InstancesChanged { Changes.Count: > 1 } batch => SumOf(
                 batch.Changes.Select(static change => WireRecords.LengthOf(change.Instance))
             ),
-            EntriesChanged batch => IsTooLong(
+            EntriesChanged batch => SumOf(
                 batch.Changes.Select(static change => (long)change.Entry.Content.Encoded.Length)
             ),
-            _ => false,
+            _ => 0,
         };
 
-    private static bool IsTooLong(IEnumerable<long> lengths)
+    /// <summary>Ends above the limit.</summary>
+    private static long SumOf(IEnumerable<long> lengths)
     {
         var sum = 0L;
-        return lengths.Any(length => (sum += length) > BatchLengthMax);
+        foreach (var length in lengths)
+        {
+            if ((sum += length) > BatchLengthMax)
+            {
+                break;
+            }
+        }
+
+        return sum;
     }
 }

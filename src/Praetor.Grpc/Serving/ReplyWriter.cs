@@ -46,6 +46,17 @@ internal sealed class ReplyWriter(IHttpResponseBodyFeature body, BudgetClaim cla
 
     public override void Advance(int bytes) => _unsent.Writer.Advance(bytes);
 
+    /// <summary>Holds room for a message until the next flush ends. A service calls it before it makes one that can be very long.</summary>
+    /// <exception cref="RpcException">It is large and the budget has no room for it.</exception>
+    public void Reserve(long length)
+    {
+        // The service may hold the message beside its bytes.
+        if (length > FreeLength && !claim.TryResize(2 * length))
+        {
+            throw new RpcException(NoRoom);
+        }
+    }
+
     /// <summary>Sends what was written, and waits while the caller does not read.</summary>
     /// <exception cref="RpcException">It is large and the budget has no room for it; nothing of it is sent.</exception>
     /// <exception cref="OperationCanceledException">It is large and the caller has not taken it in time; the stream is reset.</exception>
@@ -68,6 +79,7 @@ internal sealed class ReplyWriter(IHttpResponseBodyFeature body, BudgetClaim cla
         finally
         {
             _unsent.Reader.AdvanceTo(unsent.Buffer.End);
+            claim.TryResize(0);
         }
     }
 
@@ -93,33 +105,17 @@ internal sealed class ReplyWriter(IHttpResponseBodyFeature body, BudgetClaim cla
         CancellationToken cancellationToken
     )
     {
-        // The service may hold the message beside its bytes.
-        if (!claim.TryResize(2 * bytes.Length))
+        Reserve(bytes.Length);
+        using var late = new ResettableTimeout(CallLimits.TakingTimeMax((int)bytes.Length), time, cancellationToken);
+        var result = default(FlushResult);
+        while (!bytes.IsEmpty && !result.IsCompleted && !result.IsCanceled)
         {
-            throw new RpcException(NoRoom);
+            var slice = bytes.Slice(0, Math.Min(bytes.Length, SliceLength));
+            result = await SendAsync(slice, late.Token);
+            bytes = bytes.Slice(slice.End);
         }
 
-        try
-        {
-            using var late = new ResettableTimeout(
-                CallLimits.TakingTimeMax((int)bytes.Length),
-                time,
-                cancellationToken
-            );
-            var result = default(FlushResult);
-            while (!bytes.IsEmpty && !result.IsCompleted && !result.IsCanceled)
-            {
-                var slice = bytes.Slice(0, Math.Min(bytes.Length, SliceLength));
-                result = await SendAsync(slice, late.Token);
-                bytes = bytes.Slice(slice.End);
-            }
-
-            return result;
-        }
-        finally
-        {
-            claim.TryResize(0);
-        }
+        return result;
     }
 
     private ValueTask<FlushResult> SendAsync(ReadOnlySequence<byte> bytes, CancellationToken cancellationToken)
