@@ -1,5 +1,5 @@
-using System.Runtime.CompilerServices;
 using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Limits;
 using Praetor.Model.Catalog;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Rpc;
@@ -20,12 +20,11 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
     /// <summary>As far down the list Consul looks for the node itself, which is nearer than any neighbour.</summary>
     private const int OwnPlaceMax = 10;
 
-    // About 10 MB, or thousands of usual expressions. One of 100 characters can take a megabyte, which the quota of the state does not count.
-    private const int KeptWorkMax = 1_000_000;
+    // Thousands of usual expressions. One of 100 characters can take a megabyte, which the quota of the state does not count.
+    private const int TemplateBytesMax = 10_000_000;
 
     // The state gives out the same object until the query is changed.
-    private readonly ConditionalWeakTable<PreparedQuery, QueryTemplate> _templates = [];
-    private int _keptWork;
+    private readonly KeptEncodings<PreparedQuery, QueryTemplate> _templates = new(TemplateBytesMax);
 
     // Guards random: Random is not thread-safe.
     private readonly Lock _randomLock = new();
@@ -43,30 +42,19 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
             return query;
         }
 
-        if (!_templates.TryGetValue(query, out var template))
+        if (_templates.Find(query) is not { } template)
         {
             if (!QueryTemplate.TryRead(query, out template, out var unreadable))
             {
                 return RpcError.Invalid(unreadable);
             }
 
-            Keep(query, template);
+            _templates.Add(query, template, template.PatternBytes);
         }
 
         return template.TryRender(request.QueryIDOrName, request.Agent.Segment, out var rendered, out var fault)
             ? rendered
             : RpcError.Invalid(fault);
-    }
-
-    private void Keep(PreparedQuery query, QueryTemplate template)
-    {
-        if (Interlocked.Add(ref _keptWork, template.PatternWork) > KeptWorkMax)
-        {
-            _keptWork = template.PatternWork;
-            _templates.Clear();
-        }
-
-        _templates.AddOrUpdate(query, template);
     }
 
     /// <summary>The healthy instances that the query asks for, in random order.</summary>

@@ -39,8 +39,8 @@ public sealed class QueryTemplate
         _pattern = pattern;
     }
 
-    /// <inheritdoc cref="GoPattern.Work"/>
-    public int PatternWork => _pattern?.Work ?? 0;
+    /// <summary>About how much memory its regular expression takes.</summary>
+    public int PatternBytes => 10 * (_pattern?.Work ?? 0);
 
     /// <summary>The template, or why a query is none, in Consul's words. Every server that applies the log must decide the same.</summary>
     public static bool TryRead(
