@@ -18,6 +18,7 @@ using Praetor.Agent.RemoteExecution;
 using Praetor.Agent.Telemetry;
 using Praetor.Agent.Tokens;
 using Praetor.Configuration;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Signing;
 using Praetor.Links;
@@ -34,7 +35,7 @@ namespace Praetor.Agent;
 /// </summary>
 public sealed class LocalAgent
 {
-    private readonly LocalQuota _quota = new(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
+    private readonly LocalQuota _quota = new(BudgetPool.MemoryBytes);
     private readonly AgentSeams _seams;
     private readonly CheckRunner _runner;
     private readonly AliasChecks _aliases;

@@ -53,7 +53,7 @@ internal sealed partial class StateQuota(
     private long ShareBytes => ReserveBytes / 8;
 
     /// <summary>Puts all that the calling async method proposes from here on under the quota.</summary>
-    /// <param name="name">For the log: an accessor, or an auth method.</param>
+    /// <param name="name">For the log: an accessor, an auth method or a peer.</param>
     /// <param name="account">Equal for writers with equal rights, since a login gives a service any number of tokens.</param>
     public static void Limit(string name, int account) => Running.Value = new Writer(name, account);
 

@@ -6,6 +6,7 @@ using Praetor.Model.Operations;
 using Praetor.Model.PeerStreams;
 using Praetor.Model.Protos;
 using Praetor.Model.Rpc;
+using Praetor.Server.Commands;
 
 namespace Praetor.Server.PeerStreams;
 
@@ -28,7 +29,11 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
 
     private static readonly RpcError Inactive = new(RpcErrorKind.NoLeader, "the peering has ended");
 
-    private readonly ImportQuota _quota = new(peering.Name);
+    // A record takes two to three times its encoding, so one peer leaves most of the state's quota to this cluster.
+    private readonly ImportQuota _quota = new(
+        peering.Name,
+        Math.Min(PeerLimits.StoredBytesMax, parts.Settings.StateBytesMax / 8)
+    );
 
     /// <summary>
     /// A message, a KiB of it, a log entry and an instance that an entry visits each count as one. The burst is for the first import of 20,000
@@ -104,6 +109,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
 
     private async ValueTask<RpcError?> ProposeAsync(ImportPlan plan, CancellationToken cancellationToken)
     {
+        StateQuota.Limit(peering.Name, peering.Id.GetHashCode(StringComparison.Ordinal));
         foreach (var batch in plan.Entries.Chunk(BatchMax))
         {
             await PaceAsync(batch.Length, cancellationToken);

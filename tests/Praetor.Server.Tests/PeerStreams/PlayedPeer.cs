@@ -46,13 +46,19 @@ internal sealed class PlayedPeer(SimWorld world) : IPeerDialer
 
     public CallStatus? End => (Received.LastOrDefault() as PeerStreamEnd)?.Status;
 
-    public static void Run(Func<PlayedPeer, Task> test, string datacenter = "dc1", string cluster = "")
+    public static void Run(
+        Func<PlayedPeer, Task> test,
+        string datacenter = "dc1",
+        string cluster = "",
+        long stateBytesMax = 0
+    )
     {
         var world = new SimWorld(seed: 1);
         var settings = RunningServer.Settings with
         {
             Datacenter = datacenter,
             HasGrpcTls = true,
+            StateBytesMax = stateBytesMax,
             Authority = new() { Provider = "consul", ClusterID = cluster },
         };
         world.Run(

@@ -2,6 +2,7 @@ using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
 using Praetor.Grpc.Messages;
 using Praetor.Model.Catalog;
+using Praetor.Model.Kv;
 using Praetor.Model.Mesh;
 using Praetor.Model.PeerStreams;
 using Praetor.Model.Protos;
@@ -53,6 +54,35 @@ public sealed class UntrustedPeerTests
             Assert.False(Assert.Single(await peer.InstancesAsync("web")).Service?.Connect.Native);
             Assert.Equal(Bundle.RootPems, (await peer.PeeringAsync()).PeerCAPems);
         });
+
+    /// <summary>Bug: a peer could store 256 MiB, however little memory the servers had.</summary>
+    [Theory]
+    [InlineData(0, 200_000, "the peer's instances would take")]
+    [InlineData(2_000_000, 0, "reached its quota")]
+    public void Imports_are_held_to_the_quota_of_the_state(int storedBytes, int tagLength, string fault) =>
+        PlayedPeer.Run(
+            async peer =>
+            {
+                await peer.ConnectAsync();
+                await peer.Server.CallAsync(
+                    KvMethods.Apply,
+                    new()
+                    {
+                        Op = KvOp.Set,
+                        Entry = new() { Key = "k", Value = new byte[storedBytes] },
+                    }
+                );
+                var tagged = Web with { Service = Service with { Tags = [new string('t', tagLength)] }, Checks = [] };
+
+                Assert.Contains(
+                    fault,
+                    await peer.OfferAsync("web", new InstancesResource([tagged])),
+                    StringComparison.Ordinal
+                );
+                Assert.Empty(await peer.InstancesAsync("web"));
+            },
+            stateBytesMax: 1024 * 1024
+        );
 
     /// <summary>Bug: such a list made each answer about the peering 47 MB long.</summary>
     [Fact]
