@@ -4,7 +4,7 @@ using Praetor.Model.ConfigEntries.Routing;
 
 namespace Praetor.Server.ConfigEntries;
 
-/// <summary>What the filters of a resolver count in <see cref="EntryLimits"/>. Each is a query, which every change of the instances repeats.</summary>
+/// <summary>What the subsets of a resolver count in <see cref="EntryLimits"/>. Each is a cluster in every mesh gateway, and its filter a query that every change of the instances repeats.</summary>
 internal static class SubsetCost
 {
     /// <summary>Enough for a subset for each version or shard of a service.</summary>
@@ -14,7 +14,7 @@ internal static class SubsetCost
     private const int OfCostlyFilter = 8;
 
     public static string TooHigh =>
-        $"The subsets would have more than {Max} filters, which needs mesh:write. One that is long or has \"matches\" counts as {OfCostlyFilter}";
+        $"The resolver would have more than {Max} subsets, which needs mesh:write. One whose filter is long or has \"matches\" counts as {OfCostlyFilter}";
 
     public static long Of(ConfigEntry entry)
     {
@@ -34,8 +34,7 @@ internal static class SubsetCost
 
     // By the text alone, since compiling thousands of expressions would delay all other writes of entries.
     private static int Of(string filter) =>
-        filter.Length == 0 ? 0
-        : filter.Length > CostlyFilters.CheapMax || filter.Contains("matches", StringComparison.Ordinal)
+        filter.Length > CostlyFilters.CheapMax || filter.Contains("matches", StringComparison.Ordinal)
             ? OfCostlyFilter
-        : 1;
+            : 1;
 }

@@ -294,13 +294,14 @@ public sealed class LimitedWriterTests : IAsyncLifetime
 
     /// <summary>Bug: 300 subsets with regular expressions cost a server a minute for each change of the instances.</summary>
     [Theory]
+    [InlineData("", 0, 128)]
     [InlineData("Service.ID == a", 0, 128)]
     [InlineData("Service.ID == a", 1024, 16)]
     [InlineData("Service.ID matches a", 0, 16)]
     public async Task Filters_of_a_resolver_are_limited_together(string filter, int padding, int max)
     {
         Assert.Null(await WriteAsync(max, _web));
-        Assert.StartsWith("The subsets would have", (await WriteAsync(max + 1, _web))?.Text, StringComparison.Ordinal);
+        Assert.StartsWith("The resolver would have", (await WriteAsync(max + 1, _web))?.Text, StringComparison.Ordinal);
         Assert.Null(await WriteAsync(max + 2, Root));
         Assert.Null(await WriteAsync(max + 1, _web));
 
@@ -310,7 +311,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
                 .Range(0, count)
                 .Select(n => $"'s{n}':{{'Filter':'{filter}{new string('a', padding)}'}}");
             return _server.TryWriteAsync(
-                Entry("service-resolver", "web", $"'Subsets':{{'all':{{}},{string.Join(',', subsets)}}}"),
+                Entry("service-resolver", "web", $"'Subsets':{{{string.Join(',', subsets)}}}"),
                 token
             );
         }
