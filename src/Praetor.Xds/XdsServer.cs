@@ -67,7 +67,7 @@ public sealed class XdsServer
             new Jitter(seams.Random),
             logger
         );
-        Facts = new FactGraph(SiteOf(agent, seams.HasIPv6), queries.FollowAsync, seams.MemoryBytes / 2, logger);
+        Facts = new FactGraph(SiteOf(agent, seams), queries.FollowAsync, seams.MemoryBytes / 2, logger);
         Log = new ProxyLog(Time, logger);
         _reporter = new ProxyReporter(agent, this, Time, logger);
         Kept = new KeptProxies(Time);
@@ -188,7 +188,7 @@ public sealed class XdsServer
         }
     }
 
-    private static Site SiteOf(LocalAgent agent, bool hasIPv6)
+    private static Site SiteOf(LocalAgent agent, XdsSeams seams)
     {
         var own = agent.Config.Addresses.Advertise;
         List<(IPAddress, int)> sources =
@@ -196,7 +196,7 @@ public sealed class XdsServer
             (IPAddress.Loopback, 8),
             (own, own.AddressFamily == AddressFamily.InterNetwork ? 32 : 128),
         ];
-        if (hasIPv6)
+        if (seams.HasIPv6)
         {
             sources.Add((IPAddress.IPv6Loopback, 128));
         }
@@ -209,6 +209,9 @@ public sealed class XdsServer
         )
         {
             Domains = Array.FindAll(domains, static it => it.Length > 0),
+
+            // Less than the quarter at which the streams of a token are ended.
+            ListBytesMax = seams.MemoryBytes / 6,
         };
     }
 }

@@ -119,7 +119,10 @@ internal sealed class IngressProxy(Snapshot snapshot, Frontend frontend, Ingress
         var listed = (listener.Services ?? []).ToLookup(static it => it.Name == Wildcard);
         var found =
             from wildcard in listed[true].Take(1)
-            from link in snapshot.Read(new GatewayLinksQuery(frontend.Gateway.Name)) ?? []
+            from link in snapshot.ReadFitting(
+                new GatewayLinksQuery(frontend.Gateway.Name),
+                static it => it.Service.Name
+            )
             where link.FromWildcard && (link.Port, link.Protocol) == (listener.Port, listener.Protocol)
             select wildcard with
             {

@@ -44,7 +44,7 @@ internal static class MeshProxy
         }
 
         servers?.AddClusters(gateway, keepalive, resources);
-        foreach (var service in snapshot.Read(new ServiceNamesQuery()) ?? [])
+        foreach (var service in snapshot.ReadFitting(new ServiceNamesQuery(), static it => it, bytesEach: 28 * 1024))
         {
             resources.Add(snapshot.Read(new PassedService(gateway, service)));
         }

@@ -35,7 +35,7 @@ internal sealed record PeerPassages(
 
         streams.Add(roots, keepalive);
         var chains = exports.Add(roots);
-        foreach (var import in snapshot.Read(new ImportsQuery()) ?? [])
+        foreach (var import in snapshot.ReadFitting(new ImportsQuery(), static it => $"{it.Peer}/{it.Service}"))
         {
             resources.Add(snapshot.Read(new PassedImport(gateway, import, keepalive)));
         }

@@ -40,8 +40,14 @@ internal sealed class OutboundListener(
 
     public void Add()
     {
-        var services = snapshot.Read(new AllowedUpstreamsQuery(proxy.Identity, AreDestinations: false)) ?? [];
-        var destinations = snapshot.Read(new AllowedUpstreamsQuery(proxy.Identity, AreDestinations: true)) ?? [];
+        var services = snapshot.ReadFitting(
+            new AllowedUpstreamsQuery(proxy.Identity, AreDestinations: false),
+            static it => it
+        );
+        var destinations = snapshot.ReadFitting(
+            new AllowedUpstreamsQuery(proxy.Identity, AreDestinations: true),
+            static it => it
+        );
         var identity = MeshIdentity.Of(snapshot, proxy.Identity);
         var reached = Reach(services);
         AddImports();
@@ -116,7 +122,7 @@ internal sealed class OutboundListener(
         var configured = (_config.Upstreams ?? [])
             .Where(static it => it.DestinationType is "" or "service")
             .ToLookup(static it => new PeerService(it.DestinationName, it.DestinationPeer));
-        foreach (var import in snapshot.Read(new ImportsQuery()) ?? [])
+        foreach (var import in snapshot.ReadFitting(new ImportsQuery(), static it => $"{it.Peer}/{it.Service}"))
         {
             if (configured[import].Any(static it => !it.CentrallyConfigured))
             {

@@ -194,6 +194,9 @@ internal sealed record Site(
 {
     /// <summary>The agent's DNS domain and its alternative one, without dots at their ends.</summary>
     public IReadOnlyList<string> Domains { get; init; } = [];
+
+    /// <summary>The memory for the services of one list; see <see cref="FairOrder"/>.</summary>
+    public long ListBytesMax { get; init; } = long.MaxValue;
 }
 
 /// <summary>Bounds what one rendering makes: a few small entries can describe gigabytes. It is charged before or while things are made.</summary>
