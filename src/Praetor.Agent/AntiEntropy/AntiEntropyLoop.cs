@@ -50,6 +50,9 @@ internal sealed partial class AntiEntropyLoop(
     private int _failures;
     private bool _readsFromLeader = true;
 
+    // Whether the last comparison that the servers answered has found the node to be this agent's.
+    private bool _hasNode;
+
     // Whether the comparison under way may lack records that the catalog has.
     private bool _isPartial;
 
@@ -152,10 +155,14 @@ internal sealed partial class AntiEntropyLoop(
         // After a failure it is unknown which requests were applied, so that everything is compared.
         var isFull = _failures > 0 || Now >= _fullDue;
         var error = isFull ? await CompareAsync(stopping) : null;
-        // Services have tokens of their own, which may be valid although the agent's is not.
-        var outcome = error is null or { Kind: RpcErrorKind.PermissionDenied }
-            ? await _writer.WriteChangesAsync(stopping)
-            : null;
+        _hasNode = error is null || (_hasNode && error.Kind != RpcErrorKind.Invalid);
+        // Services have tokens of their own, which may be valid although the agent's is not. And another process on this machine can use up
+        // its share of the servers' memory for replies, which must not keep the health of the services from the catalog.
+        var outcome =
+            error is null or { Kind: RpcErrorKind.PermissionDenied }
+            || (_hasNode && error.Kind == RpcErrorKind.RateLimited)
+                ? await _writer.WriteChangesAsync(stopping)
+                : null;
         error ??= outcome?.Unreachable;
         var retry = SyncTiming.Retry(members(), random);
         if (error is null)

@@ -6,12 +6,15 @@ using Praetor.Model.Services;
 namespace Praetor.Agent.Local;
 
 /// <summary>What a service or check counts in the <see cref="LocalQuota"/>. Entries that no limited token has registered have none.</summary>
-/// <param name="Account">The accessor of the token that sent the registration.</param>
+/// <param name="Account">The accessor of the token that sent the registration; for a login, its method and its rights.</param>
 /// <param name="Bytes">The memory for the registration. It is persisted, so that an equal registration counts the same after a restart.</param>
 public sealed record Charge(string Account, long Bytes)
 {
     /// <summary>The default of <c>check_output_max_size</c>. Each check counts with a full output, so that no result has to be refused.</summary>
     internal const int OutputLength = 4096;
+
+    /// <summary>Central settings up to this size count as a part of the query, so a usual proxy gets them although others have used up the quota.</summary>
+    internal const int CentralBytesFree = 16 * 1024;
 
     // The entry, and its nodes in the view and in the schedule of checks.
     private const int EntryBytes = 1024;

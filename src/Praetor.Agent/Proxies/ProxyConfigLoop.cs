@@ -259,7 +259,7 @@ internal sealed partial class ProxyConfigLoop(
         }
 
         // Once for the answer, and once for what a merge makes of it.
-        var answer = new Answer(reply, 2 * reply.HeapBytes());
+        var answer = new Answer(reply, Math.Max(0, (2 * reply.HeapBytes()) - Charge.CentralBytesFree));
         return !_proxies.TryGetValue(query, out var ids) || ids.Exists(id => TryReserve(id, answer.Bytes))
             ? new WatchedAnswer<Answer>(reply.Index, answer)
             : OverQuota;

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using Praetor.Acl.Authorizer;
 
 namespace Praetor.Agent.Registration;
@@ -10,5 +12,18 @@ public sealed record Registrant(string Token)
     internal string Account { get; init; } = "";
 
     public static Registrant Of(string token, Authorizer rights) =>
-        new(token) { Account = rights.AllowsEverything ? "" : rights.AccessorId };
+        new(token) { Account = rights.AllowsEverything ? "" : AccountOf(rights) };
+
+    /// <summary>Logins give a service any number of tokens, which share one quota.</summary>
+    private static string AccountOf(Authorizer rights)
+    {
+        if (rights.Token is not { AuthMethod: { Length: > 0 } method })
+        {
+            return rights.AccessorId;
+        }
+
+        // It is persisted, so it must be the same in the next process.
+        var rules = Encoding.UTF8.GetBytes(string.Concat(rights.Sources.Select(static it => it.Text)));
+        return $"{method}:{Convert.ToHexStringLower(SHA256.HashData(rules), 0, 16)}";
+    }
 }

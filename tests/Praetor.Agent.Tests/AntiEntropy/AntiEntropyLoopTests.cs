@@ -87,6 +87,30 @@ public sealed class AntiEntropyLoopTests
         );
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Changes_are_written_without_a_comparison_only_if_an_earlier_one_has_succeeded(bool hasCompared)
+    {
+        _simulation.Catalog.LimitsReads = !hasCompared;
+        _simulation.Run(
+            async () =>
+            {
+                await _simulation.WaitAsync(TimeSpan.FromSeconds(1));
+                _simulation.Catalog.LimitsReads = true;
+                _simulation.Loop.CompareSoon();
+                await _simulation.WaitAsync(TimeSpan.FromSeconds(2));
+                _simulation.Local.Change(static view =>
+                    view.With(new ServiceEntry { Service = AntiEntropySimulation.Service("web") })
+                );
+                await _simulation.WaitAsync(TimeSpan.FromSeconds(40));
+
+                Assert.Equal(hasCompared, _simulation.Catalog.Services.ContainsKey("web"));
+            },
+            TimeSpan.FromMinutes(1)
+        );
+    }
+
     [Fact]
     public void A_leader_that_appears_late_is_found_soon()
     {

@@ -44,12 +44,20 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
     /// <summary>Whether the reply to every read without a filter is too long.</summary>
     public bool HasNoRoomForReplies { get; set; }
 
+    /// <summary>Whether every read gets the error of a rate limit.</summary>
+    public bool LimitsReads { get; set; }
+
     public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
         CancellationToken cancellationToken
     )
     {
+        if (LimitsReads && method.IsRead)
+        {
+            return RpcError.Of(WellKnownErrors.RateLimited);
+        }
+
         if (HasNoRoomForReplies && request is QueryOptions { Filter: "" })
         {
             return RpcError.Of(WellKnownErrors.CallPrefix + WellKnownErrors.ReplyTooLong);

@@ -17,7 +17,7 @@ using Xunit;
 namespace Praetor.Agent.Tests.Proxies;
 
 /// <summary>What configuration entries say about the agent's proxies, as a server answers it.</summary>
-public sealed class ProxyConfigLoopTests : IServerLink
+public sealed class ProxyConfigLoopTests : IServerLink, IDisposable
 {
     private readonly SimWorld _world = new(seed: 4);
     private readonly LogRecorder _log = new();
@@ -39,6 +39,8 @@ public sealed class ProxyConfigLoopTests : IServerLink
             new Jitter(new Random(1)),
             _log.CreateLogger<ProxyConfigLoop>()
         );
+
+    public void Dispose() => _log.Dispose();
 
     [Fact]
     public void A_service_that_is_no_proxy_does_not_have_the_proxies_merged_again()
@@ -163,7 +165,7 @@ public sealed class ProxyConfigLoopTests : IServerLink
     public void A_proxy_over_the_quota_waits_for_room_and_delays_no_other(string token, int seconds) =>
         Run(async () =>
         {
-            Change(new string('x', 15_000));
+            Change(new string('x', 19_000));
             Add("one", "web", account: "a");
             await Task.Delay(TimeSpan.FromSeconds(1), _world);
             Add("two", "web", account: "a", token: token);
@@ -188,7 +190,7 @@ public sealed class ProxyConfigLoopTests : IServerLink
     public void An_answer_is_dropped_with_the_last_proxy_that_had_room_for_it() =>
         Run(async () =>
         {
-            Change(new string('x', 15_000));
+            Change(new string('x', 19_000));
             Add("one", "web", account: "a");
             Add("two", "web", account: "a");
             await Task.Delay(TimeSpan.FromSeconds(1), _world);
@@ -205,7 +207,7 @@ public sealed class ProxyConfigLoopTests : IServerLink
         {
             Add("one", "web", account: "a");
             await Task.Delay(TimeSpan.FromSeconds(1), _world);
-            Change(new string('x', 30_000));
+            Change(new string('x', 34_000));
             await Task.Delay(TimeSpan.FromMinutes(5), _world);
             Assert.Equal(("http", LogLevel.Error), (ProtocolOf("one"), Assert.Single(_log.Lines).Level));
 

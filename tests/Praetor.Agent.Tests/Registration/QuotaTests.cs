@@ -1,4 +1,5 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Acl.Rules;
 using Praetor.Agent.Registration;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
@@ -23,6 +24,23 @@ public sealed class QuotaTests
             Assert.Equal(5, await FillAsync(registrar, Web with { Account = "api" }));
             Assert.Equal(20, await FillAsync(registrar, Registrant.Of("", Authorizer.ManageAll)));
         });
+
+    [Fact]
+    public void Logins_with_the_same_rules_share_a_quota()
+    {
+        Assert.Equal(AccountOf("first", rules: "web"), AccountOf("second", rules: "web"));
+        Assert.NotEqual(AccountOf("first", rules: "web"), AccountOf("first", rules: "pay"));
+
+        static string AccountOf(string accessor, string rules)
+        {
+            var rights = new Authorizer(new RuleSet([], allowsByDefault: false), accessor)
+            {
+                Token = new() { AuthMethod = "k8s" },
+                Sources = [new("templated-policy", "builtin/service") { Text = rules }],
+            };
+            return Registrant.Of("", rights).Account;
+        }
+    }
 
     [Fact]
     public void After_a_restart_with_less_memory_all_is_loaded_and_only_growth_is_refused()
