@@ -119,21 +119,21 @@ internal static class ReplyMessage
         Span<byte> name = stackalloc byte[DnsName.LengthMax];
         var length = 0;
         var (at, before) = (position, position);
-        var isFollowed = false;
+        var pointers = 0;
         while (at < message.Length)
         {
             var label = message[at];
             if (label >= 0xC0)
             {
-                // Only backwards, and each time further: so this ends.
+                // Only backwards, and each time further. No name has more pointers than it can have labels.
                 var target = at + 1 < message.Length ? ((label & 0x3F) << 8) | message[at + 1] : before;
-                if (target >= before)
+                if (target >= before || pointers == DnsName.LengthMax / 2)
                 {
                     return null;
                 }
 
-                position = isFollowed ? position : at + 2;
-                isFollowed = true;
+                position = pointers > 0 ? position : at + 2;
+                pointers++;
                 (at, before) = (target, target);
                 continue;
             }
@@ -148,7 +148,7 @@ internal static class ReplyMessage
             at += label + 1;
             if (label == 0)
             {
-                position = isFollowed ? position : at;
+                position = pointers > 0 ? position : at;
                 return name[..length].ToArray();
             }
         }

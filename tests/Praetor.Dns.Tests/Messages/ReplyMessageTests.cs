@@ -40,6 +40,39 @@ public sealed class ReplyMessageTests
         Assert.False(ReplyMessage.Answers(reply.AsSpan(0, 20), Question));
     }
 
+    /// <summary>Bug: thousands of names behind a chain of thousands of pointers took 0.3 s for one answer.</summary>
+    [Fact]
+    public void Name_with_more_pointers_than_labels_is_not_read()
+    {
+        List<byte> reply = [0, 0, 0x81, 0x80, 0, 1, 0, 200, 0, 0, 0, 0, 1, (byte)'a', 0, 0, 1, 0, 1];
+        for (var (left, target) = (200, 12); left > 0; left--)
+        {
+            // The owner points to that of the record before it.
+            var start = reply.Count;
+            reply.AddRange([
+                (byte)(0xc0 | (target >> 8)),
+                (byte)(target & 0xff),
+                0,
+                1,
+                0,
+                1,
+                0,
+                0,
+                0,
+                0,
+                0,
+                4,
+                10,
+                0,
+                0,
+                1,
+            ]);
+            target = start;
+        }
+
+        Assert.Equal(127, ReplyMessage.AnswerSection([.. reply]).Count);
+    }
+
     /// <summary>Goal: no recursor can make the reader fail or run without end. Method: change and cut a good answer.</summary>
     [Fact]
     public void Damaged_answers_are_read_as_far_as_they_go()
