@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Rules;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
 using Praetor.Model.Rpc;
@@ -20,14 +21,15 @@ namespace Praetor.Acl.Tokens;
 /// </remarks>
 public sealed class TokenResolver : IDisposable
 {
-    // The tokens in use in a large estate. A token that is not among them costs a look-up.
-    private const int GenerationSize = 32_768;
-
     // As many as the cached replies. Not Consul's 1,024: the tokens of waiting requests are checked four times a second and must all fit.
     private const int ClientGenerationSize = 10_240;
 
     // Secrets are UUIDs. A huge one is not sent to a server, where a failed call would count as an outage.
     private const int SecretLengthMax = 1024;
+
+    // The tokens in use in a large estate; one that is not among them costs a look-up. Logins can fill both generations with 4 KiB each.
+    private static readonly int GenerationSize = (int)
+        Math.Clamp(BudgetPool.MemoryBytes / (96 * 1024), ClientGenerationSize, 32_768);
 
     // How long servers that have access control off are not asked again, as in Consul.
     private static readonly TimeSpan DisabledTtl = TimeSpan.FromSeconds(30);

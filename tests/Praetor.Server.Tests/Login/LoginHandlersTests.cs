@@ -131,6 +131,17 @@ public sealed class LoginHandlersTests : IAsyncLifetime
         Assert.StartsWith("no known key", (await LoginAsync("ann")).Error?.Text, StringComparison.Ordinal);
     }
 
+    /// <summary>Bug: the description of one token could take 1.5 MB, in the state and in the cache of tokens.</summary>
+    [Fact]
+    public async Task Metadata_that_is_long_as_JSON_is_refused()
+    {
+        Assert.Null(await SetAsync(Jwt));
+
+        var login = await LoginAsync("ann", new() { ["a"] = new string('<', 200) });
+
+        Assert.StartsWith("Meta makes the token's description longer", login.Error?.Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task An_oversized_bearer_token_is_refused() =>
         Assert.StartsWith(
@@ -227,11 +238,12 @@ public sealed class LoginHandlersTests : IAsyncLifetime
             ?.Text;
     }
 
-    private async Task<RpcResult<AclToken>> LoginAsync(string sub)
+    private async Task<RpcResult<AclToken>> LoginAsync(string sub, SortedList<string, string>? meta = null)
     {
         var login = new AclLoginParameters
         {
             AuthMethod = Jwt.Name,
+            Meta = meta,
             BearerToken = _signer.Sign(
                 new
                 {

@@ -24,6 +24,9 @@ internal sealed partial class LoginHandlers(
     // In characters, for a credential and its metadata together. A JWT with a thousand groups has half of this.
     private const int InputLengthMax = 128 * 1024;
 
+    // Agents cache tens of thousands of tokens, also after their logout. The name of a pod with its namespace has 317 characters at most.
+    private const int DescriptionLengthMax = 1024;
+
     private static readonly RpcError TooLong = RpcError.Invalid(
         $"Invalid Login request: longer than {InputLengthMax} characters"
     );
@@ -120,6 +123,13 @@ internal sealed partial class LoginHandlers(
         CancellationToken cancellationToken
     )
     {
+        if (description.Length > DescriptionLengthMax)
+        {
+            return RpcError.Invalid(
+                $"Meta makes the token's description longer than {DescriptionLengthMax} characters"
+            );
+        }
+
         // A provider may take seconds to answer. An identity from a provider that is no longer trusted must not get the rights of the current rules.
         var view = store.View();
         if (view.AclAuthMethod(method.Name)?.ModifyIndex != method.ModifyIndex)
