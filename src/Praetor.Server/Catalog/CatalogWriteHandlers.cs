@@ -65,28 +65,46 @@ internal sealed class CatalogWriteHandlers(
             return RpcError.Invalid(unknown);
         }
 
-        using var admission = limits.Admit(
-            completed.Service is { } service ? [(completed.Node, service)] : [],
-            completed.Checks ?? [],
-            caller.Rights,
-            RightsOf(caller).ChangesNode(completed) ? [RegisteredNode.Of(completed)] : []
-        );
-        return admission.Fault is { } excess ? RpcError.Invalid(excess) : await ProposeAsync(completed);
+        return await ProposeAsync(completed, caller);
     }
 
-    /// <summary>Waits until the entry is applied, also if the caller disconnects. A check that fails must be stored, if need be without its output.</summary>
-    private async ValueTask<RpcResult<EmptyReply>> ProposeAsync(RegisterRequest request)
+    /// <summary>A change of health is stored without its output if a quota has no room for that.</summary>
+    private async ValueTask<RpcResult<EmptyReply>> ProposeAsync(RegisterRequest request, Caller caller)
     {
-        var result = await proposals.ProposeAsync(MessageType.Register, request, CancellationToken.None);
-        return result.Error == StateQuota.Exceeded && request.Checks?.Any(static it => it.Output.Length > 0) == true
+        var checks = request.Checks ?? [];
+        RpcResult<EmptyReply> result;
+        using (
+            var admission = limits.Admit(
+                request.Service is { } service ? [(request.Node, service)] : [],
+                checks,
+                caller.Rights,
+                RightsOf(caller).ChangesNode(request) ? [RegisteredNode.Of(request)] : []
+            )
+        )
+        {
+            result = admission.Fault is { } excess
+                ? RpcError.Invalid(excess)
+                // The admission lasts until the entry is applied, also if the caller disconnects.
+                : await proposals.ProposeAsync(MessageType.Register, request, CancellationToken.None);
+            if (admission.Fault is null && result.Error != StateQuota.Exceeded)
+            {
+                return result;
+            }
+        }
+
+        return checks.Any(static it => it.Output.Length > 0) && checks.Any(ChangesHealth)
             ? await ProposeAsync(
                 request with
                 {
-                    Checks = [.. request.Checks.Select(static it => it with { Output = "" })],
-                }
+                    Checks = [.. checks.Select(static it => it with { Output = "" })],
+                },
+                caller
             )
             : result;
     }
+
+    private bool ChangesHealth(HealthCheck check) =>
+        store.View().FindCheck(check.Node, check.CheckID) is { } stored && stored.Status != check.Status;
 
     private async ValueTask<RpcResult<EmptyReply>> DeregisterAsync(
         DeregisterRequest request,

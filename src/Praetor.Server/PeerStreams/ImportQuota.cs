@@ -97,7 +97,7 @@ internal sealed class ImportQuota(
         WeightOf(node)
         + WireRecords.LengthOf(service with { CreateIndex = 0, ModifyIndex = 0 })
         + checks.Sum(static it => WireRecords.LengthOf(it with { Status = "", CreateIndex = 0, ModifyIndex = 0 }))
-        + ElementBytes * ElementsOf(service);
+        + ElementBytes * (ElementsOf(service) + checks.Sum(static it => it.ServiceTags?.Count ?? 0));
 
     private static long ElementsOf(NodeService service) =>
         (service.Tags?.Count ?? 0)

@@ -3,17 +3,17 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.State.Catalog;
 
-/// <summary>What records count for the quota of their service or node. A change of health changes nothing of it, and so is never refused.</summary>
+/// <summary>What records count for the quota of their service or node. The status of a check does not count.</summary>
 public static class QuotaBytes
 {
     // Twice what an agent sends by default.
     private const int OutputLengthFree = 8 * 1024;
 
-    /// <summary>A check of a node counts with room for its output, since each instance repeats it.</summary>
+    /// <summary>A check of a node counts with room for its output, since each instance repeats it. That of a service counts with its output's length.</summary>
     public static long Of(HealthCheck check)
     {
         var output = check.Output.Length > OutputLengthFree ? 0 : HeapSize.OfText(check.Output);
-        var room = check.ServiceID.Length == 0 ? OutputLengthFree : 0;
+        var room = check.ServiceID.Length == 0 ? OutputLengthFree : output / sizeof(char);
         return check.HeapBytes() - HeapSize.OfText(check.Status) - output + room;
     }
 

@@ -90,10 +90,21 @@ internal static class IndexTable
     public static void Set(StoreTransaction transaction, string name, ulong index)
     {
         var leaf = LeafOf(transaction, name);
-        // One entry of the log often moves the same index many times.
-        if (((IndexEntry?)leaf?.Value)?.Value != index)
+        if (leaf is null)
         {
-            transaction.Set(Schema.Indexes.Tree, leaf?.Key ?? Key(name), new IndexEntry { Key = name, Value = index });
+            var enlarged = transaction.EnlargedBytes;
+            Schema.Indexes.Put(transaction, new IndexEntry { Key = name, Value = index });
+
+            // Only what follows a later dot is a client's name. The other indexes are few, and a deletion that adds one must not be refused.
+            if (name.LastIndexOf('.') <= "peer".Length)
+            {
+                transaction.EnlargedBytes = enlarged;
+            }
+        }
+        // One entry of the log often moves the same index many times.
+        else if (((IndexEntry)leaf.Value).Value != index)
+        {
+            transaction.Set(Schema.Indexes.Tree, leaf.Key, new IndexEntry { Key = name, Value = index });
         }
     }
 

@@ -10,9 +10,6 @@ namespace Praetor.State.Tables;
 internal sealed class Table<T>
     where T : class
 {
-    // So little does not count as enlarging a record: the status "critical" is longer than "passing".
-    private const int SlackBytes = 8;
-
     private readonly Func<T, byte[]> _key;
     private readonly TableIndex<T>[] _indexes;
 
@@ -60,7 +57,7 @@ internal sealed class Table<T>
         if (RecordSize.Of(record) is > 0 and var bytes)
         {
             transaction.Bytes += bytes - RecordSize.Of(replaced);
-            transaction.EnlargedBytes += Math.Max(0, transaction.Bytes - bytesBefore - SlackBytes);
+            transaction.EnlargedBytes += Math.Max(0, transaction.Bytes - bytesBefore);
         }
 
         return replaced;

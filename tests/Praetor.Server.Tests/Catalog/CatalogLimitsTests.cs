@@ -120,9 +120,8 @@ public sealed class CatalogLimitsTests
 
         Assert.NotNull(FaultOf(large with { ID = "4" }, [], Authorizer.DenyAll));
         Assert.NotNull(FaultOf(null, Checks(2, "web"), Authorizer.DenyAll));
-        Assert.Null(
-            FaultOf(large, [check with { Status = HealthStatus.Critical, Output = "down" }], Authorizer.DenyAll)
-        );
+        Assert.Null(FaultOf(large, [check with { Status = HealthStatus.Critical }], Authorizer.DenyAll));
+        Assert.NotNull(FaultOf(large, [check with { Output = "long" }], Authorizer.DenyAll));
         Assert.Null(FaultOf(large with { ID = "db", Service = "db" }, [], Authorizer.DenyAll));
     }
 

@@ -43,6 +43,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
                 },
                 RpcHoldTimeout = TimeSpan.FromMinutes(1),
                 StateBytesMax = QuotaBytes,
+                MemoryBytes = 4 * QuotaBytes,
             }
         );
         _token = await TokenForAsync("a");
@@ -149,6 +150,78 @@ public sealed class StateQuotaTests : IAsyncLifetime
             new NodeSpecificRequest { Token = _token, Node = "a" }
         );
         Assert.Equal(HealthStatus.Critical, Assert.Single(stored.HealthChecks ?? []).Status);
+    }
+
+    /// <summary>Bug: each overwrite left an index or a virtual address behind, and counted for nothing.</summary>
+    [Theory]
+    [InlineData("a2", "a-d1")]
+    [InlineData("a1", "a-d2")]
+    public async Task Full_state_takes_no_new_name_in_the_place_of_another_but_its_deletion(
+        string name,
+        string destination
+    )
+    {
+        Assert.Null(await RegisterAsync(ProxyOf("a1", "a-d1")));
+        await Task.WhenAll(Enumerable.Range(0, 2 * QuotaRecords).Select(i => PutAsync($"m{i}", Management)));
+
+        Assert.Null(await RegisterAsync(ProxyOf("a1", "a-d1")));
+        Assert.Equal(StateQuota.Exceeded, await RegisterAsync(ProxyOf(name, destination)));
+        await _server.CallAsync(CatalogMethods.Deregister, new DeregisterRequest { Token = _token, Node = "a" });
+
+        static RegisterRequest ProxyOf(string name, string destination) =>
+            OnNode with
+            {
+                Service = new NodeService
+                {
+                    Kind = ServiceKinds.ConnectProxy,
+                    ID = "p",
+                    Service = name,
+                    Port = 1,
+                    Proxy = new() { DestinationServiceName = destination },
+                },
+            };
+    }
+
+    /// <summary>Bug: each write could add eight bytes, without end.</summary>
+    [Fact]
+    public async Task Full_state_takes_not_one_byte_more()
+    {
+        await Task.WhenAll(Enumerable.Range(0, 2 * QuotaRecords).Select(i => PutAsync($"a{i}", Management)));
+        var longer = EntryOf("a0") with { Value = new byte[RecordBytes + 1] };
+
+        Assert.Equal(
+            StateQuota.Exceeded,
+            await TransactAsync(
+                new TxnOp
+                {
+                    KV = new() { Verb = KvOp.Set, Entry = longer },
+                }
+            )
+        );
+    }
+
+    [Fact]
+    public async Task Output_beyond_the_quota_of_its_service_is_refused_unless_the_health_changes()
+    {
+        var check = new HealthCheck
+        {
+            CheckID = "c",
+            ServiceID = "a",
+            Status = HealthStatus.Passing,
+        };
+        Assert.Null(
+            await RegisterAsync(
+                OnNode with
+                {
+                    Service = new() { Service = "a" },
+                    Check = check,
+                }
+            )
+        );
+        check = check with { Output = new string('o', QuotaBytes / 8) };
+
+        Assert.NotNull(await RegisterAsync(OnNode with { Check = check }));
+        Assert.Null(await RegisterAsync(OnNode with { Check = check with { Status = HealthStatus.Critical } }));
     }
 
     [Fact]
