@@ -259,6 +259,8 @@ public sealed class StateQuotaTests : IAsyncLifetime
             "check" => RegisterAsync(
                 OnNode with
                 {
+                    // On one node, the limit of a node's checks can be reached first.
+                    Node = name,
                     Check = new HealthCheck { CheckID = name, Notes = Text },
                 }
             ),
