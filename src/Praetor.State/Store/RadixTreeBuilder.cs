@@ -10,7 +10,8 @@ namespace Praetor.State.Store;
 internal sealed class RadixTreeBuilder
 {
     // A branch can outlive the leaf whose key it borrows as its path. If more of that key is unused, the branch takes a copy of its part.
-    private const int UnusedPathBytesMax = 1024;
+    // No quota counts the unused bytes, so they must be few beside the smallest record.
+    private const int UnusedPathBytesMax = 64;
 
     private readonly long _stamp;
     private RadixNode? _root;

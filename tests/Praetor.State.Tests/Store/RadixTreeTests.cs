@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using CsCheck;
 using Praetor.State.Store;
 using Xunit;
@@ -18,6 +19,30 @@ public sealed class RadixTreeTests
         Keys,
         (kind, key) => new Change(kind, key)
     ).Array[0, 400];
+
+    /// <summary>Bug: beside each short key a writer could leave a kilobyte that no quota counted.</summary>
+    [Fact]
+    public void Branch_does_not_keep_a_long_key_that_was_removed()
+    {
+        var builder = new RadixTreeBuilder(default, stamp: 1);
+        var removed = SplitAndRemove(builder);
+
+        GC.Collect();
+
+        Assert.False(removed.IsAlive);
+        Assert.Equal(2, builder.Finish().Count);
+
+        [MethodImpl(MethodImplOptions.NoInlining)]
+        static WeakReference SplitAndRemove(RadixTreeBuilder builder)
+        {
+            var key = new byte[100];
+            builder.Set(new RadixLeaf([0, 1], ""));
+            builder.Set(new RadixLeaf(key, ""));
+            builder.Set(new RadixLeaf([0, 2], ""));
+            builder.Remove(key);
+            return new WeakReference(key);
+        }
+    }
 
     [Fact]
     public void Holds_what_a_sorted_dictionary_holds_and_older_versions_never_change() =>
