@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using System.Net;
-using Praetor.Foundation;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
@@ -73,11 +72,7 @@ public sealed partial class StateTransaction
         var addresses = new SortedDictionary<string, ServiceAddress>(StringComparer.Ordinal);
         if (new ServiceRecord(node, service).ProxiedName is { Length: > 0 } name)
         {
-            addresses[VirtualAddressTag] = new ServiceAddress
-            {
-                Address = EnsureVirtualIP(service.PeerName, name),
-                Port = service.Port,
-            };
+            Add(VirtualAddressTag, name, service.Port);
         }
         else if (service.Kind == ServiceKinds.TerminatingGateway && IsFact(ServerFacts.GatewayVirtualIPs))
         {
@@ -87,10 +82,7 @@ public sealed partial class StateTransaction
             );
             foreach (var behind in NamesListedBy(gateway))
             {
-                addresses[$"{VirtualAddressTag}:{behind}"] = new ServiceAddress
-                {
-                    Address = EnsureVirtualIP(service.PeerName, behind),
-                };
+                Add($"{VirtualAddressTag}:{behind}", behind, port: 0);
             }
         }
 
@@ -104,6 +96,14 @@ public sealed partial class StateTransaction
                         .Concat(addresses)
                 ),
             };
+
+        void Add(string tag, string owner, int port)
+        {
+            if (EnsureVirtualIP(service.PeerName, owner) is { } address)
+            {
+                addresses[tag] = new ServiceAddress { Address = address, Port = port };
+            }
+        }
     }
 
     /// <summary>An instance of a terminating gateway without the addresses of the services that its entry listed.</summary>
@@ -137,15 +137,19 @@ public sealed partial class StateTransaction
         }
     }
 
-    /// <summary>The virtual address of a service, which it gets now if it has none.</summary>
-    private string EnsureVirtualIP(string peer, string service)
+    /// <summary>The virtual address of a service, which it gets now if it has none; null if the range is used up.</summary>
+    private string? EnsureVirtualIP(string peer, string service)
     {
         if (Schema.VirtualIPs.Find(_store, Keys.Of(peer, service)) is { } present)
         {
             return VirtualAddress.TextOf(present.IP);
         }
 
-        var address = TakeFreeVirtualIP();
+        if (TakeFreeVirtualIP() is not { } address)
+        {
+            return null;
+        }
+
         PutVirtualIP(
             new ServiceVirtualIP
             {
@@ -182,7 +186,7 @@ public sealed partial class StateTransaction
         MoveVirtualIPs(peer);
     }
 
-    private byte[] TakeFreeVirtualIP()
+    private byte[]? TakeFreeVirtualIP()
     {
         FreeVirtualIP? free = null;
         foreach (var candidate in Schema.FreeVirtualIPs.Prefix(_store, []))
@@ -198,7 +202,11 @@ public sealed partial class StateTransaction
         }
 
         var offset = (free is null ? 0 : VirtualAddress.OffsetOf(free.IP)) + 1;
-        Invariant.Check(offset <= VirtualOffsetMax, "cannot allocate any more unique service virtual IPs");
+        if (offset > VirtualOffsetMax)
+        {
+            return null;
+        }
+
         var address = IPAddress.Any.MapToIPv6().GetAddressBytes();
         BinaryPrimitives.WriteUInt32BigEndian(address.AsSpan(12), offset);
         Schema.FreeVirtualIPs.Put(_store, new FreeVirtualIP { IP = address, IsCounter = true });

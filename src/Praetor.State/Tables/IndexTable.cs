@@ -1,3 +1,4 @@
+using Praetor.Model.Catalog;
 using Praetor.Model.Operations;
 using Praetor.State.Store;
 
@@ -127,5 +128,18 @@ internal static class IndexTable
 
     private static string SpaceOf(string peer) => peer.Length == 0 ? LocalPeer : peer;
 
-    private static string KindName(string kind) => kind.Length == 0 ? "typical" : kind;
+    /// <summary>A registration can have any kind, and the index of a kind is never removed: so unknown kinds share one.</summary>
+    private static string KindName(string kind) =>
+        kind switch
+        {
+            ServiceKinds.Typical => "typical",
+            ServiceKinds.ConnectProxy
+            or ServiceKinds.MeshGateway
+            or ServiceKinds.TerminatingGateway
+            or ServiceKinds.IngressGateway
+            or ServiceKinds.ApiGateway
+            or KindConnectEnabled
+            or KindDestination => kind,
+            _ => "unknown",
+        };
 }

@@ -1,3 +1,5 @@
+using System.Net;
+using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Encoded;
@@ -106,6 +108,26 @@ public sealed class VirtualIPTests
         Register(Native("a"));
         Register(Native("b"));
         Assert.Equal((true, true), (HasAddress("a"), HasAddress("b")));
+    }
+
+    /// <summary>Bug: the entry ended every server, also at each start. Most released addresses are lost, so one token can use up the range.</summary>
+    [Fact]
+    public void Service_gets_no_address_when_the_range_is_used_up()
+    {
+        var counter = new FreeVirtualIP
+        {
+            IP = IPAddress.Parse("::ffff:15.255.255.252").GetAddressBytes(),
+            IsCounter = true,
+        };
+        var records = _state.Now.EncodeRecords(_state.Index).SelectMany(static it => it.ToArray());
+        var restore = _state.Store.BeginRestore();
+        restore.Read([.. records, (byte)MessageType.FreeVirtualIP, .. WireRecords.Encode(counter)]);
+        restore.Commit();
+
+        Register(Native("a"));
+        Register(Native("b"));
+
+        Assert.Equal((true, false), (HasAddress("a"), HasAddress("b")));
     }
 
     private static NodeService Native(string name) =>
