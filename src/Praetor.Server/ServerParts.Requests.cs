@@ -108,7 +108,7 @@ internal sealed partial class ServerParts
         new ProxyReportHandlers(_seams.Lan, _store, Raft, _seams.Time).AddTo(methods);
         new ExportHandlers(_queries, _settings).AddTo(methods);
         _authority.AddTo(methods, _queries);
-        new CoordinateHandlers(_coordinates, _queries, _store, _seams.Servers).AddTo(methods);
+        new CoordinateHandlers(_coordinates, _proposals, _queries, _store, _seams.Servers).AddTo(methods);
         new PreparedQueryHandlers(_proposals, _queries, _store, _directory, _seams.Ids).AddTo(methods);
         var failover = new QueryFailover(
             _directory,

@@ -72,7 +72,7 @@ internal sealed partial class ServerParts
         Metrics = new ServerMetrics(seams.Meters, settings.Datacenter, seams.Time);
         _journal = new JournalRecorder(settings.Journal, new JournalFile(seams.Disk, Logger<JournalFile>()));
         Raft = CreateRaft(raftOptions);
-        var quota = new StateQuota(_store, settings.StateBytesMax, seams.Time, Logger<StateQuota>());
+        var quota = new StateQuota(_store, _lockDelays, settings.StateBytesMax, seams.Time, Logger<StateQuota>());
         _proposals = new Proposals(Raft, quota);
         _forwarding = CreateForwarding();
         _intentions = new IntentionMigration(_store, _proposals, _directory, _forwarding, settings);

@@ -3,6 +3,7 @@ using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Limits;
 using Praetor.Model.Rpc;
 using Praetor.Server.Requests;
+using Praetor.Server.Sessions;
 using Praetor.State;
 
 namespace Praetor.Server.Commands;
@@ -16,11 +17,13 @@ namespace Praetor.Server.Commands;
 /// and the others go on. A write that enlarges no record always passes. See docs/decisions/0010-a-quota-for-the-state.md.
 /// </remarks>
 /// <param name="store">The leader's state.</param>
+/// <param name="lockDelays">Count as state: they outlast the keys that a session deletes.</param>
 /// <param name="quotaBytes">As <see cref="StateStore.Bytes"/> counts them.</param>
 /// <param name="time">For the cost of trials, and the rate of warnings.</param>
 /// <param name="logger">Names the writers that are refused.</param>
 internal sealed partial class StateQuota(
     StateStore store,
+    LockDelays lockDelays,
     long quotaBytes,
     TimeProvider time,
     ILogger<StateQuota> logger
@@ -48,6 +51,8 @@ internal sealed partial class StateQuota(
             "The servers' state has reached its quota: delete keys or services, or raise limits.state_max_size_mb"
         );
 
+    private long Bytes => store.Bytes + lockDelays.Bytes;
+
     private long ReserveBytes => quotaBytes / 4;
 
     private long ShareBytes => ReserveBytes / 8;
@@ -61,7 +66,7 @@ internal sealed partial class StateQuota(
     {
         meter.CreateObservableGauge(
             "praetor.server.state.size",
-            () => store.Bytes,
+            () => Bytes,
             "By",
             "About how much memory the state takes"
         );
@@ -84,7 +89,7 @@ internal sealed partial class StateQuota(
         var admission = TryAdmitUnmeasured(command.Length) ?? TryAdmit(writer, GrowthOf(command));
         if (admission is not { Account: null } && _warnings.TryTake())
         {
-            LogExceeded(logger, store.Bytes >> 20, quotaBytes >> 20, writer.Name, refused: admission is null);
+            LogExceeded(logger, Bytes >> 20, quotaBytes >> 20, writer.Name, refused: admission is null);
         }
 
         return admission;
@@ -112,17 +117,21 @@ internal sealed partial class StateQuota(
     private Admission? TryAdmitUnmeasured(long commandBytes)
     {
         var bytes = commandBytes * GrowthFactorMax;
+        var delayBytes = lockDelays.Bytes;
         lock (_gate)
         {
-            return store.Bytes + _unapplied + bytes <= quotaBytes / 2 ? AdmitBelowQuotaLocked(bytes) : null;
+            return store.Bytes + delayBytes + _unapplied + bytes <= quotaBytes / 2
+                ? AdmitBelowQuotaLocked(bytes)
+                : null;
         }
     }
 
     private Admission? TryAdmit(Writer writer, long bytes)
     {
+        var delayBytes = lockDelays.Bytes;
         lock (_gate)
         {
-            var excess = store.Bytes + _unapplied + bytes - quotaBytes;
+            var excess = store.Bytes + delayBytes + _unapplied + bytes - quotaBytes;
             if (excess <= 0)
             {
                 return AdmitBelowQuotaLocked(bytes);

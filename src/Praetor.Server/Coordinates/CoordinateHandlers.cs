@@ -1,8 +1,10 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Coordinates;
 using Praetor.Model.Coordinates;
+using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Catalog;
+using Praetor.Server.Commands;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
 using Praetor.State;
@@ -11,17 +13,19 @@ namespace Praetor.Server.Coordinates;
 
 /// <summary>Network coordinates, from which round-trip times are estimated: <c>Coordinate.*</c>.</summary>
 /// <param name="pending">The coordinates that wait to be written.</param>
+/// <param name="proposals">Writes the coordinates that count for a quota.</param>
 /// <param name="queries">Runs the reads.</param>
 /// <param name="store">Has the names of the nodes.</param>
 /// <param name="servers">The servers of all datacenters, from the pool between them.</param>
 internal sealed class CoordinateHandlers(
     PendingCoordinates pending,
+    Proposals proposals,
     BlockingQuery queries,
     StateStore store,
     Func<IReadOnlyList<ServerCoordinate>> servers
 )
 {
-    // Consul's limits for the segments of an agent's configuration. The leader writes coordinates itself, outside of the state's quota.
+    // Consul's limits for the segments of an agent's configuration.
     private const int SegmentsMax = 64;
     private const int SegmentLengthMax = 64;
 
@@ -33,14 +37,12 @@ internal sealed class CoordinateHandlers(
         table.Add(CoordinateMethods.Node, AnsweredBy.UpToDateServer, NodeAsync);
     }
 
-    /// <summary>Accepts a coordinate. It is written later, in a batch, and the sender does not wait for that.</summary>
-    private ValueTask<RpcResult<EmptyReply>> UpdateAsync(
+    /// <summary>Accepts a coordinate. It is usually written later, in a batch, and the sender does not wait for that.</summary>
+    private async ValueTask<RpcResult<EmptyReply>> UpdateAsync(
         CoordinateUpdateRequest request,
         Caller caller,
         CancellationToken cancellationToken
-    ) => ValueTask.FromResult(Update(request, caller));
-
-    private RpcResult<EmptyReply> Update(CoordinateUpdateRequest request, Caller caller)
+    )
     {
         if (request.Coord?.ToPlace() is not { IsFinite: true } place)
         {
@@ -57,26 +59,27 @@ internal sealed class CoordinateHandlers(
             return denial;
         }
 
-        if (!caller.Rights.AllowsEverything && request.Segment.Length > 0 && !HasRoomForSegment(request))
+        var coordinate = new Coordinate
+        {
+            Node = request.Node,
+            Segment = request.Segment,
+            Coord = request.Coord,
+        };
+        var stored = store.View().NodeCoordinates(null, request.Node).Value;
+        if (caller.Rights.AllowsEverything || stored.Any(it => it.Segment == request.Segment))
+        {
+            pending.Add(coordinate);
+            return new EmptyReply();
+        }
+
+        if (request.Segment.Length > SegmentLengthMax || (request.Segment.Length > 0 && stored.Count >= SegmentsMax))
         {
             return RpcError.Invalid($"A node has at most {SegmentsMax} segments of {SegmentLengthMax} characters");
         }
 
-        pending.Add(
-            new Coordinate
-            {
-                Node = request.Node,
-                Segment = request.Segment,
-                Coord = request.Coord,
-            }
-        );
-        return new EmptyReply();
+        // A batch is written outside of the state's quota, so the caller itself proposes a coordinate that enlarges the state.
+        return await proposals.ProposeListAsync(MessageType.CoordinateBatchUpdate, [coordinate], cancellationToken);
     }
-
-    private bool HasRoomForSegment(CoordinateUpdateRequest request) =>
-        request.Segment.Length <= SegmentLengthMax
-        && store.View().NodeCoordinates(null, request.Node).Value.Count(it => it.Segment != request.Segment)
-            < SegmentsMax;
 
     private ValueTask<RpcResult<IReadOnlyList<DatacenterMap>?>> ListDatacentersAsync(
         EmptyRequest request,

@@ -1,3 +1,5 @@
+using System.Buffers.Binary;
+using System.Security.Cryptography;
 using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Loops;
 
@@ -10,30 +12,39 @@ namespace Praetor.Server.Sessions;
 /// <remarks>Written by the apply loop and read by requests, under a lock of its own.</remarks>
 internal sealed class LockDelays(TimeProvider time)
 {
+    // An entry of the table, and the free room beside it.
+    private const int DelayBytes = 160;
+
     /// <summary>Longer delays are reduced to this one.</summary>
     public static readonly TimeSpan DelayMax = TimeSpan.FromSeconds(60);
 
     // How far the clocks of two servers may differ without shortening a delay.
     private static readonly TimeSpan ClockSkewMax = TimeSpan.FromMinutes(1);
 
-    // Guards the two fields below.
+    // Guards the fields below.
     private readonly Lock _gate = new();
 
     // Until is a timestamp of this server; InvalidatedAt is by the clock of the leader.
-    private readonly Dictionary<ByteString, (long Until, DateTimeOffset? InvalidatedAt, TimeSpan Length)> _delays = [];
+    private readonly Dictionary<UInt128, (long Until, DateTimeOffset? InvalidatedAt, TimeSpan Length)> _delays = [];
     private int _countAfterScan;
+    private long _scannedAt = time.GetTimestamp();
 
-    /// <summary>How many delays are kept, with past ones that are not removed yet.</summary>
-    public int Count
+    /// <summary>About how much memory the delays take. Past ones count for at most <see cref="DelayMax"/> more.</summary>
+    public long Bytes
     {
         get
         {
+            var now = time.GetTimestamp();
             lock (_gate)
             {
-                return _delays.Count;
+                RemovePastLocked(now);
+                return (long)_delays.Count * DelayBytes;
             }
         }
     }
+
+    /// <summary>The memory of all delays that were ever armed. Only for the apply loop, which learns from it what an entry has added.</summary>
+    public long ArmedBytes { get; private set; }
 
     /// <summary>Forbids locking the key for a while from now, unless the invalidation is long past: a start applies the log again.</summary>
     /// <param name="key">The key whose holder was invalidated.</param>
@@ -48,10 +59,12 @@ internal sealed class LockDelays(TimeProvider time)
 
         var now = time.GetTimestamp();
         var length = delay < DelayMax ? delay : DelayMax;
+        var hash = HashOf(key);
+        ArmedBytes += DelayBytes;
         lock (_gate)
         {
             RemovePastLocked(now);
-            _delays[key] = (time.TimestampAfter(length), invalidatedAt, length);
+            _delays[hash] = (time.TimestampAfter(length), invalidatedAt, length);
         }
     }
 
@@ -61,11 +74,12 @@ internal sealed class LockDelays(TimeProvider time)
     /// <remarks>An earlier lock passed the leader's check before the invalidation was applied. The old holder may still act, so the delay stays.</remarks>
     public void Locked(ByteString key, DateTimeOffset? lockedAt)
     {
+        var hash = HashOf(key);
         lock (_gate)
         {
-            if (_delays.TryGetValue(key, out var delay) && lockedAt - delay.InvalidatedAt >= delay.Length)
+            if (_delays.TryGetValue(hash, out var delay) && lockedAt - delay.InvalidatedAt >= delay.Length)
             {
-                _delays.Remove(key);
+                _delays.Remove(hash);
             }
         }
     }
@@ -73,16 +87,18 @@ internal sealed class LockDelays(TimeProvider time)
     /// <summary>Whether the key may not be locked now.</summary>
     public bool IsDelayed(ByteString key)
     {
+        var hash = HashOf(key);
         lock (_gate)
         {
-            return _delays.TryGetValue(key, out var delay) && time.GetTimestamp() < delay.Until;
+            return _delays.TryGetValue(hash, out var delay) && time.GetTimestamp() < delay.Until;
         }
     }
 
     private void RemovePastLocked(long now)
     {
-        // Only when the table has doubled, so that the scan costs no more than the additions that made it grow.
-        if (_delays.Count < 64 || _delays.Count < 2 * _countAfterScan)
+        // When the table has doubled, so that the scan costs no more than the additions that made it grow.
+        // And once a minute, because past delays would otherwise keep the state above its quota.
+        if (_delays.Count < Math.Max(64, 2 * _countAfterScan) && time.GetElapsedTime(_scannedAt, now) < DelayMax)
         {
             return;
         }
@@ -95,9 +111,13 @@ internal sealed class LockDelays(TimeProvider time)
             }
         }
 
-        _countAfterScan = _delays.Count;
+        (_countAfterScan, _scannedAt) = (_delays.Count, now);
 
         // A scan also visits the places of removed entries.
         _delays.TrimExcess();
     }
+
+    /// <summary>A delay outlasts its key, which can be long. The hash is cryptographic, so that nobody can delay the key of another.</summary>
+    private static UInt128 HashOf(ByteString key) =>
+        BinaryPrimitives.ReadUInt128LittleEndian(SHA256.HashData(key.Span));
 }

@@ -1,4 +1,5 @@
 using Praetor.Acl.Tokens;
+using Praetor.Foundation.Text;
 using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
@@ -224,6 +225,39 @@ public sealed class StateQuotaTests : IAsyncLifetime
         Assert.Null(await RegisterAsync(OnNode with { Check = check with { Status = HealthStatus.Critical } }));
     }
 
+    /// <summary>Bug: the delays of deleted keys counted for nothing, and each kept its whole key.</summary>
+    [Fact]
+    public async Task Lock_delays_use_up_the_share_of_their_writer_only()
+    {
+        await FillAsync("a", _token);
+        var (token, rounds) = (await TokenForAsync(""), 0);
+
+        while (await LeaveLockDelaysAsync($"k{rounds}/", token) is null)
+        {
+            Assert.InRange(++rounds, 0, 100);
+        }
+
+        Assert.NotEqual(0, rounds);
+        Assert.Null(await PutAsync("b", await TokenForAsync("b")));
+    }
+
+    /// <summary>Bug: the leader wrote all coordinates in its own name, so they had no quota.</summary>
+    [Fact]
+    public async Task Full_state_takes_no_coordinate_in_a_new_segment()
+    {
+        var request = new CoordinateUpdateRequest
+        {
+            Token = _token,
+            Node = "a",
+            Coord = new() { Vec = new double[8] },
+        };
+        Assert.Null(await ErrorOfAsync(CoordinateMethods.Update, request));
+        await Task.WhenAll(Enumerable.Range(0, 2 * QuotaRecords).Select(i => PutAsync($"m{i}", Management)));
+
+        Assert.Null(await ErrorOfAsync(CoordinateMethods.Update, request));
+        Assert.Equal(StateQuota.Exceeded, await ErrorOfAsync(CoordinateMethods.Update, request with { Segment = "s" }));
+    }
+
     [Fact]
     public async Task Coordinate_with_a_long_segment_is_refused()
     {
@@ -301,6 +335,44 @@ public sealed class StateQuotaTests : IAsyncLifetime
                 )
             ),
         };
+
+    /// <summary>Locks new keys with a session that deletes them, and destroys it.</summary>
+    private async Task<RpcError?> LeaveLockDelaysAsync(string prefix, string token)
+    {
+        var session = new Session
+        {
+            Node = "a",
+            Behavior = "delete",
+            LockDelay = GoDuration.FromSeconds(60),
+        };
+        var request = new SessionRequest
+        {
+            Token = token,
+            Op = SessionOp.Create,
+            Session = session,
+        };
+        var id = await _server.CallAsync(SessionMethods.Apply, request);
+        var locks = Enumerable
+            .Range(0, 16)
+            .Select(i => new TxnOp
+            {
+                KV = new()
+                {
+                    Verb = KvOp.Lock,
+                    Entry = new() { Key = $"{prefix}{i}", Session = id },
+                },
+            });
+        var error = await ErrorOfAsync(TxnMethods.Apply, new TxnRequest { Token = token, Ops = [.. locks] });
+        await _server.CallAsync(
+            SessionMethods.Apply,
+            request with
+            {
+                Op = SessionOp.Destroy,
+                Session = new() { ID = id },
+            }
+        );
+        return error;
+    }
 
     /// <returns>How many keys were written.</returns>
     private async Task<int> FillAsync(string prefix, string token)

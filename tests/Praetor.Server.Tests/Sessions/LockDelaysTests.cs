@@ -53,6 +53,18 @@ public sealed class LockDelaysTests
         Assert.Equal(isDelayed, delays.IsDelayed("k"));
     }
 
+    [Fact]
+    public void Past_delays_stop_counting_although_no_other_is_armed()
+    {
+        var delays = new LockDelays(_clock);
+        delays.Arm("k", TimeSpan.FromSeconds(15));
+        Assert.NotEqual(0, delays.Bytes);
+
+        _clock.Advance(LockDelays.DelayMax);
+
+        Assert.Equal(0, delays.Bytes);
+    }
+
     /// <summary>Bug: when long delays had all but filled the table, it was scanned for each short one.</summary>
     [Fact]
     public void Past_delays_are_removed_in_few_scans()
@@ -60,12 +72,12 @@ public sealed class LockDelaysTests
         var (delays, scans) = (new LockDelays(_clock), 0);
         for (var key = 0; key < 4000; key++)
         {
-            var before = delays.Count;
+            var before = delays.Bytes;
 
             // 919 is one of the capacities of a dictionary.
             delays.Arm($"{key}", key < 918 ? LockDelays.DelayMax : TimeSpan.FromMilliseconds(1));
             _clock.Advance(TimeSpan.FromMilliseconds(1));
-            scans += delays.Count > before ? 0 : 1;
+            scans += delays.Bytes > before ? 0 : 1;
         }
 
         Assert.InRange(scans, 1, 5);
