@@ -16,6 +16,9 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
     // Longer names are encoded on the heap.
     private const int NameBytesOnStack = 256;
 
+    // Of a name in a denial. Less than other errors quote, because a caller without any right can get one for each operation of a transaction.
+    private const int ShownMax = 1024;
+
     /// <summary>Allows everything: for every request while access control is off.</summary>
     public static Authorizer ManageAll { get; } =
         new(
@@ -82,7 +85,7 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
 
     /// <summary>The same for a key, which may have any bytes.</summary>
     public RpcError? Require(AclResource resource, AclAccess access, ReadOnlySpan<byte> name) =>
-        Allows(resource, access, name) ? null : Denial(resource, access, Encoding.UTF8.GetString(name));
+        Allows(resource, access, name) ? null : Denial(resource, access, name);
 
     /// <summary>For a large request that is not decoded yet: null if the token may write anything, or read the tokens that it replicates.</summary>
     public RpcError? RequireForLargeRequest() =>
@@ -97,8 +100,6 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
     /// <summary>The error that names this token and the permission that it lacks, with Consul's text.</summary>
     public RpcError Denial(AclResource resource, AclAccess access, string name = "")
     {
-        // The caller chooses the name, and quoting can make it four times as long.
-        const int ShownMax = 1024;
         var on =
             resource.HasNames && name.Length > 0 ? $" on {GoQuote.Quote(name[..Math.Min(name.Length, ShownMax)])}" : "";
         var lack = $"lacks permission '{resource.Name}:{access.Name}'{on}";
@@ -107,6 +108,10 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
             : $"token with AccessorID '{AccessorId}' {lack}";
         return new RpcError(RpcErrorKind.PermissionDenied, $"{WellKnownErrors.PermissionDenied}: {text}");
     }
+
+    /// <summary>The same for a key, of which only what is shown is decoded.</summary>
+    public RpcError Denial(AclResource resource, AclAccess access, ReadOnlySpan<byte> name) =>
+        Denial(resource, access, Encoding.UTF8.GetString(name[..Math.Min(name.Length, ShownMax)]));
 
     /// <summary>Whether an answer that was decided with the other authorizer is right for this one too.</summary>
     public bool HasSameRules(Authorizer other) => Rules.HasSameRules(other.Rules);

@@ -1,4 +1,3 @@
-using System.Text;
 using Praetor.Acl.Tokens;
 using Praetor.Model.Rpc;
 
@@ -11,7 +10,7 @@ public static class KeyRights
     public static RpcError? RequireTreeWrite(this Authorizer rights, ReadOnlySpan<byte> prefix) =>
         rights.AllowsPrefix(AclResource.Key, AclAccess.Write, prefix)
             ? null
-            : rights.Denial(AclResource.Key, AclAccess.Write, Encoding.UTF8.GetString(prefix));
+            : rights.Denial(AclResource.Key, AclAccess.Write, prefix);
 
     /// <summary>Without <c>enable_key_list_policy</c> everyone may list, and gets the keys that the token may read.</summary>
     public static RpcError? RequireKeyList(this Authorizer rights, ReadOnlySpan<byte> prefix, AclSettings settings) =>

@@ -91,7 +91,7 @@ public sealed record PolicyTemplate
 
     /// <summary>The rules for a name. The name is escaped, so one that was stored without validation cannot add rules.</summary>
     public string Render(string name) =>
-        Template.Replace(Variable, GoQuote.Quote(name)[1..^1], StringComparison.Ordinal);
+        Template.Replace(Variable, GoQuote.QuoteWhole(name)[1..^1], StringComparison.Ordinal);
 
     private static string Write(string kind, string name = Variable) =>
         $"\n{kind} \"{name}\" {{\n\tpolicy = \"write\"\n}}";

@@ -59,7 +59,10 @@ public sealed class CatalogApi
     public async Task<NodeServiceList?> MergedServiceAsync(string node, string id, CancellationToken cancellationToken)
     {
         var request = ApiRequest
-            .Get("/v1/catalog/node-services/" + GoUrl.Segment(node), new() { Filter = $"ID == {GoQuote.Quote(id)}" })
+            .Get(
+                "/v1/catalog/node-services/" + GoUrl.Segment(node),
+                new() { Filter = $"ID == {GoQuote.QuoteWhole(id)}" }
+            )
             .With("merge-central-config", "");
         return (await _transport.SendAsync(request, cancellationToken)).Read(RecordOrNull<NodeServiceList>).Value;
     }

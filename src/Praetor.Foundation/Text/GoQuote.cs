@@ -9,19 +9,42 @@ namespace Praetor.Foundation.Text;
 /// </summary>
 public static class GoQuote
 {
-    /// <summary>The text in double quotes, with what cannot be printed escaped.</summary>
-    public static string Quote(string text) => Quote(text, '"', isAscii: false);
+    // Far more than a person reads. A caller chooses most texts that errors quote, and an escape has up to ten characters.
+    private const int ShownLengthMax = 4096;
 
-    /// <summary>The text in the given quotes.</summary>
+    /// <summary>
+    /// For errors and log lines: the text in double quotes, with what cannot be printed escaped. A long one is cut, and three dots follow the
+    /// quotes. Use <see cref="QuoteWhole"/> for what a program will read.
+    /// </summary>
+    public static string Quote(string text) => Quote(text, '"', isAscii: false, ShownLengthMax);
+
+    /// <summary>The same for a key. Bytes that are no UTF-8 become U+FFFD, and those that are not shown are not decoded.</summary>
+    public static string Quote(ReadOnlySpan<byte> key)
+    {
+        var quoted = Quote(Encoding.UTF8.GetString(key[..Math.Min(key.Length, ShownLengthMax)]));
+        return key.Length > ShownLengthMax && quoted[^1] == '"' ? quoted + "..." : quoted;
+    }
+
+    /// <summary>The text in double quotes, however long it is.</summary>
+    public static string QuoteWhole(string text) => Quote(text, '"', isAscii: false);
+
+    /// <summary>The whole text in the given quotes.</summary>
     /// <param name="text">A <see cref="GoString"/>; a byte that is not UTF-8 is written as <c>\xff</c>.</param>
     /// <param name="quote">A double or a single quote.</param>
     /// <param name="isAscii">Whether every character above ASCII is escaped too.</param>
-    public static string Quote(string text, char quote, bool isAscii)
+    public static string Quote(string text, char quote, bool isAscii) => Quote(text, quote, isAscii, int.MaxValue);
+
+    private static string Quote(string text, char quote, bool isAscii, int lengthMax)
     {
-        var quoted = new StringBuilder(text.Length + 2).Append(quote);
+        var quoted = new StringBuilder(Math.Min(text.Length, lengthMax) + 2).Append(quote);
         var at = 0;
         foreach (var rune in text.EnumerateRunes())
         {
+            if (quoted.Length > lengthMax)
+            {
+                return quoted.Append(quote).Append("...").ToString();
+            }
+
             if (GoString.EscapedByte(text[at]) is { } escaped)
             {
                 quoted.Append(CultureInfo.InvariantCulture, $"\\x{escaped:x2}");

@@ -129,7 +129,7 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
         {
             if (operation.KV is { Value: { } value } kv && value.Length > settings.KvValueSizeMax)
             {
-                return $"Value for key {GoQuote.Quote(kv.Key.ToString())} is too large ({value.Length} > {settings.KvValueSizeMax} bytes)";
+                return $"Value for key {GoQuote.Quote(kv.Key.Span)} is too large ({value.Length} > {settings.KvValueSizeMax} bytes)";
             }
         }
 

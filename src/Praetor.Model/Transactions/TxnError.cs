@@ -7,9 +7,16 @@ namespace Praetor.Model.Transactions;
 [JsonRecord]
 public sealed partial record TxnError
 {
+    // Room for three quoted texts. Some of Consul's errors repeat a name without quotes, and each operation can fail.
+    private const int LengthMax = 16 * 1024;
+
     /// <summary>Which one, from 0.</summary>
     public int OpIndex { get; init; }
 
-    /// <summary>The reason, in Consul's text.</summary>
-    public string What { get; init; } = "";
+    /// <summary>The reason, in Consul's text. A very long one is cut.</summary>
+    public string What
+    {
+        get;
+        init => field = value[..Math.Min(value.Length, LengthMax)];
+    } = "";
 }

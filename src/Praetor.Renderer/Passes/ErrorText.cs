@@ -47,7 +47,7 @@ internal static partial class ErrorText
     /// <summary>Where the cause shows a secret as it is, which can be anywhere, or a value that a function may have made of one.</summary>
     private static IEnumerable<Range> SecretRanges(string cause, string expression, List<string> secrets)
     {
-        foreach (var secret in secrets.SelectMany(static it => (string[])[it, GoQuote.Quote(it)[1..^1]]))
+        foreach (var secret in secrets.SelectMany(static it => (string[])[it, GoQuote.QuoteWhole(it)[1..^1]]))
         {
             for (var end = 0; cause.IndexOf(secret, end, StringComparison.Ordinal) is >= 0 and var at; )
             {

@@ -13,6 +13,9 @@ internal readonly record struct CallHeader(ulong Sequence, string Method, string
     // The W3C's present form has 55 characters. A longer one is ignored: the header is kept while its call waits, and counts for no budget.
     private const int TraceParentLengthMax = 256;
 
+    // Longer than any method's name. The reply repeats the name of an unknown one outside of the budgets, so it is cut.
+    private const int MethodLengthMax = 256;
+
     public void Write(ref MsgPackWriter writer)
     {
         writer.WriteMapHeader(TraceParent is null ? 2 : 3);
@@ -31,6 +34,7 @@ internal readonly record struct CallHeader(ulong Sequence, string Method, string
     public static CallHeader Read(ReadOnlySpan<byte> bytes)
     {
         var (_, sequence, method, traceParent) = HeaderFields.Read(bytes);
+        method = method[..Math.Min(method.Length, MethodLengthMax)];
         return new CallHeader(sequence, method, traceParent?.Length > TraceParentLengthMax ? null : traceParent);
     }
 }

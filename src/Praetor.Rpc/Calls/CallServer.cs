@@ -76,7 +76,7 @@ internal sealed class CallServer(
             }
 
             answered?.Invoke(error.Length > 0);
-            error = error[..Math.Min(error.Length, CallLimits.ErrorLengthMax)];
+            error = Cut(error);
             await SendAsync(stream, new ReplyHeader(error, header.Sequence, header.Method), reply, late);
             decoded.TryResize(0);
             reply.Clear();
@@ -87,6 +87,8 @@ internal sealed class CallServer(
             }
         }
     }
+
+    private static string Cut(string error) => error[..Math.Min(error.Length, CallLimits.ErrorLengthMax)];
 
     private int Limited(int bytesMax) => FirstCallArrived is null ? bytesMax : CallLimits.FirstCallBytesMax;
 
@@ -130,7 +132,7 @@ internal sealed class CallServer(
         var error = await AnswerAsync(method, request, messages, reply, late);
         if (error is not null)
         {
-            span?.SetStatus(ActivityStatusCode.Error, error.Text);
+            span?.SetStatus(ActivityStatusCode.Error, Cut(error.Text));
         }
 
         return error;

@@ -221,7 +221,7 @@ internal sealed class TxnHandlers(
             { KV: { Entry.Key.IsEmpty: true, Verb: not KvOp.DeleteTree } } => "Must provide key",
             _ when denial is not null => denial.Text,
             { KV: { Verb: KvOp.Lock, Entry.Key: var key } } when lockDelays.IsDelayed(key) =>
-                $"failed to lock key {GoQuote.Quote(key.ToString())} due to lock delay",
+                $"failed to lock key {GoQuote.Quote(key.Span)} due to lock delay",
             _ => null,
         };
 }

@@ -18,7 +18,7 @@ internal static class TxnKv
     private static bool TryRead(TxnRun run, TxnKvOp operation)
     {
         var wanted = operation.Entry;
-        var key = GoQuote.Quote(wanted.Key.ToString());
+        var key = GoQuote.Quote(wanted.Key.Span);
         switch (operation.Verb)
         {
             case KvOp.Get:
@@ -64,7 +64,7 @@ internal static class TxnKv
     private static bool TryWrite(TxnRun run, StateTransaction writes, TxnKvOp operation)
     {
         var entry = operation.Entry;
-        var key = GoQuote.Quote(entry.Key.ToString());
+        var key = GoQuote.Quote(entry.Key.Span);
         switch (operation.Verb)
         {
             case KvOp.Set:

@@ -102,7 +102,7 @@ public sealed class Spew
         else
         {
             var isQuoted = type.Kind == GoKind.String && type.Methods?.Find("String") is null;
-            _output.AppendBounded(isQuoted ? GoQuote.Quote(TextOf(value)) : TextOf(value));
+            _output.AppendBounded(isQuoted ? GoQuote.QuoteWhole(TextOf(value)) : TextOf(value));
         }
 
         _output.Append(type.Kind == GoKind.Pointer ? ")" : "");

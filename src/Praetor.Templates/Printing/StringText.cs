@@ -9,7 +9,7 @@ internal static class StringText
     public static string? Format(string text, Directive directive) =>
         directive.Verb.Value switch
         {
-            'v' when directive.IsGoSyntax => directive.Pad(GoQuote.Quote(Cut(text, directive.Precision))),
+            'v' when directive.IsGoSyntax => directive.Pad(GoQuote.QuoteWhole(Cut(text, directive.Precision))),
             'v' or 's' => directive.Pad(Cut(text, directive.Precision)),
             'q' => directive.Pad(Quoted(Cut(text, directive.Precision), directive)),
             'x' or 'X' => directive.Pad(

@@ -144,7 +144,7 @@ internal sealed class DemoCluster : IDisposable
     {
         var path = Path.Combine(_folder.FullName, name);
         var text = $"""
-            node_name = "{name}", data_dir = {GoQuote.Quote(path)}, bind_addr = "127.0.0.1"
+            node_name = "{name}", data_dir = {GoQuote.QuoteWhole(path)}, bind_addr = "127.0.0.1"
             retry_join = [{string.Join(
                 ", ",
                 Servers.Where(it => it.Name != name).Select(static it => $"\"127.0.0.1:{it.Port + 1}\"")

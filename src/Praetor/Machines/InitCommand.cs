@@ -105,7 +105,7 @@ internal sealed class InitCommand : SetUpCommand
             );
             var settings = $$"""
                 bootstrap_expect = 1
-                addresses { http = {{GoQuote.Quote(address)}} }
+                addresses { http = {{GoQuote.QuoteWhole(address)}} }
                 ports { http = 8500 }
                 performance { raft_multiplier = 1 }
                 acl { tokens { initial_management = "{{management}}" } }

@@ -34,9 +34,9 @@ internal sealed record MachineFiles
 
     private string OwnSettings =>
         $"""
-            node_name  = {Quote(Node)}
-            data_dir   = {Quote(DataFolder)}
-            bind_addr  = {Quote(Bind)}
+            node_name  = {QuoteWhole(Node)}
+            data_dir   = {QuoteWhole(DataFolder)}
+            bind_addr  = {QuoteWhole(Bind)}
             """;
 
     /// <summary>Runs one attempt at a time, and removes what a failed one has written.</summary>
@@ -111,12 +111,12 @@ internal sealed record MachineFiles
         await WriteAsync(
             Secrets,
             $$"""
-            encrypt = {{Quote(admission.GossipKey)}}
+            encrypt = {{QuoteWhole(admission.GossipKey)}}
             acl {
               tokens {
-                agent = {{Quote(admission.AgentToken)}}
+                agent = {{QuoteWhole(admission.AgentToken)}}
                 # For this agent alone, while no server can check a token: praetor status, reload, leave.
-                agent_recovery = {{Quote(new RandomIdSource().NewUuid())}}
+                agent_recovery = {{QuoteWhole(new RandomIdSource().NewUuid())}}
               }
             }
 
@@ -183,9 +183,9 @@ internal sealed record MachineFiles
         $$"""
             # Written once, by `praetor init` or `praetor join`. Edit it like any other configuration.
             {{OwnSettings}}
-            datacenter = {{Quote(admission.Datacenter)}}
-            domain     = {{Quote(admission.Domain)}}
-            retry_join = [{{string.Join(", ", (admission.Servers ?? []).Select(static it => Quote(it)))}}]
+            datacenter = {{QuoteWhole(admission.Datacenter)}}
+            domain     = {{QuoteWhole(admission.Domain)}}
+            retry_join = [{{string.Join(", ", (admission.Servers ?? []).Select(static it => QuoteWhole(it)))}}]
             machines { remember_servers = true }
             ui_config { enabled = true }
             ports { grpc = 8502 }
@@ -196,7 +196,7 @@ internal sealed record MachineFiles
             }
             tls {
               internal_rpc {
-                ca_file                = {{Quote(PathOf(Invitations.AuthorityFile))}}
+                ca_file                = {{QuoteWhole(PathOf(Invitations.AuthorityFile))}}
                 verify_outgoing        = true
                 verify_server_hostname = true
               }
@@ -209,12 +209,12 @@ internal sealed record MachineFiles
             server = true
             auto_encrypt { allow_tls = true }
             journal { keep_values = [""] }
-            machines { ca_key_file = {{Quote(PathOf(AuthorityKey))}} }
+            machines { ca_key_file = {{QuoteWhole(PathOf(AuthorityKey))}} }
             tls {
               internal_rpc {
                 # The server writes and renews this file.
-                cert_file       = {{Quote(Path.Combine(DataFolder, "server.pem"))}}
-                key_file        = {{Quote(Path.Combine(DataFolder, "server.pem"))}}
+                cert_file       = {{QuoteWhole(Path.Combine(DataFolder, "server.pem"))}}
+                key_file        = {{QuoteWhole(Path.Combine(DataFolder, "server.pem"))}}
                 verify_incoming = true
               }
             }

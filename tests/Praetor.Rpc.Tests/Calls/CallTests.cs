@@ -401,6 +401,21 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
         Assert.Equal(RpcError.PermissionDenied.Text, ReplyHeader.Read(header.Span).Error);
     }
 
+    /// <summary>Bug: the reply repeated a megabyte outside of the budgets.</summary>
+    [Fact]
+    public async Task Reply_repeats_only_the_start_of_an_unknown_method()
+    {
+        var message = new ArrayBufferWriter<byte>();
+        var writer = new MsgPackWriter(message);
+        new CallHeader(1, new string('m', 10_000)).Write(ref writer);
+        writer.WriteMapHeader(0);
+        await _connection.WriteAsync(message.WrittenMemory, _stop.Token);
+
+        var header = await new MessageReader(_connection).ReadAsync(CallLimits.HeaderBytesMax, _stop.Token);
+
+        Assert.InRange(header.Length, 1, 1024);
+    }
+
     private async Task SendUnfinishedAsync(int length)
     {
         var message = new ArrayBufferWriter<byte>();

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Bytes;
 using Praetor.Model.Kv;
 using Praetor.Model.Transactions;
 using Praetor.Server.Tests.Running;
@@ -45,6 +46,37 @@ public sealed class TxnHandlersTests
             Assert.Single(response.Errors!).What
         );
     }
+
+    /// <summary>Bug: the error for one long key exhausted the leader's memory.</summary>
+    [Theory]
+    [InlineData(KvOp.Get, 0xff, "\ufffd", 4096)]
+    [InlineData(KvOp.Set, 0xff, "\ufffd", 4096)]
+    [InlineData(KvOp.Set, 0x01, @"\x01", 1024)]
+    public async Task Error_quotes_only_the_start_of_a_long_key(string firstVerb, byte filler, string shown, int count)
+    {
+        await using var server = await RunningServer.StartAsync();
+        var entry = new DirEntry { Key = ByteString.Adopt([.. Enumerable.Repeat(filler, 100_000)]) };
+        var missing = new TxnOp
+        {
+            KV = new TxnKvOp { Verb = KvOp.Get, Entry = entry },
+        };
+
+        var response = await ApplyAsync(server, Kv(firstVerb, "a"), missing);
+
+        Assert.Equal(
+            $"key \"{string.Concat(Enumerable.Repeat(shown, count))}\"... doesn't exist",
+            response.Errors![^1].What
+        );
+    }
+
+    [Fact]
+    public void Error_that_repeats_a_name_without_quotes_is_cut() =>
+        Assert.Equal(
+            16_384,
+            new TxnError { What = new string('n', 100_000) }
+                .What
+                .Length
+        );
 
     private static ulong IndexOf(TxnResponse response) => Assert.Single(response.Results!).KV!.ModifyIndex;
 

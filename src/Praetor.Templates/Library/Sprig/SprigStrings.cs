@@ -81,7 +81,7 @@ internal static class SprigStrings
     private static void AddJoining(FunctionSet sprig) =>
         sprig
             .Add("repeat", static (nint count, string text) => GoStrings.Repeat(text, count))
-            .Add("quote", static (object?[] values) => Spaced(values, GoQuote.Quote))
+            .Add("quote", static (object?[] values) => Spaced(values, GoQuote.QuoteWhole))
             .Add("squote", static (object?[] values) => Spaced(values, static it => $"'{it}'"))
             .Add("cat", static (object?[] values) => Spaced(values, static it => it))
             .Add<nint, string>("indent", Indent)
