@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Runtime.CompilerServices;
+using System.Text;
 using Praetor.Foundation.Text;
 
 namespace Praetor.Foundation.Wire;
@@ -32,6 +33,12 @@ public ref struct MsgPackReader(ReadOnlySpan<byte> source, int depthMax = MsgPac
 
     /// <summary>How deep maps and arrays may nest. Pass it on to read msgpack that is wrapped in a raw string.</summary>
     public int DepthMax { get; } = depthMax;
+
+    /// <summary>
+    /// By how many more bytes the texts may grow when they are encoded again, since U+FFFD takes three bytes for one that is no UTF-8. A text
+    /// that would exceed it gets question marks instead. Null for no limit, which costs no counting.
+    /// </summary>
+    public int? GrowthLeft { get; set; }
 
     /// <summary>How many bytes are read.</summary>
     public int Position { get; private set; }
@@ -198,8 +205,22 @@ public ref struct MsgPackReader(ReadOnlySpan<byte> source, int depthMax = MsgPac
         return GoTime.TryRead(ReadRaw(), out var time) ? time : throw new WireFormatException(start, "no time");
     }
 
-    /// <summary>Reads text; bytes that are no UTF-8 become U+FFFD.</summary>
-    public string ReadString() => TextPool.Get(ReadRaw());
+    /// <summary>Reads text; bytes that are no UTF-8 become U+FFFD, within <see cref="GrowthLeft"/>.</summary>
+    public string ReadString() => GrowthLeft is null ? TextPool.Get(ReadRaw()) : ReadCountedString();
+
+    private string ReadCountedString()
+    {
+        var raw = ReadRaw();
+        var text = TextPool.Get(raw);
+        var growth = Encoding.UTF8.GetByteCount(text) - raw.Length;
+        if (growth > GrowthLeft)
+        {
+            return text.Replace('\ufffd', '?');
+        }
+
+        GrowthLeft -= growth;
+        return text;
+    }
 
     /// <summary>Reads bytes; null for a nil.</summary>
     public byte[]? ReadBytes() => TryReadNil() ? null : ReadRaw().ToArray();

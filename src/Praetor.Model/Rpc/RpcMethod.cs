@@ -41,6 +41,10 @@ public interface IRpcMethodVisitor<out TResult>
 /// <typeparam name="TReply">What is answered.</typeparam>
 public sealed class RpcMethod<TRequest, TReply> : RpcMethod
 {
+    // Budgets count a request as it arrived, so it must not be much longer when it is forwarded or logged. This is enough for two checks
+    // with binary output. A request with more is not refused: an agent of Consul could then not report the status of such checks.
+    private const int TextGrowthMax = 16 * 1024;
+
     internal RpcMethod(string name, WireCodec<TRequest> request, WireCodec<TReply> reply)
         : base(name)
     {
@@ -87,7 +91,11 @@ public sealed class RpcMethod<TRequest, TReply> : RpcMethod
     public TRequest DecodeRequest(ReadOnlySpan<byte> bytes)
     {
         RequestElements.Check(bytes);
-        var reader = new MsgPackReader(bytes, MsgPackReader.RequestDepthMax);
+        var reader = new MsgPackReader(bytes, MsgPackReader.RequestDepthMax)
+        {
+            // A byte grows by two at most, so ordinary requests need no counting.
+            GrowthLeft = bytes.Length > TextGrowthMax / 2 ? TextGrowthMax : null,
+        };
         return RequestCodec.Read(ref reader);
     }
 

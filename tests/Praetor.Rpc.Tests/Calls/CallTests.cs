@@ -416,6 +416,23 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
         Assert.InRange(header.Length, 1, 1024);
     }
 
+    /// <summary>Bug: a follower forwarded three times what it had counted.</summary>
+    [Fact]
+    public void Texts_that_are_no_utf8_grow_only_by_a_constant()
+    {
+        var service = new NodeService { Tags = [.. Enumerable.Repeat(new string('~', 4096), 50), "é\ufffd"] };
+        var sent = WireRecords.Encode(new RegisterRequest { Service = service });
+        sent.AsSpan().Replace((byte)'~', (byte)0xff);
+
+        var decoded = CatalogMethods.Register.DecodeRequest(sent);
+
+        Assert.Equal(sent.Length + 16_384, WireRecords.LengthOf(decoded));
+        Assert.Equal(
+            [new string('\ufffd', 4096), new string('?', 4096), "é\ufffd"],
+            decoded.Service!.Tags!.Distinct(StringComparer.Ordinal)
+        );
+    }
+
     private async Task SendUnfinishedAsync(int length)
     {
         var message = new ArrayBufferWriter<byte>();
