@@ -3,6 +3,7 @@ using Praetor.Acl.Authorizer;
 using Praetor.Acl.Tokens;
 using Praetor.Agent.Caching;
 using Praetor.Agent.Loops;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
@@ -21,6 +22,9 @@ public sealed partial class LeafCache
 {
     // As many as the agent's cache has replies, of some 4 KiB each. At the limit the leaf that was not used for longest is dropped.
     private const int EntriesMax = 8000;
+
+    // A leaf with the longest name takes some 16 KiB, so a small agent gives leaves at most an eighth of its memory.
+    private const int MemoryBytesPerEntry = 128 * 1024;
 
     // A leaf holds its name several times, and a caller may choose any. Four times what DNS allows.
     private const int ServiceLengthMax = 1024;
@@ -55,6 +59,8 @@ public sealed partial class LeafCache
         _following = new ChildTasks(logger);
         _clockWarnings = new RateLimitedLog(time, TimeSpan.FromMinutes(5));
     }
+
+    internal long MemoryBytes { get; init; } = BudgetPool.MemoryBytes;
 
     /// <summary>Follows the roots, once a leaf was asked for, until stopping.</summary>
     public Task RunAsync(CancellationToken stopping) => _following.RunAsync(stopping);
@@ -305,7 +311,7 @@ public sealed partial class LeafCache
             {
                 // Entries in use stay; the limit of connections bounds them.
                 if (
-                    _entries.Count >= EntriesMax
+                    _entries.Count >= Math.Min(EntriesMax, MemoryBytes / MemoryBytesPerEntry)
                     && _entries.MinBy(static it => (it.Value.Users, it.Value.LastUse)) is { Value.Users: 0 } oldest
                 )
                 {

@@ -39,8 +39,26 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
             _world,
             jitter,
             _log.CreateLogger<LeafCache>()
-        );
+        )
+        {
+            MemoryBytes = 1 << 20,
+        };
     }
+
+    [Theory]
+    [InlineData(7, true)]
+    [InlineData(8, false)]
+    public void Agent_keeps_eight_leaves_for_each_MiB(int others, bool isKept) =>
+        Run(async () =>
+        {
+            var first = await IndexAsync();
+            for (var other = 0; other < others; other++)
+            {
+                await _cache.ReadAsync(new LeafQuery { Service = $"s{other}", Token = "" }, default);
+            }
+
+            Assert.Equal(isKept, first == await IndexAsync());
+        });
 
     [Fact]
     public void Callers_who_come_together_share_one_leaf() =>
