@@ -18,7 +18,7 @@ internal sealed class DeltaSession
     private bool _keepsAll;
     private uint _nonce;
 
-    /// <summary>The memory of the names that the proxy has sent or acknowledged, roughly.</summary>
+    /// <summary>The memory of the names that the proxy has sent or was sent, roughly.</summary>
     public long Bytes => _subscriptions.Sum(static it => it?.Bytes ?? 0);
 
     /// <summary>Whether a response is not yet acknowledged.</summary>
@@ -57,8 +57,12 @@ internal sealed class DeltaSession
             OfferRejectedAgain(isChange: true);
         }
 
-        (_resources, _keepsAll) = (resources, isPartial);
+        _keepsAll = isPartial;
+        Hold(resources);
     }
+
+    /// <summary>Lets go of the resources while the proxy waits or is not registered: no lease counts them then.</summary>
+    public void Withdraw() => Hold(null);
 
     /// <summary>The next response, which then counts as sent; null if none is due.</summary>
     public DeltaResponse? Next() =>
@@ -78,6 +82,15 @@ internal sealed class DeltaSession
                                 removes: !_keepsAll && HasCurrentListeners(resources)
                             )
                 );
+
+    private void Hold(ResourceSet? resources)
+    {
+        _resources = resources;
+        for (var type = 0; type < _subscriptions.Length; type++)
+        {
+            _subscriptions[type]?.ForgetAllBut(resources?[(ResourceType)type]);
+        }
+    }
 
     /// <summary>A listener that could not be replaced yet may still use a cluster that is gone.</summary>
     private bool HasCurrentListeners(ResourceSet resources) =>

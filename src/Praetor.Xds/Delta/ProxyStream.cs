@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using Grpc.Core;
 using Praetor.Model.Proxies;
+using Praetor.Rpc.Calls;
 using Praetor.Xds.Resources;
 
 namespace Praetor.Xds.Delta;
@@ -21,6 +22,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
     );
 
     private readonly DeltaSession _session = new();
+    private readonly SendDeadline _deadline = new(server.Time);
     private readonly long _began = server.Time.GetTimestamp();
     private ServedProxy? _proxy;
     private ITimer? _timer;
@@ -87,6 +89,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
     {
         _timer?.Dispose();
         _proxy?.Dispose();
+        _deadline.Dispose();
     }
 
     private void Wake() => _wakes.Writer.TryWrite(true);
@@ -156,14 +159,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
             {
                 // The round does not end while the proxy takes nothing.
                 Publish(proxy, ProxyStatus.Updating, proxy.Notes);
-                await server.PaceAsync(aborted);
-                for (var response = first; response is not null; response = _session.Next())
-                {
-                    await proxy.CheckRightsAsync(aborted);
-                    response.ControlPlane = proxy.IsBuiltIn ? new() { Identifier = ProxyTraffic.ControlPlane } : null;
-                    await responses.WriteAsync(response, proxy.Overrun);
-                }
-
+                await SendAsync(proxy, first, responses, aborted);
                 if (!_hasSent)
                 {
                     _hasSent = true;
@@ -175,8 +171,55 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
                 proxy.Acknowledged(resources);
             }
         }
+        else
+        {
+            _session.Withdraw();
+        }
 
         Report(proxy, proxy.IsWaiting);
+    }
+
+    private async ValueTask SendAsync(
+        ServedProxy proxy,
+        DeltaResponse first,
+        IServerStreamWriter<DeltaResponse> responses,
+        CancellationToken aborted
+    )
+    {
+        try
+        {
+            for (var response = first; response is not null; response = _session.Next())
+            {
+                proxy.CountGrowth(_session.Bytes);
+                if (
+                    ReferenceEquals(response, first)
+                    && server.PaceAsync(_deadline.Token) is { IsCompletedSuccessfully: false } pause
+                )
+                {
+                    await _deadline.WatchAsync(pause, Timeout.InfiniteTimeSpan, [aborted, .. proxy.Overruns]);
+                }
+
+                await proxy.CheckRightsAsync(aborted);
+                response.ControlPlane = proxy.IsBuiltIn ? new() { Identifier = ProxyTraffic.ControlPlane } : null;
+
+                // The port times only large replies, and a small one stalls as well.
+                if (responses.WriteAsync(response, _deadline.Token) is { IsCompletedSuccessfully: false } write)
+                {
+                    await _deadline.WatchAsync(
+                        write,
+                        CallLimits.TakingTimeMax(response.CalculateSize()),
+                        proxy.Overruns
+                    );
+                }
+            }
+        }
+        catch (OperationCanceledException) when (_deadline.Token.IsCancellationRequested)
+        {
+            aborted.ThrowIfCancellationRequested();
+            throw Array.Exists(proxy.Overruns, static it => it.IsCancellationRequested)
+                ? StreamEnds.TooLarge
+                : StreamEnds.Stalled;
+        }
     }
 
     private void Publish(ServedProxy proxy, string state, IReadOnlyList<string> notes)

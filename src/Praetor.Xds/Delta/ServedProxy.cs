@@ -41,6 +41,8 @@ internal sealed class ServedProxy : IDisposable
     private FactLease? _overdue;
     private SessionLimit.Session? _session;
     private IReadOnlyList<CallCount>? _traffic;
+    private (string Service, string Kind) _described = ("", "");
+    private long _streamBytes;
     private bool _wasComplete;
     private bool _isRegistered;
     private (IssuedCert Leaf, string SigningKeyId) _acknowledged = (IssuedCert.Empty, "");
@@ -89,8 +91,8 @@ internal sealed class ServedProxy : IDisposable
     /// <summary>Whether an answer that it needs is still to come, as of the last update.</summary>
     public bool IsWaiting { get; private set; }
 
-    /// <inheritdoc cref="FactLease.Overrun"/>
-    public CancellationToken Overrun => _resources?.Overrun ?? CancellationToken.None;
+    /// <summary>The <see cref="FactLease.Overrun"/> of the stream's token, and that of the registration's.</summary>
+    public CancellationToken[] Overruns => [_registrations.Overrun, _resources?.Overrun ?? CancellationToken.None];
 
     public static bool MayServeAny(Authorizer rights) => rights.AllowsAny(AclResource.Service, AclAccess.Write);
 
@@ -120,24 +122,33 @@ internal sealed class ServedProxy : IDisposable
         Notes = found.Notes;
         _isRegistered =
             registration is not null && (registration == _registration || await TryFollowAsync(registration, aborted));
+
+        // Not at once: a proxy that is registered again is absent for a moment, and its queries should go on.
+        if (!_isRegistered && waited >= ChangeWaitMax)
+        {
+            Unfollow();
+        }
+
         var state = _isRegistered ? _resources?.Read() : null;
         IsWaiting = state is not { IsWaiting: false, Value: not null };
         _wasComplete |= !IsWaiting;
         state =
             ReadOverdue(IsWaiting && _isRegistered && waited >= (_wasComplete ? ChangeWaitMax : FirstWaitMax)) ?? state;
-        if (
-            _registrations.IsBeyondShare(streamBytes + (2 * (_traffic ?? []).Sum(static it => it.Size())))
-            || _resources?.IsBeyondShare(0) == true
-        )
-        {
-            _isRegistered = false;
-            throw StreamEnds.TooLarge;
-        }
-
+        CheckShare(streamBytes);
         Notes = state?.Notes ?? Notes;
         return state is not { IsWaiting: false, Value: ResourceSet resources } ? null
             : resources.Refusal is { } refusal ? throw StreamEnds.Refused(refusal)
             : (resources, state.IsPartial);
+    }
+
+    /// <summary>Counts the names of a response before it is sent: a proxy that does not answer causes no further update.</summary>
+    /// <exception cref="RpcException">The token takes more than its share.</exception>
+    public void CountGrowth(long streamBytes)
+    {
+        if (streamBytes > _streamBytes)
+        {
+            CheckShare(streamBytes);
+        }
     }
 
     /// <summary>Called before each response: the watch of a token is a moment late.</summary>
@@ -177,8 +188,8 @@ internal sealed class ServedProxy : IDisposable
         {
             ID = Id,
             Node = _node.Length > 0 ? _node : _server.NodeName,
-            Service = _registration?.Identity ?? "",
-            Kind = _registration?.Service.Kind ?? "",
+            Service = _described.Service,
+            Kind = _described.Kind,
             Build = _build,
             SigningKeyID = _acknowledged.SigningKeyId,
             ValidBefore = _acknowledged.Leaf.ValidBefore,
@@ -189,17 +200,37 @@ internal sealed class ServedProxy : IDisposable
     {
         if (_isRegistered && _node.Length == 0 && _reader is { } reader && _registration is { } registration)
         {
-            _server.Kept.Keep(
-                Id,
-                _server.Facts.Follow(ResourcesOf(registration), reader.Secret, reader.Rights, static () => { })
-            );
+            var kept = _server.Facts.Follow(ResourcesOf(registration), reader.Secret, reader.Rights, static () => { });
+
+            // Its fact contains the registration.
+            kept.Held = _registrations.Held;
+            _server.Kept.Keep(Id, kept);
         }
 
         _session?.Dispose();
+        Unfollow();
+        _registrations.Dispose();
+    }
+
+    private void Unfollow()
+    {
         _overdue?.Dispose();
         _resources?.Dispose();
         _reader?.Dispose();
-        _registrations.Dispose();
+        (_registration, _overdue, _resources, _reader) = (null, null, null, null);
+    }
+
+    private void CheckShare(long streamBytes)
+    {
+        _streamBytes = streamBytes;
+        if (
+            _registrations.IsBeyondShare(streamBytes + (2 * (_traffic ?? []).Sum(static it => it.Size())))
+            || _resources?.IsBeyondShare(0) == true
+        )
+        {
+            _isRegistered = false;
+            throw StreamEnds.TooLarge;
+        }
     }
 
     private async ValueTask<bool> TryFollowAsync(ProxyRegistration registration, CancellationToken aborted)
@@ -216,6 +247,7 @@ internal sealed class ServedProxy : IDisposable
         using var old = _resources;
         using var oldOverdue = _overdue;
         (_registration, _reader, _overdue, _wasComplete) = (registration, reader, null, false);
+        _described = (registration.Identity, registration.Service.Kind);
         _resources = _server.Facts.Follow(ResourcesOf(registration), reader.Secret, reader.Rights, _wake);
 
         // Before the old resources are released, so that the queries which both need go on.

@@ -20,6 +20,8 @@ internal static class StreamEnds
     public static RpcException TooLarge =>
         Of(StatusCode.ResourceExhausted, "the proxies of this token take more than their share of the agent's memory");
 
+    public static RpcException Stalled => Of(StatusCode.DeadlineExceeded, "the proxy has not taken a response in time");
+
     public static RpcException LongName => Of(StatusCode.InvalidArgument, "the node's ID or name is too long");
 
     public static RpcException TooOld(string version) =>

@@ -3,10 +3,10 @@ using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Delta;
 
-/// <summary>One response that was sent.</summary>
+/// <summary>One response to send.</summary>
 internal sealed record Update(string Nonce, IReadOnlyList<XdsResource> Changed, IReadOnlyList<string> Removed);
 
-/// <summary>What a proxy wants and has of one type of resources. Pure.</summary>
+/// <summary>What a proxy wants and has of one type of resources. Of earlier resources it keeps only names and versions. Pure.</summary>
 internal sealed class Subscription
 {
     // A string and its place in a set.
@@ -18,13 +18,13 @@ internal sealed class Subscription
     private readonly bool _wantsAll;
     private readonly HashSet<string> _wanted = new(StringComparer.Ordinal);
 
-    // The version of each resource that the proxy has acknowledged, or had when it connected.
+    // The version of each resource that the proxy was sent, or had when it connected.
     private readonly Dictionary<string, string> _versions = new(StringComparer.Ordinal);
 
-    // Are sent even if the proxy has their version.
+    // Are sent even if the proxy has their version. Only names that have a version, so that they are counted.
     private readonly HashSet<string> _again = new(StringComparer.Ordinal);
 
-    private Update? _pending;
+    private Unanswered? _pending;
     private bool _isAnswered;
     private bool _isPaused;
 
@@ -76,16 +76,29 @@ internal sealed class Subscription
         }
 
         SendAgain(request.Subscribe);
+        if (request.Unsubscribe.Count > 0)
+        {
+            _pending?.Changed.RemoveAll(name => !Wants(name));
+            _pending?.Removed.RemoveAll(name => !Wants(name));
+            Trim();
+        }
     }
 
     public void SendAgain(IEnumerable<string> names)
     {
         foreach (var name in names.Where(Wants))
         {
-            _again.Add(name);
             _settled = null;
+            if (_versions.ContainsKey(name))
+            {
+                _again.Add(name);
+            }
         }
     }
+
+    /// <summary>Drops its reference to earlier resources, which would last for as long as a response is not acknowledged.</summary>
+    public void ForgetAllBut(IReadOnlyDictionary<string, XdsResource>? resources) =>
+        _settled = _settled?.Resources == resources ? _settled : null;
 
     /// <summary>Ends the pause after a rejection.</summary>
     /// <param name="isChange">Whether there are other resources now. Then a rejection that is still on its way begins no pause.</param>
@@ -125,7 +138,9 @@ internal sealed class Subscription
 
         _again.Clear();
         (_isAnswered, _isPendingOutdated) = (true, false);
-        return _pending = new Update(nextNonce(), changed, removed);
+        changed.ForEach(resource => SetVersion(resource.Name, resource.Version));
+        _pending = new Unanswered(nextNonce(), changed.ConvertAll(static it => it.Name), removed);
+        return new Update(_pending.Nonce, changed, removed);
     }
 
     private bool IsDue(XdsResource resource) =>
@@ -137,7 +152,7 @@ internal sealed class Subscription
 
     private bool Wants(string name) => _wantsAll || _wanted.Contains(name);
 
-    private void Conclude(Update update, Rejection? rejection)
+    private void Conclude(Unanswered update, Rejection? rejection)
     {
         _pending = null;
 
@@ -146,16 +161,25 @@ internal sealed class Subscription
         if (rejection is not null)
         {
             (_isPaused, _settled) = (!_isPendingOutdated, null);
+            update.Changed.ForEach(name => SetVersion(name, UnknownVersion));
         }
-
-        foreach (var resource in update.Changed.Where(resource => Wants(resource.Name)))
+        else if (update.Removed.Count > 0)
         {
-            SetVersion(resource.Name, rejection is null ? resource.Version : UnknownVersion);
+            update.Removed.ForEach(name => SetVersion(name, null));
+            Trim();
         }
+    }
 
-        foreach (var name in rejection is null ? update.Removed : [])
+    /// <summary>Collections keep the room of removed names, which is no longer counted.</summary>
+    private void Trim()
+    {
+        if (_wanted.Capacity + _versions.Capacity > 4 * (_wanted.Count + _versions.Count))
         {
-            SetVersion(name, null);
+            _wanted.TrimExcess();
+            _versions.TrimExcess();
+            _again.TrimExcess();
+            _pending?.Changed.TrimExcess();
+            _pending?.Removed.TrimExcess();
         }
     }
 
@@ -170,4 +194,6 @@ internal sealed class Subscription
     }
 
     private static long BytesOf(string text) => BytesPerName + (2L * text.Length);
+
+    private sealed record Unanswered(string Nonce, List<string> Changed, List<string> Removed);
 }

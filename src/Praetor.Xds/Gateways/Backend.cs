@@ -38,6 +38,8 @@ internal sealed record BackendPart(ChainQuery Query, UpstreamClusters Clusters) 
         return backend;
     }
 
+    public override long SharedBytesOf(object value) => ((Backend)value).Chain.HeapBytes();
+
     protected override Backend? Render(Snapshot snapshot)
     {
         if (

@@ -21,6 +21,9 @@ internal abstract record Fact
     /// <summary>The length of the texts in it that many facts may repeat. Each read hashes them, and is charged for that.</summary>
     public virtual long TextLength => 0;
 
+    /// <summary>The memory that a value of a part shares with an answer, and keeps when that answer is replaced.</summary>
+    public virtual long SharedBytesOf(object value) => 0;
+
     /// <summary>Whether a new value is no news for the parts that read the old one.</summary>
     public abstract bool IsSame(object before, object after);
 }

@@ -20,7 +20,7 @@ internal delegate Task FollowQuery(FactGraph graph, FactNode node, CancellationT
 /// </remarks>
 /// <param name="site">The agent.</param>
 /// <param name="follow">Asks the queries.</param>
-/// <param name="bytesMax">For all facts and streams. A token may have half of what the others leave.</param>
+/// <param name="bytesMax">For all facts and streams. A token may have half of what the others leave. Replaced values may take a quarter more.</param>
 /// <param name="logger">For bugs.</param>
 internal sealed partial class FactGraph(Site site, FollowQuery follow, long bytesMax, ILogger logger)
 {
@@ -37,7 +37,10 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
     private readonly Dictionary<string, Scope> _scopes = new(StringComparer.Ordinal);
     private readonly Scope _common = new("", Authorizer.DenyAll);
     private readonly List<Scope> _readers = [];
+    private readonly HashSet<FactNode> _tops = [];
+    private readonly ReplacedValues _replaced = new(bytesMax / 4);
     private long _bytes;
+    private long _version;
 
     /// <summary>Runs the queries until stopping.</summary>
     public Task RunAsync(CancellationToken stopping) => _queries.RunAsync(stopping);
@@ -63,9 +66,10 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
             }
 
             top = new FactNode(null, scope, scope) { Wake = wake };
+            _tops.Add(top);
         }
 
-        top.Inputs = [new(Link(top, fact, top.Scope), Nothing)];
+        top.Inputs = [new(Link(top, fact, top.Scope), 0)];
         return new FactLease(this, top);
     }
 
@@ -102,6 +106,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         {
             if (ReferenceEquals(query.State, before))
             {
+                after.Version = ++_version;
                 query.State = after;
                 MarkReadersLocked(query, woken);
 
@@ -127,7 +132,14 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
             top.IsStale = false;
         }
 
-        return Refresh(top.Inputs[0].Key, top.Scope);
+        var state = Refresh(top.Inputs[0].Key, top.Scope);
+        top.Held = state.Footprint;
+        if (_replaced.IsWalkDue)
+        {
+            LimitReplaced();
+        }
+
+        return state;
     }
 
     /// <summary>Sets what a stream holds itself, and says whether its token has more than its share.</summary>
@@ -145,12 +157,30 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         Replace(top, Nothing, []);
         lock (_gate)
         {
+            _tops.Remove(top);
             CountLocked(top, 0);
             if (--top.Scope.Leases == 0)
             {
                 _readers.Remove(top.Scope);
                 ForgetLocked(top.Scope);
             }
+        }
+    }
+
+    private void LimitReplaced()
+    {
+        List<FactNode> ending;
+        lock (_gate)
+        {
+            var scopes = _replaced.IsWalkDue ? _replaced.FindExcess(_tops) : [];
+            ending = [.. _tops.Where(top => scopes.Contains(top.Scope))];
+            ending.ForEach(top => ForgetLocked(top.Scope));
+        }
+
+        foreach (var top in ending)
+        {
+            top.Scope.Overrun.Cancel();
+            top.Wake?.Invoke();
         }
     }
 
@@ -179,7 +209,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
     {
         foreach (var (input, seen) in part.Inputs)
         {
-            if (!ReferenceEquals(Refresh(input, payer), seen))
+            if (Refresh(input, payer).Version != seen)
             {
                 return true;
             }
@@ -205,7 +235,15 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         }
 
         after = part.State is not null && after.IsSameAs(before, fact) ? before : after;
-        Replace(part, after, [.. inputs]);
+        var (seen, sources, at) = (new KeyValuePair<FactNode, long>[inputs.Count], new Footprint?[inputs.Count], 0);
+        foreach (var (input, state) in inputs)
+        {
+            seen[at] = new(input, state.Version);
+            sources[at++] = state.Footprint;
+        }
+
+        after.Footprint ??= after.Value is { } value ? new(after.OwnBytes + fact.SharedBytesOf(value), sources) : null;
+        Replace(part, after, seen);
         return after;
 
         FactState Find(Fact read)
@@ -281,13 +319,19 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         }
     }
 
-    private void Replace(FactNode reader, FactState state, KeyValuePair<FactNode, FactState>[] inputs)
+    private void Replace(FactNode reader, FactState state, KeyValuePair<FactNode, long>[] inputs)
     {
         var dropped = reader.Inputs.Select(static it => it.Key).Except(inputs.Select(static it => it.Key)).ToList();
         var ended = new List<CancellationTokenSource>();
         lock (_gate)
         {
-            (reader.State, reader.Inputs) = (state, inputs);
+            if (reader.Fact is not null && !ReferenceEquals(reader.State, state))
+            {
+                state.Version = ++_version;
+                _replaced.Add(reader.Held == state.Footprint ? null : reader.Held);
+            }
+
+            (reader.State, reader.Inputs, reader.Held) = (state, inputs, state.Footprint);
             CountLocked(reader, PartBytes + state.OwnBytes);
             dropped.ForEach(input => UnlinkLocked(reader, input, ended));
         }
@@ -304,6 +348,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
 
         node.Scope.Nodes.Remove(node.Fact!); // Only facts are read.
         CountLocked(node, 0);
+        _replaced.Add(node.Held);
         if (node.Ended is { } query)
         {
             ended.Add(query);
@@ -357,8 +402,18 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
 /// <summary>Keeps a fact, and all that it reads, up to date for one caller at a time. Disposed once.</summary>
 internal sealed class FactLease(FactGraph graph, FactNode top) : IDisposable
 {
-    /// <summary>Cancelled when answers have taken the token half again beyond its share. A holder that does not read must then dispose it.</summary>
+    /// <summary>
+    /// Cancelled when answers have taken the token half again beyond its share, or it holds too many <see cref="ReplacedValues"/>. A holder that does
+    /// not read must then dispose it.
+    /// </summary>
     public CancellationToken Overrun => top.Scope.Overrun.Token;
+
+    /// <summary>The value that the caller may keep in memory: the last that it has read, unless it sets another.</summary>
+    public Footprint? Held
+    {
+        get => top.Held;
+        set => top.Held = value;
+    }
 
     /// <summary>The present state; parts are rendered now if something has changed.</summary>
     public FactState Read() => graph.Read(top);

@@ -1,6 +1,6 @@
 namespace Praetor.Xds.Snapshots;
 
-/// <summary>What is known of a fact at one moment. It is replaced only by one that differs, so its identity is its version.</summary>
+/// <summary>What is known of a fact at one moment. It is replaced only by one that differs.</summary>
 internal sealed record FactState
 {
     // A note may quote what a client has written.
@@ -29,6 +29,12 @@ internal sealed record FactState
 
     /// <summary>The memory that its own value takes, roughly.</summary>
     public long OwnBytes { get; init; }
+
+    /// <summary>Set by the graph. A reader remembers this and not the state, whose value it would keep in memory.</summary>
+    public long Version { get; set; }
+
+    /// <summary>Set by the graph for the value of a part. A copy that keeps the value keeps this too.</summary>
+    public Footprint? Footprint { get; set; }
 
     public static string Shorten(string note) =>
         note.Length <= NoteLengthMax

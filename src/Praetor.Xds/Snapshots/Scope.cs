@@ -64,8 +64,14 @@ internal sealed class FactNode(Fact? fact, Scope scope, Scope payer)
     /// <summary>Whether something below it has changed since it was last brought up to date.</summary>
     public bool IsStale { get; set; }
 
-    /// <summary>What it has read, in that order, each with the state that it saw.</summary>
-    public KeyValuePair<FactNode, FactState>[] Inputs { get; set; } = [];
+    /// <summary>What it has read, in that order, each with the version that it saw.</summary>
+    public KeyValuePair<FactNode, long>[] Inputs { get; set; } = [];
+
+    /// <summary>The value of a part; at the top, the value that the stream has read last.</summary>
+    public Footprint? Held { get; set; }
+
+    /// <inheritdoc cref="Footprint.Walk"/>
+    public int Walk { get; set; }
 
     public HashSet<FactNode> Readers { get; } = [];
 

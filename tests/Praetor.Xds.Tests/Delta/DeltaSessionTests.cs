@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Envoy.Config.Cluster.V3;
 using Envoy.Config.Listener.V3;
 using Envoy.Config.Route.V3;
@@ -162,6 +163,54 @@ public sealed class DeltaSessionTests
         _session.Receive(new DeltaRequest { TypeUrl = ResourceType.Secret.Url(), Subscribe = { "files" } });
 
         Expect(ResourceType.Secret, "files");
+    }
+
+    /// <summary>Bug: each stream kept another version of a large configuration, until the server had no memory.</summary>
+    [Theory]
+    [InlineData(false, false)]
+    [InlineData(true, false)]
+    [InlineData(true, true)]
+    public void Earlier_resources_are_not_kept(bool isAcknowledged, bool isWithdrawn)
+    {
+        var earlier = Send(isAcknowledged);
+
+        if (isWithdrawn)
+        {
+            _session.Withdraw();
+        }
+        else
+        {
+            _session.Offer(SetOf("cache"), isPartial: false);
+            _session.Next();
+        }
+
+        GC.Collect();
+        Assert.DoesNotContain(earlier, static it => it.IsAlive);
+    }
+
+    [Fact]
+    public void Names_count_before_they_are_acknowledged()
+    {
+        Send(isAcknowledged: false);
+
+        Assert.NotEqual(0, _session.Bytes);
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private WeakReference[] Send(bool isAcknowledged)
+    {
+        var resources = SetOf("db");
+        _session.Offer(resources, isPartial: false);
+        while (_session.Next() is { } response && isAcknowledged)
+        {
+            Answer(response);
+        }
+
+        return
+        [
+            new(resources[ResourceType.Cluster]["db"].Message),
+            new(resources[ResourceType.Listener]["in"].Message),
+        ];
     }
 
     /// <summary>A cluster, a listener that changes with it, and routes that do not.</summary>

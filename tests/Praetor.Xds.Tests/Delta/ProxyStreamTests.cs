@@ -4,18 +4,24 @@ using Praetor.Acl.Tokens;
 using Praetor.Agent;
 using Praetor.Agent.Membership;
 using Praetor.Agent.Telemetry;
+using Praetor.Links;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
 using Praetor.TestKit.Clocks;
 using Praetor.TestKit.Configuration;
 using Praetor.TestKit.Gossip;
 using Praetor.TestKit.Ids;
 using Praetor.TestKit.Signing;
+using Praetor.TestKit.Simulation;
 using Praetor.Xds.Delta;
 using Praetor.Xds.Resources;
 using Xunit;
 
 namespace Praetor.Xds.Tests.Delta;
 
-/// <summary>The proxy sends one request with the recovery token. No loop runs, so no server is called and nothing is sent.</summary>
+/// <summary>The proxy sends one request. Without a <see cref="Gateway"/> it has the recovery token, no server is called and nothing is sent.</summary>
 public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
 {
     private const string NodeId = "6b1d4f9e-0c52-4a7e-9d3b-0d9a6a3b2c11";
@@ -42,7 +48,7 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
             LonePool.Of("alpha", MemberTags.InDatacenter(Config(), NodeId), _clock),
             Wan: null
         );
-        var server = ServerOf(pools);
+        var server = ServerOf(pools, _clock, servers: null);
         await server.Turns.RunAsync("xDS", Secret, TimeSpan.FromSeconds(seconds), Work, ended);
         using var stream = new ProxyStream(server, Secret);
 
@@ -62,12 +68,54 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
         }
     }
 
+    /// <summary>Bug: the stream held its resources for as long as the connection lasted.</summary>
+    [Theory]
+    [InlineData(25, false)]
+    [InlineData(35, true)]
+    public async Task Stream_ends_if_a_small_response_is_not_taken_in_time(int seconds, bool ends)
+    {
+        var (end, _) = await AfterAnHourAsync(new Gateway { Taking = TimeSpan.FromSeconds(seconds) });
+
+        Assert.Equal(ends ? StreamEnds.Stalled.Message : null, end);
+    }
+
+    /// <summary>Bug: it held the last configuration.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Stream_releases_the_facts_of_a_proxy_that_is_gone(bool isDeregistered) =>
+        Assert.Equal((null, !isDeregistered), await AfterAnHourAsync(new Gateway { IsDeregistered = isDeregistered }));
+
     Task<bool> IAsyncStreamReader<DeltaRequest>.MoveNext(CancellationToken cancellationToken) =>
         Task.FromResult(_reads++ == 0);
 
+    private async Task<(string? End, bool FollowsRoots)> AfterAnHourAsync(Gateway gateway)
+    {
+        await using var pools = new AgentPools(
+            LonePool.Of("alpha", MemberTags.InDatacenter(Config(), NodeId), _clock),
+            Wan: null
+        );
+        (string?, bool) outcome = default;
+        gateway.World.Run(
+            async () =>
+            {
+                var server = ServerOf(pools, gateway.World, gateway);
+                using var stream = new ProxyStream(server, Secret);
+                var first = await Task.WhenAny(
+                    server.Facts.RunAsync(CancellationToken.None),
+                    stream.RunAsync(gateway, gateway, CancellationToken.None),
+                    Task.Delay(TimeSpan.FromHours(1), gateway.World)
+                );
+                outcome = (first.Exception?.InnerException?.Message, !gateway.RootsReleased.IsCancellationRequested);
+            },
+            TimeSpan.FromDays(1)
+        );
+        return outcome;
+    }
+
     private static Configuration.AgentConfig Config() => new ScriptedMachine().Load("-dev").Config!;
 
-    private XdsServer ServerOf(AgentPools pools)
+    private XdsServer ServerOf(AgentPools pools, TimeProvider time, IServerLink? servers)
     {
         var tokens = new TokenSeams
         {
@@ -81,8 +129,8 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
         };
         var seams = new AgentSeams
         {
-            Server = null!,
-            Tokens = new TokenResolver(new AclSettings { Enabled = true }, tokens),
+            Server = servers!,
+            Tokens = new TokenResolver(new AclSettings { Enabled = servers is null }, tokens),
             Pools = pools,
             Disk = null,
             Probes = [],
@@ -100,13 +148,80 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
             agent,
             new XdsSeams
             {
-                CountProxies = null,
+                CountProxies = static () => 1,
                 MemoryBytes = 1 << 30,
                 HasIPv6 = false,
-                Time = _clock,
+                Time = time,
                 Random = seams.Random,
                 Loggers = seams.Loggers,
             }
         );
+    }
+
+    /// <summary>A mesh gateway of the catalog, and servers that know only it and the roots, in simulated time.</summary>
+    private sealed class Gateway : IAsyncStreamReader<DeltaRequest>, IServerStreamWriter<DeltaResponse>, IServerLink
+    {
+        private int _reads;
+
+        public SimWorld World { get; } = new(1);
+
+        public TimeSpan Taking { get; init; }
+
+        /// <summary>After a minute.</summary>
+        public bool IsDeregistered { get; init; }
+
+        public CancellationToken RootsReleased { get; private set; }
+
+        public WriteOptions? WriteOptions { get; set; }
+
+        public DeltaRequest Current =>
+            new()
+            {
+                TypeUrl = ResourceType.Cluster.Url(),
+                Node = new()
+                {
+                    Id = "p",
+                    Metadata = new() { Fields = { ["node_name"] = new() { Text = "beta" } } },
+                },
+            };
+
+        public Task<bool> MoveNext(CancellationToken cancellationToken) =>
+            _reads++ == 0 ? Task.FromResult(true) : new TaskCompletionSource<bool>().Task.WaitAsync(cancellationToken);
+
+        public Task WriteAsync(DeltaResponse message) => throw new NotSupportedException();
+
+        public Task WriteAsync(DeltaResponse message, CancellationToken cancellationToken) =>
+            Task.Delay(Taking, World, cancellationToken);
+
+        public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
+            RpcMethod<TRequest, TReply> method,
+            TRequest request,
+            CancellationToken cancellationToken
+        )
+        {
+            var isFirst = request is not QueryOptions { MinQueryIndex: > 0 };
+            await Task.Delay(TimeSpan.FromMinutes(isFirst ? 0 : 1), World, cancellationToken);
+            if (new IndexedCARoots { TrustDomain = "a.consul", Roots = [new() { RootCert = "root" }] } is TReply roots)
+            {
+                RootsReleased = cancellationToken;
+                return roots;
+            }
+
+            if (new ConfigEntryResponse() is TReply noEntry)
+            {
+                return noEntry;
+            }
+
+            var service = new NodeService
+            {
+                ID = "p",
+                Service = "p",
+                Kind = ServiceKinds.MeshGateway,
+            };
+            var node = new NodeServiceList { Services = IsDeregistered && !isFirst ? [] : [service] };
+            return new IndexedNodeServiceList { NodeServices = node } is TReply reply
+                ? RpcResult.Of(reply)
+                : RpcError.Invalid("unknown");
+        }
     }
 }

@@ -142,6 +142,55 @@ public sealed class FactGraphTests : IAsyncDisposable
         Assert.False(next.IsBeyondShare(400 << 20));
     }
 
+    /// <summary>Bug: each lease kept another version of a shared part in memory, and only the latest was counted.</summary>
+    [Theory]
+    [InlineData("is not read", true)]
+    [InlineData("fails", true)]
+    [InlineData("waits", true)]
+    [InlineData("follows", false)]
+    public async Task A_token_that_holds_many_replaced_values_is_overrun(string behaviour, bool isOverrun)
+    {
+        using var other = Follow("other", Authorizer.DenyAll);
+        await AskedAsync();
+        using var first = Follow("few", Authorizer.DenyAll);
+        var (node, _) = await AskedAsync();
+        List<FactLease> leases = [];
+
+        foreach (var word in "abcdefghijkl".Select(char.ToString))
+        {
+            Answer(node, word);
+            leases.Add(_graph.Follow(new Holder(word, behaviour), "few", Authorizer.DenyAll, static () => { }));
+            leases[(behaviour == "is not read" ? ^1 : 0)..].ForEach(static it => it.Read());
+        }
+
+        Assert.Equal((isOverrun, false), (first.Overrun.IsCancellationRequested, other.IsBeyondShare(0)));
+    }
+
+    /// <summary>As streams that are stalled or paced: each has read the same part, and does not read again.</summary>
+    [Theory]
+    [InlineData("aaaaaaaaaaaa", false)]
+    [InlineData("abcdefghijkl", true)]
+    public async Task Each_version_that_leases_have_read_counts_once(string versions, bool isOverrun)
+    {
+        using var current = _graph.Follow(new Large(), "few", Authorizer.DenyAll, static () => { });
+        current.Read();
+        var (node, _) = await AskedAsync();
+
+        foreach (var word in versions.Select(char.ToString))
+        {
+            Answer(node, word);
+            _graph.Follow(new Large(), "few", Authorizer.DenyAll, static () => { }).Read();
+        }
+
+        foreach (var word in "uvwxyz".Select(char.ToString))
+        {
+            Answer(node, word);
+            current.Read();
+        }
+
+        Assert.Equal(isOverrun, current.Overrun.IsCancellationRequested);
+    }
+
     public async ValueTask DisposeAsync()
     {
         await _stopping.CancelAsync();
@@ -176,6 +225,35 @@ public sealed class FactGraphTests : IAsyncDisposable
 
         public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
             throw new NotSupportedException();
+    }
+
+    private sealed record Large : Part<string>
+    {
+        public override string Subject => "the large part";
+
+        public override long BytesMax => ProxyBytesMax;
+
+        protected override string? Render(Snapshot snapshot)
+        {
+            snapshot.Budget.Charge(50 << 20);
+            return snapshot.Require(new Word());
+        }
+    }
+
+    /// <summary>Shows its behaviour when the word is no longer its own.</summary>
+    private sealed record Holder(string Own, string Behaviour) : Part<string>
+    {
+        public override string Subject => "the holder";
+
+        public override long BytesMax => ProxyBytesMax;
+
+        protected override string? Render(Snapshot snapshot) =>
+            (snapshot.Require(new Large()), Behaviour) switch
+            {
+                (var word, "fails") when word != Own => throw new RenderException("refused"),
+                (var word, "waits") when word != Own => snapshot.Require(new RootsQuery())?.Pem,
+                var (word, _) => word,
+            };
     }
 
     private sealed record Capitals : Part<string>
