@@ -97,6 +97,15 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
                 $"{WellKnownErrors.PermissionDenied}: a request of this size needs a token that may write"
             );
 
+    /// <summary>For a write that is not decoded yet: null if it is within the limit, or the token may do everything.</summary>
+    public RpcError? RequireForLongWrite(int length, long limitedMax) =>
+        length <= limitedMax || AllowsEverything
+            ? null
+            : new(
+                RpcErrorKind.PermissionDenied,
+                $"{WellKnownErrors.PermissionDenied}: a write of more than {limitedMax} bytes needs a management token, or a higher limits.txn_max_req_len at the servers"
+            );
+
     /// <summary>The error that names this token and the permission that it lacks, with Consul's text.</summary>
     public RpcError Denial(AclResource resource, AclAccess access, string name = "")
     {

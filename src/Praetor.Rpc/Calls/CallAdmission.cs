@@ -7,7 +7,14 @@ using Praetor.Model.Rpc;
 namespace Praetor.Rpc.Calls;
 
 /// <summary>Why a token may not send a large request; null if it may.</summary>
-public delegate ValueTask<RpcError?> LargeRequestCheck(string token, CancellationToken cancellationToken);
+/// <param name="token">The request's token.</param>
+/// <param name="bytesWritten">The length of a write; 0 for a read.</param>
+/// <param name="cancellationToken">Ends the resolution of the token.</param>
+public delegate ValueTask<RpcError?> LargeRequestCheck(
+    string token,
+    int bytesWritten,
+    CancellationToken cancellationToken
+);
 
 /// <summary>Decides whether the server port takes the requests of one client, before they are decoded. From any thread.</summary>
 /// <param name="Budgets">Shared by all clients.</param>
@@ -23,6 +30,9 @@ internal sealed record CallAdmission(
 {
     // The texts of a read are kept while it waits: as UTF-16, in lower case, and in the keys that it watches.
     private const int CopiesOfRead = 5;
+
+    // A write is kept as it arrived, decoded with its texts as UTF-16, encoded for the leader or the log, and decoded again to be applied.
+    private const int CopiesOfWrite = 5;
 
     public static readonly RpcError Busy = new(RpcErrorKind.RateLimited, WellKnownErrors.RateLimited);
 
@@ -70,10 +80,18 @@ internal sealed record CallAdmission(
         if (
             bytes > CallLimits.WithoutRightsBytesMax
             && DenialOfLarge is not null
-            && await DenialOfLarge(TokenOf(request.Span), cancellationToken) is { } denial
+            && await DenialOfLarge(TokenOf(request.Span), method.IsRead ? 0 : request.Length, cancellationToken)
+                is { } denial
         )
         {
             return (denial, 0);
+        }
+
+        if (!method.IsRead && bytes > claim.BytesFree)
+        {
+            // The copies count only up to a part of the client's share: an operator's longest write must still fit beside its buffer.
+            var withCopies = ((long)request.Length * CopiesOfWrite) + decoded.Bytes;
+            bytes = Math.Max(bytes, Math.Min(withCopies, claim.UsualMax / 2));
         }
 
         if (!claim.TryResize(bytes))

@@ -11,7 +11,7 @@ internal sealed record CallBudgets
     /// <summary>What the connection of a client without a certificate holds at most: TLS, its buffer, and the request after decoding.</summary>
     public const int FirstCallBytes = 6 * CallLimits.FirstCallBytesMax;
 
-    /// <summary>Requests that arrive, and writes until they are answered. Half is the largest request, or nearly 200 of the largest values.</summary>
+    /// <summary>Requests that arrive, and writes until they are answered. Half is the largest request, or some 70 of the largest values.</summary>
     public ByteBudget Requests { get; init; } = new(384 * 1024 * 1024);
 
     /// <summary>Large reads until they are answered: thousands with the longest filters that people were seen to use.</summary>

@@ -45,6 +45,15 @@ public static class CallLimits
     /// <summary>A list of all keys with their values.</summary>
     public const int ReplyBytesMax = 1024 * 1024 * 1024;
 
+    /// <summary>The longest write of a token with limited rights. Every server copies it several times, followers outside of any budget.</summary>
+    /// <param name="memoryBytes">The memory of this server.</param>
+    /// <param name="configuredBytes">The longest value or transaction that the operator allows. It fits, with a MiB for the other fields.</param>
+    public static long LimitedWriteBytesMax(long memoryBytes, ulong configuredBytes) =>
+        Math.Max(
+            Math.Max(WithoutRightsBytesMax, memoryBytes / 256),
+            (long)Math.Min(configuredBytes, RequestBytesMax) + (1024 * 1024)
+        );
+
     /// <summary>How long a caller may take to read a reply of so many bytes.</summary>
     public static TimeSpan TakingTimeMax(int length) =>
         ArrivalTimeMax + TimeSpan.FromSeconds(length / ReplyBytesPerSecondMin);

@@ -14,6 +14,7 @@ using Praetor.Configuration;
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Ids;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
@@ -33,6 +34,7 @@ using Praetor.Platform.Network;
 using Praetor.Platform.ObjectStores;
 using Praetor.Platform.Storage;
 using Praetor.Platform.Tls;
+using Praetor.Rpc.Calls;
 using Praetor.Rpc.Pool;
 using Praetor.Rpc.Port;
 using Praetor.Server;
@@ -280,16 +282,23 @@ internal sealed class ServerRole : IAgentRole
             GossipPackets = _federation is null ? null : _federation.Pool.ServePacketsAsync,
             GossipStream = _federation is null ? null : _federation.Pool.ServeStreamAsync,
             Shares = shares,
-            DenialOfLarge = async (token, cancellationToken) =>
-                (await Tokens.ResolveAsync(token, cancellationToken)).TryGet(out var rights, out var unknown)
-                    ? rights.RequireForLargeRequest()
-                    : unknown,
+            DenialOfLarge = DenialOfLarge(config.Limits),
             HandshakeTimeout = config.Limits.RpcHandshakeTimeout.ToTimeout(),
             ConnectionsPerClientMax = config.Limits.RpcMaxConnectionsPerClient,
             Descriptors = ConnectionDescriptors.LimitOf(loggers),
             Tls = tls.Current,
             Meters = meters,
         };
+
+    private LargeRequestCheck DenialOfLarge(LimitsConfig limits)
+    {
+        var configured = Math.Max(limits.KvMaxValueSize, limits.TxnMaxRequestLength);
+        var limitedMax = CallLimits.LimitedWriteBytesMax(BudgetPool.MemoryBytes, configured);
+        return async (token, bytesWritten, cancellationToken) =>
+            (await Tokens.ResolveAsync(token, cancellationToken)).TryGet(out var rights, out var unknown)
+                ? rights.RequireForLargeRequest() ?? rights.RequireForLongWrite(bytesWritten, limitedMax)
+                : unknown;
+    }
 
     private static ServerSettings SettingsOf(AgentConfig config) =>
         new()

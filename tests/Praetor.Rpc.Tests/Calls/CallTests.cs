@@ -52,7 +52,10 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
                 Replies = _replies,
             },
             IPAddress.Loopback,
-            (token, _) => ValueTask.FromResult(token == "none" ? RpcError.PermissionDenied : null),
+            (token, bytesWritten, _) =>
+                ValueTask.FromResult(
+                    token == "none" || (token == "limited" && bytesWritten > 4 << 20) ? RpcError.PermissionDenied : null
+                ),
             _clock
         );
 
@@ -432,6 +435,33 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
             decoded.Service!.Tags!.Distinct(StringComparer.Ordinal)
         );
     }
+
+    /// <summary>Bug: a write counted once, and a crowd of them exhausted the memory with their copies.</summary>
+    [Theory]
+    [InlineData("none", 16_000, 0, null)]
+    [InlineData("none", 1 << 20, 5 << 20, null)]
+    [InlineData("limited", 4 << 20, 20 << 20, null)]
+    [InlineData("limited", 5 << 20, 0, RpcErrorKind.PermissionDenied)]
+    [InlineData("management", 15 << 20, 24 << 20, null)]
+    [InlineData("management", 30 << 20, 30 << 20, null)]
+    public async Task Long_write_counts_with_its_copies(string token, int length, int held, RpcErrorKind? refusal)
+    {
+        var request = new byte[length];
+        WireRecords.Encode(new KvsRequest { Token = token }).CopyTo(request, 0);
+        using var claim = Admission.NewClaim();
+
+        var error = await Admission.AdmitAsync(KvMethods.Apply, request, default, claim, _stop.Token);
+
+        Assert.Equal((refusal, held), (error?.Kind, (int)_budget.Held));
+    }
+
+    [Theory]
+    [InlineData(768L << 20, 512ul << 10, 4L << 20)]
+    [InlineData(4L << 30, 512ul << 10, 16L << 20)]
+    [InlineData(768L << 20, 8ul << 20, 9L << 20)]
+    [InlineData(768L << 20, ulong.MaxValue, 65L << 20)]
+    public void Limit_of_a_write_grows_with_memory_and_configuration(long memory, ulong configured, long limit) =>
+        Assert.Equal(limit, CallLimits.LimitedWriteBytesMax(memory, configured));
 
     private async Task SendUnfinishedAsync(int length)
     {
