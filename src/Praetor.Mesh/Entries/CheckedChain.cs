@@ -19,14 +19,20 @@ internal sealed class CheckedChain
     // By the first routing entry of the service, so that a result is freed with that entry. From any thread.
     private static readonly ConditionalWeakTable<ConfigEntry, CheckedChain> Kept = [];
 
-    private readonly Dictionary<(string Kind, string Name), ConfigEntry?> _inputs = [];
+    // Null for an entry that did not exist. Weak: a result stays until its chain is checked again, and must not keep entries that were replaced.
+    private readonly Dictionary<(string Kind, string Name), WeakReference<ConfigEntry>?> _inputs;
 
     private CheckedChain(EntrySet entries, string service)
     {
         Service = service;
+        var found = new Dictionary<(string, string), ConfigEntry?>();
         var (chain, compilation) = Compile(
-            new EntrySet((kind, name) => _inputs[(kind, name)] = entries.Find(kind, name), entries.OfKind),
+            new EntrySet((kind, name) => found[(kind, name)] = entries.Find(kind, name), entries.OfKind),
             service
+        );
+        _inputs = found.ToDictionary(
+            static it => it.Key,
+            static it => it.Value is null ? null : new WeakReference<ConfigEntry>(it.Value)
         );
         (Fault, Bytes, StopsConsul) = (compilation.Fault, compilation.Bytes, compilation.StopsConsul);
         (Protocol, IsRouted) = chain is null
@@ -97,5 +103,9 @@ internal sealed class CheckedChain
         _inputs.Keys.Any(input => input.Kind == entry.Kind && NameCase.Same(input.Name, entry.Name));
 
     private bool HoldsIn(EntrySet entries) =>
-        _inputs.All(input => ReferenceEquals(entries.Find(input.Key.Kind, input.Key.Name), input.Value));
+        _inputs.All(input =>
+            entries.Find(input.Key.Kind, input.Key.Name) is { } present
+                ? input.Value is { } weak && weak.TryGetTarget(out var used) && ReferenceEquals(present, used)
+                : input.Value is null
+        );
 }
