@@ -44,7 +44,7 @@ public sealed class AgentCache(
     /// <summary>Each entry keeps its request. One of more bytes, twice the longest filter that people were seen to use, goes to a server.</summary>
     private const int RequestLengthMax = 8 * 1024;
 
-    /// <summary>Of all requests and replies, encoded: with 2 GiB some 100,000 usual instances. At the limit replies are dropped as for the number.</summary>
+    /// <summary>The memory of all requests and replies: with 2 GiB some 60,000 usual instances. At the limit replies are dropped as for the number.</summary>
     private static readonly long BytesMax = Math.Clamp(
         BudgetPool.MemoryBytes / 16,
         32 * 1024 * 1024,
@@ -163,7 +163,7 @@ public sealed class AgentCache(
                 AddLocked(key, entry);
             }
 
-            Measure(key, entry, method.ReplyCodec, reply);
+            Measure(key, entry, method, reply);
         }
 
         return new CachedReply<TReply>(result, Age: null);
@@ -199,7 +199,7 @@ public sealed class AgentCache(
                     var result = await FetchAsync(method, asked, stopping);
                     if (result.TryGet(out var reply, out _) && reply.Index != index)
                     {
-                        Measure(key, entry, method.ReplyCodec, reply);
+                        Measure(key, entry, method, reply);
                     }
 
                     return result;
@@ -286,9 +286,10 @@ public sealed class AgentCache(
     }
 
     /// <summary>Notes the size of an entry's new reply, and drops replies until all fit.</summary>
-    private void Measure<TReply>(CacheKey key, CacheEntry entry, WireCodec<TReply> codec, TReply reply)
+    private void Measure(CacheKey key, CacheEntry entry, RpcMethod method, object? reply)
     {
-        var bytes = key.Request.Length + Math.Max(codec.LengthOf(reply), ReplyCopies.BytesOf(reply));
+        var bytes =
+            key.Request.Length + Math.Max(reply is null ? 0 : method.MemoryOf(reply), ReplyCopies.BytesOf(reply));
         lock (_gate)
         {
             if (_entries.GetValueOrDefault(key) != entry)

@@ -21,7 +21,7 @@ internal abstract class CacheEntry
     /// <summary>When a client last asked for it, as a timestamp. The cache guards it.</summary>
     public long LastUse { get; set; }
 
-    /// <summary>The encoded size of the request and the reply; 0 until there is a reply. The cache guards it.</summary>
+    /// <summary>The memory of the request and the decoded reply; 0 until there is a reply. The cache guards it.</summary>
     public long Bytes { get; set; }
 
     /// <summary>The reply is not wanted any more.</summary>

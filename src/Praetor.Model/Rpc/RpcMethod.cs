@@ -2,6 +2,7 @@ using System.Buffers;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
+using Praetor.Model.PreparedQueries;
 
 namespace Praetor.Model.Rpc;
 
@@ -63,10 +64,17 @@ public sealed class RpcMethod<TRequest, TReply> : RpcMethod
     /// <inheritdoc/>
     public override long MemoryOf(object reply)
     {
-        if (reply is IndexedCheckServiceNodes instances)
+        // Counted by its pieces, a short tag has only 20 of its 32 bytes, and the codec of instances with checks writes them in one piece.
+        switch (reply)
         {
-            // Their codec writes them in one piece.
-            return instances.HeapBytes();
+            case IndexedCheckServiceNodes instances:
+                return instances.HeapBytes();
+            case IndexedServiceNodes instances:
+                return instances.HeapBytes();
+            case IndexedServices services:
+                return services.HeapBytes();
+            case PreparedQueryExecuteResponse result:
+                return result.HeapBytes();
         }
 
         var counter = ReplyCodec.Count((TReply)reply);

@@ -199,10 +199,11 @@ public sealed class AgentCacheTests : IAsyncDisposable
         Assert.Null((await FillAsync("hidden", Services(6))).Age);
     }
 
+    /// <summary>Bug: replies counted by their encoded length, here 3 MB each for 51 MB of memory.</summary>
     [Fact]
     public async Task Oldest_reply_is_dropped_when_all_together_are_too_large()
     {
-        var instance = new ServiceNode { Address = new string('a', 1 << 20) };
+        var instance = new ServiceNode { ServiceTags = [.. Enumerable.Repeat("a", 30_000)] };
         var large = Services(5) with { ServiceNodes = [.. Enumerable.Repeat(instance, 50)] };
 
         foreach (var service in (string[])["a", "b", "c"])
