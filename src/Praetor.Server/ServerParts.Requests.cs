@@ -160,7 +160,7 @@ internal sealed partial class ServerParts
 
     public ServiceSubscriptions CreateSubscriptions()
     {
-        var feeds = new InstanceFeeds(_seams.Time);
+        var feeds = new InstanceFeeds(_settings.MemoryBytes, _seams.Time);
         _store.ObserveInstances(feeds);
         return new ServiceSubscriptions(
             _store,

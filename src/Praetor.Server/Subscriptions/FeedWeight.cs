@@ -1,18 +1,15 @@
-using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
+using Praetor.Model.Subscriptions;
 using Praetor.State;
 
 namespace Praetor.Server.Subscriptions;
 
-/// <summary>An upper estimate, in bytes, of the memory that feeds hold for one log entry beside what the state holds.</summary>
+/// <summary>An estimate, in bytes, of the memory that feeds hold for one log entry beside what the state holds.</summary>
 /// <remarks>It runs in the loop that applies the log. Instances share their node and its list of checks, so each of these is looked at once.</remarks>
 internal static class FeedWeight
 {
     /// <summary>An entry with its task and its lists, and a change.</summary>
     public const int ChangeBytes = 512;
-
-    // A tag of one letter has 2 bytes on the wire and 32 in memory.
-    private const int BytesPerEncodedByte = 16;
 
     /// <param name="writes">Those of the log entry that some feed follows.</param>
     public static long Of(IReadOnlyList<RecordWrite<CheckServiceNode>> writes)
@@ -23,8 +20,26 @@ internal static class FeedWeight
         var present = SetOf(after.Where(part => !before.Contains(part)).SelectMany(RecordsOf));
 
         // A new list of checks mostly has the records of the old one: then only its references count.
-        var replaced = old.Where(present.Add).Sum(record => LengthOf(record, present));
-        return ((long)ChangeBytes * writes.Count) + (sizeof(long) * (long)old.Count) + (BytesPerEncodedByte * replaced);
+        var replaced = old.Where(present.Add).Sum(record => BytesOf(record, present));
+        return ((long)ChangeBytes * writes.Count) + (sizeof(long) * (long)old.Count) + replaced;
+    }
+
+    /// <summary>An instance that leaves a feed counts with all its records, also if the state still has them: no feed may see them being replaced.</summary>
+    public static long OfGone(IEnumerable<List<InstanceChange>> ofFeeds)
+    {
+        List<RecordWrite<CheckServiceNode>>? gone = null;
+        foreach (var changes in ofFeeds)
+        {
+            foreach (var (instance, isGone) in changes)
+            {
+                if (isGone)
+                {
+                    (gone ??= []).Add(new(instance, After: null));
+                }
+            }
+        }
+
+        return gone is null ? 0 : Of(gone);
     }
 
     private static HashSet<object> SetOf(IEnumerable<object> items) => new(items, ReferenceEqualityComparer.Instance);
@@ -38,18 +53,18 @@ internal static class FeedWeight
 
     private static IEnumerable<object> RecordsOf(object part) => part as IEnumerable<object> ?? [part];
 
-    private static long LengthOf(object record, HashSet<object> counted) =>
+    private static long BytesOf(object record, HashSet<object> counted) =>
         record switch
         {
-            Node node => WireRecords.LengthOf(node),
-            NodeService service => WireRecords.LengthOf(service),
+            Node node => node.HeapBytes(),
+            NodeService service => service.HeapBytes(),
             // The checks of an instance share the list of its tags.
-            HealthCheck { ServiceTags: { Count: > 0 } tags } check when !counted.Add(tags) => WireRecords.LengthOf(
+            HealthCheck { ServiceTags: { Count: > 0 } tags } check when !counted.Add(tags) => (
                 check with
                 {
                     ServiceTags = null,
                 }
-            ),
-            _ => WireRecords.LengthOf((HealthCheck)record),
+            ).HeapBytes(),
+            _ => ((HealthCheck)record).HeapBytes(),
         };
 }

@@ -42,11 +42,11 @@ internal sealed class InstanceFeed(FeedSubject subject)
     /// <summary>A cached snapshot of the instances, shared by subscribers that arrive within 10 s; null if there are none that are new enough.</summary>
     public FeedSnapshot? Snapshot { get; set; }
 
-    public void Append(FeedEntry entry)
+    public void Append(FeedEntry entry, IReadOnlyList<InstanceChange> changes)
     {
         var last = _newest;
         _newest = entry;
-        last.Follow(entry);
+        last.Follow(entry, changes);
     }
 
     /// <summary>Frees the entries below a <see cref="FeedEntry.Weight"/>, by dropping the subscribers and the snapshot that lack them.</summary>
@@ -132,18 +132,17 @@ internal sealed record FeedSnapshot(
     long MadeAt
 );
 
-/// <summary>What one log entry did to the instances of a subject.</summary>
+/// <summary>The place in a feed after a log entry that changed instances of its subject.</summary>
 /// <param name="weight">The sum of <see cref="FeedWeight"/> over all feeds, up to and including this log entry.</param>
 /// <param name="index">The log entry's index.</param>
 /// <param name="version">The first version of the state that has the changes.</param>
-/// <param name="changes">The changes; none after the state was replaced, when the list ends.</param>
-internal sealed class FeedEntry(long weight, ulong index, StateVersion version, IReadOnlyList<InstanceChange> changes)
+internal sealed class FeedEntry(long weight, ulong index, StateVersion version)
 {
     private readonly TaskCompletionSource<FeedEntry> _next = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _nextWeight = long.MaxValue;
 
-    /// <summary>Makes the beginning of a new feed. It has no changes, and no subscriber can resume at it.</summary>
-    public static FeedEntry NewFirst() => new(0, 0, default, []);
+    /// <summary>Makes the beginning of a new feed. No subscriber can resume at it.</summary>
+    public static FeedEntry NewFirst() => new(0, 0, default);
 
     public long Weight => weight;
 
@@ -151,7 +150,11 @@ internal sealed class FeedEntry(long weight, ulong index, StateVersion version, 
 
     public StateVersion Version => version;
 
-    public IReadOnlyList<InstanceChange> Changes => changes;
+    /// <summary>
+    /// The changes that lead to <see cref="Next"/>, once that has completed. An entry does not have its own changes: the newest one stays for as
+    /// long as the feed is idle, and would keep instances that are gone.
+    /// </summary>
+    public IReadOnlyList<InstanceChange> NextChanges { get; private set; } = [];
 
     /// <summary>Completes with the next entry, when there is one.</summary>
     public Task<FeedEntry> Next => _next.Task;
@@ -159,8 +162,9 @@ internal sealed class FeedEntry(long weight, ulong index, StateVersion version, 
     /// <summary>Whether it has a next entry, and that one is below a weight.</summary>
     public bool IsBefore(long limit) => _nextWeight < limit;
 
-    public void Follow(FeedEntry next)
+    public void Follow(FeedEntry next, IReadOnlyList<InstanceChange> changes)
     {
+        NextChanges = changes;
         _nextWeight = next.Weight;
         _next.SetResult(next);
     }

@@ -12,17 +12,17 @@ namespace Praetor.Server.Subscriptions;
 /// Comparing the instances each time a watch wakes would need no feeds, but each subscriber would compare for itself, and two log entries in
 /// quick succession would become one event, which Consul's clients never see.
 /// </remarks>
-internal sealed class InstanceFeeds(TimeProvider time) : IRecordObserver<CheckServiceNode>
+internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IRecordObserver<CheckServiceNode>
 {
-    // How far a subscriber may be behind, in the weight of what all feeds got since the first entry that it lacks. So it also bounds the memory of
-    // all feeds together. It is some 20,000 usual changes, or seconds at full speed. A slower subscriber must subscribe again.
-    private const long BehindMax = 128 * 1024 * 1024;
-
-    // The cursors are looked at each time so much was appended, and not for each entry: there may be a hundred thousand.
-    private const long InspectionWeight = BehindMax / 16;
+    // The cursors are looked at so often while the limit's weight is appended, and not for each entry: there may be a hundred thousand.
+    private const int Inspections = 16;
 
     // As in Consul. A client that subscribes again within this time may get an older snapshot and the events since then.
     private static readonly TimeSpan SnapshotAgeMax = TimeSpan.FromSeconds(10);
+
+    // How far a subscriber may be behind, in the weight of what all feeds got since the first entry that it lacks. So it also bounds the memory of
+    // all feeds together. With 1 GiB it is some 30,000 usual changes, or seconds at full speed. A slower subscriber must subscribe again.
+    private readonly long _behindMax = Math.Clamp(memoryBytes / 16, 1024 * 1024, 128 * 1024 * 1024);
 
     // Guards the two fields below, and what the feeds hold.
     private readonly Lock _gate = new();
@@ -119,17 +119,17 @@ internal sealed class InstanceFeeds(TimeProvider time) : IRecordObserver<CheckSe
                 linked += Sort(gateway, concerned, followed);
             }
 
-            AddWeightLocked(FeedWeight.Of(followed) + ((long)FeedWeight.ChangeBytes * linked));
+            // A deleted instance counts among those that are gone.
+            followed.RemoveAll(static write => write.After is null);
+            AddWeightLocked(
+                FeedWeight.Of(followed) + FeedWeight.OfGone(concerned.Values) + ((long)FeedWeight.ChangeBytes * linked)
+            );
             foreach (var (feed, its) in concerned)
             {
                 // An instance can leave as a gateway and come as a proxy in one log entry.
                 feed.Append(
-                    new FeedEntry(
-                        _weight,
-                        index,
-                        version,
-                        linked == 0 ? its : [.. its.OrderByDescending(static it => it.IsGone)]
-                    )
+                    new FeedEntry(_weight, index, version),
+                    linked == 0 ? its : [.. its.OrderByDescending(static it => it.IsGone)]
                 );
                 if (feed.Snapshot is { } snapshot && !IsRecent(snapshot))
                 {
@@ -146,7 +146,9 @@ internal sealed class InstanceFeeds(TimeProvider time) : IRecordObserver<CheckSe
         {
             foreach (var feed in _feeds.Values)
             {
-                feed.Append(new FeedEntry(_weight, 0, default, []));
+                // An entry without changes ends the list. A subscriber that reads nothing never gets there, and would keep the old state's records.
+                feed.Append(new FeedEntry(_weight, 0, default), []);
+                feed.DropBefore(long.MaxValue);
             }
 
             _feeds.Clear();
@@ -157,11 +159,12 @@ internal sealed class InstanceFeeds(TimeProvider time) : IRecordObserver<CheckSe
     /// <summary>The feeds drop a subscriber, because one that reads nothing does not run. One large log entry alone drops none.</summary>
     private void AddWeightLocked(long weight)
     {
-        if ((_weight + weight) / InspectionWeight != _weight / InspectionWeight)
+        var interval = _behindMax / Inspections;
+        if ((_weight + weight) / interval != _weight / interval)
         {
             foreach (var feed in _feeds.Values)
             {
-                feed.DropBefore(_weight - BehindMax);
+                feed.DropBefore(_weight - _behindMax);
             }
         }
 

@@ -132,16 +132,14 @@ internal sealed partial class ServiceSubscriptions(
         }
 
         using var watch = tokens.Watch(request.Token, rights);
-        // The list ends with no changes when the state is replaced.
         while (
-            await NextAsync(cursor, watch, cancellationToken) is { Changes.Count: > 0 } next
+            await NextAsync(cursor, version, rights, watch, cancellationToken) is { } next
             && await tokens.StillHasAsync(request.Token, rights, cancellationToken)
         )
         {
-            var readable = version.Includes(next.Version) ? [] : Readable(next.Changes, rights);
-            if (readable.Count > 0)
+            if (next.Changes.Count > 0)
             {
-                yield return new InstancesChanged(next.Index, readable) { IsBatch = next.Changes.Count > 1 };
+                yield return next;
             }
         }
 
@@ -164,18 +162,24 @@ internal sealed partial class ServiceSubscriptions(
     }
 
     /// <summary>
-    /// Moves the cursor to the next entry, and returns its content without the link to later ones. Null when the subscriber is too far behind,
-    /// this server stops or the token has changed.
+    /// Moves the cursor to the next entry, and returns only the changes that the subscriber lacks and may read: one that stalls must keep no
+    /// others. Null when the subscriber is too far behind, the state was replaced, this server stops or the token has changed.
     /// </summary>
-    private async ValueTask<(ulong Index, StateVersion Version, IReadOnlyList<InstanceChange> Changes)?> NextAsync(
+    private async ValueTask<InstancesChanged?> NextAsync(
         FeedCursor cursor,
+        StateVersion known,
+        Authorizer rights,
         TokenWatch watch,
         CancellationToken cancellationToken
     ) =>
         cursor.Position is { } position
         && await AfterAsync(position, watch, cancellationToken) is { } next
         && cursor.TryMoveTo(next)
-            ? (next.Index, next.Version, next.Changes)
+        && position.NextChanges is { Count: > 0 } changes
+            ? new InstancesChanged(next.Index, known.Includes(next.Version) ? [] : Readable(changes, rights))
+            {
+                IsBatch = changes.Count > 1,
+            }
             : null;
 
     private async ValueTask<FeedEntry?> AfterAsync(

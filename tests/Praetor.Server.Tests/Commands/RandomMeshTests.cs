@@ -71,7 +71,7 @@ public sealed class RandomMeshTests
         var (random, store, feeds, index) = (
             new Random(seed),
             new StateStore(),
-            new InstanceFeeds(TimeProvider.System),
+            new InstanceFeeds(memoryBytes: 2L << 30, TimeProvider.System),
             0UL
         );
         var machine = ConsulLogTests.Machine(store);
@@ -94,7 +94,8 @@ public sealed class RandomMeshTests
                 && cursor.TryMoveTo(next)
             )
             {
-                next.Changes.ToList()
+                position
+                    .NextChanges.ToList()
                     .ForEach(it =>
                         _ = it.IsGone ? followed.Remove(IdOf(it.Instance)) : followed.Add(IdOf(it.Instance))
                     );

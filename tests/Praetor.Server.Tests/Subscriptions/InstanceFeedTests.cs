@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Praetor.Model.Catalog;
 using Praetor.Server.Subscriptions;
 using Praetor.State;
@@ -9,7 +10,7 @@ public sealed class InstanceFeedTests
 {
     private static readonly NodeService Web = new() { Service = "web" };
 
-    private readonly InstanceFeeds _feeds = new(TimeProvider.System);
+    private readonly InstanceFeeds _feeds = new(memoryBytes: 256 << 20, TimeProvider.System);
 
     /// <summary>Bug: a subscriber that read nothing kept every later change in memory, 370 KB for each write of 110 bytes.</summary>
     [Fact]
@@ -19,9 +20,9 @@ public sealed class InstanceFeedTests
         var before = new CheckServiceNode { Service = Web, Checks = [.. Enumerable.Repeat(new HealthCheck(), 48_000)] };
         var after = before with { Checks = [.. before.Checks] };
 
-        await ChangeAsync(current, before, after, count: 340);
-        Assert.NotNull(stalled.Position);
         await ChangeAsync(current, before, after, count: 40);
+        Assert.NotNull(stalled.Position);
+        await ChangeAsync(current, before, after, count: 10);
         Assert.Null(stalled.Position);
     }
 
@@ -100,8 +101,56 @@ public sealed class InstanceFeedTests
         string[] tags = [new('t', 100_000)];
         HealthCheck[] checks = [.. Enumerable.Range(0, 50).Select(_ => new HealthCheck { ServiceTags = tags })];
 
-        Assert.InRange(FeedWeight.Of([new(new() { Checks = checks }, null)]), 16 * 100_000, 16 * 200_000);
+        Assert.InRange(FeedWeight.Of([new(new() { Checks = checks }, null)]), 200_000, 400_000);
     }
+
+    /// <summary>Bug: the newest entry of each idle feed kept its instances, outside of the limit.</summary>
+    [Fact]
+    public async Task Idle_feed_does_not_keep_an_instance_that_is_gone()
+    {
+        var (cursor, instance) = Deregister();
+
+        await AdvanceAsync(cursor);
+        GC.Collect();
+
+        Assert.False(instance.IsAlive);
+        Assert.NotNull(cursor.Position);
+    }
+
+    /// <summary>Bug: its checks did not count, since they were replaced only later, under a name that had no feed.</summary>
+    [Fact]
+    public async Task Instance_that_leaves_a_feed_counts_with_the_records_that_it_keeps()
+    {
+        var (stalled, current) = (Enter("web"), Enter("web"));
+        var before = new CheckServiceNode { Service = Web, Checks = [new() { Output = new string('x', 1 << 20) }] };
+
+        await ChangeAsync(current, before, before with { Service = new() { Service = "other" } }, count: 10);
+
+        Assert.Null(stalled.Position);
+    }
+
+    [Fact]
+    public void Stalled_subscriber_keeps_nothing_of_a_replaced_state()
+    {
+        var stalled = Enter("web");
+
+        _feeds.Replaced();
+
+        Assert.Null(stalled.Position);
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private (FeedCursor Cursor, WeakReference Instance) Deregister()
+    {
+        var cursor = Enter("web");
+        var instance = new CheckServiceNode { Service = Web };
+        _feeds.Changed(1, default, [new(instance, null)], whole: null);
+        return (cursor, new WeakReference(instance));
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static async Task AdvanceAsync(FeedCursor cursor) =>
+        Assert.True(cursor.TryMoveTo(await cursor.Position!.Next));
 
     private static CheckServiceNode Huge() => new() { Service = Web with { Tags = [new string('x', 9 << 20)] } };
 
@@ -112,7 +161,7 @@ public sealed class InstanceFeedTests
         for (var entry = 0; entry < count; entry++)
         {
             _feeds.Changed(1, default, [new(before, after)], whole: null);
-            Assert.True(current.TryMoveTo(await current.Position!.Next));
+            await AdvanceAsync(current);
         }
     }
 }
