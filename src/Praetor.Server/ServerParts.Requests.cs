@@ -165,7 +165,7 @@ internal sealed partial class ServerParts
         return new ServiceSubscriptions(
             _store,
             feeds,
-            new ListSubscriptions(_callers, _queries, _leaving),
+            new ListSubscriptions(_callers, _queries, _settings.MemoryBytes, _leaving),
             Tokens,
             CreateStateWait(),
             _forwarding,

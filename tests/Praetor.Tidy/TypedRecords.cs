@@ -24,9 +24,9 @@ public sealed partial class TypedRecords
         );
     }
 
-    /// <summary>The type itself, the content of an entry except for its bytes, or a method that takes a name.</summary>
+    /// <summary>The type itself, the content of an entry except for its bytes and size, or a method that takes a name.</summary>
     [GeneratedRegex(
-        @"\bEncodedRecord\b|[eE]ntry\??\.Content\b(?!\.Encoded)|\bContent\s*\??\."
+        @"\bEncodedRecord\b|[eE]ntry\??\.Content\b(?!\.Encoded|\.HeapBytes)|\bContent\s*\??\."
             + Methods
             + @"|\."
             + Methods

@@ -35,11 +35,13 @@ public sealed class GrpcClient(
     {
         var service = new Protos.StateChangeSubscription.StateChangeSubscriptionClient(_channels.To(server));
         using var call = service.Subscribe(request.ToMessage(), cancellationToken: cancellationToken);
-        SubscriptionEvent it;
-        do
+        for (var isEnded = false; !isEnded; )
         {
-            yield return it = await NextAsync(call.ResponseStream, cancellationToken);
-        } while (it is not SubscriptionEnd);
+            // Declared in the loop, so that it is not kept while the next event is awaited.
+            var it = await NextAsync(call.ResponseStream, cancellationToken);
+            isEnded = it is SubscriptionEnd;
+            yield return it;
+        }
     }
 
     /// <summary>Calls a method with <see cref="RpcMethod.IsGrpc"/>, and waits without a limit of its own.</summary>

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Microsoft.AspNetCore.Http.Features;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 using Praetor.Grpc.Messages;
@@ -36,57 +37,73 @@ internal sealed class SubscriptionService(ISubscriptions source, RecentReads? re
     {
         // What is there already is sent together: a snapshot has an event for each instance.
         responseStream.WriteOptions = Buffered;
-        var body = context.GetHttpContext().Response.BodyWriter;
-        var aborted = context.CancellationToken;
-        var wanted = request.ToRecord();
-        using var recorded = Record(wanted, context);
+        var http = context.GetHttpContext();
+        var wanted = request.ToRecord() with { Client = http.Connection.RemoteIpAddress };
+        using var recorded = Record(wanted);
+        using var claim = new BudgetClaim(
+            http.Features.GetRequiredFeature<GrpcBudgets>().Replies,
+            wanted.Client,
+            ReplyWriter.SliceLength
+        );
+        var flush = new EventFlush(http.Response.BodyWriter, claim);
+        try
+        {
+            context.Status = await SendAsync(wanted, responseStream, flush, context.CancellationToken);
+        }
+        finally
+        {
+            // The events are freed by now, however long the caller takes.
+            await flush.Pending;
+        }
+    }
+
+    private async Task<Status> SendAsync(
+        SubscribeRequest wanted,
+        IServerStreamWriter<Protos.Event> messages,
+        EventFlush flush,
+        CancellationToken aborted
+    )
+    {
         await using var events = source.SubscribeAsync(wanted, aborted).GetAsyncEnumerator(aborted);
         while (true)
         {
             var next = events.MoveNextAsync();
             if (!next.IsCompleted)
             {
-                // Must not throw: the events cannot be disposed while one is awaited. It ends when the call is aborted.
-                await body.FlushAsync(CancellationToken.None);
+                // Not awaited here: the next event may come while the caller reads nothing, and must be counted then.
+                flush.Begin(CancellationToken.None);
             }
 
             if (!await next)
             {
-                return;
+                return Status.DefaultSuccess;
             }
 
             if (events.Current is SubscriptionEnd end)
             {
-                context.Status = end.Status.ToStatus();
-                return;
+                return end.Status.ToStatus();
             }
 
             var length = LengthOf(events.Current);
             if (length > BatchLengthMax)
             {
-                context.Status = TooLong;
-                return;
+                return TooLong;
             }
 
-            (body as ReplyWriter)?.Reserve(length);
-            await responseStream.WriteAsync(events.Current.ToMessage(), aborted);
-            if (body.UnflushedBytes >= ReplyWriter.SliceLength)
+            await flush.WaitAsync(events.Current);
+            (flush.Body as ReplyWriter)?.Reserve(length);
+            await messages.WriteAsync(events.Current.ToMessage(), aborted);
+            if (flush.Body.UnflushedBytes >= ReplyWriter.SliceLength)
             {
-                await body.FlushAsync(aborted);
+                flush.Begin(aborted);
+                await flush.WaitAsync(events.Current);
             }
         }
     }
 
-    private IDisposable? Record(SubscribeRequest request, ServerCallContext context) =>
+    private IDisposable? Record(SubscribeRequest request) =>
         request.Topic is SubscriptionTopic.ServiceHealth or SubscriptionTopic.ServiceHealthConnect
-            ? reads?.Hold(
-                new(
-                    ReadSubject.Service,
-                    request.Key,
-                    ReaderEntry.Agent,
-                    context.GetHttpContext().Connection.RemoteIpAddress
-                )
-            )
+            ? reads?.Hold(new(ReadSubject.Service, request.Key, ReaderEntry.Agent, request.Client))
             : null;
 
     /// <summary>Measured before the message is made: each instance repeats the checks of its node, so a short write can change gigabytes.</summary>

@@ -95,6 +95,7 @@ internal sealed partial class GrpcApplication(
             return;
         }
 
+        context.Features.Set(budgets);
         metrics.StreamOpened();
         try
         {

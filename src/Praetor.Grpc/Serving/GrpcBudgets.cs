@@ -2,7 +2,7 @@ using Praetor.Foundation.Limits;
 
 namespace Praetor.Grpc.Serving;
 
-/// <summary>The memory that the large messages of all calls of a server may hold.</summary>
+/// <summary>The memory that the large messages of all calls of a server may hold. A call with a stream of replies has it as a feature.</summary>
 internal sealed record GrpcBudgets
 {
     /// <summary>Requests above <see cref="GrpcMethods.SmallLengthMax"/>: 64 of the longest logins, which are far longer than usual ones.</summary>

@@ -26,8 +26,9 @@ internal sealed class ReplyWriter(IHttpResponseBodyFeature body, BudgetClaim cla
     // A slice of buffered messages and one more small message are outside of the budget.
     private const int FreeLength = 2 * SliceLength;
 
+    public static readonly Status NoRoom = new(StatusCode.ResourceExhausted, "too many bytes of replies at once");
+
     private static readonly PipeOptions Unbounded = new(pauseWriterThreshold: 0, resumeWriterThreshold: 0);
-    private static readonly Status NoRoom = new(StatusCode.ResourceExhausted, "too many bytes of replies at once");
 
     // Gives its memory back after each flush: a subscription lasts for days, and must not keep that of its largest message.
     private readonly Pipe _unsent = new(Unbounded);

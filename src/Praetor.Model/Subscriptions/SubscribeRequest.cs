@@ -1,3 +1,5 @@
+using System.Net;
+
 namespace Praetor.Model.Subscriptions;
 
 /// <summary>Asks a server for the instances of a service and for each change of them from then on.</summary>
@@ -23,6 +25,9 @@ public sealed record SubscribeRequest
 
     /// <summary>Where the request is to be answered; empty for the server's own datacenter.</summary>
     public string Datacenter { get; init; } = "";
+
+    /// <summary>The address whose share of the budgets the subscription uses. It is not sent: the server that receives the request sets it.</summary>
+    public IPAddress? Client { get; init; }
 }
 
 /// <summary>What can be subscribed to, with the numbers and names of Consul's protocol.</summary>

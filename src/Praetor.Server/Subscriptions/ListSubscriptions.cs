@@ -1,5 +1,7 @@
 using System.Runtime.CompilerServices;
 using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Limits;
+using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Rpc;
@@ -13,8 +15,23 @@ namespace Praetor.Server.Subscriptions;
 /// Serves the topics of configuration entries and of the names of services. Each subscription is a blocking query whose answers are compared, so
 /// rights, turns and restores are handled as for any read. Changes in quick succession can become one event.
 /// </summary>
-internal sealed class ListSubscriptions(CallerRights callers, BlockingQuery queries, CancellationToken stopping)
+internal sealed class ListSubscriptions(
+    CallerRights callers,
+    BlockingQuery queries,
+    long memoryBytes,
+    CancellationToken stopping
+)
 {
+    // Some 80 names. So a subscription to one entry is not refused.
+    private const int SeenBytesFree = 8 * 1024;
+
+    private static readonly SubscriptionEnd NoRoom = new(
+        new CallStatus(CallCode.ResourceExhausted, "too many subscriptions to long lists")
+    );
+
+    // For what all subscribers have seen: with 1 GiB, some 80 lists of 10,000 names.
+    private readonly ByteBudget _budget = new(memoryBytes / 8);
+
     private readonly MethodEntry<ConfigEntryQuery, IndexedConfigEntries> _entries = new(
         ConfigEntryMethods.List,
         AnsweredBy.AnyServer,
@@ -74,17 +91,18 @@ internal sealed class ListSubscriptions(CallerRights callers, BlockingQuery quer
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        var seen = new Seen();
+        using var claim = new BudgetClaim(_budget, request.Client, SeenBytesFree);
+        var seen = new Seen(claim);
         while (!stopping.IsCancellationRequested)
         {
             var isFirst = seen.Index == 0;
-            var (next, error) =
+            var next =
                 request.Topic == SubscriptionTopic.ServiceList
                     ? await NextNamesAsync(request, seen, cancellationToken)
                     : await NextEntriesAsync(request, seen, cancellationToken);
-            if (error is not null)
+            if (next is SubscriptionEnd)
             {
-                yield return new SubscriptionEnd(new CallStatus(CallCode.Unknown, error.Text));
+                yield return next;
                 yield break;
             }
 
@@ -107,7 +125,7 @@ internal sealed class ListSubscriptions(CallerRights callers, BlockingQuery quer
         yield return new SubscriptionEnd(ServiceSubscriptions.ShuttingDown);
     }
 
-    private async ValueTask<(SubscriptionEvent? Next, RpcError? Error)> NextEntriesAsync(
+    private async ValueTask<SubscriptionEvent?> NextEntriesAsync(
         SubscribeRequest request,
         Seen seen,
         CancellationToken cancellationToken
@@ -129,19 +147,22 @@ internal sealed class ListSubscriptions(CallerRights callers, BlockingQuery quer
             )
         )
         {
-            return (null, error);
+            return new SubscriptionEnd(new CallStatus(CallCode.Unknown, error.Text));
         }
 
         var changes = seen.Advance(
             reply.Index,
             reply.Entries,
-            static it => (it.Name, (it.ModifyIndex, it.Hash)),
+            static it => it.Name,
+            static it => (it.ModifyIndex, it.Hash),
             name => ConfigEntry.ForDeletion(kind, name, 0)
         );
-        return (changes.Count > 0 ? new EntriesChanged(reply.Index, changes) : null, null);
+        return changes is null ? NoRoom
+            : changes.Count > 0 ? new EntriesChanged(reply.Index, changes)
+            : null;
     }
 
-    private async ValueTask<(SubscriptionEvent? Next, RpcError? Error)> NextNamesAsync(
+    private async ValueTask<SubscriptionEvent?> NextNamesAsync(
         SubscribeRequest request,
         Seen seen,
         CancellationToken cancellationToken
@@ -160,39 +181,53 @@ internal sealed class ListSubscriptions(CallerRights callers, BlockingQuery quer
             )
         )
         {
-            return (null, error);
+            return new SubscriptionEnd(new CallStatus(CallCode.Unknown, error.Text));
         }
 
         var changes = seen.Advance(
             reply.Index,
-            (reply.Services ?? []).Select(static it => it.Name),
-            static name => (name, default),
+            (reply.Services ?? []).Select(static it => it.Name).ToList(),
+            static name => name,
+            static _ => default,
             static name => name
         );
-        return (changes.Count > 0 ? new NamesChanged(reply.Index, changes) : null, null);
+        return changes is null ? NoRoom
+            : changes.Count > 0 ? new NamesChanged(reply.Index, changes)
+            : null;
     }
 
     /// <summary>What a subscriber has. Only names and versions: one that reads nothing must not keep replaced entries in memory.</summary>
-    private sealed class Seen
+    private sealed class Seen(BudgetClaim claim)
     {
+        // An element of the dictionary, with its bucket and spare capacity.
+        private const int VersionBytes = 48;
+
         private Dictionary<string, (ulong, ulong)> _versions = [];
 
         /// <summary>That of the last answer; 0 before the first.</summary>
         public ulong Index { get; private set; }
 
         /// <summary>Takes the records of an answer, and returns those that are gone and then those that are new or have changed.</summary>
-        public List<(T, bool IsGone)> Advance<T>(
+        /// <returns>Null if the budget has no room for their names.</returns>
+        public List<(T, bool IsGone)>? Advance<T>(
             ulong index,
-            IEnumerable<T> records,
-            Func<T, (string Name, (ulong, ulong) Version)> describe,
+            IReadOnlyList<T> records,
+            Func<T, string> nameOf,
+            Func<T, (ulong, ulong)> versionOf,
             Func<string, T> named
         )
         {
+            // The texts count too: a subscriber that stalls keeps them after the state has replaced their records.
+            if (!claim.TryResize(records.Sum(record => VersionBytes + HeapSize.OfText(nameOf(record)))))
+            {
+                return null;
+            }
+
             var (before, written) = (_versions, new List<(T, bool)>());
-            (Index, _versions) = (index, new(before.Count, StringComparer.Ordinal));
+            (Index, _versions) = (index, new(records.Count, StringComparer.Ordinal));
             foreach (var record in records)
             {
-                var (name, version) = describe(record);
+                var (name, version) = (nameOf(record), versionOf(record));
                 _versions[name] = version;
                 if (!before.TryGetValue(name, out var known) || known != version)
                 {

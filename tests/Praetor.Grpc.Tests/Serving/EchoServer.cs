@@ -30,10 +30,10 @@ internal sealed class EchoServer : Echo.EchoBase, IGrpcService, IServerLink, IAs
     private Stream _connection = Stream.Null;
     private Task _served = Task.CompletedTask;
 
-    public EchoServer()
+    public EchoServer(ISubscriptions? subscriptions = null)
     {
         _server = new GrpcServer(
-            [this, .. ServerPortServices.Of(this, new NoDataplanes(), null)],
+            [this, .. ServerPortServices.Of(this, new NoDataplanes(), subscriptions)],
             new StreamShares(memoryBytes: 0),
             _clock,
             _log,
@@ -51,6 +51,8 @@ internal sealed class EchoServer : Echo.EchoBase, IGrpcService, IServerLink, IAs
     public GrpcBudgets Budgets { get; } = new() { Requests = new(2 << 20), Replies = new(2 << 20) };
 
     public Measurements Measured { get; } = new();
+
+    public ChannelBase Channel => _channel;
 
     public Echo.EchoClient Client { get; }
 

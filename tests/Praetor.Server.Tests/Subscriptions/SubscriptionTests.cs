@@ -1,3 +1,4 @@
+using System.Net;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
@@ -109,6 +110,47 @@ public sealed class SubscriptionTests
 
         Assert.IsType<InstancesChanged>(await NextAsync(local));
         Assert.Equal(CallCode.Unavailable, Assert.IsType<SubscriptionEnd>(await NextAsync(remote)).Status.Code);
+    }
+
+    /// <summary>Bug: each subscriber kept the names of its list outside of any budget.</summary>
+    [Fact]
+    public async Task Address_has_a_share_of_the_memory_for_lists_and_gets_it_back()
+    {
+        await using var server = await RunningServer.StartAsync(RunningServer.Settings with { MemoryBytes = 64 << 20 });
+        for (var i = 0; i < 100; i++)
+        {
+            await server.RegisterAsync($"n{i}", $"s{i}".PadRight(200, 'x'));
+        }
+
+        // A list takes 47 KB, and an address has 4 MiB.
+        var open = new List<IAsyncEnumerator<SubscriptionEvent>>();
+        for (var i = 0; i < 100; i++)
+        {
+            await OpenAsync(IPAddress.Loopback);
+        }
+
+        Assert.IsType<NamesChanged>(open[80].Current);
+        Assert.Equal(CallCode.ResourceExhausted, Assert.IsType<SubscriptionEnd>(open[^1].Current).Status.Code);
+        Assert.IsType<NamesChanged>(await OpenAsync(IPAddress.IPv6Loopback));
+        foreach (var events in open)
+        {
+            await events.DisposeAsync();
+        }
+
+        Assert.IsType<NamesChanged>(await OpenAsync(IPAddress.Loopback));
+        await open[^1].DisposeAsync();
+
+        Task<SubscriptionEvent> OpenAsync(IPAddress client)
+        {
+            var request = new SubscribeRequest
+            {
+                Topic = SubscriptionTopic.ServiceList,
+                IsWildcard = true,
+                Client = client,
+            };
+            open.Add(server.Subscriptions.SubscribeAsync(request, CancellationToken.None).GetAsyncEnumerator());
+            return NextAsync(open[^1]);
+        }
     }
 
     private static Task RegisterProxyAsync(RunningServer server, string destination) =>
