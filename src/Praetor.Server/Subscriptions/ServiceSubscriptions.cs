@@ -132,11 +132,15 @@ internal sealed partial class ServiceSubscriptions(
         }
 
         using var watch = tokens.Watch(request.Token, rights);
-        while (
-            await NextAsync(cursor, version, rights, watch, cancellationToken) is { } next
-            && await tokens.StillHasAsync(request.Token, rights, cancellationToken)
-        )
+        while (true)
         {
+            // Declared in the loop's condition, the variable would keep the last event while the next one is awaited.
+            var next = await NextAsync(cursor, version, rights, watch, cancellationToken);
+            if (next is null || !await tokens.StillHasAsync(request.Token, rights, cancellationToken))
+            {
+                break;
+            }
+
             if (next.Changes.Count > 0)
             {
                 yield return next;

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Runtime.CompilerServices;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
@@ -152,6 +153,30 @@ public sealed class SubscriptionTests
             return NextAsync(open[^1]);
         }
     }
+
+    /// <summary>Bug: each idle subscriber kept its last event, with an instance that was gone.</summary>
+    [Fact]
+    public async Task Waiting_subscriber_does_not_keep_its_last_event()
+    {
+        await using var server = await RunningServer.StartAsync();
+        await using var events = Subscribe(server, "web");
+        Assert.IsType<SnapshotEnd>(await NextAsync(events));
+        await server.RegisterAsync("n1", "web");
+        await server.RegisterAsync("n2", "other");
+        Assert.True(await events.MoveNextAsync());
+        var last = CurrentOf(events);
+
+        var next = NextAsync(events);
+        GC.Collect();
+        var isKept = last.IsAlive;
+        await server.RegisterAsync("n3", "web");
+        await next;
+
+        Assert.False(isKept);
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static WeakReference CurrentOf(IAsyncEnumerator<SubscriptionEvent> events) => new(events.Current);
 
     private static Task RegisterProxyAsync(RunningServer server, string destination) =>
         server.CallAsync(
