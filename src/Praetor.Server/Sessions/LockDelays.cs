@@ -117,7 +117,7 @@ internal sealed class LockDelays(TimeProvider time)
         _delays.TrimExcess();
     }
 
-    /// <summary>A delay outlasts its key, which can be long. The hash is cryptographic, so that nobody can delay the key of another.</summary>
+    /// <summary>A delay outlasts its key, which can be long. The hash is cryptographic, so that no token can delay the key of another.</summary>
     private static UInt128 HashOf(ByteString key) =>
         BinaryPrimitives.ReadUInt128LittleEndian(SHA256.HashData(key.Span));
 }

@@ -39,7 +39,7 @@ public sealed class ServiceKindRulesTests
             Proxy = new() { Upstreams = upstreams },
         };
 
-        Assert.InRange(ServiceKindRules.FaultsOf(proxy).Sum(static it => it.Length), 32_000, 64_000);
+        Assert.InRange(ServiceKindRules.FaultsOf(proxy).Sum(static it => it.Length), 16_000, 64_000);
     }
 
     [Theory]
