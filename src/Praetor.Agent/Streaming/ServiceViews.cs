@@ -33,7 +33,7 @@ public sealed class ServiceViews(
     /// <summary>As many streams as a server allows on a connection; queries for further services wait at a server.</summary>
     private const int ViewsMax = 8000;
 
-    /// <summary>Some 50,000 usual instances. A view that does not fit is dropped soon after its last client has its answer.</summary>
+    /// <summary>Some 30,000 instances of 2 KiB. A view that does not fit is dropped soon after its last client has its answer.</summary>
     private const long UnusedBytesMax = 64 * 1024 * 1024;
 
     private readonly ChildTasks _following = new(logger);

@@ -1,7 +1,6 @@
 using Praetor.Agent.Loops;
 using Praetor.Agent.Servers;
 using Praetor.Foundation.Text;
-using Praetor.Foundation.Wire;
 using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
@@ -35,7 +34,7 @@ public sealed class StaleReads(
     // Services whose reads are counted. A further one gets its place when one that is seldom read is dropped.
     private const int CountedMax = 4 * ServiceVersionsRequest.ServicesMax;
 
-    // Some 50,000 usual instances. A view that no longer fits is left in the next round, and its reads go to the servers.
+    // Some 30,000 instances of 2 KiB. A view that no longer fits is left in the next round, and its reads go to the servers.
     private const long BytesMax = 64 * 1024 * 1024;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
@@ -188,7 +187,7 @@ public sealed class StaleReads(
             && result.Value is IndexedCheckServiceNodes { Nodes.Count: > 0, ResultsFilteredByAcls: false } reply
         )
         {
-            var service = new Service(key) { Bytes = WireRecords.LengthOf(reply) };
+            var service = new Service(key) { Bytes = reply.HeapBytes() };
             lock (_gate)
             {
                 if (_services.Count < CountedMax && key.Length <= ViewKey.LengthMax)

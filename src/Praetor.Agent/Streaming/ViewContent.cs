@@ -36,7 +36,7 @@ internal sealed class ViewContent
     /// <summary>Whether a snapshot has begun and is not complete.</summary>
     public bool AwaitsSnapshot => _next is not null;
 
-    /// <summary>The encoded size of the instances; 0 if there are none.</summary>
+    /// <summary>The memory of the instances; 0 if there are none.</summary>
     public long Bytes { get; private set; }
 
     /// <summary>Begins with another subscription, and returns the index that it is to continue at.</summary>
@@ -84,7 +84,7 @@ internal sealed class ViewContent
             growth -= instances.Remove(key, out var old) ? old.Bytes : 0;
             if (!isGone)
             {
-                growth += (instances[key] = new Measured(instance, WireRecords.LengthOf(instance))).Bytes;
+                growth += (instances[key] = new Measured(instance, instance.HeapBytes())).Bytes;
             }
         }
 

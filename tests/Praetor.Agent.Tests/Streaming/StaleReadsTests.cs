@@ -77,7 +77,7 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
     [Theory]
     [InlineData(0, 0, 0)]
     [InlineData(1, 0, ServiceVersionsRequest.ServicesMax)]
-    [InlineData(1, 1 << 20, 63)]
+    [InlineData(1, 1 << 20, 31)]
     public void Subscriptions_need_a_readable_instance_and_are_limited_in_number_and_bytes(
         int instances,
         int bytes,
