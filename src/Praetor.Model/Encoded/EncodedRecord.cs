@@ -76,8 +76,16 @@ public sealed class EncodedRecord : IRaftIndexed
     }
 
     /// <summary>About how much memory the record takes once it is decoded too, which doubles the length of texts.</summary>
-    public long HeapBytes() =>
-        HeapSize.OfBytes(3L * _encoded.Length) + (HeapSize.OfObject(fields: 8) * StoredValues.RecordsIn(_encoded));
+    public long HeapBytes()
+    {
+        var extent = new MsgPackExtent();
+        extent.Measure(_encoded, int.MaxValue);
+        var byRecords = (3L * _encoded.Length) + (HeapSize.OfObject(fields: 8) * StoredValues.RecordsIn(_encoded));
+
+        // A small map looks like a record, but each of its keys and values is an object.
+        var byValues = _encoded.Length + (extent.Decoded with { Records = 0 }).Bytes;
+        return HeapSize.OfBytes(Math.Max(byRecords, byValues));
+    }
 
     /// <summary>Whether the record has the field, and it is not nil.</summary>
     public bool Has(ReadOnlySpan<byte> name) => Field(name) is { IsEmpty: false } value && value[0] != 0xc0;

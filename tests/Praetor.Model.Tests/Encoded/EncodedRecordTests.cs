@@ -15,6 +15,21 @@ public sealed class EncodedRecordTests
         .With("Policies"u8, [EncodedRecord.Empty.With("ID"u8, "p")])
         .WithNil("Roles"u8);
 
+    /// <summary>Bug: entries full of such maps took several times the quota that they were counted for.</summary>
+    [Fact]
+    public void Map_of_short_texts_counts_for_its_decoded_size()
+    {
+        var pairs = Enumerable
+            .Range(10, 64)
+            .ToDictionary(static it => $"{it}", static _ => "v", StringComparer.Ordinal);
+        var map = pairs.Aggregate(
+            EncodedRecord.Empty,
+            static (all, it) => all.With(Encoding.UTF8.GetBytes(it.Key), it.Value)
+        );
+
+        Assert.InRange(map.HeapBytes() / (double)HeapSize.OfMap(pairs, HeapSize.OfText), 0.9, 1.5);
+    }
+
     [Fact]
     public void Captured_messages_come_back_as_they_were()
     {
