@@ -39,6 +39,9 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
     private readonly List<Scope> _readers = [];
     private readonly HashSet<FactNode> _tops = [];
     private readonly ReplacedValues _replaced = new(bytesMax / 4);
+
+    // Some 30,000 usual instances for each GiB of the agent, and a 32nd of what one token may have.
+    private readonly InstanceShares _instances = new(bytesMax / 64);
     private long _bytes;
     private long _version;
 
@@ -95,7 +98,15 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
     /// <returns>How many streams were woken.</returns>
     public int Publish(FactNode query, FactState before, FactState after)
     {
-        if (after.IsSameAs(before, query.Fact!)) // A query is a fact.
+        long room;
+        lock (_gate)
+        {
+            room = _instances.RoomFor(query);
+        }
+
+        var fact = query.Fact!; // A query is a fact.
+        after = InstanceShares.Cut(after, fact, room);
+        if (after.IsSameAs(before, fact))
         {
             return 0;
         }
@@ -332,7 +343,9 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
             }
 
             (reader.State, reader.Inputs, reader.Held) = (state, inputs, state.Footprint);
-            CountLocked(reader, PartBytes + state.OwnBytes);
+
+            // With what it shares with an answer: it keeps its own copy when an equal one replaces that.
+            CountLocked(reader, PartBytes + (state.Footprint?.Bytes ?? state.OwnBytes));
             dropped.ForEach(input => UnlinkLocked(reader, input, ended));
         }
 
@@ -386,6 +399,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
 
     private void CountLocked(FactNode node, long bytes)
     {
+        _instances.Add(node, bytes - node.Bytes);
         node.Payer.Bytes += bytes - node.Bytes;
         _bytes += bytes - node.Bytes;
         node.Bytes = bytes;

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 
 namespace Praetor.Xds.Snapshots;
@@ -21,6 +22,16 @@ internal sealed record Instances(string Service, string Datacenter, IReadOnlyLis
         );
     }
 
+    /// <summary>The memory of the instances, with their texts.</summary>
+    public long HeapBytes() => All.Sum(static it => it.HeapBytes());
+
+    /// <summary>As many as fit, the healthiest first.</summary>
+    public Instances Within(long bytes)
+    {
+        var ordered = All.OrderBy(static it => (it.Health == HealthStatus.Critical, it.Health != HealthStatus.Passing));
+        return this with { All = [.. ordered.TakeWhile(it => (bytes -= it.HeapBytes()) >= 0)] };
+    }
+
     public bool Equals(Instances? other) =>
         other is not null
         && (Service, Datacenter, Terms) == (other.Service, other.Datacenter, other.Terms)
@@ -34,6 +45,9 @@ internal sealed record Instance
 {
     // A longer text is no IP address, and each subset would repeat it.
     private const int IPLengthMax = 45;
+
+    // RFC 1035 section 2.3.4. A longer text is taken as no address.
+    private const int HostLengthMax = 255;
 
     /// <summary>An IP address or a host name; the <c>wan</c> address if the instance is in another datacenter.</summary>
     public required string Host { get; init; }
@@ -71,7 +85,7 @@ internal sealed record Instance
             : HealthStatus.Warning;
         return new Instance
         {
-            Host = host,
+            Host = host.Length <= HostLengthMax ? host : "",
             Port = port,
             Health = health,
             Weight =
@@ -89,4 +103,13 @@ internal sealed record Instance
         string Tagged(string tag) =>
             own.TaggedAddresses?.GetValueOrDefault(tag)?.Address is { Length: <= IPLengthMax } address ? address : "";
     }
+
+    /// <summary>With its place, and the reference to it.</summary>
+    public long HeapBytes() =>
+        HeapSize.OfObject(fields: 12)
+        + HeapSize.OfText(Host)
+        + HeapSize.OfText(VirtualIP)
+        + HeapSize.OfText(PlatformIP)
+        + HeapSize.OfText(Place.Region)
+        + HeapSize.OfText(Place.Zone);
 }

@@ -48,10 +48,6 @@ internal sealed record Asking(LocalAgent Agent, TimeProvider Time, string Token,
     /// <summary>As Consul's agents; the servers end the wait earlier if they are configured so.</summary>
     public static readonly GoDuration WaitMax = GoDuration.FromSeconds(600);
 
-    // Of instances only a few fields are kept. Other replies are kept whole, with texts in UTF-16.
-    private const long BytesPerInstance = 128;
-    private const long BytesPerEncodedByte = 2;
-
     public string Datacenter => Agent.Config.Node.Datacenter;
 
     /// <summary>Calls a server with the token and the index, and keeps of the reply what proxies need.</summary>
@@ -73,9 +69,8 @@ internal sealed record Asking(LocalAgent Agent, TimeProvider Time, string Token,
         var value = valueOf(reply);
         return new Answer(Math.Max(reply.Index, 1), value, reply.ResultsFilteredByAcls)
         {
-            Bytes = value is Instances found
-                ? found.All.Count * BytesPerInstance
-                : method.ReplyCodec.LengthOf(reply) * BytesPerEncodedByte,
+            // Of instances only a few fields are kept. Other replies are kept whole.
+            Bytes = value is Instances found ? found.HeapBytes() : method.MemoryOf(reply),
         };
     }
 

@@ -13,7 +13,7 @@ internal sealed class Snapshot
     // What following one more fact costs.
     private const int BytesPerRead = 256;
 
-    // Each subset of a service repeats its instances, and each upstream its chain. Half a million endpoints, or two upstreams of the largest size.
+    // Each subset of a service repeats its instances, and each upstream its chain. Some 70,000 endpoints, or two upstreams of the largest size.
     private const int BytesPerOwnerMax = 16 * 1024 * 1024;
 
     // Its size is not known yet. So a sidecar asks for a thousand chains at a time, and for some 128 of one service.
@@ -159,11 +159,13 @@ internal sealed class Snapshot
             Add(state.Notes[at], isFirst: state.IsWaiting);
         }
 
-        // Each combination of an upstream's settings has a chain of its own. Other answers are shared.
-        _overhead +=
-            fact is not ChainQuery ? state.Overhead
-            : state.IsWaiting ? BytesPerAwaitedChain
-            : state.OwnBytes;
+        // Each combination of an upstream's settings has a chain of its own, and each spelling of a target its instances. Other answers are shared.
+        _overhead += fact switch
+        {
+            ChainQuery when state.IsWaiting => BytesPerAwaitedChain,
+            ChainQuery or MeshInstancesQuery => state.OwnBytes,
+            _ => state.Overhead,
+        };
         var bytes = state.Bytes + fact.TextLength;
         _bytesRead += bytes;
         Budget.Charge(bytes + BytesPerRead);

@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Acl.Authorizer;
+using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 using Praetor.Xds.Delta;
 using Praetor.Xds.Snapshots;
@@ -36,6 +37,63 @@ public sealed class FactGraphTests : IAsyncDisposable
         Assert.Equal("A", one.Read().Value);
         Assert.Same(one.Read(), two.Read());
         Assert.Equal(2, _wakes);
+    }
+
+    /// <summary>Bug: an upstream's subsets, each with a copy of its long addresses, exhausted the memory of its callers' agents.</summary>
+    [Fact]
+    public async Task Subsets_share_the_memory_of_their_service_and_keep_the_healthy_instances()
+    {
+        var healthy = new Instance
+        {
+            Host = "10.0.0.1",
+            Port = 1,
+            Place = new(new string('r', 1000), ""),
+        };
+        var found = new Instances(
+            "",
+            "",
+            [.. Enumerable.Repeat(healthy with { Health = HealthStatus.Critical }, 5000), healthy]
+        );
+
+        var first = await AnsweredAsync("db", "a");
+        using var second = await AnsweredAsync("db", "b");
+        using var other = await AnsweredAsync("DB", "a");
+
+        Assert.Equal((found, found), (first.Read().Value, other.Read().Value));
+        var kept = Assert.IsType<Instances>(second.Read().Value).All;
+        Assert.InRange(kept.Count, 2000, 3000);
+        Assert.Equal(healthy, kept[0]);
+        Assert.Single(second.Read().Notes);
+
+        first.Dispose();
+        using var third = await AnsweredAsync("db", "c");
+        Assert.InRange(Assert.IsType<Instances>(third.Read().Value).All.Count, 4900, 5001);
+
+        async Task<FactLease> AnsweredAsync(string service, string filter)
+        {
+            var lease = _graph.Follow(
+                new MeshInstancesQuery(service, "", filter),
+                "web",
+                Authorizer.DenyAll,
+                static () => { }
+            );
+            Answer((await AskedAsync()).Node, found, found.HeapBytes());
+            return lease;
+        }
+    }
+
+    /// <summary>Bug: each spelling of a proxy's ID kept a copy of its registration, which counted for nothing.</summary>
+    [Fact]
+    public async Task Registration_counts_for_the_token_that_follows_it()
+    {
+        using var lease = _graph.Follow(new RegisteredProxy("p", "n"), "web", Authorizer.DenyAll, static () => { });
+        lease.Read();
+        var service = new NodeService { Tags = [.. Enumerable.Repeat(new string('t', 1 << 20), 300)] };
+
+        Answer((await AskedAsync()).Node, new Dictionary<string, NodeService> { ["p"] = service });
+        lease.Read();
+
+        Assert.True(lease.IsBeyondShare(0));
     }
 
     /// <summary>Bug: each token asked for itself, and a change of any intention wakes all these queries.</summary>
@@ -205,7 +263,7 @@ public sealed class FactGraphTests : IAsyncDisposable
         return lease;
     }
 
-    private void Answer(FactNode query, string value, long bytes = 0) =>
+    private void Answer(FactNode query, object value, long bytes = 0) =>
         _graph.Publish(query, query.State!, new FactState { Value = value, OwnBytes = bytes });
 
     private ValueTask<(FactNode Node, CancellationToken Ended)> AskedAsync() =>
