@@ -79,7 +79,7 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
     public bool AllowsAny(AclResource resource, AclAccess access) =>
         Rules.Allows(Rules.DecideAny(resource, access), resource, access);
 
-    /// <summary>Null if the access is allowed, otherwise the <see cref="Denial"/>.</summary>
+    /// <summary>Null if the access is allowed, otherwise the <see cref="Denial(AclResource, AclAccess, string)"/>.</summary>
     public RpcError? Require(AclResource resource, AclAccess access, string name = "") =>
         Allows(resource, access, name) ? null : Denial(resource, access, name);
 
