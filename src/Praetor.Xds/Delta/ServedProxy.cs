@@ -122,6 +122,7 @@ internal sealed class ServedProxy : IDisposable
         Notes = found.Notes;
         _isRegistered =
             registration is not null && (registration == _registration || await TryFollowAsync(registration, aborted));
+        HoldSession(isNeeded: _isRegistered);
 
         // Not at once: a proxy that is registered again is absent for a moment, and its queries should go on.
         if (!_isRegistered && waited >= ChangeWaitMax)
@@ -300,9 +301,22 @@ internal sealed class ServedProxy : IDisposable
             throw StreamEnds.Denied(denial);
         }
 
-        if (_node.Length > 0 && _server.Sessions is { } sessions)
+        HoldSession(isNeeded: true);
+    }
+
+    /// <summary>Only a registered proxy adds to the limit of sessions, so only such a proxy may hold one.</summary>
+    private void HoldSession(bool isNeeded)
+    {
+        if (!isNeeded)
         {
-            _session ??= sessions.TryOpen(NameCase.Lower($"{_node}/{Id}"), _wake) ?? throw StreamEnds.TooManyStreams;
+            _session?.Dispose();
+            _session = null;
+        }
+        else if (_node.Length > 0 && _server.Sessions is { } sessions)
+        {
+            _session ??=
+                sessions.TryOpen(NameCase.Lower($"{_node}/{Id}"), _caller.Rights.RulesHash, _wake)
+                ?? throw StreamEnds.TooManyStreams;
         }
     }
 }

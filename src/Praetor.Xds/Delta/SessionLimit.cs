@@ -7,6 +7,10 @@ namespace Praetor.Xds.Delta;
 /// Spreads the proxies of the catalog over the servers: each takes its share and a tenth more, and slowly ends the streams beyond that, whose
 /// proxies then connect to another server. From any thread.
 /// </summary>
+/// <remarks>
+/// An owner can connect all of its proxies to every server, and so take more places than they add to the limit. Therefore the streams of the
+/// largest other owner count against an owner as if they were spread evenly. Equal shares would instead keep out proxies of a large service.
+/// </remarks>
 /// <param name="count">How many proxies and gateways the catalog has, and how many servers are alive. It reads all names of services.</param>
 /// <param name="metrics">Counts the streams that are ended.</param>
 /// <param name="time">The clock.</param>
@@ -28,6 +32,8 @@ internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMe
     // Guards the fields below.
     private readonly Lock _gate = new();
     private readonly Dictionary<string, List<Session>> _byProxy = new(StringComparer.Ordinal);
+    private readonly Dictionary<int, int> _byOwner = [];
+    private int _servers = 1;
     private int _open;
     private int _proxies;
     private int _limit;
@@ -37,25 +43,27 @@ internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMe
 
     /// <summary>Counts a stream, unless the server has its share.</summary>
     /// <param name="proxy">Names the proxy. One without a stream takes the place of another proxy's second stream.</param>
+    /// <param name="owner">The hash of the rules of its token: logins give one workload any number of tokens.</param>
     /// <param name="wake">Called when the session is drained.</param>
-    public Session? TryOpen(string proxy, Action wake)
+    public Session? TryOpen(string proxy, int owner, Action wake)
     {
         if (Volatile.Read(ref _open) >= Limit && _counts.TryTake())
         {
             Count();
         }
 
-        var session = new Session(this, proxy, wake);
+        var session = new Session(this, proxy, owner, wake);
         Session? displaced = null;
         lock (_gate)
         {
-            if (_open >= _limit && (_byProxy.ContainsKey(proxy) || (displaced = TakeLocked(streamsMin: 2)) is null))
+            if (_open >= _limit && LoadLocked(owner) >= _limit && (displaced = DisplaceLocked(session)) is null)
             {
                 return null;
             }
 
             _byProxy.TryAdd(proxy, []);
             _byProxy[proxy].Add(session);
+            _byOwner[owner] = _byOwner.GetValueOrDefault(owner) + 1;
             _open++;
         }
 
@@ -69,11 +77,12 @@ internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMe
     {
         while (await _opened.Reader.ReadAsync(stopping))
         {
-            while (Volatile.Read(ref _open) is > 0 and var open)
+            var isDraining = false;
+            while (Volatile.Read(ref _open) > 0)
             {
-                await Task.Delay(open > Limit ? DrainInterval : CountInterval, time, stopping);
+                await Task.Delay(isDraining ? DrainInterval : CountInterval, time, stopping);
                 Count();
-                DrainSome();
+                isDraining = DrainSome();
             }
         }
     }
@@ -83,42 +92,77 @@ internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMe
         var (proxies, servers) = count();
         lock (_gate)
         {
-            (_proxies, _limit) = (proxies, (int)Math.Max(1, Math.Ceiling(proxies * 1.1m / Math.Max(servers, 1))));
+            _servers = Math.Max(servers, 1);
+            (_proxies, _limit) = (proxies, (int)Math.Max(1, Math.Ceiling(proxies * 1.1m / _servers)));
         }
     }
 
-    private void DrainSome()
+    private bool DrainSome()
     {
-        var drained = new List<Session?>();
+        var drained = new List<Session>();
         lock (_gate)
         {
             var rate = Math.Clamp(1 + ((_proxies - 512) / 256), 1, DrainsPerSecondMax);
-            while (_open > _limit && drained.Count < rate)
+            while (
+                _open > _limit
+                && drained.Count < rate
+                && NextToEndLocked() is { } next
+                && (IsSpareLocked(next) || LoadLocked(next.Owner) > _limit)
+            )
             {
-                drained.Add(TakeLocked(streamsMin: 2) ?? TakeLocked(streamsMin: 1));
+                RemoveLocked(next);
+                drained.Add(next);
             }
         }
 
         drained.ForEach(Drain);
+        return drained.Count > 0;
     }
 
-    /// <summary>The oldest stream of a proxy that has so many: a proxy that has reconnected uses its newest.</summary>
-    private Session? TakeLocked(int streamsMin)
+    /// <summary>How many streams count against an owner.</summary>
+    private int LoadLocked(int owner)
     {
-        var session = _byProxy.Values.FirstOrDefault(streams => streams.Count >= streamsMin)?[0];
-        if (session is not null)
+        var most = _byOwner.Where(it => it.Key != owner).Select(static it => it.Value).DefaultIfEmpty().Max();
+        return _open - most + (most / _servers);
+    }
+
+    /// <summary>Removes the session whose place a new one may take, if there is one.</summary>
+    private Session? DisplaceLocked(Session newcomer)
+    {
+        if (NextToEndLocked() is not { } next)
         {
-            RemoveLocked(session);
+            return null;
         }
 
-        return session;
+        // With a difference of one, two owners would displace each other for ever.
+        var hasMore = _byOwner[next.Owner] >= _byOwner.GetValueOrDefault(newcomer.Owner) + 2;
+        var isFirst = !_byProxy.ContainsKey(newcomer.Proxy);
+        var yields = IsSpareLocked(next) ? isFirst || hasMore : isFirst && hasMore;
+        if (!yields)
+        {
+            return null;
+        }
+
+        RemoveLocked(next);
+        return next;
     }
+
+    /// <summary>Of a proxy with several streams, then of the owner with most. The oldest, since a proxy that has reconnected uses its newest.</summary>
+    private Session? NextToEndLocked() =>
+        _byProxy.Values.MaxBy(streams => (streams.Count > 1, _byOwner[streams[0].Owner]))?[0];
+
+    private bool IsSpareLocked(Session oldest) => _byProxy[oldest.Proxy].Count > 1;
 
     private void RemoveLocked(Session session)
     {
         if (_byProxy.TryGetValue(session.Proxy, out var streams) && streams.Remove(session))
         {
             _open--;
+            if (--_byOwner[session.Owner] == 0)
+            {
+                _byOwner.Remove(session.Owner);
+            }
+
             if (streams.Count == 0)
             {
                 _byProxy.Remove(session.Proxy);
@@ -136,11 +180,13 @@ internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMe
     }
 
     /// <summary>The place of one stream, until it is disposed or drained.</summary>
-    internal sealed class Session(SessionLimit limit, string proxy, Action wake) : IDisposable
+    internal sealed class Session(SessionLimit limit, string proxy, int owner, Action wake) : IDisposable
     {
         private volatile bool _isDrained;
 
         public string Proxy => proxy;
+
+        public int Owner => owner;
 
         public bool IsDrained => _isDrained;
 

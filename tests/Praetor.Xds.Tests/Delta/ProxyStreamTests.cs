@@ -1,5 +1,6 @@
 using Grpc.Core;
 using Microsoft.Extensions.Logging.Abstractions;
+using Praetor.Acl.Authorizer;
 using Praetor.Acl.Tokens;
 using Praetor.Agent;
 using Praetor.Agent.Membership;
@@ -86,6 +87,18 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
     public async Task Stream_releases_the_facts_of_a_proxy_that_is_gone(bool isDeregistered) =>
         Assert.Equal((null, !isDeregistered), await AfterAnHourAsync(new Gateway { IsDeregistered = isDeregistered }));
 
+    /// <summary>Bug: idle streams of deregistered proxies kept all others from the server.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Stream_releases_the_session_of_a_proxy_that_is_gone(bool isDeregistered)
+    {
+        var gateway = new Gateway { IsDeregistered = isDeregistered };
+        await AfterAnHourAsync(gateway);
+
+        Assert.Equal(isDeregistered ? 2 : 1, gateway.SessionsLeft);
+    }
+
     Task<bool> IAsyncStreamReader<DeltaRequest>.MoveNext(CancellationToken cancellationToken) =>
         Task.FromResult(_reads++ == 0);
 
@@ -106,6 +119,11 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
                     stream.RunAsync(gateway, gateway, CancellationToken.None),
                     Task.Delay(TimeSpan.FromHours(1), gateway.World)
                 );
+                gateway.SessionsLeft = Enumerable
+                    .Range(0, 3)
+                    .Count(it =>
+                        server.Sessions?.TryOpen($"q{it}", Authorizer.ManageAll.RulesHash, static () => { }) is not null
+                    );
                 outcome = (first.Exception?.InnerException?.Message, !gateway.RootsReleased.IsCancellationRequested);
             },
             TimeSpan.FromDays(1)
@@ -171,6 +189,8 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
         public bool IsDeregistered { get; init; }
 
         public CancellationToken RootsReleased { get; private set; }
+
+        public int SessionsLeft { get; set; }
 
         public WriteOptions? WriteOptions { get; set; }
 
