@@ -1,5 +1,3 @@
-using System.Net;
-
 namespace Praetor.Foundation.Limits;
 
 /// <summary>Limits the memory that many requests hold together. From any thread.</summary>
@@ -12,7 +10,7 @@ public sealed class ByteBudget(long bytesMax)
 {
     // Guards the fields below.
     private readonly Lock _gate = new();
-    private readonly Dictionary<IPAddress, long> _byClient = [];
+    private readonly Dictionary<object, long> _byClient = [];
     private long _held;
 
     /// <summary>The memory that it shares with other budgets.</summary>
@@ -23,8 +21,8 @@ public sealed class ByteBudget(long bytesMax)
 
     /// <summary>Takes bytes until they are given back; false if there are not so many left.</summary>
     /// <param name="bytes">How many.</param>
-    /// <param name="client">For whom; null for a user that may take all of the budget.</param>
-    public bool TryTake(long bytes, IPAddress? client = null)
+    /// <param name="client">For whom: an address, or another key that is compared by value; null for a user that may take all of the budget.</param>
+    public bool TryTake(long bytes, object? client = null)
     {
         lock (_gate)
         {
@@ -41,7 +39,7 @@ public sealed class ByteBudget(long bytesMax)
     }
 
     /// <summary>Gives back bytes that were taken for the same client.</summary>
-    public void Give(long bytes, IPAddress? client = null)
+    public void Give(long bytes, object? client = null)
     {
         lock (_gate)
         {
@@ -50,9 +48,9 @@ public sealed class ByteBudget(long bytesMax)
     }
 
     /// <summary>What a client may hold while nothing else is held.</summary>
-    internal long ShareMaxOf(IPAddress? client) => Math.Min(bytesMax, Pool.ShareMax) / (client is null ? 1 : 2);
+    internal long ShareMaxOf(object? client) => Math.Min(bytesMax, Pool.ShareMax) / (client is null ? 1 : 2);
 
-    private void AddLocked(long bytes, IPAddress? client)
+    private void AddLocked(long bytes, object? client)
     {
         _held += bytes;
         Pool.Add(bytes);

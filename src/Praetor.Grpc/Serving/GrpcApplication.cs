@@ -119,6 +119,11 @@ internal sealed partial class GrpcApplication(
             new RequestReader(context.Request.BodyReader, method.Limits, request, time) { Client = client }
         );
 
+        if (method.Limits.Type == MethodType.DuplexStreaming)
+        {
+            context.Features.Set(new CallClaims(request, reply));
+        }
+
         // A caller cancels its call when its deadline has passed. The library's timer would end the response in the middle of a message.
         context.Request.Headers.GrpcTimeout = default;
         await method.Handle(context);

@@ -31,7 +31,7 @@ internal sealed class DiscoveryService(XdsServer server)
         ServerCallContext context
     )
     {
-        using var stream = new ProxyStream(server, context.Token());
+        using var stream = new ProxyStream(server, context.Token()) { RulesKnown = CallClaims.Of(context).CountFor };
         await stream.RunAsync(requestStream, responseStream, context.CancellationToken);
     }
 }

@@ -34,6 +34,9 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
     /// <summary>For the list of proxies; null until the proxy has named itself. From any thread.</summary>
     public ProxyStatus? Status => _status;
 
+    /// <summary>Gets the hash of the token's rules before the first read. Not without access control, where only addresses tell callers apart.</summary>
+    public Action<int>? RulesKnown { get; init; }
+
     public bool IsAnonymous => secret.Length == 0;
 
     private TimeSpan Waited => _waitsSince is { } since ? server.Time.GetElapsedTime(since) : TimeSpan.Zero;
@@ -53,6 +56,11 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
         }
 
         using var held = token;
+        if (server.Tokens.IsEnabled)
+        {
+            RulesKnown?.Invoke(token.Rights.RulesHash);
+        }
+
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(aborted);
         var next = ReadAsync(requests, ended.Token);
         server.Add(this);

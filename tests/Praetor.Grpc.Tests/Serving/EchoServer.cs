@@ -150,6 +150,11 @@ internal sealed class EchoServer : Echo.EchoBase, IGrpcService, IServerLink, IAs
         ServerCallContext context
     )
     {
+        if (context.Token() is [var rules])
+        {
+            CallClaims.Of(context).CountFor(rules);
+        }
+
         await foreach (var request in requestStream.ReadAllAsync(context.CancellationToken))
         {
             await responseStream.WriteAsync(request, context.CancellationToken);

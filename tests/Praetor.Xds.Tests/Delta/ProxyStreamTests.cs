@@ -69,6 +69,24 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
         }
     }
 
+    [Fact]
+    public async Task Stream_names_the_rules_of_its_token_before_it_reads()
+    {
+        await using var pools = new AgentPools(
+            LonePool.Of("alpha", MemberTags.InDatacenter(Config(), NodeId), _clock),
+            Wan: null
+        );
+        int? readsBefore = null;
+        using var stream = new ProxyStream(ServerOf(pools, _clock, servers: null), Secret)
+        {
+            RulesKnown = _ => readsBefore = _reads,
+        };
+
+        await stream.RunAsync(this, responses: null!, TestContext.Current.CancellationToken);
+
+        Assert.Equal(0, readsBefore);
+    }
+
     /// <summary>Bug: the stream held its resources for as long as the connection lasted.</summary>
     [Theory]
     [InlineData(25, false)]
