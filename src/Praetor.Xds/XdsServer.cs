@@ -11,6 +11,7 @@ using Praetor.Model.Catalog;
 using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Delta;
+using Praetor.Xds.Resources;
 using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds;
@@ -212,6 +213,7 @@ public sealed class XdsServer
 
             // Less than the quarter at which the streams of a token are ended.
             ListBytesMax = seams.MemoryBytes / 6,
+            CostScale = Math.Min(1, seams.MemoryBytes / 6.0 / ProxyResources.CostMax),
         };
     }
 }

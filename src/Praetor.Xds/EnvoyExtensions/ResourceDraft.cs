@@ -20,7 +20,7 @@ internal sealed class ResourceDraft(ResourceSet before, RenderBudget budget, boo
     /// <summary>Whether traffic passes when the extension's plugin or service fails.</summary>
     public bool FailsOpen => !isRequired;
 
-    public IReadOnlyList<Assignment> Assignments { get; set; } = before.Assignments;
+    public IEnumerable<Assignment> Assignments { get; set; } = before.Assignments;
 
     /// <summary>Changes a copy of one of <see cref="Before"/>; at most once for each.</summary>
     public void Change<T>(XdsResource resource, Action<T> change)

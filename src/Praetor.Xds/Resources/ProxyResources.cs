@@ -10,6 +10,9 @@ namespace Praetor.Xds.Resources;
 /// <summary>All that a proxy should have: the fact that its stream follows.</summary>
 internal sealed record ProxyResources(ProxyRegistration Proxy) : Part<ResourceSet>
 {
+    /// <summary>In bytes, with the answers that it reads.</summary>
+    public const long CostMax = 4 * ProxyBytesMax;
+
     /// <summary>The version of Envoy that the proxy has named; null for another program.</summary>
     public Version? EnvoyVersion { get; init; }
 
@@ -18,7 +21,7 @@ internal sealed record ProxyResources(ProxyRegistration Proxy) : Part<ResourceSe
 
     public override string Subject => $"the configuration of {GoQuote.Quote(Proxy.Service.ID)}";
 
-    public override long BytesMax => 4 * ProxyBytesMax;
+    public override long BytesMax => CostMax;
 
     public override Omission Omits => IsOverdue ? Omission.ExcessAndLate : Omission.Excess;
 

@@ -24,7 +24,7 @@ internal sealed class ResourceSet(RenderBudget budget)
     private readonly Dictionary<string, XdsResource>?[] _byType = new Dictionary<string, XdsResource>?[
         ResourceTypes.All.Count
     ];
-    private readonly List<Assignment> _assignments = [];
+    private readonly List<(Assignment Part, string Owner)> _assignments = [];
 
     /// <summary>Why the proxy gets nothing, and its stream ends; null if it is served.</summary>
     public string? Refusal { get; init; }
@@ -42,7 +42,7 @@ internal sealed class ResourceSet(RenderBudget budget)
     public IssuedCert? Leaf { get; set; }
 
     /// <summary>The load assignments, which are rendered apart: instances change far more often than anything else.</summary>
-    public IReadOnlyList<Assignment> Assignments => _assignments;
+    public IEnumerable<Assignment> Assignments => _assignments.Select(static it => it.Part);
 
     /// <summary>What a pass over its names costs.</summary>
     public long IndexBytes => BytesPerName * (_assignments.Count + _byType.Sum(static it => it?.Count ?? 0L));
@@ -76,10 +76,12 @@ internal sealed class ResourceSet(RenderBudget budget)
 
     public void Add(Secret secret) => Add(XdsResource.Of(ResourceType.Secret, secret.Name, secret, budget));
 
-    public void Add(Assignment assignment)
+    /// <param name="assignment">What is added.</param>
+    /// <param name="owner">The service whose chain leads to it, and whose share it takes; null for the service whose instances it has.</param>
+    public void Add(Assignment assignment, string? owner = null)
     {
         budget.Charge(BytesPerAssignment + assignment.TextLength);
-        _assignments.Add(assignment);
+        _assignments.Add((assignment, owner ?? assignment.Owner));
     }
 
     /// <summary>Adds all of a part; nothing for one that has no value.</summary>
@@ -98,9 +100,9 @@ internal sealed class ResourceSet(RenderBudget budget)
     {
         var whole = EmptyLike(snapshot.Budget);
         _byType.CopyTo(whole._byType, 0);
-        foreach (var assignment in _assignments)
+        foreach (var (assignment, owner) in _assignments)
         {
-            if (snapshot.Read(assignment) is { } resource)
+            if (snapshot.Read(assignment, owner) is { } resource)
             {
                 whole.Add(resource);
             }
@@ -109,7 +111,7 @@ internal sealed class ResourceSet(RenderBudget budget)
         return whole;
     }
 
-    /// <summary>A copy in which resources are replaced or added, and which has other load assignments. The caller charges <see cref="IndexBytes"/>.</summary>
+    /// <summary>A copy in which resources are replaced or added, and each load assignment by the one at its position. The caller charges <see cref="IndexBytes"/>.</summary>
     public ResourceSet With(IEnumerable<XdsResource> changed, IEnumerable<Assignment> assignments, RenderBudget copying)
     {
         var copy = EmptyLike(copying);
@@ -118,7 +120,7 @@ internal sealed class ResourceSet(RenderBudget budget)
             (copy._byType[(int)resource.Type] ??= new(StringComparer.Ordinal))[resource.Name] = resource;
         }
 
-        copy._assignments.AddRange(assignments);
+        copy._assignments.AddRange(assignments.Zip(_assignments, static (part, old) => (part, old.Owner)));
         return copy;
     }
 

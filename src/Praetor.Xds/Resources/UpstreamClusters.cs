@@ -210,7 +210,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
         resources.Add(cluster);
         if (assignment is not null)
         {
-            resources.Add(assignment with { MayBeEmpty = member.IsFailover });
+            resources.Add(assignment with { MayBeEmpty = member.IsFailover }, Owner);
         }
 
         return true;

@@ -16,6 +16,9 @@ internal sealed class Snapshot
     // Each subset of a service repeats its instances, and each upstream its chain. Some 70,000 endpoints, or two upstreams of the largest size.
     private const int BytesPerOwnerMax = 16 * 1024 * 1024;
 
+    // Once half of a proxy's room is spent, so that a few large services leave room for many usual ones.
+    private const int BytesPerLateOwnerMax = 256 * 1024;
+
     // Its size is not known yet. So a sidecar asks for a thousand chains at a time, and for some 128 of one service.
     private const int BytesPerAwaitedChain = 64 * 1024;
 
@@ -78,6 +81,10 @@ internal sealed class Snapshot
     /// dropped. A part should read all that it can before it returns: the answers are then asked for together.
     /// </summary>
     public T? Read<T>(Fact<T> fact)
+        where T : class => Read(fact, fact.Owner);
+
+    /// <summary>The same for a part that counts for another service than its <see cref="Fact.Owner"/>.</summary>
+    public T? Read<T>(Fact<T> fact, string? owner)
         where T : class
     {
         if (_part.Omits == Omission.None || fact is not IPart)
@@ -85,10 +92,10 @@ internal sealed class Snapshot
             return Take(fact, waits: true);
         }
 
-        var (owner, costBefore) = (fact.Owner, Cost);
+        var (costBefore, costMax) = (Cost, _part.BytesMax * Site.CostScale);
         var ofOwner = owner is null ? 0 : _costs?.GetValueOrDefault(owner) ?? 0;
-        var isFull = Budget.Spent > _part.BytesMax / 2 || Cost > _part.BytesMax;
-        if (isFull || ofOwner > BytesPerOwnerMax)
+        var isFull = Budget.Spent > _part.BytesMax / 2 || Cost > costMax;
+        if (isFull || ofOwner > (Cost > costMax / 2 ? BytesPerLateOwnerMax : BytesPerOwnerMax))
         {
             // The proxy keeps the resources that it has.
             _isPartial = true;
@@ -199,6 +206,9 @@ internal sealed record Site(
 
     /// <summary>The memory for the services of one list; see <see cref="FairOrder"/>.</summary>
     public long ListBytesMax { get; init; } = long.MaxValue;
+
+    /// <summary>Below 1 in a small agent, where a proxy must leave parts out before its token's share of the memory ends its stream.</summary>
+    public double CostScale { get; init; } = 1;
 }
 
 /// <summary>Bounds what one rendering makes: a few small entries can describe gigabytes. It is charged before or while things are made.</summary>
