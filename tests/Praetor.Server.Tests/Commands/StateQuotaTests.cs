@@ -48,6 +48,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
             }
         );
         _token = await TokenForAsync("a");
+        await _server.AwaitFirstRoundAsync(Management);
         await _server.CallAsync(CatalogMethods.Register, OnNode with { Token = _token });
     }
 

@@ -286,12 +286,12 @@ internal sealed class RunningServer : IAsyncDisposable
     }
 
     /// <summary>The leader registers its own node last in its first round. After that, only the test changes the state.</summary>
-    public async Task AwaitFirstRoundAsync()
+    public async Task AwaitFirstRoundAsync(string token = "")
     {
         using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(1));
         for (var nodes = new IndexedNodes(); nodes.Nodes is not [_, ..]; )
         {
-            var request = new DCSpecificRequest { MinQueryIndex = nodes.Index };
+            var request = new DCSpecificRequest { Token = token, MinQueryIndex = nodes.Index };
             nodes = (await TryAsync(CatalogMethods.ListNodes, request, timeout.Token)).TryGet(
                 out var reply,
                 out var error
