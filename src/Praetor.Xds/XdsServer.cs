@@ -214,6 +214,7 @@ public sealed class XdsServer
             // Less than the quarter at which the streams of a token are ended.
             ListBytesMax = seams.MemoryBytes / 6,
             CostScale = Math.Min(1, seams.MemoryBytes / 6.0 / ProxyResources.CostMax),
+            InstanceWeight = Math.Min(1, ProxyResources.CostMax * 6.0 / seams.MemoryBytes),
         };
     }
 }

@@ -257,16 +257,12 @@ internal sealed class ServedProxy : IDisposable
     }
 
     /// <summary>
-    /// The resources without what is late, for a proxy that enforces intentions: the owner of an upstream or a linked service can keep it waiting
-    /// for ever, by changing subsets faster than they are looked up.
+    /// The resources without what is late. The owner of any service that the proxy reaches could keep it waiting for ever,
+    /// by changing subsets faster than they are looked up.
     /// </summary>
     private FactState? ReadOverdue(bool isOverdue)
     {
-        if (
-            isOverdue
-            && _reader is { } reader
-            && _registration is { Service.Kind: ServiceKinds.ConnectProxy or ServiceKinds.TerminatingGateway } proxy
-        )
+        if (isOverdue && _reader is { } reader && _registration is { } proxy)
         {
             _overdue ??= _server.Facts.Follow(
                 ResourcesOf(proxy) with

@@ -46,6 +46,7 @@ internal static class ExtensionPass
             }
             catch (RenderException fault) when (decoded.Extension.Required)
             {
+                snapshot.IsTooLarge = budget.IsUsedUp;
                 return new ResourceSet(budget)
                 {
                     Refusal = FactState.Shorten(

@@ -24,6 +24,8 @@ internal sealed record BackendPart(ChainQuery Query, UpstreamClusters Clusters) 
 {
     public override string Subject => Clusters.Subject;
 
+    public override string Owner => Clusters.Owner;
+
     /// <summary>The clusters have a bound of their own, and count here again.</summary>
     public override long BytesMax => 2 * base.BytesMax;
 
@@ -57,6 +59,9 @@ internal sealed record BackendPart(ChainQuery Query, UpstreamClusters Clusters) 
             throw new RenderException("a cluster of its routes is missing");
         }
 
-        return new Backend(chain, clusters, ChainRoutes.Of(chain, snapshot.Budget).ConvertAll(EnvoyRules.Checked));
+        // The gateway encodes them, and must know their size before.
+        var routes = ChainRoutes.Of(chain, snapshot.Budget);
+        routes.ForEach(it => snapshot.Budget.Charge(it.CalculateSize()));
+        return new Backend(chain, clusters, routes.ConvertAll(EnvoyRules.Checked));
     }
 }

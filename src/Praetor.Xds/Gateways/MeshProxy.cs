@@ -112,6 +112,8 @@ internal static class MeshProxy
     {
         public override string Subject => $"the service {GoQuote.Quote(Service)}";
 
+        public override string Owner => Service;
+
         public override long TextLength => Gateway.Style.TextLength;
 
         public override bool IsCommon => true;

@@ -35,7 +35,7 @@ internal sealed record PeerPassages(
 
         streams.Add(roots, keepalive);
         var chains = exports.Add(roots);
-        foreach (var import in snapshot.ReadFitting(new ImportsQuery(), static it => $"{it.Peer}/{it.Service}"))
+        foreach (var import in snapshot.ReadFitting(new ImportsQuery(), static it => it.Owner))
         {
             resources.Add(snapshot.Read(new PassedImport(gateway, import, keepalive)));
         }

@@ -9,7 +9,7 @@ namespace Praetor.Xds.Resources;
 /// <summary>A part whose value is a load assignment.</summary>
 internal abstract record Assignment : Part<XdsResource>
 {
-    /// <summary>The service whose instances it has; empty for gateways and prepared queries.</summary>
+    /// <summary>The service whose instances it has; empty for mesh gateways and prepared queries.</summary>
     public abstract override string Owner { get; }
 }
 
@@ -43,7 +43,8 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
         Query switch
         {
             MeshInstancesQuery mesh => mesh.Service,
-            ImportedInstancesQuery imported => imported.Import.Subject,
+            DestinationGatewaysQuery destination => destination.Service,
+            ImportedInstancesQuery imported => imported.Import.Owner,
             _ => "",
         };
 

@@ -29,7 +29,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
 
     public override string Subject => Upstream.Subject;
 
-    public override string Owner => Upstream.Service;
+    public override string Owner => Upstream.Owner;
 
     public override long TextLength => Upstream.TextLength;
 
@@ -118,7 +118,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
                 .Limited(Upstream.Limits, Upstream.HealthCheck)
                 .Speaking(Upstream.Protocol);
         resources.Add(cluster.Secured(identity.Outgoing(name, identity.IdOf(found.Service, found.Datacenter))));
-        resources.Add(new LoadAssignment(cluster.Name, query));
+        resources.Add(new LoadAssignment(cluster.Name, query), Owner);
     }
 
     /// <summary>The name of the cluster of a prepared query.</summary>

@@ -19,7 +19,7 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
 {
     public override string Subject => Upstream.Subject;
 
-    public override string Owner => Upstream.Service;
+    public override string Owner => Upstream.Owner;
 
     public override long TextLength => Upstream.TextLength + Style.TextLength;
 

@@ -5,7 +5,6 @@ using Envoy.Config.Listener.V3;
 using Envoy.Config.Route.V3;
 using Envoy.Extensions.Filters.Listener.OriginalDst.V3;
 using Praetor.Mesh.Chains;
-using Praetor.Model.Chains;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Resources;
 using Praetor.Xds.Snapshots;
@@ -51,7 +50,7 @@ internal sealed class OutboundListener(
         var identity = MeshIdentity.Of(snapshot, proxy.Identity);
         var reached = Reach(services);
         AddImports();
-        AddServices(reached, identity);
+        AddServices(reached);
         AddDestinations(destinations);
 
         var port = _config.TransparentProxy.OutboundListenerPort is not 0 and var set ? set : PortDefault;
@@ -103,13 +102,17 @@ internal sealed class OutboundListener(
                 new UpstreamClusters(target, proxy.Identity, style.FetchTimeout) { Place = proxy.Place }
             );
             var filter = snapshot.Read(new UpstreamFilter(target, style));
+            var query = target.Chain!; // It is a service.
+            var targets = snapshot.Read(new ClaimingTargets(query, proxy.Identity)) ?? [];
 
             // Only once the filter has it: a proxy can go on without a late part, and not without a late query.
-            var chain = filter is null ? null : snapshot.Read(target.Chain!); // It is a service.
+            var chain = filter is null ? null : snapshot.Read(query);
             if (clusters is not null && filter is not null && chain is not null)
             {
                 resources.Add(clusters);
-                found.Add(new(chain, filter, Claim([.. chain.AutoVirtualIPs ?? [], .. chain.ManualVirtualIPs ?? []])));
+                found.Add(
+                    new(targets, filter, Claim([.. chain.AutoVirtualIPs ?? [], .. chain.ManualVirtualIPs ?? []]))
+                );
             }
         }
 
@@ -122,7 +125,7 @@ internal sealed class OutboundListener(
         var configured = (_config.Upstreams ?? [])
             .Where(static it => it.DestinationType is "" or "service")
             .ToLookup(static it => new PeerService(it.DestinationName, it.DestinationPeer));
-        foreach (var import in snapshot.ReadFitting(new ImportsQuery(), static it => $"{it.Peer}/{it.Service}"))
+        foreach (var import in snapshot.ReadFitting(new ImportsQuery(), static it => it.Owner))
         {
             if (configured[import].Any(static it => !it.CentrallyConfigured))
             {
@@ -142,7 +145,7 @@ internal sealed class OutboundListener(
             };
             var clusters = snapshot.Read(new UpstreamClusters(target, proxy.Identity, style.FetchTimeout));
             var filter = snapshot.Read(new UpstreamFilter(target, style));
-            var claims = snapshot.Read(new ClaimedAddresses(new ImportedInstancesQuery(import)));
+            var claims = snapshot.Read(new ClaimedAddresses(new ImportedInstancesQuery(import)), import.Owner);
             if (clusters is not null && filter is not null)
             {
                 resources.Add(clusters);
@@ -154,21 +157,14 @@ internal sealed class OutboundListener(
         }
     }
 
-    private void AddServices(List<Reached> found, MeshIdentity? identity)
+    private void AddServices(List<Reached> found)
     {
-        foreach (var (chain, filter, addresses) in found)
+        foreach (var (targets, filter, addresses) in found)
         {
-            foreach (
-                var target in chain
-                    .Targets?.Values.Where(IsLocal)
-                    .OrderBy(static it => it.ID, StringComparer.Ordinal)
-                    .ToList()
-                    ?? []
-            )
+            foreach (var target in targets)
             {
-                var claims = snapshot.Read(new ClaimedAddresses(UpstreamClusters.InstancesOf(target, snapshot.Site)));
-                addresses.AddRange(Claim(target.Service == chain.ServiceName ? claims?.Virtual ?? [] : []));
-                AddDirect(target, Claim(claims?.Direct ?? []), identity);
+                addresses.AddRange(Claim(target.Addresses.Virtual));
+                AddDirect(target, Claim(target.Addresses.Direct));
             }
 
             if (addresses.Count > 0)
@@ -180,30 +176,14 @@ internal sealed class OutboundListener(
         }
     }
 
-    private bool IsLocal(ChainTarget target) =>
-        target is { Peer: "", External: false } && target.Datacenter == snapshot.Site.Datacenter;
-
     /// <summary>Connections to an instance's own address go to that instance, with the mesh's TLS.</summary>
-    private void AddDirect(ChainTarget target, List<IPAddress> addresses, MeshIdentity? identity)
+    private void AddDirect(TargetClaims target, List<IPAddress> addresses)
     {
-        if (addresses.Count > 0 && identity is not null)
+        if (addresses.Count > 0 && target.DirectCluster is { } cluster)
         {
-            var sni = $"{target.Service}.default.{target.Datacenter}.internal.{identity.Roots.TrustDomain}";
-            if (
-                snapshot.Read(new DirectCluster(sni, target.Service, proxy.Identity, target.ConnectTimeout)) is
-                { } cluster
-            )
-            {
-                resources.Add(cluster);
-                AddChain(
-                    MatchOf(addresses),
-                    style.Tcp(
-                        snapshot,
-                        $"upstream.{target.Service}.default.default.{target.Datacenter}",
-                        DirectCluster.NameOf(sni)
-                    )
-                );
-            }
+            var statPrefix = $"upstream.{target.Service}.default.default.{snapshot.Site.Datacenter}";
+            resources.Add(cluster);
+            AddChain(MatchOf(addresses), style.Tcp(snapshot, statPrefix, cluster[ResourceType.Cluster].Keys.Single()));
         }
     }
 
@@ -288,5 +268,5 @@ internal sealed class OutboundListener(
         match.PrefixRanges.FirstOrDefault()?.AddressPrefix ?? match.ServerNames.FirstOrDefault("");
 
     /// <summary>A service whose clusters the proxy has, with the addresses that lead to it so far.</summary>
-    private sealed record Reached(DiscoveryChain Chain, RoutedFilter Filter, List<IPAddress> Addresses);
+    private sealed record Reached(IReadOnlyList<TargetClaims> Targets, RoutedFilter Filter, List<IPAddress> Addresses);
 }

@@ -1,4 +1,5 @@
 using Praetor.Foundation.Text;
+using Praetor.Model.Chains;
 using Praetor.Model.ConfigEntries;
 using Praetor.Xds.Resources;
 using Praetor.Xds.Snapshots;
@@ -32,24 +33,57 @@ internal sealed record ClaimedAddresses(InstancesQuery Query) : Part<Addresses>
         [.. addresses.Where(static it => it.Length > 0).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
 }
 
-/// <summary>The cluster for connections to the instances of a service by their own addresses.</summary>
-internal sealed record DirectCluster(string Sni, string Service, string Caller, GoDuration ConnectTimeout)
-    : ResourcePart
+/// <summary>The addresses that lead to one target of a chain.</summary>
+/// <param name="Service">The target's.</param>
+/// <param name="Addresses">The virtual ones only if it is the chain's own service.</param>
+/// <param name="DirectCluster">One cluster, for connections to instances by their own addresses; null if there are none.</param>
+internal sealed record TargetClaims(string Service, Addresses Addresses, ResourceSet? DirectCluster);
+
+/// <summary>The claims of the targets that a chain has in this datacenter.</summary>
+internal sealed record ClaimingTargets(ChainQuery Chain, string Caller) : Part<IReadOnlyList<TargetClaims>>
 {
-    public override string Subject => $"the direct connections to {GoQuote.Quote(Service)}";
+    // As for a failover by locality: thousands of targets are too large before their instances are asked for.
+    private const long BytesPerTarget = 4 * 1024;
 
-    public static string NameOf(string sni) => $"passthrough~{sni}";
+    public override string Subject => $"the addresses of {GoQuote.Quote(Chain.Service)}";
 
-    protected override ResourceSet? Render(Snapshot snapshot)
+    public override string Owner => Chain.Service;
+
+    public override long TextLength => Chain.TextLength;
+
+    protected override IReadOnlyList<TargetClaims>? Render(Snapshot snapshot)
+    {
+        if (snapshot.Read(Chain) is not { Targets: { Count: > 0 } targets } chain)
+        {
+            return null;
+        }
+
+        snapshot.Budget.Charge((targets.Count - 1) * BytesPerTarget);
+        return
+        [
+            .. from target in targets.Values.OrderBy(static it => it.ID, StringComparer.Ordinal)
+            where target is { Peer: "", External: false } && target.Datacenter == snapshot.Site.Datacenter
+            let claimed = snapshot.Read(new ClaimedAddresses(UpstreamClusters.InstancesOf(target, snapshot.Site)))
+            where claimed is not null
+            select new TargetClaims(
+                target.Service,
+                target.Service == chain.ServiceName ? claimed : claimed with { Virtual = [] },
+                claimed.Direct.Count > 0 ? DirectClusterOf(snapshot, target) : null
+            ),
+        ];
+    }
+
+    private ResourceSet? DirectClusterOf(Snapshot snapshot, ChainTarget target)
     {
         if (MeshIdentity.Of(snapshot, Caller) is not { } identity)
         {
             return null;
         }
 
-        var resources = new ResourceSet(snapshot.Budget) { Traffic = Traffic.To(Service) };
-        var tls = identity.Outgoing(Sni, identity.IdOf(Service, snapshot.Site.Datacenter));
-        resources.Add(Clusters.OfOriginalDestination(NameOf(Sni), ConnectTimeout).Secured(tls));
+        var resources = new ResourceSet(snapshot.Budget) { Traffic = Traffic.To(target.Service) };
+        var sni = $"{target.Service}.default.{target.Datacenter}.internal.{identity.Roots.TrustDomain}";
+        var tls = identity.Outgoing(sni, identity.IdOf(target.Service, target.Datacenter));
+        resources.Add(Clusters.OfOriginalDestination($"passthrough~{sni}", target.ConnectTimeout).Secured(tls));
         return resources;
     }
 }
@@ -70,6 +104,8 @@ internal sealed record DestinationClusters(
 internal sealed record Destination(string Service, string Caller, GoDuration FetchTimeout) : Part<DestinationClusters>
 {
     public override string Subject => $"the destination {GoQuote.Quote(Service)}";
+
+    public override string Owner => Service;
 
     /// <summary>The name of the cluster of one address, which is also the SNI by which the gateway knows it.</summary>
     public static string ClusterOf(string service, string address, string datacenter, TrustRoots roots) =>

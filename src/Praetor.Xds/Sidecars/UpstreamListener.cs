@@ -28,7 +28,7 @@ internal sealed record UpstreamListener(UpstreamTarget Upstream, ListenerStyle S
 
     public override string Subject => Upstream.Subject;
 
-    public override string Owner => Upstream.Service;
+    public override string Owner => Upstream.Owner;
 
     public override long TextLength => Upstream.TextLength + Style.TextLength;
 

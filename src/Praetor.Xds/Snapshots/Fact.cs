@@ -15,7 +15,7 @@ internal abstract record Fact
     /// </summary>
     public virtual bool IsCommon => false;
 
-    /// <summary>The service whose entries or instances decide its size. A whole proxy limits the sum for each; null if it counts for none.</summary>
+    /// <summary>The service whose entries or instances decide its size. Null for what a whole proxy needs itself, and so never leaves out for its size.</summary>
     public virtual string? Owner => null;
 
     /// <summary>The length of the texts in it that many facts may repeat. Each read hashes them, and is charged for that.</summary>
@@ -45,7 +45,7 @@ internal enum Omission
 {
     None,
 
-    /// <summary>The parts that come after their service's share or half of its budget is spent. The other half is for what it makes of the earlier ones.</summary>
+    /// <summary>The parts that do not fit its <see cref="ProxyRoom"/>.</summary>
     Excess,
 
     /// <summary>Those, and the parts that wait. It still waits for its own queries, and so while the servers are away.</summary>

@@ -20,7 +20,7 @@ internal delegate Task FollowQuery(FactGraph graph, FactNode node, CancellationT
 /// </remarks>
 /// <param name="site">The agent.</param>
 /// <param name="follow">Asks the queries.</param>
-/// <param name="bytesMax">For all facts and streams. A token may have half of what the others leave. Replaced values may take a quarter more.</param>
+/// <param name="bytesMax">For all facts and streams; see <see cref="FactMemory"/>. Replaced values may take a quarter more.</param>
 /// <param name="logger">For bugs.</param>
 internal sealed partial class FactGraph(Site site, FollowQuery follow, long bytesMax, ILogger logger)
 {
@@ -39,10 +39,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
     private readonly List<Scope> _readers = [];
     private readonly HashSet<FactNode> _tops = [];
     private readonly ReplacedValues _replaced = new(bytesMax / 4);
-
-    // Some 30,000 usual instances for each GiB of the agent, and a 32nd of what one token may have.
-    private readonly InstanceShares _instances = new(bytesMax / 64);
-    private long _bytes;
+    private readonly FactMemory _memory = new(bytesMax);
     private long _version;
 
     /// <summary>Runs the queries until stopping.</summary>
@@ -94,6 +91,16 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
     /// <summary>Whether several tokens depend on the answers that one of them gets.</summary>
     public bool IsShared(FactNode query) => query.Scope == _common;
 
+    /// <summary>The memory that an answer with instances would take, if its token has no room for that now; null if it has.</summary>
+    public long? BytesWithoutRoom(FactNode query, Answer answer)
+    {
+        lock (_gate)
+        {
+            var bytes = Math.Min(answer.Bytes, _memory.Instances.RoomFor(query));
+            return _memory.HasRoom(query, QueryBytes + bytes - query.Bytes) ? null : bytes;
+        }
+    }
+
     /// <summary>Replaces the state of a query, if it still has the expected one and the new one differs.</summary>
     /// <returns>How many streams were woken.</returns>
     public int Publish(FactNode query, FactState before, FactState after)
@@ -101,7 +108,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         long room;
         lock (_gate)
         {
-            room = _instances.RoomFor(query);
+            room = _memory.Instances.RoomFor(query);
         }
 
         var fact = query.Fact!; // A query is a fact.
@@ -122,8 +129,8 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
                 MarkReadersLocked(query, woken);
 
                 // An answer may arrive after the last reader has gone.
-                CountLocked(query, query.Readers.Count > 0 ? QueryBytes + after.OwnBytes : 0);
-                isOverrun = query.Payer.Bytes / 3 * 2 > ShareLocked(query.Payer) && ForgetLocked(query.Payer);
+                _memory.Count(query, query.Readers.Count > 0 ? QueryBytes + after.OwnBytes : 0);
+                isOverrun = query.Payer.Bytes / 3 * 2 > _memory.ShareOf(query.Payer) && ForgetLocked(query.Payer);
             }
         }
 
@@ -158,8 +165,8 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
     {
         lock (_gate)
         {
-            CountLocked(top, ownBytes);
-            return top.Scope.Overrun.IsCancellationRequested || top.Scope.Bytes > ShareLocked(top.Scope);
+            _memory.Count(top, ownBytes);
+            return top.Scope.Overrun.IsCancellationRequested || top.Scope.Bytes > _memory.ShareOf(top.Scope);
         }
     }
 
@@ -169,7 +176,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         lock (_gate)
         {
             _tops.Remove(top);
-            CountLocked(top, 0);
+            _memory.Count(top, 0);
             if (--top.Scope.Leases == 0)
             {
                 _readers.Remove(top.Scope);
@@ -207,12 +214,16 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         lock (node.Rendering)
         {
             bool isStale;
+            bool isResized;
             lock (_gate)
             {
                 (isStale, node.IsStale) = (node.IsStale, false);
+                isResized = _memory.TryResize(node);
             }
 
-            return node.State is { } state && !(isStale && HasNews(node, payer)) ? state : Render(node, payer);
+            return node.State is { } state && !isResized && !(isStale && HasNews(node, payer))
+                ? state
+                : Render(node, payer);
         }
     }
 
@@ -236,7 +247,12 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         FactState after;
         try
         {
-            after = Snapshot.Render(fact, site, Find, before);
+            after = Snapshot.Render(
+                fact,
+                part.RoomScale < 1 ? site with { RoomScale = part.RoomScale } : site,
+                Find,
+                before
+            );
         }
         catch (Exception unexpected) when (unexpected is not InvariantException)
         {
@@ -290,7 +306,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
 
             scope.Nodes[fact] = node = NewNode(fact, scope, payer);
             node.Readers.Add(reader);
-            CountLocked(node, fact is IQuery ? QueryBytes : PartBytes);
+            _memory.Count(node, fact is IQuery ? QueryBytes : PartBytes);
         }
 
         if (node.Ended is { } ended)
@@ -345,7 +361,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
             (reader.State, reader.Inputs, reader.Held) = (state, inputs, state.Footprint);
 
             // With what it shares with an answer: it keeps its own copy when an equal one replaces that.
-            CountLocked(reader, PartBytes + (state.Footprint?.Bytes ?? state.OwnBytes));
+            _memory.Count(reader, PartBytes + (state.Footprint?.Bytes ?? state.OwnBytes));
             dropped.ForEach(input => UnlinkLocked(reader, input, ended));
         }
 
@@ -360,7 +376,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         }
 
         node.Scope.Nodes.Remove(node.Fact!); // Only facts are read.
-        CountLocked(node, 0);
+        _memory.Count(node, 0);
         _replaced.Add(node.Held);
         if (node.Ended is { } query)
         {
@@ -390,20 +406,9 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         }
     }
 
-    private long ShareLocked(Scope scope) =>
-        scope.Rights.AllowsEverything ? long.MaxValue : (bytesMax - (_bytes - scope.Bytes)) / 2;
-
     /// <summary>Lets later leases of the token begin with a new scope. False if they do already.</summary>
     private bool ForgetLocked(Scope scope) =>
         _scopes.GetValueOrDefault(scope.Token) == scope && _scopes.Remove(scope.Token);
-
-    private void CountLocked(FactNode node, long bytes)
-    {
-        _instances.Add(node, bytes - node.Bytes);
-        node.Payer.Bytes += bytes - node.Bytes;
-        _bytes += bytes - node.Bytes;
-        node.Bytes = bytes;
-    }
 
     [LoggerMessage(
         EventId = 16001,
@@ -411,30 +416,4 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         Message = "Unexpected exception in the configuration of a proxy; this is a bug, please report it: part={Part}"
     )]
     private static partial void LogBug(ILogger logger, string part, Exception unexpected);
-}
-
-/// <summary>Keeps a fact, and all that it reads, up to date for one caller at a time. Disposed once.</summary>
-internal sealed class FactLease(FactGraph graph, FactNode top) : IDisposable
-{
-    /// <summary>
-    /// Cancelled when answers have taken the token half again beyond its share, or it holds too many <see cref="ReplacedValues"/>. A holder that does
-    /// not read must then dispose it.
-    /// </summary>
-    public CancellationToken Overrun => top.Scope.Overrun.Token;
-
-    /// <summary>The value that the caller may keep in memory: the last that it has read, unless it sets another.</summary>
-    public Footprint? Held
-    {
-        get => top.Held;
-        set => top.Held = value;
-    }
-
-    /// <summary>The present state; parts are rendered now if something has changed.</summary>
-    public FactState Read() => graph.Read(top);
-
-    /// <summary>Whether the token takes more than its share of the memory.</summary>
-    /// <param name="ownBytes">What the caller itself holds for the token.</param>
-    public bool IsBeyondShare(long ownBytes) => graph.IsBeyondShare(top, ownBytes);
-
-    public void Dispose() => graph.Release(top);
 }

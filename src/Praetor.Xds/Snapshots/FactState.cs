@@ -24,7 +24,7 @@ internal sealed record FactState
     /// <summary>Its size with all that it has read.</summary>
     public long Bytes { get; init; }
 
-    /// <summary>What it has cost beyond <see cref="Bytes"/>: renderings that failed or wait, and the chains and instances that were read.</summary>
+    /// <summary>What it has cost beyond <see cref="Bytes"/>: renderings that failed or wait, and the chains and instances that were read. Of a query, what an answer without room would add.</summary>
     public long Overhead { get; init; }
 
     /// <summary>The memory that its own value takes, roughly.</summary>

@@ -1,82 +1,60 @@
-using Praetor.Foundation.Text;
-
 namespace Praetor.Xds.Snapshots;
 
 /// <summary>
-/// Orders the names of services for a proxy that may have no room for all. A token for a prefix can register any number of names, so those under a
-/// crowded prefix come last: the room is divided equally wherever names branch, and the name with the largest share is first. Pure.
+/// Gives turns to the names of services when there may be no room for all. A token for a prefix can register any number of names, so turns go by
+/// the tree of prefixes: wherever names branch, to the branch that has cost least so far (hierarchical fair queuing). Pure.
 /// </summary>
-internal static class FairOrder
+/// <remarks>While a name outside of a prefix waits, the prefix gets a turn only if its names have cost no more than all the others together.</remarks>
+internal sealed class FairOrder
 {
-    // A shorter list keeps the order that it has in Consul.
-    private const int FewMax = 100;
+    // A leaf has a name, and every other node has branches. Of equal ones, the first in the alphabet is next.
+    private readonly string _name = "";
+    private readonly PriorityQueue<FairOrder, (long Cost, int Position)>? _branches;
+    private long _cost;
 
-    /// <summary>The services of a list that others can lengthen, as far as the agent has memory for them. A note names the first that is left out.</summary>
-    /// <param name="bytesEach">What the queries and resources of one usual service take.</param>
-    public static IReadOnlyList<T> ReadFitting<T>(
-        this Snapshot snapshot,
-        Fact<IReadOnlyList<T>> list,
-        Func<T, string> nameOf,
-        int bytesEach = 64 * 1024
-    )
-        where T : class
+    // Recursive, like a turn: at most as deep as a name is long.
+    private FairOrder(ReadOnlySpan<(string Name, long Cost)> sorted)
     {
-        var all = snapshot.Read(list) ?? [];
-        if (all.Count <= FewMax)
+        if (sorted is [var only])
         {
-            return all;
-        }
-
-        var byName = all.ToLookup(nameOf, StringComparer.Ordinal);
-        var names = Of(byName.Select(static it => it.Key));
-        var countMax = int.CreateSaturating(snapshot.Site.ListBytesMax / bytesEach);
-        if (names.ElementAtOrDefault(countMax) is { } first && !IsSidecar(first))
-        {
-            snapshot.Note(
-                $"{list.Subject}: {GoQuote.Quote(first)} and others are left out, because the agent has memory for {countMax}"
-            );
-        }
-
-        return [.. names.Take(countMax).SelectMany(name => byName[name])];
-    }
-
-    private static string[] Of(IEnumerable<string> names)
-    {
-        var sorted = names.Order(StringComparer.Ordinal).ToArray();
-        var divisors = new double[sorted.Length];
-        Divide(sorted, divisors, divisor: 1);
-
-        // A stable sort, so that one more name does not change which of the equal ones are left out.
-        return [.. Enumerable.Range(0, sorted.Length).OrderBy(at => divisors[at]).Select(at => sorted[at])];
-    }
-
-    /// <summary>Such a service is reached under the name of its destination, so it comes last.</summary>
-    private static bool IsSidecar(string name) => name.EndsWith("-sidecar-proxy", StringComparison.Ordinal);
-
-    // Recursive: at most as deep as a name is long.
-    private static void Divide(ReadOnlySpan<string> names, Span<double> divisors, double divisor)
-    {
-        if (names.Length <= 1)
-        {
-            divisors.Fill(names is [var name] && IsSidecar(name) ? double.MaxValue : divisor);
+            (_name, _cost) = only;
             return;
         }
 
-        var common = names[0].AsSpan().CommonPrefixLength(names[^1]);
-        var ends = new List<int>();
-        for (var at = 1; at <= names.Length; at++)
+        _branches = new();
+        var common = sorted.IsEmpty ? 0 : sorted[0].Name.AsSpan().CommonPrefixLength(sorted[^1].Name);
+        for (var (start, end) = (0, 1); end <= sorted.Length; end++)
         {
-            if (at == names.Length || names[at - 1].Length == common || names[at - 1][common] != names[at][common])
+            var first = sorted[start].Name;
+            if (end == sorted.Length || first.Length == common || first[common] != sorted[end].Name[common])
             {
-                ends.Add(at);
+                var branch = new FairOrder(sorted[start..end]);
+                _branches.Enqueue(branch, (branch._cost, start));
+                _cost += branch._cost;
+                start = end;
+            }
+        }
+    }
+
+    /// <param name="names">Distinct, each with what it has cost so far.</param>
+    public static FairOrder Of(IEnumerable<(string Name, long Cost)> names) =>
+        new([.. names.OrderBy(static it => it.Name, StringComparer.Ordinal)]);
+
+    /// <summary>Gives one turn, and returns its cost; null if no name wants one.</summary>
+    /// <param name="serve">Returns what the turn of a name has cost; null if the name wants no more turns.</param>
+    public long? Turn(Func<string, long?> serve)
+    {
+        var cost = _branches is null ? serve(_name) : null;
+        while (cost is null && _branches?.TryDequeue(out var branch, out var place) == true)
+        {
+            cost = branch.Turn(serve);
+            if (cost is not null)
+            {
+                _branches.Enqueue(branch, (branch._cost, place.Position));
             }
         }
 
-        var start = 0;
-        foreach (var end in ends)
-        {
-            Divide(names[start..end], divisors[start..end], divisor * ends.Count);
-            start = end;
-        }
+        _cost += cost ?? 0;
+        return cost;
     }
 }

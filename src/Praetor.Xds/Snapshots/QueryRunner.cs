@@ -25,18 +25,26 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
     // When all tokens that may ask for others were refused, so many of them are tried again before a pause.
     private const int TokensRetriedMax = 3;
 
+    // Thousands of answers can arrive before a proxy is rendered and leaves out the large ones. Those without room are dropped, with their size
+    // noted, and asked for again. Only so often, some 15 s: a token that stays near its share must not hold back a query that others share.
+    private const int DropsMax = 6;
+
     private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(15));
 
     // Far more than a round trip between continents, and far less than the 15 s that Envoy waits for a resource.
     private static readonly TimeSpan SlowAfter = TimeSpan.FromSeconds(3);
 
     private static readonly RpcError NoToken = new(RpcErrorKind.Unavailable, "no proxy's token may read it");
+    private static readonly RpcError NoRoom = new(
+        RpcErrorKind.Unavailable,
+        "the answer waits for room in the agent's memory"
+    );
 
     /// <summary>A <see cref="FollowQuery"/>.</summary>
     public async Task FollowAsync(FactGraph graph, FactNode node, CancellationToken cancellationToken)
     {
         var (fact, query, first) = (node.Fact!, (IQuery)node.Fact!, node.State!); // The node of a query has both.
-        var (attempt, woken) = (0, 0);
+        var (attempt, woken, drops) = (0, 0, 0);
         using var slow = query.MayBeSlow
             ? time.CreateTimer(
                 _ => graph.Publish(node, first, first with { IsWaiting = false, IsPartial = true }),
@@ -66,6 +74,13 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
                 return error;
             }
 
+            if (fact is InstancesQuery && graph.BytesWithoutRoom(node, answer) is { } bytes && drops++ < DropsMax)
+            {
+                Publish(before => StateAfter(NoRoom, before, fact) with { Overhead = bytes - before.OwnBytes });
+                return NoRoom;
+            }
+
+            drops = 0;
             if (node.State?.Value is { } old && query.DelayOf(old, answer.Value) is { Ticks: > 0 } delay)
             {
                 await Task.Delay(delay, time, ended);

@@ -78,6 +78,9 @@ internal sealed class FactNode(Fact? fact, Scope scope, Scope payer)
     /// <summary>What is counted for its payer.</summary>
     public long Bytes { get; set; }
 
+    /// <inheritdoc cref="Site.RoomScale"/>
+    public double RoomScale { get; set; } = 1;
+
     /// <summary>Ends a query's task. Not disposed: it has no timer.</summary>
     public CancellationTokenSource? Ended { get; init; }
 

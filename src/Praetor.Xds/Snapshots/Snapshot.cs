@@ -1,7 +1,3 @@
-using System.Globalization;
-using System.Net;
-using Praetor.Foundation.Text;
-
 namespace Praetor.Xds.Snapshots;
 
 /// <summary>What a part reads its facts from while it is rendered, and where it leaves notes. Pure: it is given the states of the facts.</summary>
@@ -13,68 +9,49 @@ internal sealed class Snapshot
     // What following one more fact costs.
     private const int BytesPerRead = 256;
 
-    // Each subset of a service repeats its instances, and each upstream its chain. Some 70,000 endpoints, or two upstreams of the largest size.
-    private const int BytesPerOwnerMax = 16 * 1024 * 1024;
-
-    // Once half of a proxy's room is spent, so that a few large services leave room for many usual ones.
-    private const int BytesPerLateOwnerMax = 256 * 1024;
-
     // Its size is not known yet. So a sidecar asks for a thousand chains at a time, and for some 128 of one service.
     private const int BytesPerAwaitedChain = 64 * 1024;
 
+    // A proxy that is too large is tried again with a quarter of its room, and then with a sixteenth.
+    private const double RetryScaleMin = 1.0 / 16;
+
+    private readonly Fact _fact;
     private readonly Func<Fact, FactState> _find;
-    private readonly IPart _part;
+    private readonly ProxyRoom? _room;
     private List<string>? _notes;
     private long _bytesRead;
     private long _overhead;
-    private Dictionary<string, long>? _costs;
     private bool _isWaiting;
     private bool _isPartial;
 
-    private Snapshot(Site site, Func<Fact, FactState> find, IPart part) =>
-        (Site, _find, _part, Budget) = (site, find, part, new RenderBudget(part.BytesMax));
+    private Snapshot(Fact fact, Site site, Func<Fact, FactState> find, ProxyRoom? room)
+    {
+        (_fact, Site, _find, _room) = (fact, site, find, room);
+        Budget = new RenderBudget(Part.BytesMax);
+    }
 
     public Site Site { get; }
 
     public RenderBudget Budget { get; }
 
-    private long Cost => Budget.Spent + _overhead;
+    /// <summary>Whether a whole proxy could not make its own resources of the parts that it has read. It is then rendered with fewer.</summary>
+    public bool IsTooLarge
+    {
+        get => field || Budget.IsUsedUp;
+        set;
+    }
+
+    private IPart Part => (IPart)_fact;
 
     /// <summary>The next state of a part, from the present states of what it reads.</summary>
     /// <param name="fact">A <see cref="Part{T}"/>.</param>
     /// <param name="site">The agent.</param>
     /// <param name="find">Gives the state of each fact that the part reads.</param>
     /// <param name="before">The part's last state, whose value stays if rendering fails.</param>
-    public static FactState Render(Fact fact, Site site, Func<Fact, FactState> find, FactState before)
-    {
-        var part = (IPart)fact;
-        var snapshot = new Snapshot(site, find, part);
-        try
-        {
-            var value = part.RenderValue(snapshot);
-            var notes = snapshot._notes ?? (IReadOnlyList<string>)[];
-            return snapshot._isWaiting
-                ? before with
-                {
-                    IsWaiting = true,
-                    Overhead = snapshot.CostBeyond(before.Bytes),
-                    Notes = notes,
-                }
-                : new FactState
-                {
-                    Value = value,
-                    IsPartial = snapshot._isPartial,
-                    Notes = notes,
-                    Bytes = snapshot.Budget.Spent,
-                    Overhead = snapshot.CostBeyond(snapshot.Budget.Spent),
-                    OwnBytes = snapshot.Budget.Spent - snapshot._bytesRead,
-                };
-        }
-        catch (RenderException fault)
-        {
-            return before.Failed(fact, fault.Message) with { Overhead = snapshot.CostBeyond(before.Bytes) };
-        }
-    }
+    public static FactState Render(Fact fact, Site site, Func<Fact, FactState> find, FactState before) =>
+        ((IPart)fact).Omits == Omission.None
+            ? new Snapshot(fact, site, find, room: null).RenderPass(before)
+            : RenderProxy(fact, site, find, before);
 
     /// <summary>
     /// The value of a fact. Null if it has failed, and the part may go on without it; or if it is still to come, and whatever the part returns is
@@ -87,37 +64,22 @@ internal sealed class Snapshot
     public T? Read<T>(Fact<T> fact, string? owner)
         where T : class
     {
-        if (_part.Omits == Omission.None || fact is not IPart)
-        {
-            return Take(fact, waits: true);
-        }
-
-        var (costBefore, costMax) = (Cost, _part.BytesMax * Site.CostScale);
-        var ofOwner = owner is null ? 0 : _costs?.GetValueOrDefault(owner) ?? 0;
-        var isFull = Budget.Spent > _part.BytesMax / 2 || Cost > costMax;
-        if (isFull || ofOwner > (Cost > costMax / 2 ? BytesPerLateOwnerMax : BytesPerOwnerMax))
+        if (owner is not null && _room?.Refuse(fact, owner) is { } cause)
         {
             // The proxy keeps the resources that it has.
             _isPartial = true;
-            var cause = isFull ? "the proxy is too large" : "the parts for its service are too large in sum";
             Note($"{fact.Subject}: left out, because {cause}");
             return null;
         }
 
-        var value = Take(fact, waits: _part.Omits != Omission.ExcessAndLate);
-        if (owner is not null)
-        {
-            (_costs ??= new(NameCase.Comparer))[owner] = ofOwner + Cost - costBefore;
-        }
-
-        return value;
+        return Take(fact, owner, waits: fact is not IPart || Part.Omits != Omission.ExcessAndLate);
     }
 
     /// <summary>The value of a fact without which the proxy gets nothing new.</summary>
     public T? Require<T>(Fact<T> fact)
         where T : class
     {
-        var value = Take(fact, waits: true);
+        var value = Take(fact, owner: null, waits: true);
         _isWaiting |= value is null;
         return value;
     }
@@ -152,10 +114,69 @@ internal sealed class Snapshot
     /// <summary>Tells the operator why the proxy does not get what it might expect. No secret may be in the text.</summary>
     public void Note(string note) => Add(FactState.Shorten(note), isFirst: false);
 
-    /// <summary>No part counts for more than its bound, so that one cannot displace all others.</summary>
-    private long CostBeyond(long bytes) => Math.Max(0, Math.Min(Cost, _part.BytesMax) - bytes);
+    /// <summary>The steps of <see cref="ProxyRoom"/>. Half of the proxy's budget is left for what it makes of the parts, which may repeat them.</summary>
+    private static FactState RenderProxy(Fact fact, Site site, Func<Fact, FactState> find, FactState before)
+    {
+        for (var scale = 1.0; ; scale /= 4)
+        {
+            var bytes = ((IPart)fact).BytesMax * site.RoomScale * scale;
+            var room = new ProxyRoom(
+                new((long)(bytes * Math.Min(0.5, site.CostScale)), (long)(bytes * site.CostScale))
+            );
+            var snapshot = new Snapshot(fact, site, find, room);
+            var state = snapshot.RenderPass(before);
+            if (room.HasDeferred && !snapshot.IsTooLarge)
+            {
+                snapshot = new Snapshot(fact, site, find, room);
+                state = snapshot.RenderPass(before);
+            }
 
-    private T? Take<T>(Fact<T> fact, bool waits)
+            var mayFitLess = scale > RetryScaleMin && room.Load * scale > RetryScaleMin;
+            if (!snapshot.IsTooLarge || !mayFitLess)
+            {
+                return state;
+            }
+        }
+    }
+
+    private FactState RenderPass(FactState before)
+    {
+        try
+        {
+            if (_room is { HasDeferred: true })
+            {
+                _room.Divide(part => CostOf(part, _find(part)));
+            }
+
+            var value = Part.RenderValue(this);
+            var notes = _notes ?? (IReadOnlyList<string>)[];
+            return _isWaiting
+                ? before with
+                {
+                    IsWaiting = true,
+                    Overhead = CostBeyond(before.Bytes),
+                    Notes = notes,
+                }
+                : new FactState
+                {
+                    Value = value,
+                    IsPartial = _isPartial,
+                    Notes = notes,
+                    Bytes = Budget.Spent,
+                    Overhead = CostBeyond(Budget.Spent),
+                    OwnBytes = Budget.Spent - _bytesRead,
+                };
+        }
+        catch (RenderException fault)
+        {
+            return before.Failed(_fact, fault.Message) with { Overhead = CostBeyond(before.Bytes) };
+        }
+    }
+
+    /// <summary>The charge that has used up the budget was not spent, however large it was.</summary>
+    private long CostBeyond(long bytes) => Math.Max(0, Math.Min(Budget.Spent, Part.BytesMax) + _overhead - bytes);
+
+    private T? Take<T>(Fact<T> fact, string? owner, bool waits)
         where T : class
     {
         var state = _find(fact);
@@ -166,18 +187,34 @@ internal sealed class Snapshot
             Add(state.Notes[at], isFirst: state.IsWaiting);
         }
 
-        // Each combination of an upstream's settings has a chain of its own, and each spelling of a target its instances. Other answers are shared.
-        _overhead += fact switch
+        var cost = CostOf(fact, state);
+        _room?.Count(owner, cost);
+        _overhead += cost.Overhead;
+        _bytesRead += cost.Bytes - BytesPerRead;
+        Budget.Charge(cost.Bytes);
+
+        // A chain can name any number of services, and a proxy can leave out only whole parts.
+        if (_room is null && _overhead > Math.Max(Part.BytesMax, ProxyRoom.BytesPerOwnerMax * Site.CostScale))
         {
-            ChainQuery when state.IsWaiting => BytesPerAwaitedChain,
-            ChainQuery or MeshInstancesQuery => state.OwnBytes,
-            _ => state.Overhead,
-        };
-        var bytes = state.Bytes + fact.TextLength;
-        _bytesRead += bytes;
-        Budget.Charge(bytes + BytesPerRead);
+            throw new RenderException("the chains and instances that it needs are too large in sum");
+        }
+
         return state.IsWaiting ? null : (T?)state.Value;
     }
+
+    /// <summary>Each combination of an upstream's settings has a chain of its own, and each spelling of a target its instances. Other answers are shared.</summary>
+    private ReadCost CostOf(Fact fact, FactState state) =>
+        new(
+            state.Bytes + fact.TextLength + BytesPerRead,
+            fact switch
+            {
+                ChainQuery => state.IsWaiting ? BytesPerAwaitedChain : state.OwnBytes,
+                MeshInstancesQuery or ImportedInstancesQuery => (long)(
+                    (state.OwnBytes + state.Overhead) * Site.InstanceWeight
+                ),
+                _ => state.Overhead,
+            }
+        );
 
     /// <summary>The cause of a wait is never among the notes that are dropped.</summary>
     private void Add(string note, bool isFirst)
@@ -190,50 +227,3 @@ internal sealed class Snapshot
         }
     }
 }
-
-/// <summary>What the configuration of every proxy takes from the agent that serves it.</summary>
-/// <param name="Datacenter">The agent's.</param>
-/// <param name="AllowsByDefault">Whether a call is allowed if no intention decides.</param>
-/// <param name="CheckSources">The networks from which the agent's checks reach a proxy.</param>
-internal sealed record Site(
-    string Datacenter,
-    bool AllowsByDefault,
-    IReadOnlyList<(IPAddress Address, int Bits)> CheckSources
-)
-{
-    /// <summary>The agent's DNS domain and its alternative one, without dots at their ends.</summary>
-    public IReadOnlyList<string> Domains { get; init; } = [];
-
-    /// <summary>The memory for the services of one list; see <see cref="FairOrder"/>.</summary>
-    public long ListBytesMax { get; init; } = long.MaxValue;
-
-    /// <summary>Below 1 in a small agent, where a proxy must leave parts out before its token's share of the memory ends its stream.</summary>
-    public double CostScale { get; init; } = 1;
-}
-
-/// <summary>Bounds what one rendering makes: a few small entries can describe gigabytes. It is charged before or while things are made.</summary>
-internal sealed class RenderBudget(long bytesMax)
-{
-    public long Spent { get; private set; }
-
-    /// <summary>Counts work that is already done; the next <see cref="Charge"/> fails if that was too much.</summary>
-    public void Spend(long bytes) => Spent += bytes;
-
-    /// <exception cref="RenderException">The budget is used up.</exception>
-    public void Charge(long bytes)
-    {
-        Spend(bytes);
-        ThrowIfUsedUp();
-    }
-
-    public void ThrowIfUsedUp()
-    {
-        if (Spent > bytesMax)
-        {
-            throw new RenderException(string.Create(CultureInfo.InvariantCulture, $"larger than {bytesMax >> 20} MiB"));
-        }
-    }
-}
-
-/// <summary>A part cannot be rendered from what users have written. It ends that rendering only, from any depth of it.</summary>
-internal sealed class RenderException(string message) : Exception(message);

@@ -69,7 +69,7 @@ public sealed class ProxyResourcesTests
 
         var state = StateOf(SidecarOf(large.Append("'DestinationName':'good'")), WithLargeAnswers);
 
-        Assert.InRange(state.Bytes + state.Overhead, 64 << 20, 128 << 20);
+        Assert.InRange(state.Bytes + state.Overhead, 64 << 20, 131 << 20);
         Assert.Contains("good.default.dc1.internal.td.consul", NamesOf(state, ResourceType.Assignment));
     }
 

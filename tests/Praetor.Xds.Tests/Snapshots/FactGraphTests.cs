@@ -176,6 +176,20 @@ public sealed class FactGraphTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Room_of_a_proxy_follows_the_memory_that_other_tokens_leave()
+    {
+        using var proxy = _graph.Follow(new Room(), "web", Authorizer.DenyAll, static () => { });
+        Assert.Equal(1.0, proxy.Read().Value);
+
+        var other = Follow("other", Authorizer.DenyAll);
+        Answer((await AskedAsync()).Node, "a", 512 << 20);
+        Assert.Equal(0.5, proxy.Read().Value);
+
+        other.Dispose();
+        Assert.Equal(1.0, proxy.Read().Value);
+    }
+
+    [Fact]
     public async Task Nothing_more_is_rendered_for_a_token_far_beyond_its_share()
     {
         using var lease = Follow("few", Authorizer.DenyAll);
@@ -283,6 +297,15 @@ public sealed class FactGraphTests : IAsyncDisposable
 
         public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
             throw new NotSupportedException();
+    }
+
+    private sealed record Room : Part<object>
+    {
+        public override string Subject => "the room";
+
+        public override Omission Omits => Omission.Excess;
+
+        protected override object Render(Snapshot snapshot) => Math.Round(snapshot.Site.RoomScale, 2);
     }
 
     private sealed record Large : Part<string>

@@ -77,6 +77,18 @@ public sealed class QueryRunnerTests : IAsyncDisposable
                 is { IsWaiting: false, IsPartial: true }
         );
 
+    /// <summary>Bug: the subsets of many names were all answered before a gateway could leave any out, and ended its stream at each attempt.</summary>
+    [Fact]
+    public async Task Instances_without_room_are_dropped_and_their_size_is_noted()
+    {
+        using var stream = _graph.Follow(new Nothing(), Valid, Authorizer.ManageAll, static () => { });
+        stream.IsBeyondShare(ownBytes: 800 << 20);
+
+        var state = await FirstStateAsync(new MeshInstancesQuery("large", "", ""), Valid);
+
+        Assert.Equal((null, 1 << 20), (state.Value, state.Overhead));
+    }
+
     public async ValueTask DisposeAsync()
     {
         await _stopping.CancelAsync();
@@ -109,6 +121,11 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         if (query is MeshInstancesQuery { Service: "long" })
         {
             return RpcError.Of(WellKnownErrors.ReplyTooLong);
+        }
+
+        if (query is MeshInstancesQuery { Service: "large" })
+        {
+            return new Answer(1, "instances") { Bytes = 1 << 20 };
         }
 
         if (query is MeshInstancesQuery)

@@ -1,0 +1,54 @@
+namespace Praetor.Xds.Snapshots;
+
+/// <summary>Counts the memory of facts and streams for the tokens that need them. The lock of the <see cref="FactGraph"/> guards it.</summary>
+/// <param name="bytesMax">For all tokens together.</param>
+internal sealed class FactMemory(long bytesMax)
+{
+    // Some fifty usual upstreams.
+    private const double RoomScaleMin = 1.0 / 64;
+
+    // A room is two thirds of a share, so it still fits when the share has shrunk by this factor.
+    private const double ResizeFactor = 1.25;
+
+    // Some ten usual instances.
+    private const long UsualGrowthMax = 2 * 1024;
+
+    private long _bytes;
+
+    /// <summary>Some 30,000 usual instances for each GiB of the agent, and a 32nd of what one token may have.</summary>
+    public InstanceShares Instances { get; } = new(bytesMax / 64);
+
+    /// <summary>Half of what the other tokens leave, in bytes; without a limit for a token that may do everything.</summary>
+    public long ShareOf(Scope scope) =>
+        scope.Rights.AllowsEverything ? long.MaxValue : (bytesMax - (_bytes - scope.Bytes)) / 2;
+
+    /// <summary>Whether a query can grow by so much and leave a quarter of the share, or for a token without one, of all the memory.</summary>
+    public bool HasRoom(FactNode query, long growth) =>
+        growth <= UsualGrowthMax || query.Payer.Bytes + growth <= Math.Min(ShareOf(query.Payer), bytesMax) / 4 * 3;
+
+    /// <summary>Sets what a node takes.</summary>
+    public void Count(FactNode node, long bytes)
+    {
+        Instances.Add(node, bytes - node.Bytes);
+        node.Payer.Bytes += bytes - node.Bytes;
+        _bytes += bytes - node.Bytes;
+        node.Bytes = bytes;
+    }
+
+    /// <summary>
+    /// Lets the room of a whole proxy follow its token's share, and says whether it has changed. Large services that many proxies may call would
+    /// otherwise take each beyond its share, and so end their streams.
+    /// </summary>
+    public bool TryResize(FactNode node)
+    {
+        if (node.Fact is not IPart { Omits: not Omission.None })
+        {
+            return false;
+        }
+
+        var scale = Math.Clamp(2.0 * ShareOf(node.Scope) / bytesMax, RoomScaleMin, 1);
+        var differs = Math.Max(scale / node.RoomScale, node.RoomScale / scale) > ResizeFactor;
+        node.RoomScale = differs ? scale : node.RoomScale;
+        return differs;
+    }
+}
