@@ -154,6 +154,7 @@ public sealed class StaleReads(
         if (
             service.View?.ReadConfirmed() is not var (instances, index, confirmation)
             || confirmation.AskedAt <= writtenAt
+            || StreamedHealth.NeedsWholeNodes(read, instances)
         )
         {
             return null;

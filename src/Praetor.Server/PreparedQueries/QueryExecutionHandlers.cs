@@ -55,7 +55,12 @@ internal sealed class QueryExecutionHandlers(
 
         // In a turn of its own, because a consistent read has waited since the call got its turn.
         var result = await turns.RunAsync(caller, query, ExecuteFoundAsync, cancellationToken);
-        return result.TryGet(out var executed, out _) ? Repetitions.FaultOf(executed) ?? result : result;
+        return result.TryGet(out var executed, out _)
+            ? executed with
+            {
+                Nodes = Repetitions.Bound(executed.Nodes, state),
+            }
+            : result;
 
         async ValueTask<RpcResult<PreparedQueryExecuteResponse>> ExecuteFoundAsync(PreparedQuery stored)
         {

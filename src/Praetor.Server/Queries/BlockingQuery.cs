@@ -199,12 +199,8 @@ internal sealed partial class BlockingQuery(
             return RpcError.NoLeader;
         }
 
-        var reply = query(store.View(), watch, rights);
-        if (Repetitions.FaultOf(reply) is { } tooLong)
-        {
-            return tooLong;
-        }
-
+        var view = store.View();
+        var reply = Repetitions.Bound(query(view, watch, rights), view);
         return (TReply)(
             reply with
             {

@@ -35,6 +35,10 @@ public sealed partial class StateView
         return left < 0;
     }
 
+    /// <summary>Counts the instances of all services on a node, one by one.</summary>
+    public int InstanceCount(Node node) =>
+        Instances.CountOf(Schema.Services.Prefix(_view, Keys.Of(node.PeerName, node.Name)));
+
     /// <summary>Counts instances and checks on a node of this datacenter.</summary>
     /// <param name="node">The name of the node.</param>
     /// <param name="isCounted">Gets the name of a record's service; null for a check of the node itself.</param>

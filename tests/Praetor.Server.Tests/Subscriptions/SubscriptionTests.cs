@@ -195,7 +195,7 @@ public sealed class SubscriptionTests
             }
         );
 
-    private static IAsyncEnumerator<SubscriptionEvent> Subscribe(
+    internal static IAsyncEnumerator<SubscriptionEvent> Subscribe(
         RunningServer server,
         string service,
         SubscriptionTopic topic = SubscriptionTopic.ServiceHealth,
@@ -215,7 +215,7 @@ public sealed class SubscriptionTests
             )
             .GetAsyncEnumerator();
 
-    private static async Task<SubscriptionEvent> NextAsync(IAsyncEnumerator<SubscriptionEvent> events)
+    internal static async Task<SubscriptionEvent> NextAsync(IAsyncEnumerator<SubscriptionEvent> events)
     {
         Assert.True(await events.MoveNextAsync().AsTask().WaitAsync(Limit));
         return events.Current;
