@@ -26,6 +26,9 @@ internal sealed record BackendPart(ChainQuery Query, UpstreamClusters Clusters) 
 
     public override string Owner => Clusters.Owner;
 
+    /// <summary>The gateway would otherwise remove the routes or the port of a service that it has served so far.</summary>
+    public override bool ServesWhileLate => true;
+
     /// <summary>The clusters have a bound of their own, and count here again.</summary>
     public override long BytesMax => 2 * base.BytesMax;
 

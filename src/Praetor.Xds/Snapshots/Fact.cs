@@ -18,6 +18,9 @@ internal abstract record Fact
     /// <summary>The service whose entries or instances decide its size. Null for what a whole proxy needs itself, and so never leaves out for its size.</summary>
     public virtual string? Owner => null;
 
+    /// <summary>Whether a proxy that does not wait for it gets its last value. Never for a fact that contains intentions.</summary>
+    public virtual bool ServesWhileLate => false;
+
     /// <summary>The length of the texts in it that many facts may repeat. Each read hashes them, and is charged for that.</summary>
     public virtual long TextLength => 0;
 

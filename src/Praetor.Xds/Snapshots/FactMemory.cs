@@ -4,8 +4,11 @@ namespace Praetor.Xds.Snapshots;
 /// <param name="bytesMax">For all tokens together.</param>
 internal sealed class FactMemory(long bytesMax)
 {
-    // Some fifty usual upstreams.
+    // Some fifty usual upstreams for a proxy, and six clusters for one upstream.
     private const double RoomScaleMin = 1.0 / 64;
+
+    // Below this share, the part for another service gets a sixteenth of the share. Its copies then leave all callers room for their other parts.
+    private const double AmpleShareMin = 64 * 1024 * 1024;
 
     // A room is two thirds of a share, so it still fits when the share has shrunk by this factor.
     private const double ResizeFactor = 1.25;
@@ -36,17 +39,18 @@ internal sealed class FactMemory(long bytesMax)
     }
 
     /// <summary>
-    /// Lets the room of a whole proxy follow its token's share, and says whether it has changed. Large services that many proxies may call would
-    /// otherwise take each beyond its share, and so end their streams.
+    /// Lets the room of a whole proxy, and the budget of a token's own part for another service, follow that token's share, and says whether
+    /// it has changed. Each caller has its own copy of an upstream's clusters, so a large service could otherwise end the streams of all.
     /// </summary>
     public bool TryResize(FactNode node)
     {
-        if (node.Fact is not IPart { Omits: not Omission.None })
+        var fraction = node.Fact switch
         {
-            return false;
-        }
-
-        var scale = Math.Clamp(2.0 * ShareOf(node.Scope) / bytesMax, RoomScaleMin, 1);
+            IPart { Omits: not Omission.None } => 2.0 * ShareOf(node.Scope) / bytesMax,
+            { Owner: not null } when node.Scope == node.Payer => ShareOf(node.Scope) / AmpleShareMin,
+            _ => 1,
+        };
+        var scale = Math.Clamp(fraction, RoomScaleMin, 1);
         var differs = Math.Max(scale / node.RoomScale, node.RoomScale / scale) > ResizeFactor;
         node.RoomScale = differs ? scale : node.RoomScale;
         return differs;

@@ -3,11 +3,15 @@ using System.Globalization;
 namespace Praetor.Xds.Snapshots;
 
 /// <summary>Bounds what one rendering makes: a few small entries can describe gigabytes. It is charged before or while things are made.</summary>
-internal sealed class RenderBudget(long bytesMax)
+/// <param name="bytesMax">While the agent has memory to spare.</param>
+/// <param name="scale">See <see cref="Site.RoomScale"/>.</param>
+internal sealed class RenderBudget(long bytesMax, double scale = 1)
 {
+    public long BytesMax => (long)(bytesMax * scale);
+
     public long Spent { get; private set; }
 
-    public bool IsUsedUp => Spent > bytesMax;
+    public bool IsUsedUp => Spent > BytesMax;
 
     /// <summary>Counts work that is already done; the next <see cref="Charge"/> fails if that was too much.</summary>
     public void Spend(long bytes) => Spent += bytes;
@@ -23,7 +27,11 @@ internal sealed class RenderBudget(long bytesMax)
     {
         if (IsUsedUp)
         {
-            throw new RenderException(string.Create(CultureInfo.InvariantCulture, $"larger than {bytesMax >> 20} MiB"));
+            throw new RenderException(
+                Spent > bytesMax
+                    ? string.Create(CultureInfo.InvariantCulture, $"larger than {bytesMax >> 20} MiB")
+                    : "too large while the agent is short of memory"
+            );
         }
     }
 }

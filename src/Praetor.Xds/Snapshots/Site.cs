@@ -24,6 +24,6 @@ internal sealed record Site(
     /// <summary>Below 1 in a large agent, where instances count for less than their bytes: one service could otherwise fill a proxy's room.</summary>
     public double InstanceWeight { get; init; } = 1;
 
-    /// <summary>Below 1 for a whole proxy while other tokens use memory, so that its room shrinks with its token's share.</summary>
+    /// <summary>Below 1 while other tokens use memory, so that a proxy's room or a part's budget shrinks with its token's share.</summary>
     public double RoomScale { get; init; } = 1;
 }

@@ -27,7 +27,7 @@ internal sealed class Snapshot
     private Snapshot(Fact fact, Site site, Func<Fact, FactState> find, ProxyRoom? room)
     {
         (_fact, Site, _find, _room) = (fact, site, find, room);
-        Budget = new RenderBudget(Part.BytesMax);
+        Budget = new RenderBudget(Part.BytesMax, room is null ? site.RoomScale : 1);
     }
 
     public Site Site { get; }
@@ -174,7 +174,7 @@ internal sealed class Snapshot
     }
 
     /// <summary>The charge that has used up the budget was not spent, however large it was.</summary>
-    private long CostBeyond(long bytes) => Math.Max(0, Math.Min(Budget.Spent, Part.BytesMax) + _overhead - bytes);
+    private long CostBeyond(long bytes) => Math.Max(0, Math.Min(Budget.Spent, Budget.BytesMax) + _overhead - bytes);
 
     private T? Take<T>(Fact<T> fact, string? owner, bool waits)
         where T : class
@@ -199,7 +199,7 @@ internal sealed class Snapshot
             throw new RenderException("the chains and instances that it needs are too large in sum");
         }
 
-        return state.IsWaiting ? null : (T?)state.Value;
+        return state.IsWaiting && (waits || !fact.ServesWhileLate) ? null : (T?)state.Value;
     }
 
     /// <summary>Each combination of an upstream's settings has a chain of its own, and each spelling of a target its instances. Other answers are shared.</summary>

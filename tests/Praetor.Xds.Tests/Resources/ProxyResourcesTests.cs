@@ -1,6 +1,8 @@
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Xds.Gateways;
 using Praetor.Xds.Resources;
 using Praetor.Xds.Snapshots;
 using Xunit;
@@ -109,6 +111,23 @@ public sealed class ProxyResourcesTests
                 .Listeners[0]
                 .FilterChains.SelectMany(it => it.FilterChainMatch.ServerNames)
         );
+    }
+
+    [Fact]
+    public void Overdue_ingress_gateway_keeps_the_port_of_a_late_service_open()
+    {
+        var entry = RenderedSidecar.Json<IngressGateway>(
+            "{'Name':'gw','Listeners':[{'Port':80,'Protocol':'tcp','Services':[{'Name':'good'}]}]}"
+        );
+        _facts = new([ConfigEntry.Of(ConfigEntryKinds.IngressGateway, entry)]) { Hosts = ["10.0.0.1"] };
+        var gateway = new NodeService { Kind = ServiceKinds.IngressGateway, Service = "gw" };
+
+        var state = StateOf(
+            new ProxyResources(new ProxyRegistration(gateway)) { IsOverdue = true },
+            static (fact, made) => fact is BackendPart ? made with { IsWaiting = true } : made
+        );
+
+        Assert.Equal(["good:0.0.0.0:80"], NamesOf(state, ResourceType.Listener));
     }
 
     private static GatewayService LinkOf(string service) =>

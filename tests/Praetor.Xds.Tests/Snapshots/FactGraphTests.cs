@@ -189,6 +189,27 @@ public sealed class FactGraphTests : IAsyncDisposable
         Assert.Equal(1.0, proxy.Read().Value);
     }
 
+    /// <summary>Bug: one resolver with 300 targets ended the streams of all its 250 callers, because each has its own copy of the clusters.</summary>
+    [Theory]
+    [InlineData(3 << 20)]
+    [InlineData(300 << 10)]
+    public void Copies_of_a_large_upstream_take_no_caller_beyond_its_share(int bytes)
+    {
+        var callers = Enumerable
+            .Range(0, 4000)
+            .Select(it => _graph.Follow(new Upstream(bytes), $"t{it}", Authorizer.DenyAll, static () => { }))
+            .ToList();
+
+        var states = callers.ConvertAll(static it => it.Read());
+
+        Assert.DoesNotContain(callers, static it => it.IsBeyondShare(0));
+        Assert.NotNull(states[0].Value);
+        Assert.EndsWith("short of memory", Assert.Single(states[^1].Notes), StringComparison.Ordinal);
+        callers[..^1].ForEach(static it => it.Dispose());
+        using var last = callers[^1];
+        Assert.NotNull(last.Read().Value);
+    }
+
     [Fact]
     public async Task Nothing_more_is_rendered_for_a_token_far_beyond_its_share()
     {
@@ -306,6 +327,19 @@ public sealed class FactGraphTests : IAsyncDisposable
         public override Omission Omits => Omission.Excess;
 
         protected override object Render(Snapshot snapshot) => Math.Round(snapshot.Site.RoomScale, 2);
+    }
+
+    private sealed record Upstream(int Bytes) : Part<string>
+    {
+        public override string Subject => "the upstream";
+
+        public override string Owner => "db";
+
+        protected override string Render(Snapshot snapshot)
+        {
+            snapshot.Budget.Charge(Bytes);
+            return "clusters";
+        }
     }
 
     private sealed record Large : Part<string>
