@@ -31,8 +31,8 @@ internal sealed class ProxyRoom(ReadCost size)
 
     public bool HasDeferred { get; private set; }
 
-    /// <summary>Why a part is left out of this pass; null if it may be read.</summary>
-    public string? Refuse(Fact part, string owner)
+    /// <summary>Why a part is left out of this pass; null if it may be read. Called once for each read: it defers the part, or uses a grant.</summary>
+    public string? FaultOf(Fact part, string owner)
     {
         ref var account = ref AccountOf(owner);
         if (_isDivided ? account.Granted-- > 0 : Load <= 0.5 && !account.IsFull)

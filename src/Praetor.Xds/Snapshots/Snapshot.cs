@@ -64,7 +64,7 @@ internal sealed class Snapshot
     public T? Read<T>(Fact<T> fact, string? owner)
         where T : class
     {
-        if (owner is not null && _room?.Refuse(fact, owner) is { } cause)
+        if (owner is not null && _room?.FaultOf(fact, owner) is { } cause)
         {
             // The proxy keeps the resources that it has.
             _isPartial = true;
