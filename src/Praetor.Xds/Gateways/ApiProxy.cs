@@ -12,36 +12,33 @@ namespace Praetor.Xds.Gateways;
 /// Puts together the resources of an api gateway from its entry, and from the routes that the controller has bound to it. Listeners with one port
 /// have the same protocol and host name, and become one listener of Envoy. A port without a route is closed.
 /// </summary>
-internal sealed class ApiProxy(Snapshot snapshot, Frontend frontend, BoundApiGateway bound)
+internal sealed class ApiProxy(Snapshot snapshot, Frontend frontend)
 {
     private readonly ListenerStyle _style = frontend.Gateway.Style;
-    private readonly ILookup<string, BoundListener> _bound = (bound.Listeners ?? []).ToLookup(
-        static it => it.Name,
-        StringComparer.Ordinal
-    );
 
     public static ResourceSet Render(Snapshot snapshot, ProxyRegistration proxy)
     {
-        var frontend = new Frontend(snapshot, proxy);
+        var ports = ApiPort.AllOf(snapshot, proxy.Identity);
+        var copies = RouteCopies.Of(ports.SelectMany(static it => it.HttpRoutes));
+        var frontend = new Frontend(snapshot, proxy, copies.GetValueOrDefault);
         frontend.Resources.Add(snapshot.Read(new JwtProviders())?.Clusters);
-        var entry = EntriesQuery.One<ApiGateway>(snapshot, ConfigEntryKinds.ApiGateway, proxy.Identity);
-        var bound = EntriesQuery.One<BoundApiGateway>(snapshot, ConfigEntryKinds.BoundApiGateway, proxy.Identity);
-        var api = new ApiProxy(snapshot, frontend, bound ?? BoundApiGateway.Empty);
-        foreach (var port in (entry?.Listeners ?? []).GroupBy(static it => it.Port))
+        var api = new ApiProxy(snapshot, frontend);
+        foreach (var (listeners, tcpRoutes, httpRoutes) in ports)
         {
-            List<ApiGatewayListener> listeners = [.. port];
             frontend.Listen(
-                port.Key,
-                () => listeners[0].Protocol == Protocols.Tcp ? api.Tcp(listeners) : api.Http(listeners)
+                listeners[0].Port,
+                () =>
+                    listeners[0].Protocol == Protocols.Tcp
+                        ? api.Tcp(listeners, tcpRoutes)
+                        : api.Http(listeners, httpRoutes)
             );
         }
 
         return frontend.Resources;
     }
 
-    private FrontPort? Tcp(List<ApiGatewayListener> listeners)
+    private FrontPort? Tcp(List<ApiGatewayListener> listeners, List<string> names)
     {
-        var names = RoutesOf(listeners, ConfigEntryKinds.TcpRoute).Select(static it => it.Key).ToList();
         if (names.Count > 1)
         {
             throw new RenderException("more than one tcp-route is bound to it");
@@ -60,15 +57,8 @@ internal sealed class ApiProxy(Snapshot snapshot, Frontend frontend, BoundApiGat
             : null;
     }
 
-    private FrontPort? Http(List<ApiGatewayListener> listeners)
+    private FrontPort? Http(List<ApiGatewayListener> listeners, List<BoundRoute> routes)
     {
-        List<BoundRoute> routes =
-        [
-            .. from named in RoutesOf(listeners, ConfigEntryKinds.HttpRoute)
-            let route = EntriesQuery.One<HttpRoute>(snapshot, ConfigEntryKinds.HttpRoute, named.Key)
-            where route is not null
-            select new BoundRoute(route, [.. named]),
-        ];
         var policies = new JwtPolicies(snapshot, routes);
         var configuration = new ApiRoutes(snapshot, frontend, policies).Of(routes, listeners[0].Port);
         if (configuration.VirtualHosts.Count == 0 || MeshIdentity.MeshOf(snapshot) is not { } mesh)
@@ -92,18 +82,6 @@ internal sealed class ApiProxy(Snapshot snapshot, Frontend frontend, BoundApiGat
             return _style.WithRoutesNamed(manager, configuration.Name);
         }
     }
-
-    /// <summary>The names of the bound routes, sorted, each with its listeners.</summary>
-    private IEnumerable<IGrouping<string, ApiGatewayListener>> RoutesOf(
-        List<ApiGatewayListener> listeners,
-        string kind
-    ) =>
-        (
-            from listener in listeners
-            from route in _bound[listener.Name].SelectMany(static it => it.Routes ?? [])
-            where route.Kind == kind
-            group listener by route.Name
-        ).OrderBy(static it => it.Key, StringComparer.Ordinal);
 
     /// <param name="name">See <see cref="FrontPort"/>.</param>
     /// <param name="listeners">Those of the port.</param>

@@ -11,9 +11,6 @@ using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Gateways;
 
-/// <summary>An <c>http-route</c> with the listeners of one port to which it is bound; there is at least one.</summary>
-internal sealed record BoundRoute(HttpRoute Entry, IReadOnlyList<ApiGatewayListener> Listeners);
-
 /// <summary>Makes the route configuration of one port of an api gateway: a virtual host for each host name, with a route for each match of each rule.</summary>
 /// <remarks>
 /// A rule that cannot be served answers 500. If it were left out, its requests would go to a later rule, which may lead to the same service without

@@ -20,7 +20,8 @@ internal sealed record Backend(DiscoveryChain Chain, ResourceSet Clusters, IRead
 /// Renders the routes of a service together with its clusters. Services share a route configuration, and Envoy rejects all of it for one route that
 /// is invalid or lacks its cluster; so a service whose entries are faulty keeps the last pair that fitted.
 /// </summary>
-internal sealed record BackendPart(ChainQuery Query, UpstreamClusters Clusters) : Part<Backend>
+internal sealed record BackendPart(ChainQuery Query, UpstreamClusters Clusters, RouteCopies Copies = default)
+    : Part<Backend>
 {
     public override string Subject => Clusters.Subject;
 
@@ -33,9 +34,9 @@ internal sealed record BackendPart(ChainQuery Query, UpstreamClusters Clusters) 
     public override long BytesMax => 2 * base.BytesMax;
 
     /// <summary>Adds the clusters of a service to a gateway's resources. Null if the gateway cannot reach the service.</summary>
-    public static Backend? Add(Snapshot snapshot, ChainQuery query, UpstreamClusters clusters, ResourceSet resources)
+    public Backend? AddTo(ResourceSet resources, Snapshot snapshot)
     {
-        var (latest, backend) = (snapshot.Read(clusters), snapshot.Read(new BackendPart(query, clusters)));
+        var (latest, backend) = (snapshot.Read(Clusters), snapshot.Read(this));
 
         // The latest come first, so that a service whose routes are faulty still gets a renewed leaf.
         resources.Add(latest);
@@ -64,7 +65,7 @@ internal sealed record BackendPart(ChainQuery Query, UpstreamClusters Clusters) 
 
         // The gateway encodes them, and must know their size before.
         var routes = ChainRoutes.Of(chain, snapshot.Budget);
-        routes.ForEach(it => snapshot.Budget.Charge(it.CalculateSize()));
+        snapshot.Budget.Charge(Copies.CostOf(routes));
         return new Backend(chain, clusters, routes.ConvertAll(EnvoyRules.Checked));
     }
 }

@@ -24,7 +24,7 @@ internal sealed record FrontPort(
 }
 
 /// <summary>Collects the resources of a gateway that lets traffic into the mesh, during one rendering: its ports, and the clusters behind them.</summary>
-internal sealed class Frontend(Snapshot snapshot, ProxyRegistration proxy)
+internal sealed class Frontend(Snapshot snapshot, ProxyRegistration proxy, Func<string, RouteCopies> copiesOf)
 {
     private readonly Dictionary<string, Backend?> _backends = new(StringComparer.Ordinal);
     private readonly List<string> _hosts =
@@ -61,7 +61,7 @@ internal sealed class Frontend(Snapshot snapshot, ProxyRegistration proxy)
             IsOfGateway = true,
             Place = Gateway.Place,
         };
-        return _backends[service] = BackendPart.Add(snapshot, chain, part, Resources);
+        return _backends[service] = new BackendPart(chain, part, copiesOf(service)).AddTo(Resources, snapshot);
     }
 
     /// <summary>Listens at a port of each address. A port that cannot be rendered is closed, with a note, and leaves the others alone.</summary>

@@ -21,8 +21,16 @@ internal sealed class IngressProxy(Snapshot snapshot, Frontend frontend, Ingress
 
     public static ResourceSet Render(Snapshot snapshot, ProxyRegistration proxy)
     {
-        var frontend = new Frontend(snapshot, proxy);
-        if (EntriesQuery.One<IngressGateway>(snapshot, ConfigEntryKinds.IngressGateway, proxy.Identity) is { } entry)
+        var entry = EntriesQuery.One<IngressGateway>(snapshot, ConfigEntryKinds.IngressGateway, proxy.Identity);
+        var listed = (entry?.Listeners ?? [])
+            .SelectMany(static it => it.Services ?? [])
+            .ToLookup(static it => it.Name, StringComparer.Ordinal);
+        var frontend = new Frontend(
+            snapshot,
+            proxy,
+            service => new(OfAll: listed[service].Count() + listed[Wildcard].Count() - 1, OfLast: 0)
+        );
+        if (entry is not null)
         {
             var ingress = new IngressProxy(snapshot, frontend, entry);
             foreach (var listener in entry.Listeners ?? [])

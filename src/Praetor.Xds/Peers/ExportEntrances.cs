@@ -48,7 +48,7 @@ internal sealed class ExportEntrances(Snapshot snapshot, Gateway gateway, Resour
             IsExported = true,
             Place = gateway.Place,
         };
-        if (BackendPart.Add(snapshot, query, clusters, resources) is not { } backend)
+        if (new BackendPart(query, clusters).AddTo(resources, snapshot) is not { } backend)
         {
             return null;
         }

@@ -21,6 +21,29 @@ public sealed class ApiProxyTests
 
     private static readonly string[] Providers = ["default", "override", "rule", "service"];
 
+    /// <summary>Bug: the gateway repeated a large splitter for each match until it failed, and so never got a new policy for another service.</summary>
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(20, true)]
+    [InlineData(200, true)]
+    public void Splitter_that_is_too_large_for_its_matches_fails_only_its_own_rule(int count, bool fails)
+    {
+        var headers = string.Join(',', Enumerable.Range(0, 60).Select(it => $"'h{it}':'{new string('v', 8000)}'"));
+        var matches = Enumerable.Range(0, count).Select(it => $"{{'Path':{{'Match':'exact','Value':'/{it}'}} }}");
+
+        var gateway = Render(
+            "'Default':{JWT default}",
+            $"{{'Matches':[{string.Join(',', matches)}],'Services':[{{'Name':'b'}}]}},{ToA}",
+            Entry<ServiceSplitter>(
+                ConfigEntryKinds.ServiceSplitter,
+                $$"""{'Name':'b','Splits':[{'Weight':100,'RequestHeaders':{'Set':{ {{headers}} } } }]}"""
+            )
+        );
+
+        Assert.Equal(fails, RoutesOf(gateway)[0].DirectResponse is not null);
+        Assert.Equal("default", IssuersOf(RoutesOf(gateway)[^1]));
+    }
+
     /// <summary>The rules are one without a policy, one with its own, and one with a policy of a service too.</summary>
     [Theory]
     [InlineData("'Hostname':''", "|rule|rule service")]

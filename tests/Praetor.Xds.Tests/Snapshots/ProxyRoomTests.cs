@@ -49,18 +49,22 @@ public sealed class ProxyRoomTests
         Assert.InRange(state.Bytes + state.Overhead, 0, (scale * ProxyResources.CostMax) + (24 << 20));
     }
 
-    [Fact]
-    public void Gateway_that_repeats_routes_at_many_ports_takes_fewer_large_services()
+    [Theory]
+    [InlineData(4, 90)]
+    [InlineData(12, 90)]
+    [InlineData(400, 1)]
+    public void Gateway_that_repeats_routes_at_many_ports_takes_fewer_large_services(int ports, int count)
     {
-        _ports = 12;
+        _ports = ports;
         var route = $"{{'Match':{{'HTTP':{{'PathPrefix':'/{new string('p', 400_000)}'}} }} }}";
         _entries.AddRange(
-            Large.Select(it =>
-                ConfigEntry.Of(
-                    ConfigEntryKinds.ServiceRouter,
-                    Json<ServiceRouter>($"{{'Name':'{it}','Routes':[{route}]}}")
+            Large[..count]
+                .Select(it =>
+                    ConfigEntry.Of(
+                        ConfigEntryKinds.ServiceRouter,
+                        Json<ServiceRouter>($"{{'Name':'{it}','Routes':[{route}]}}")
+                    )
                 )
-            )
         );
 
         AssertOthersAreServed(Render(Ingress));

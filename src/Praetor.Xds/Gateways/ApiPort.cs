@@ -1,0 +1,42 @@
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Gateways;
+
+/// <summary>An <c>http-route</c> with the listeners of one port to which it is bound; there is at least one.</summary>
+internal sealed record BoundRoute(HttpRoute Entry, IReadOnlyList<ApiGatewayListener> Listeners);
+
+/// <summary>The listeners of an api gateway that have one port, with the routes that the controller has bound to them, sorted by name.</summary>
+internal sealed record ApiPort(List<ApiGatewayListener> Listeners, List<string> TcpRoutes, List<BoundRoute> HttpRoutes)
+{
+    public static List<ApiPort> AllOf(Snapshot snapshot, string gateway)
+    {
+        var entry = EntriesQuery.One<ApiGateway>(snapshot, ConfigEntryKinds.ApiGateway, gateway);
+        var bound = EntriesQuery.One<BoundApiGateway>(snapshot, ConfigEntryKinds.BoundApiGateway, gateway);
+        var byName = (bound?.Listeners ?? []).ToLookup(static it => it.Name, StringComparer.Ordinal);
+        return [.. (entry?.Listeners ?? []).GroupBy(static it => it.Port).Select(it => Of(snapshot, [.. it], byName))];
+    }
+
+    private static ApiPort Of(
+        Snapshot snapshot,
+        List<ApiGatewayListener> listeners,
+        ILookup<string, BoundListener> bound
+    )
+    {
+        var http =
+            from named in RoutesOf(ConfigEntryKinds.HttpRoute)
+            let route = EntriesQuery.One<HttpRoute>(snapshot, ConfigEntryKinds.HttpRoute, named.Key)
+            where route is not null
+            select new BoundRoute(route, [.. named]);
+        return new(listeners, [.. RoutesOf(ConfigEntryKinds.TcpRoute).Select(static it => it.Key)], [.. http]);
+
+        IEnumerable<IGrouping<string, ApiGatewayListener>> RoutesOf(string kind) =>
+            (
+                from listener in listeners
+                from route in bound[listener.Name].SelectMany(static it => it.Routes ?? [])
+                where route.Kind == kind
+                group listener by route.Name
+            ).OrderBy(static it => it.Key, StringComparer.Ordinal);
+    }
+}
