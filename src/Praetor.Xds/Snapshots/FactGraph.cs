@@ -96,7 +96,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
     {
         lock (_gate)
         {
-            var bytes = Math.Min(answer.Bytes, _memory.Instances.RoomFor(query));
+            var bytes = Math.Min(answer.Bytes, _memory.RoomFor(query));
             return _memory.HasRoom(query, QueryBytes + bytes - query.Bytes) ? null : bytes;
         }
     }
@@ -108,11 +108,14 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         long room;
         lock (_gate)
         {
-            room = _memory.Instances.RoomFor(query);
+            room = _memory.RoomFor(query);
         }
 
         var fact = query.Fact!; // A query is a fact.
-        after = InstanceShares.Cut(after, fact, room);
+        after =
+            fact is ChainQuery && after.OwnBytes > room
+                ? before.Failed(fact, FactMemory.Shortage)
+                : InstanceShares.Cut(after, fact, room);
         if (after.IsSameAs(before, fact))
         {
             return 0;

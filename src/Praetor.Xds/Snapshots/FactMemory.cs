@@ -4,6 +4,8 @@ namespace Praetor.Xds.Snapshots;
 /// <param name="bytesMax">For all tokens together.</param>
 internal sealed class FactMemory(long bytesMax)
 {
+    public const string Shortage = "too large while the agent is short of memory";
+
     // Some fifty usual upstreams for a proxy, and six clusters for one upstream.
     private const double RoomScaleMin = 1.0 / 64;
 
@@ -16,10 +18,11 @@ internal sealed class FactMemory(long bytesMax)
     // Some ten usual instances.
     private const long UsualGrowthMax = 2 * 1024;
 
-    private long _bytes;
+    // Some 600 usual instances, or a chain with a hundred routes.
+    private const long ScarceAnswerBytesMax = 128 * 1024;
 
-    /// <summary>Some 30,000 usual instances for each GiB of the agent, and a 32nd of what one token may have.</summary>
-    public InstanceShares Instances { get; } = new(bytesMax / 64);
+    private readonly InstanceShares _instances = new();
+    private long _bytes;
 
     /// <summary>Half of what the other tokens leave, in bytes; without a limit for a token that may do everything.</summary>
     public long ShareOf(Scope scope) =>
@@ -29,10 +32,22 @@ internal sealed class FactMemory(long bytesMax)
     public bool HasRoom(FactNode query, long growth) =>
         growth <= UsualGrowthMax || query.Payer.Bytes + growth <= Math.Min(ShareOf(query.Payer), bytesMax) / 4 * 3;
 
+    /// <summary>
+    /// How many bytes the next answer to a query may have. A service gets some 30,000 usual instances for each GiB of the agent. Tokens that do not
+    /// read all services have a copy each of its instances and chain, so the last quarter of the memory is only for small copies.
+    /// </summary>
+    public long RoomFor(FactNode query)
+    {
+        var isScarce = query.Scope == query.Payer && ShareOf(query.Scope) < bytesMax / 8;
+        return query.Fact is ChainQuery && isScarce
+            ? Math.Max(ScarceAnswerBytesMax, query.State?.OwnBytes ?? 0)
+            : _instances.RoomFor(query, isScarce ? ScarceAnswerBytesMax : bytesMax / 64);
+    }
+
     /// <summary>Sets what a node takes.</summary>
     public void Count(FactNode node, long bytes)
     {
-        Instances.Add(node, bytes - node.Bytes);
+        _instances.Add(node, bytes - node.Bytes);
         node.Payer.Bytes += bytes - node.Bytes;
         _bytes += bytes - node.Bytes;
         node.Bytes = bytes;

@@ -5,8 +5,7 @@ namespace Praetor.Xds.Snapshots;
 /// tokens of its callers, whose streams it could otherwise end. The lock of the <see cref="FactGraph"/> guards it.
 /// </summary>
 /// <remarks>Each scope and each spelling of the name has a share of its own, so that only the service's owner can use one up.</remarks>
-/// <param name="bytesEach">The share of a service.</param>
-internal sealed class InstanceShares(long bytesEach)
+internal sealed class InstanceShares
 {
     // Every answer may have so much: some 40 usual instances, or one of the largest.
     private const long BytesMin = 8 * 1024;
@@ -26,11 +25,9 @@ internal sealed class InstanceShares(long bytesEach)
         return answer with { Value = kept, OwnBytes = kept.HeapBytes(), Notes = [FactState.Shorten(note)] };
     }
 
-    /// <summary>How many bytes the next answer to a query may have.</summary>
-    public long RoomFor(FactNode node) =>
-        KeyOf(node) is { } key
-            ? Math.Max(BytesMin, bytesEach - _held.GetValueOrDefault(key) + node.Bytes)
-            : long.MaxValue;
+    /// <summary>How many bytes the next answer to a query may have, if its service has this share.</summary>
+    public long RoomFor(FactNode node, long share) =>
+        KeyOf(node) is { } key ? Math.Max(BytesMin, share - _held.GetValueOrDefault(key) + node.Bytes) : long.MaxValue;
 
     /// <summary>Counts a change of the node's memory.</summary>
     public void Add(FactNode node, long bytes)

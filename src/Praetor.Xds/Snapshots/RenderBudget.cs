@@ -30,7 +30,7 @@ internal sealed class RenderBudget(long bytesMax, double scale = 1)
             throw new RenderException(
                 Spent > bytesMax
                     ? string.Create(CultureInfo.InvariantCulture, $"larger than {bytesMax >> 20} MiB")
-                    : "too large while the agent is short of memory"
+                    : FactMemory.Shortage
             );
         }
     }

@@ -2,6 +2,7 @@ using System.Threading.Channels;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Acl.Authorizer;
 using Praetor.Model.Catalog;
+using Praetor.Model.Chains;
 using Praetor.Model.Rpc;
 using Praetor.Xds.Delta;
 using Praetor.Xds.Snapshots;
@@ -208,6 +209,29 @@ public sealed class FactGraphTests : IAsyncDisposable
         callers[..^1].ForEach(static it => it.Dispose());
         using var last = callers[^1];
         Assert.NotNull(last.Read().Value);
+    }
+
+    /// <summary>Bug: so did one router, for callers whose tokens do not read all services, and so share no answer.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Copies_of_a_large_answer_take_no_caller_beyond_its_share(bool isChain)
+    {
+        var instance = new Instance { Host = new string('h', 2000), Port = 1 };
+        var found = new Instances("", "", [.. Enumerable.Repeat(instance, 1000)]);
+        Fact query = isChain ? new ChainQuery("db") : new MeshInstancesQuery("db", "", "");
+        var callers = new List<FactLease>();
+
+        for (var i = 0; i < 600; i++)
+        {
+            callers.Add(_graph.Follow(query, $"t{i}", Authorizer.DenyAll, static () => { }));
+            Answer((await AskedAsync()).Node, isChain ? DiscoveryChain.Empty : found, found.HeapBytes());
+        }
+
+        Assert.DoesNotContain(callers, static it => it.IsBeyondShare(0));
+        Assert.Empty(callers[0].Read().Notes);
+        Assert.True(callers[^1].Read() is { IsWaiting: false, Notes.Count: 1 });
+        callers.ForEach(static it => it.Dispose());
     }
 
     [Fact]
