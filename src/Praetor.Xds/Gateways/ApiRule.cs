@@ -13,8 +13,8 @@ namespace Praetor.Xds.Gateways;
 /// <summary>Translates what a rule of an <c>http-route</c> does with its requests, as if it were a route of a router that leads to a splitter.</summary>
 internal static class ApiRule
 {
-    // A weighted cluster, or one change of a header in it. Services and their splits multiply, so each is charged as it is made.
-    private const int BytesPerItem = 128;
+    /// <summary>A weighted cluster, or one change of a header in it. Services and their splits multiply, so each is charged as it is made.</summary>
+    public const int BytesPerItem = 128;
 
     /// <summary>The route for all requests. With one service, its filters win over the rule's; with several, only their changes of headers count.</summary>
     /// <exception cref="RenderException">The gateway cannot reach one of the services.</exception>

@@ -37,9 +37,20 @@ internal readonly record struct RouteCopies(long OfAll, long OfLast)
     public long CostOf(IReadOnlyList<Route> routes)
     {
         var all = routes.Sum(static it => (long)it.CalculateSize());
-        var last = routes is [.., var route] ? route.CalculateSize() : 0;
-        return all + (CostPerByte * ((OfAll * all) + (Math.Min(OfLast, int.MaxValue) * last)));
+        var last = routes is [.., var route]
+            ? ((long)CostPerByte * route.CalculateSize()) + (ApiRule.BytesPerItem * ItemsOf(route))
+            : 0;
+        return all + (CostPerByte * OfAll * all) + (Math.Min(OfLast, int.MaxValue) * last);
     }
+
+    private static long ItemsOf(Route route) =>
+        route.Route_.WeightedClusters?.Clusters.Sum(static it =>
+            1L
+            + it.RequestHeadersToAdd.Count
+            + it.RequestHeadersToRemove.Count
+            + it.ResponseHeadersToAdd.Count
+            + it.ResponseHeadersToRemove.Count
+        ) ?? 0;
 
     /// <summary>In a rule with several services, each split of a service repeats the changes of headers that the rule has for it.</summary>
     private static long WeightOf(HttpRouteService service, HttpRouteRule rule) =>

@@ -44,6 +44,25 @@ public sealed class ApiProxyTests
         Assert.Equal("default", IssuersOf(RoutesOf(gateway)[^1]));
     }
 
+    /// <summary>Bug: changes of headers cost the gateway more than their bytes, for which alone the service was charged.</summary>
+    [Fact]
+    public void Splitter_with_many_short_header_names_fails_only_its_own_rules()
+    {
+        var names = string.Join(',', Enumerable.Repeat("''", 24_400));
+
+        var gateway = Render(
+            "'Default':{JWT default}",
+            string.Join(',', Enumerable.Repeat("{'Services':[{'Name':'a'},{'Name':'b'}]}", 42).Append(ToA)),
+            Entry<ServiceSplitter>(
+                ConfigEntryKinds.ServiceSplitter,
+                $$"""{'Name':'b','Splits':[{'Weight':100,'RequestHeaders':{'Remove':[{{names}}]} }]}"""
+            )
+        );
+
+        Assert.NotNull(RoutesOf(gateway)[0].DirectResponse);
+        Assert.Equal("default", IssuersOf(RoutesOf(gateway)[^1]));
+    }
+
     /// <summary>The rules are one without a policy, one with its own, and one with a policy of a service too.</summary>
     [Theory]
     [InlineData("'Hostname':''", "|rule|rule service")]
