@@ -1,3 +1,4 @@
+using Praetor.Acl.Authorizer;
 using Praetor.Agent.Local;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
@@ -13,8 +14,7 @@ internal sealed class ProxyRegistration(NodeService service)
     public NodeService Service => service;
 
     /// <summary>The service whose identity the proxy has: its destination, or a gateway's own.</summary>
-    public string Identity =>
-        service.Kind == ServiceKinds.ConnectProxy ? service.Proxy.DestinationServiceName : service.Service;
+    public string Identity => IdentityOf(service);
 
     /// <summary>The secret that it was registered with on this agent; null for a proxy of the catalog, for which the stream's token asks.</summary>
     public string? Token { get; init; }
@@ -23,6 +23,9 @@ internal sealed class ProxyRegistration(NodeService service)
     public IReadOnlyList<ExposePath> CheckPaths { get; init; } = [];
 
     public Place Place { get; } = Place.Of(service.Locality);
+
+    public static string IdentityOf(NodeService service) =>
+        service.Kind == ServiceKinds.ConnectProxy ? service.Proxy.DestinationServiceName : service.Service;
 
     /// <summary>A service without a locality has that of its node.</summary>
     public static NodeService Located(NodeService service, Locality? ofNode) =>
@@ -35,7 +38,9 @@ internal sealed class ProxyRegistration(NodeService service)
 /// <summary>The registration of the proxy that a stream names; no value while there is none.</summary>
 /// <param name="Id">The ID of its service.</param>
 /// <param name="Node">Its node in the catalog; empty for a proxy of this agent.</param>
-internal sealed record RegisteredProxy(string Id, string Node) : Part<ProxyRegistration>
+/// <param name="NarrowRights">Those of a token that has its own copy of the node's services; null if it shares one.</param>
+internal sealed record RegisteredProxy(string Id, string Node, Authorizer? NarrowRights = null)
+    : Part<ProxyRegistration>
 {
     public override string Subject => $"the proxy {GoQuote.Quote(Id)}";
 
@@ -77,8 +82,8 @@ internal sealed record RegisteredProxy(string Id, string Node) : Part<ProxyRegis
     private ProxyRegistration? OfCatalog(Snapshot snapshot)
     {
         // Servers refuse to merge too much for one node. Each proxy then asks for its own settings, so that no service can stop the others.
-        var isMerged = !snapshot.IsInvalid(new NodeServicesQuery(Node, IsMerged: true));
-        var services = snapshot.Read(new NodeServicesQuery(Node, isMerged));
+        var isMerged = !snapshot.IsInvalid(new NodeServicesQuery(Node, IsMerged: true, NarrowRights));
+        var services = snapshot.Read(new NodeServicesQuery(Node, isMerged, NarrowRights));
         var service = services?.GetValueOrDefault(Id);
         if (services is not null && service is null)
         {
@@ -131,7 +136,8 @@ internal sealed record LocalServicesQuery : Query<LocalServices>
 }
 
 /// <summary>The services of a node in the catalog by ID, with or without config entries merged in. All proxies of the node share the query.</summary>
-internal sealed record NodeServicesQuery(string Node, bool IsMerged) : Query<IReadOnlyDictionary<string, NodeService>>
+internal sealed record NodeServicesQuery(string Node, bool IsMerged, Authorizer? NarrowRights)
+    : Query<IReadOnlyDictionary<string, NodeService>>
 {
     public override string Subject => $"the services of the node {GoQuote.Quote(Node)}";
 
@@ -147,10 +153,22 @@ internal sealed record NodeServicesQuery(string Node, bool IsMerged) : Query<IRe
                 MergeCentralConfig = IsMerged,
                 AllowStale = true,
             },
-            static reply =>
+            reply =>
                 (reply.NodeServices.Services ?? [])
-                    .Select(it => ProxyRegistration.Located(it, reply.NodeServices.Node?.Locality))
+                    .Select(it => Kept(ProxyRegistration.Located(it, reply.NodeServices.Node?.Locality)))
                     .ToDictionary(static it => it.ID, NameCase.Comparer),
             cancellationToken
         );
+
+    /// <summary>Of a service that the token may not serve, only the names that its denial needs: the owner could otherwise fill the token's share.</summary>
+    public NodeService Kept(NodeService service) =>
+        NarrowRights?.RequireServiceWrite(ProxyRegistration.IdentityOf(service)) is null
+            ? service
+            : new NodeService
+            {
+                Kind = service.Kind,
+                ID = service.ID,
+                Service = service.Service,
+                Proxy = new() { DestinationServiceName = ProxyRegistration.IdentityOf(service) },
+            };
 }

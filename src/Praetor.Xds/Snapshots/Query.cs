@@ -1,5 +1,6 @@
 using Praetor.Agent;
 using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Xds.Snapshots;
@@ -69,8 +70,13 @@ internal sealed record Asking(LocalAgent Agent, TimeProvider Time, string Token,
         var value = valueOf(reply);
         return new Answer(Math.Max(reply.Index, 1), value, reply.ResultsFilteredByAcls)
         {
-            // Of instances only a few fields are kept. Other replies are kept whole.
-            Bytes = value is Instances found ? found.HeapBytes() : method.MemoryOf(reply),
+            // Of instances and services only some fields are kept. Other replies are kept whole.
+            Bytes = value switch
+            {
+                Instances found => found.HeapBytes(),
+                IReadOnlyDictionary<string, NodeService> services => services.Values.Sum(static it => it.HeapBytes()),
+                _ => method.MemoryOf(reply),
+            },
         };
     }
 
