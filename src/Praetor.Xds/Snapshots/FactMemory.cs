@@ -1,3 +1,5 @@
+using Praetor.Foundation.Text;
+
 namespace Praetor.Xds.Snapshots;
 
 /// <summary>Counts the memory of facts and streams for the tokens that need them. The lock of the <see cref="FactGraph"/> guards it.</summary>
@@ -22,6 +24,9 @@ internal sealed class FactMemory(long bytesMax)
     private const long ScarceAnswerBytesMax = 128 * 1024;
 
     private readonly InstanceShares _instances = new();
+
+    // By service: its chains and instances for all the tokens that share none.
+    private readonly Dictionary<string, long> _copies = new(NameCase.Comparer);
     private long _bytes;
 
     /// <summary>Half of what the other tokens leave, in bytes; without a limit for a token that may do everything.</summary>
@@ -34,19 +39,31 @@ internal sealed class FactMemory(long bytesMax)
 
     /// <summary>
     /// How many bytes the next answer to a query may have. A service gets some 30,000 usual instances for each GiB of the agent. Tokens that do not
-    /// read all services have a copy each of its instances and chain, so the last quarter of the memory is only for small copies.
+    /// read all services have a copy each of its instances and chain, and while memory is scarce only a small one.
     /// </summary>
     public long RoomFor(FactNode query)
     {
-        var isScarce = query.Scope == query.Payer && ShareOf(query.Scope) < bytesMax / 8;
-        return query.Fact is ChainQuery && isScarce
-            ? Math.Max(ScarceAnswerBytesMax, query.State?.OwnBytes ?? 0)
-            : _instances.RoomFor(query, isScarce ? ScarceAnswerBytesMax : bytesMax / 64);
+        if (!IsScarceFor(query))
+        {
+            return _instances.RoomFor(query, bytesMax / 64);
+        }
+
+        // An answer keeps its size, because another service may have caused the shortage.
+        var room = query.Fact is ChainQuery ? ScarceAnswerBytesMax : _instances.RoomFor(query, ScarceAnswerBytesMax);
+        return Math.Max(room, query.State?.OwnBytes ?? 0);
     }
 
     /// <summary>Sets what a node takes.</summary>
     public void Count(FactNode node, long bytes)
     {
+        if (
+            CopiedServiceOf(node) is { } service
+            && (_copies[service] = _copies.GetValueOrDefault(service) + bytes - node.Bytes) == 0
+        )
+        {
+            _copies.Remove(service);
+        }
+
         _instances.Add(node, bytes - node.Bytes);
         node.Payer.Bytes += bytes - node.Bytes;
         _bytes += bytes - node.Bytes;
@@ -70,4 +87,19 @@ internal sealed class FactMemory(long bytesMax)
         node.RoomScale = differs ? scale : node.RoomScale;
         return differs;
     }
+
+    /// <summary>In the last eighth of the memory; in the last quarter for a service whose copies take an eighth, so that it leaves room for others.</summary>
+    private bool IsScarceFor(FactNode query) =>
+        CopiedServiceOf(query) is { } service
+        && ShareOf(query.Scope) < bytesMax / (_copies.GetValueOrDefault(service) > bytesMax / 8 ? 8 : 16);
+
+    private static string? CopiedServiceOf(FactNode node) =>
+        node.Fact switch
+        {
+            _ when node.Scope != node.Payer => null,
+            ChainQuery chain => chain.Service,
+            MeshInstancesQuery instances => instances.Service,
+            InstancesQuery other => other.Subject,
+            _ => null,
+        };
 }

@@ -231,7 +231,31 @@ public sealed class FactGraphTests : IAsyncDisposable
         Assert.DoesNotContain(callers, static it => it.IsBeyondShare(0));
         Assert.Empty(callers[0].Read().Notes);
         Assert.True(callers[^1].Read() is { IsWaiting: false, Notes.Count: 1 });
+
+        using var ofOther = _graph.Follow(new ChainQuery("other"), "web", Authorizer.DenyAll, static () => { });
+        Answer((await AskedAsync()).Node, DiscoveryChain.Empty, 1 << 20);
+        Assert.NotNull(ofOther.Read().Value);
         callers.ForEach(static it => it.Dispose());
+    }
+
+    [Fact]
+    public async Task Caller_keeps_its_instances_when_other_tokens_make_memory_scarce()
+    {
+        var found = new Instances("", "", [.. Enumerable.Repeat(new Instance { Host = "10.0.0.1", Port = 1 }, 5000)]);
+        using var caller = _graph.Follow(
+            new MeshInstancesQuery("db", "", ""),
+            "web",
+            Authorizer.DenyAll,
+            static () => { }
+        );
+        var query = (await AskedAsync()).Node;
+        Answer(query, found, found.HeapBytes());
+        using var other = Follow("other", Authorizer.ManageAll);
+        other.IsBeyondShare(ownBytes: 1000 << 20);
+
+        Answer(query, found, found.HeapBytes());
+
+        Assert.Equal(5000, Assert.IsType<Instances>(caller.Read().Value).All.Count);
     }
 
     [Fact]
