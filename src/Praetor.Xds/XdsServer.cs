@@ -63,7 +63,8 @@ public sealed class XdsServer
         (_agent, Time) = (agent, seams.Time);
         var logger = seams.Loggers.CreateLogger<XdsServer>();
         var queries = new QueryRunner(
-            (query, token, index, ended) => query.AskAsync(new Asking(agent, Time, token, index), ended),
+            (query, token, reader, index, ended) =>
+                query.AskAsync(new Asking(agent, Time, token, index) { SoleReader = reader }, ended),
             Time,
             new Jitter(seams.Random),
             logger

@@ -76,13 +76,7 @@ internal sealed class ServedProxy : IDisposable
 
         _build = $"{node.UserAgent} {version}".Trim();
         _envoyVersion = node.UserAgent == "envoy" && Version.TryParse(version, out var parsed) ? parsed : null;
-        var narrow = _node.Length == 0 || Scope.SharesFacts(caller.Rights) ? null : caller.Rights;
-        _registrations = server.Facts.Follow(
-            new RegisteredProxy(Id, _node, narrow),
-            caller.Secret,
-            caller.Rights,
-            wake
-        );
+        _registrations = server.Facts.Follow(new RegisteredProxy(Id, _node), caller.Secret, caller.Rights, wake);
     }
 
     /// <summary>The ID of its service.</summary>

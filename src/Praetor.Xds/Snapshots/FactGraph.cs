@@ -88,9 +88,6 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         }
     }
 
-    /// <summary>Whether several tokens depend on the answers that one of them gets.</summary>
-    public bool IsShared(FactNode query) => query.Scope == _common;
-
     /// <summary>The memory that an answer with instances would take, if its token has no room for that now; null if it has.</summary>
     public long? BytesWithoutRoom(FactNode query, Answer answer)
     {

@@ -79,7 +79,7 @@ internal sealed class FactMemory(long bytesMax)
         var fraction = node.Fact switch
         {
             IPart { Omits: not Omission.None } => 2.0 * ShareOf(node.Scope) / bytesMax,
-            { Owner: not null } when node.Scope == node.Payer => ShareOf(node.Scope) / AmpleShareMin,
+            { Owner: not null } when !node.IsShared => ShareOf(node.Scope) / AmpleShareMin,
             _ => 1,
         };
         var scale = Math.Clamp(fraction, RoomScaleMin, 1);
@@ -96,7 +96,7 @@ internal sealed class FactMemory(long bytesMax)
     private static string? CopiedServiceOf(FactNode node) =>
         node.Fact switch
         {
-            _ when node.Scope != node.Payer => null,
+            _ when node.IsShared => null,
             ChainQuery chain => chain.Service,
             MeshInstancesQuery instances => instances.Service,
             InstancesQuery other => other.Subject,

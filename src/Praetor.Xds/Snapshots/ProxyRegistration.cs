@@ -38,9 +38,7 @@ internal sealed class ProxyRegistration(NodeService service)
 /// <summary>The registration of the proxy that a stream names; no value while there is none.</summary>
 /// <param name="Id">The ID of its service.</param>
 /// <param name="Node">Its node in the catalog; empty for a proxy of this agent.</param>
-/// <param name="NarrowRights">Those of a token that has its own copy of the node's services; null if it shares one.</param>
-internal sealed record RegisteredProxy(string Id, string Node, Authorizer? NarrowRights = null)
-    : Part<ProxyRegistration>
+internal sealed record RegisteredProxy(string Id, string Node) : Part<ProxyRegistration>
 {
     public override string Subject => $"the proxy {GoQuote.Quote(Id)}";
 
@@ -82,12 +80,14 @@ internal sealed record RegisteredProxy(string Id, string Node, Authorizer? Narro
     private ProxyRegistration? OfCatalog(Snapshot snapshot)
     {
         // Servers refuse to merge too much for one node. Each proxy then asks for its own settings, so that no service can stop the others.
-        var isMerged = !snapshot.IsInvalid(new NodeServicesQuery(Node, IsMerged: true, NarrowRights));
-        var services = snapshot.Read(new NodeServicesQuery(Node, isMerged, NarrowRights));
+        var isMerged = !snapshot.IsInvalid(new NodeServicesQuery(Node, IsMerged: true));
+        var services = snapshot.Read(new NodeServicesQuery(Node, isMerged));
         var service = services?.GetValueOrDefault(Id);
         if (services is not null && service is null)
         {
-            snapshot.Note($"{Subject}: not in the catalog on the node {GoQuote.Quote(Node)}");
+            snapshot.Note(
+                $"{Subject}: not in the catalog on the node {GoQuote.Quote(Node)}, or the token has no right to it"
+            );
         }
 
         if (service is not null && !isMerged)
@@ -136,9 +136,11 @@ internal sealed record LocalServicesQuery : Query<LocalServices>
 }
 
 /// <summary>The services of a node in the catalog by ID, with or without config entries merged in. All proxies of the node share the query.</summary>
-internal sealed record NodeServicesQuery(string Node, bool IsMerged, Authorizer? NarrowRights)
-    : Query<IReadOnlyDictionary<string, NodeService>>
+internal sealed record NodeServicesQuery(string Node, bool IsMerged) : Query<IReadOnlyDictionary<string, NodeService>>
 {
+    // The names of about a hundred services. A stream for a further one is not denied, but waits like one for a service that its token cannot read.
+    private const long DeniedBytesMax = 64 * 1024;
+
     public override string Subject => $"the services of the node {GoQuote.Quote(Node)}";
 
     public override bool IsCommon => true;
@@ -154,21 +156,39 @@ internal sealed record NodeServicesQuery(string Node, bool IsMerged, Authorizer?
                 AllowStale = true,
             },
             reply =>
-                (reply.NodeServices.Services ?? [])
-                    .Select(it => Kept(ProxyRegistration.Located(it, reply.NodeServices.Node?.Locality)))
+                Kept(reply.NodeServices.Services ?? [], asking.SoleReader)
+                    .Select(it => ProxyRegistration.Located(it, reply.NodeServices.Node?.Locality))
                     .ToDictionary(static it => it.ID, NameCase.Comparer),
             cancellationToken
         );
 
-    /// <summary>Of a service that the token may not serve, only the names that its denial needs: the owner could otherwise fill the token's share.</summary>
-    public NodeService Kept(NodeService service) =>
-        NarrowRights?.RequireServiceWrite(ProxyRegistration.IdentityOf(service)) is null
-            ? service
-            : new NodeService
+    /// <summary>Of the services that a token may not serve, only the names that denials need: their owners could otherwise fill the token's share.</summary>
+    /// <param name="services">Those of the node.</param>
+    /// <param name="reader">See <see cref="Asking.SoleReader"/>.</param>
+    public static IEnumerable<NodeService> Kept(IEnumerable<NodeService> services, Authorizer? reader)
+    {
+        var deniedBytes = 0L;
+        foreach (var service in services)
+        {
+            if (reader?.RequireServiceWrite(ProxyRegistration.IdentityOf(service)) is null)
             {
-                Kind = service.Kind,
-                ID = service.ID,
-                Service = service.Service,
-                Proxy = new() { DestinationServiceName = ProxyRegistration.IdentityOf(service) },
-            };
+                yield return service;
+            }
+            else if (deniedBytes < DeniedBytesMax)
+            {
+                var names = NamesOf(service);
+                deniedBytes += names.HeapBytes();
+                yield return names;
+            }
+        }
+    }
+
+    private static NodeService NamesOf(NodeService service) =>
+        new()
+        {
+            Kind = service.Kind,
+            ID = service.ID,
+            Service = service.Service,
+            Proxy = new() { DestinationServiceName = ProxyRegistration.IdentityOf(service) },
+        };
 }

@@ -1,3 +1,4 @@
+using Praetor.Acl.Authorizer;
 using Praetor.Agent;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
@@ -48,6 +49,9 @@ internal sealed record Asking(LocalAgent Agent, TimeProvider Time, string Token,
 {
     /// <summary>As Consul's agents; the servers end the wait earlier if they are configured so.</summary>
     public static readonly GoDuration WaitMax = GoDuration.FromSeconds(600);
+
+    /// <summary>The token's rights, if the answer is kept for it alone; null if other tokens share the answer.</summary>
+    public Authorizer? SoleReader { get; init; }
 
     public string Datacenter => Agent.Config.Node.Datacenter;
 

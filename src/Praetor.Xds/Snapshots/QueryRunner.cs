@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Praetor.Acl.Authorizer;
 using Praetor.Foundation;
 using Praetor.Foundation.Loops;
 using Praetor.Links;
@@ -6,10 +7,11 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Xds.Snapshots;
 
-/// <summary>Asks a query once, with a token and the index of its last answer.</summary>
+/// <summary>Asks a query once. <see cref="Asking"/> describes the parameters.</summary>
 internal delegate ValueTask<RpcResult<Answer>> AskQuery(
     IQuery query,
     string token,
+    Authorizer? soleReader,
     ulong index,
     CancellationToken cancellationToken
 );
@@ -95,8 +97,8 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
             for (var retried = 0; retried < TokensRetriedMax && graph.AskerOf(node, attempt) is { } asker; attempt++)
             {
                 retried += asker.IsRefused ? 1 : 0;
-                var result = await AskOnceAsync(fact, asker.Token, index, ended);
-                if (!graph.IsShared(node) || !(asker.IsRefused = LacksRights(result)))
+                var result = await AskOnceAsync(fact, asker.Token, node.IsShared ? null : asker.Rights, index, ended);
+                if (asker == node.Scope || !(asker.IsRefused = LacksRights(result)))
                 {
                     return result;
                 }
@@ -120,13 +122,14 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
     private async ValueTask<RpcResult<Answer>> AskOnceAsync(
         Fact fact,
         string token,
+        Authorizer? soleReader,
         ulong index,
         CancellationToken cancellationToken
     )
     {
         try
         {
-            return await ask((IQuery)fact, token, index, cancellationToken);
+            return await ask((IQuery)fact, token, soleReader, index, cancellationToken);
         }
         catch (Exception unexpected)
             when (unexpected is not InvariantException && !cancellationToken.IsCancellationRequested)

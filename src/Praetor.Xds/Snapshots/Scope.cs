@@ -58,6 +58,9 @@ internal sealed class FactNode(Fact? fact, Scope scope, Scope payer)
 
     public Scope Payer => payer;
 
+    /// <summary>Whether other tokens than the payer's may read it.</summary>
+    public bool IsShared => scope != payer;
+
     /// <summary>Held while a part is brought up to date, so that the streams which share it render it once.</summary>
     public Lock Rendering { get; } = new();
 

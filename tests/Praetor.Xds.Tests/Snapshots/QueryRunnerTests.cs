@@ -43,6 +43,10 @@ public sealed class QueryRunnerTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Query_is_given_the_rights_of_a_token_that_shares_no_answer() =>
+        Assert.Same(Authorizer.DenyAll, (await FirstStateAsync(new RootsQuery(), Valid, Authorizer.DenyAll)).Value);
+
+    [Fact]
     public async Task Query_pauses_and_names_the_cause_when_all_tokens_are_refused()
     {
         Hold(deletedTokens: 10);
@@ -104,9 +108,14 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         }
     }
 
-    private async Task<FactState> FirstStateAsync(Fact query, string token)
+    private async Task<FactState> FirstStateAsync(Fact query, string token, Authorizer? rights = null)
     {
-        using var lease = _graph.Follow(query, token, Authorizer.ManageAll, () => _wakes.Writer.TryWrite(true));
+        using var lease = _graph.Follow(
+            query,
+            token,
+            rights ?? Authorizer.ManageAll,
+            () => _wakes.Writer.TryWrite(true)
+        );
         await _wakes.Reader.ReadAsync(TestContext.Current.CancellationToken);
         return lease.Read();
     }
@@ -114,6 +123,7 @@ public sealed class QueryRunnerTests : IAsyncDisposable
     private async ValueTask<RpcResult<Answer>> AskAsync(
         IQuery query,
         string token,
+        Authorizer? soleReader,
         ulong index,
         CancellationToken cancellationToken
     )
@@ -142,7 +152,7 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         }
 
         await (index == 0 ? Task.CompletedTask : new TaskCompletionSource().Task).WaitAsync(cancellationToken);
-        return new Answer(1, "answer");
+        return new Answer(1, (object?)soleReader ?? "answer");
     }
 
     private sealed record Nothing : Part<string>
