@@ -38,6 +38,12 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
     /// <summary>The policies and identities that the rules came from.</summary>
     public IReadOnlyList<RuleSource> Sources { get; init; } = [];
 
+    /// <summary>
+    /// Whether every datacenter is known to allow all that this one allows: the token is global, none of its policies or identities is limited to
+    /// some datacenters, and no right comes from the default policy.
+    /// </summary>
+    public bool HoldsInAllDatacenters { get; init; }
+
     public bool IsAnonymous => AccessorId == AnonymousToken.AccessorId;
 
     /// <summary>True for a management token and while access control is off: no answer needs to be filtered.</summary>
@@ -123,5 +129,6 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
         Denial(resource, access, Encoding.UTF8.GetString(name[..Math.Min(name.Length, ShownMax)]));
 
     /// <summary>Whether an answer that was decided with the other authorizer is right for this one too.</summary>
-    public bool HasSameRules(Authorizer other) => Rules.HasSameRules(other.Rules);
+    public bool HasSameRules(Authorizer other) =>
+        Rules.HasSameRules(other.Rules) && HoldsInAllDatacenters == other.HoldsInAllDatacenters;
 }

@@ -17,7 +17,8 @@ public sealed record RuleSource(string Kind, string Name)
     public AclRole? Role { get; init; }
 
     /// <summary>The sources of a token and of its roles. Links to deleted policies and what is limited to other datacenters are skipped.</summary>
-    public static RuleSource[] Of(
+    /// <returns>The sources, and whether any that applies or was skipped is limited to some datacenters.</returns>
+    public static (RuleSource[] Sources, bool IsLimited) Of(
         AclToken token,
         IReadOnlyList<AclRole> roles,
         Func<string, AclPolicy?> policyById,
@@ -25,16 +26,20 @@ public sealed record RuleSource(string Kind, string Name)
     )
     {
         var sources = new List<RuleSource>();
+        var isLimited = false;
         Add(null, token.Policies, token.ServiceIdentities, token.NodeIdentities, token.TemplatedPolicies);
         foreach (var role in roles)
         {
             Add(role, role.Policies, role.ServiceIdentities, role.NodeIdentities, role.TemplatedPolicies);
         }
 
-        return [.. sources];
+        return ([.. sources], isLimited);
 
-        bool Applies(IReadOnlyList<string>? datacenters) =>
-            datacenters is null or [] || datacenters.Contains(datacenter);
+        bool Applies(IReadOnlyList<string>? datacenters)
+        {
+            isLimited |= datacenters is [_, ..];
+            return datacenters is null or [] || datacenters.Contains(datacenter);
+        }
 
         void Add(
             AclRole? role,
@@ -52,7 +57,7 @@ public sealed record RuleSource(string Kind, string Name)
                     .Where(it => Applies(it.Datacenters))
                     .Select(Of),
                 .. (services ?? []).Where(it => Applies(it.Datacenters)).Select(Of),
-                .. (nodes ?? []).Where(it => it.Datacenter == datacenter).Select(Of),
+                .. (nodes ?? []).Where(it => Applies([it.Datacenter])).Select(Of),
                 .. (templated ?? []).Where(it => Applies(it.Datacenters)).Select(Of),
             ];
             sources.AddRange(own.Select(source => source with { Role = role }));

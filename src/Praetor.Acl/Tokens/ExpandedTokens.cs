@@ -25,7 +25,7 @@ public static class ExpandedTokens
             return TokenErrors.LocalIn(reply.SourceDatacenter);
         }
 
-        var sources = RuleSource.Of(
+        var (sources, _) = RuleSource.Of(
             token,
             reply.ExpandedRoles ?? [],
             id => reply.ExpandedPolicies?.FirstOrDefault(policy => policy.ID == id),

@@ -8,8 +8,9 @@ namespace Praetor.Acl.Tokens;
 /// <summary>A token with the sources of its rules.</summary>
 /// <param name="Token">The token.</param>
 /// <param name="Sources">What applies in this datacenter.</param>
+/// <param name="IsLimited">Whether the token or one of its sources is limited to some datacenters.</param>
 /// <param name="StaleAt">The timestamp at which the first of the parts from a server must be asked for again.</param>
-internal sealed record FoundToken(AclToken Token, RuleSource[] Sources, long StaleAt);
+internal sealed record FoundToken(AclToken Token, RuleSource[] Sources, bool IsLimited, long StaleAt);
 
 /// <summary>One search for a token, then its roles, then its policies: each in the state if the state has them all, otherwise at a server.</summary>
 internal sealed class TokenLookup(string secret, IAclView? state, RemoteAcls remote, string datacenter)
@@ -34,7 +35,8 @@ internal sealed class TokenLookup(string secret, IAclView? state, RemoteAcls rem
                 && (await PoliciesAsync(token, roles, cancellationToken)).TryGet(out var policyById, out error)
             )
             {
-                return new FoundToken(token, RuleSource.Of(token, roles, policyById, datacenter), _staleAt);
+                var (sources, isLimited) = RuleSource.Of(token, roles, policyById, datacenter);
+                return new FoundToken(token, sources, isLimited || token.Local, _staleAt);
             }
 
             if (error.Kind != RpcErrorKind.PermissionDenied || attempt == AttemptsMax)

@@ -172,7 +172,12 @@ public sealed class TokenResolver : IDisposable
             return error;
         }
 
-        var rights = new Rights(rules, found.Token.AccessorID) { Token = found.Token, Sources = found.Sources };
+        var rights = new Rights(rules, found.Token.AccessorID)
+        {
+            Token = found.Token,
+            Sources = found.Sources,
+            HoldsInAllDatacenters = !found.IsLimited && !Settings.AllowsByDefault,
+        };
         return _resolved.Set(secret, new Resolved(found, rights, version)).Rights;
     }
 

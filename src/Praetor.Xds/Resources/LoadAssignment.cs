@@ -50,6 +50,8 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
 
     public override bool IsCommon => Query.IsCommon && Gateways?.IsCommon != false;
 
+    public override bool IsRemote => Query.IsRemote && Gateways is not { IsCommon: false, IsRemote: false };
+
     /// <summary>While the instances are not known it is an empty placeholder. Envoy would wait 15 s for it, with all its listeners.</summary>
     protected override XdsResource? Render(Snapshot snapshot)
     {

@@ -15,6 +15,12 @@ internal abstract record Fact
     /// </summary>
     public virtual bool IsCommon => false;
 
+    /// <summary>
+    /// Whether it would be common but for instances of another datacenter. Tokens that may read the same there share it; see
+    /// <see cref="SharedScopes"/>. A remote part reads only remote and common facts.
+    /// </summary>
+    public virtual bool IsRemote => false;
+
     /// <summary>The service whose entries or instances decide its size. Null for what a whole proxy needs itself, and so never leaves out for its size.</summary>
     public virtual string? Owner => null;
 

@@ -35,8 +35,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
     // Guards the fields below, the scopes, and the nodes but for the rendering of a part.
     private readonly Lock _gate = new();
     private readonly Dictionary<string, Scope> _scopes = new(StringComparer.Ordinal);
-    private readonly Scope _common = new("", Authorizer.DenyAll);
-    private readonly List<Scope> _readers = [];
+    private readonly SharedScopes _shared = new();
     private readonly HashSet<FactNode> _tops = [];
     private readonly ReplacedValues _replaced = new(bytesMax / 4);
     private readonly FactMemory _memory = new(bytesMax);
@@ -57,12 +56,13 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         {
             if (!_scopes.TryGetValue(token, out var scope) || !scope.Rights.HasSameRules(rights))
             {
-                _scopes[token] = scope = new Scope(token, rights);
+                _scopes[token] = scope = _shared.NewScope(token, rights);
             }
 
-            if (scope.Leases++ == 0 && scope.ReadsAll)
+            if (scope.Leases++ == 0)
             {
-                _readers.Add(scope);
+                scope.Common?.Askers?.Add(scope);
+                scope.Remote?.Askers?.Add(scope);
             }
 
             top = new FactNode(null, scope, scope) { Wake = wake };
@@ -74,16 +74,16 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
     }
 
     /// <summary>
-    /// Whose token a query is asked with. A common query takes the one that needed it first, because servers give turns by token. Else it takes
+    /// Whose token a query is asked with. A shared query takes the one that needed it first, because servers give turns by token. Else it takes
     /// one that was not refused; if there is none, another with each attempt.
     /// </summary>
     public Scope? AskerOf(FactNode query, int attempt)
     {
         lock (_gate)
         {
-            return query.Scope != _common ? query.Scope
+            return query.Scope.Askers is not { } askers ? query.Scope
                 : query.Payer is { Leases: > 0, IsRefused: false } ? query.Payer
-                : _readers.Count > 0 ? _readers.Find(static it => !it.IsRefused) ?? _readers[attempt % _readers.Count]
+                : askers.Count > 0 ? askers.Find(static it => !it.IsRefused) ?? askers[attempt % askers.Count]
                 : null;
         }
     }
@@ -179,7 +179,8 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
             _memory.Count(top, 0);
             if (--top.Scope.Leases == 0)
             {
-                _readers.Remove(top.Scope);
+                top.Scope.Common?.Askers?.Remove(top.Scope);
+                top.Scope.Remote?.Askers?.Remove(top.Scope);
                 ForgetLocked(top.Scope);
             }
         }
@@ -275,7 +276,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
 
         FactState Find(Fact read)
         {
-            // A large proxy renders for seconds, and its answers would go on arriving meanwhile. The common scope is never overrun.
+            // A large proxy renders for seconds, and its answers would go on arriving meanwhile. A shared scope is never overrun.
             if (part.Scope.Overrun.IsCancellationRequested)
             {
                 throw new RenderException("its token has more than its share of the memory");
@@ -293,8 +294,16 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
 
     private FactNode Link(FactNode reader, Fact fact, Scope payer)
     {
-        Invariant.Check(fact.IsCommon || reader.Scope != _common, "a common part reads only common facts");
-        var scope = fact.IsCommon && reader.Scope.ReadsAll ? _common : reader.Scope;
+        Invariant.Check(
+            !reader.IsShared || fact.IsCommon || (fact.IsRemote && reader.Fact is { IsRemote: true }),
+            "a shared part reads only facts that all its tokens share"
+        );
+        var scope = fact switch
+        {
+            { IsCommon: true } => reader.Scope.Common ?? reader.Scope,
+            { IsRemote: true } => reader.Scope.Remote ?? reader.Scope,
+            _ => reader.Scope,
+        };
         FactNode? node;
         lock (_gate)
         {

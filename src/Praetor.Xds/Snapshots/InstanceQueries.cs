@@ -14,6 +14,8 @@ internal abstract record InstancesQuery(string Datacenter) : Query<Instances>
     /// <summary>A token may have other rights in another datacenter: a local one has none there.</summary>
     public override bool IsCommon => Datacenter.Length == 0;
 
+    public override bool IsRemote => Datacenter.Length > 0 && !IsCommon;
+
     public override bool MayBeSlow => Datacenter.Length > 0;
 
     protected string Place => Datacenter.Length > 0 ? $" in {GoQuote.Quote(Datacenter)}" : "";
@@ -113,6 +115,9 @@ internal sealed record PreparedInstancesQuery(string Name, string Datacenter) : 
 
     /// <summary>It may fail over to other datacenters.</summary>
     public override bool IsCommon => false;
+
+    /// <summary>It is not shared at all.</summary>
+    public override bool IsRemote => false;
 
     public override bool MayBeSlow => true;
 

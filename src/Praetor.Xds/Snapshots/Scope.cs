@@ -14,11 +14,17 @@ internal sealed class Scope(string token, Authorizer rights)
 
     public Authorizer Rights => rights;
 
-    /// <summary>Whether it takes common facts from the scope of all tokens that read everything.</summary>
-    public bool ReadsAll { get; } = SharesFacts(rights);
+    /// <summary>Where it finds the facts that are <see cref="Fact.IsCommon"/>; null if it has them itself.</summary>
+    public Scope? Common { get; init; }
+
+    /// <summary>The same for <see cref="Fact.IsRemote"/>.</summary>
+    public Scope? Remote { get; init; }
+
+    /// <summary>The scopes that share this one, if its queries are asked with their tokens; null if it has a token itself.</summary>
+    public List<Scope>? Askers { get; init; }
 
     /// <summary>
-    /// Whether the last common query with its token was refused. A scope outlives a deleted token while its proxy is kept. Set without the lock:
+    /// Whether the last shared query with its token was refused. A scope outlives a deleted token while its proxy is kept. Set without the lock:
     /// a late reader only tries the token once more.
     /// </summary>
     public bool IsRefused { get; set; }
@@ -33,17 +39,6 @@ internal sealed class Scope(string token, Authorizer rights)
 
     /// <summary>See <see cref="FactLease.Overrun"/>. Not disposed: it has no timer.</summary>
     public CancellationTokenSource Overrun { get; } = new();
-
-    /// <summary>Whether the scope of these rights <see cref="ReadsAll"/>.</summary>
-    public static bool SharesFacts(Authorizer rights) =>
-        // Servers do not tell the anonymous token that an answer was filtered.
-        rights.AllowsEverything
-        || (
-            !rights.IsAnonymous
-            && rights.AllowsPrefix(AclResource.Service, AclAccess.Read, [])
-            && rights.AllowsPrefix(AclResource.Node, AclAccess.Read, [])
-            && rights.AllowsAny(AclResource.Service, AclAccess.Write)
-        );
 }
 
 /// <summary>A fact that is in use, in the graph of who reads what; or the reader at the top, which stands for a stream.</summary>

@@ -231,6 +231,42 @@ public sealed class TokenResolverTests
             Assert.Equal("Permission denied: This is a local token in datacenter \"dc2\"", await ReadableAsync(tokens));
         });
 
+    /// <summary>No change alters the rules here, but a stream that shares the answers of other datacenters must end.</summary>
+    [Theory]
+    [InlineData("local")]
+    [InlineData("policy")]
+    [InlineData("service")]
+    [InlineData("node")]
+    [InlineData("template")]
+    public void Token_has_other_rights_once_anything_limits_it_to_a_datacenter(string limited) =>
+        Run(async tokens =>
+        {
+            var before = (await tokens.ResolveAsync(ScriptedServers.Secret, default)).Value;
+            _servers.Policy = _servers.Policy with { Datacenters = limited == "policy" ? ["dc1"] : null };
+            _servers.Token = _servers.Token with
+            {
+                Local = limited == "local",
+                ServiceIdentities = limited == "service" ? [new() { ServiceName = "s", Datacenters = ["dc2"] }] : null,
+                NodeIdentities = limited == "node" ? [new() { NodeName = "n", Datacenter = "dc2" }] : null,
+                TemplatedPolicies =
+                    limited == "template" ? [new() { TemplateName = "builtin/dns", Datacenters = ["dc2"] }] : null,
+            };
+            await PassAsync(31);
+
+            Assert.True(before.HoldsInAllDatacenters);
+            Assert.Equal("a", await ReadableAsync(tokens));
+            Assert.False(await tokens.StillHasAsync(ScriptedServers.Secret, before, default));
+        });
+
+    [Fact]
+    public void Rights_under_default_allow_are_not_assumed_for_other_datacenters()
+    {
+        _settings = _settings with { DefaultPolicy = "allow" };
+        Run(async tokens =>
+            Assert.False((await tokens.ResolveAsync(ScriptedServers.Secret, default)).Value.HoldsInAllDatacenters)
+        );
+    }
+
     [Fact]
     public void Policy_that_cannot_be_parsed_gives_no_rights() =>
         Run(async tokens =>

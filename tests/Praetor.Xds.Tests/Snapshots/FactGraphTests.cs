@@ -1,10 +1,12 @@
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Acl.Authorizer;
+using Praetor.Acl.Rules;
 using Praetor.Model.Catalog;
 using Praetor.Model.Chains;
 using Praetor.Model.Rpc;
 using Praetor.Xds.Delta;
+using Praetor.Xds.Resources;
 using Praetor.Xds.Snapshots;
 using Xunit;
 
@@ -121,6 +123,48 @@ public sealed class FactGraphTests : IAsyncDisposable
 
         Assert.Null(few.Read().Value);
         Assert.Equal("few", _graph.AskerOf((await AskedAsync()).Node, attempt: 0)?.Token);
+    }
+
+    /// <summary>Bug: each caller asked another datacenter itself, so one failover with hundreds of callers kept the servers of both busy.</summary>
+    [Theory]
+    [InlineData("global", "global", true)]
+    [InlineData("local", "local", true)]
+    [InlineData("global", "local", false)]
+    [InlineData("global", "limited", false)]
+    [InlineData("global", "narrow", false)]
+    [InlineData("local", "global", false)]
+    [InlineData("limited", "limited", false)]
+    public async Task Tokens_share_the_instances_of_another_datacenter_if_they_may_read_the_same_there(
+        string first,
+        string second,
+        bool isShared
+    )
+    {
+        var endpoints = new LoadAssignment("db", new MeshInstancesQuery("db", "dc2", ""));
+        using var one = _graph.Follow(endpoints, "one", RightsOf(first), static () => { });
+        one.Read();
+        var query = (await AskedAsync()).Node;
+        Answer(query, new Instances("", "", []));
+
+        using var two = _graph.Follow(endpoints, "two", RightsOf(second), static () => { });
+
+        Assert.NotNull(one.Read().Value);
+        Assert.Same(isShared ? one.Read().Value : null, two.Read().Value);
+        Assert.Equal(first == "local" ? "" : "one", _graph.AskerOf(query, attempt: 0)?.Token);
+    }
+
+    [Fact]
+    public async Task Another_datacenter_is_asked_for_global_tokens_only_with_one_of_them()
+    {
+        var gateways = new MeshGatewaysQuery("dc2");
+        var first = _graph.Follow(gateways, "first", RightsOf("global"), static () => { });
+        var query = (await AskedAsync()).Node;
+        using var local = _graph.Follow(gateways, "local", RightsOf("local"), static () => { });
+        using var second = _graph.Follow(gateways, "second", RightsOf("global"), static () => { });
+
+        first.Dispose();
+
+        Assert.Equal("second", _graph.AskerOf(query, attempt: 0)?.Token);
     }
 
     /// <summary>Bug: all were asked with the oldest token, and waited for its turns behind thousands of queries of one proxy.</summary>
@@ -345,6 +389,13 @@ public sealed class FactGraphTests : IAsyncDisposable
         Assert.True(lease.Read().IsWaiting);
         return lease;
     }
+
+    private static Authorizer RightsOf(string kind) =>
+        new(new RuleSet([], allowsByDefault: kind != "narrow"), "")
+        {
+            Token = new() { Local = kind == "local" },
+            HoldsInAllDatacenters = kind is "global" or "narrow",
+        };
 
     private void Answer(FactNode query, object value, long bytes = 0) =>
         _graph.Publish(query, query.State!, new FactState { Value = value, OwnBytes = bytes });

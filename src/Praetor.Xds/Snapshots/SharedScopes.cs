@@ -1,0 +1,45 @@
+using Praetor.Acl.Authorizer;
+
+namespace Praetor.Xds.Snapshots;
+
+/// <summary>Decides which tokens share facts. Only those do that may read all services and nodes of this datacenter.</summary>
+/// <remarks>
+/// They all share the common facts. For remote facts there are two groups: the tokens whose rights hold in all datacenters, and local tokens,
+/// which are anonymous in every other datacenter. Any other token has its own remote facts.
+/// </remarks>
+internal sealed class SharedScopes
+{
+    private readonly Scope _common = new("", Authorizer.DenyAll) { Askers = [] };
+    private readonly Scope _global;
+    private readonly Scope _anonymous;
+
+    public SharedScopes()
+    {
+        _global = new Scope("", Authorizer.DenyAll) { Common = _common, Askers = [] };
+        _anonymous = new Scope("", Authorizer.DenyAll) { Common = _common };
+    }
+
+    /// <summary>An empty scope for a token, which refers to the scopes that it shares.</summary>
+    public Scope NewScope(string token, Authorizer rights) =>
+        ReadsAll(rights)
+            ? new Scope(token, rights) { Common = _common, Remote = RemoteOf(rights) }
+            : new Scope(token, rights);
+
+    private static bool ReadsAll(Authorizer rights) =>
+        // Servers do not tell the anonymous token that an answer was filtered.
+        rights.AllowsEverything
+        || (
+            !rights.IsAnonymous
+            && rights.AllowsPrefix(AclResource.Service, AclAccess.Read, [])
+            && rights.AllowsPrefix(AclResource.Node, AclAccess.Read, [])
+            && rights.AllowsAny(AclResource.Service, AclAccess.Write)
+        );
+
+    private Scope? RemoteOf(Authorizer rights) =>
+        rights switch
+        {
+            { Token.Local: true } => _anonymous,
+            { HoldsInAllDatacenters: true } => _global,
+            _ => null,
+        };
+}
