@@ -48,14 +48,19 @@ internal sealed class FactMemory(long bytesMax)
             return _instances.RoomFor(query, bytesMax / 64);
         }
 
-        // An answer keeps its size, because another service may have caused the shortage.
+        // An answer keeps its size and may grow by an eighth, because another service may have caused the shortage.
         var room = query.Fact is ChainQuery ? ScarceAnswerBytesMax : _instances.RoomFor(query, ScarceAnswerBytesMax);
-        return Math.Max(room, query.State?.OwnBytes ?? 0);
+        return Math.Max(room, Math.Max(query.State?.OwnBytes ?? 0, query.BytesBeforeShortage / 8 * 9));
     }
 
     /// <summary>Sets what a node takes.</summary>
     public void Count(FactNode node, long bytes)
     {
+        if (!IsScarceFor(node))
+        {
+            node.BytesBeforeShortage = node.State?.OwnBytes ?? 0;
+        }
+
         if (
             CopiedServiceOf(node) is { } service
             && (_copies[service] = _copies.GetValueOrDefault(service) + bytes - node.Bytes) == 0

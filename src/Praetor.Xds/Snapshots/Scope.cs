@@ -79,6 +79,9 @@ internal sealed class FactNode(Fact? fact, Scope scope, Scope payer)
     /// <summary>What is counted for its payer.</summary>
     public long Bytes { get; set; }
 
+    /// <summary>The size of the last answer that came while memory was not scarce.</summary>
+    public long BytesBeforeShortage { get; set; }
+
     /// <inheritdoc cref="Site.RoomScale"/>
     public double RoomScale { get; set; } = 1;
 

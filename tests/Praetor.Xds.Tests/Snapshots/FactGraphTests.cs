@@ -282,10 +282,10 @@ public sealed class FactGraphTests : IAsyncDisposable
         callers.ForEach(static it => it.Dispose());
     }
 
+    /// <summary>Bug: a running proxy got no further instance or route, and none back that it had lost.</summary>
     [Fact]
-    public async Task Caller_keeps_its_instances_when_other_tokens_make_memory_scarce()
+    public async Task Answer_can_grow_by_an_eighth_when_other_tokens_make_memory_scarce()
     {
-        var found = new Instances("", "", [.. Enumerable.Repeat(new Instance { Host = "10.0.0.1", Port = 1 }, 5000)]);
         using var caller = _graph.Follow(
             new MeshInstancesQuery("db", "", ""),
             "web",
@@ -293,13 +293,23 @@ public sealed class FactGraphTests : IAsyncDisposable
             static () => { }
         );
         var query = (await AskedAsync()).Node;
-        Answer(query, found, found.HeapBytes());
+        KeptOf(5000);
         using var other = Follow("other", Authorizer.ManageAll);
         other.IsBeyondShare(ownBytes: 1000 << 20);
 
-        Answer(query, found, found.HeapBytes());
+        Assert.Equal([5000, 100, 5500], [KeptOf(5000), KeptOf(100), KeptOf(5500)]);
+        Assert.InRange(KeptOf(6000), 5500, 5700);
 
-        Assert.Equal(5000, Assert.IsType<Instances>(caller.Read().Value).All.Count);
+        int KeptOf(int count)
+        {
+            var found = new Instances(
+                "",
+                "",
+                [.. Enumerable.Repeat(new Instance { Host = "10.0.0.1", Port = 1 }, count)]
+            );
+            Answer(query, found, found.HeapBytes());
+            return Assert.IsType<Instances>(caller.Read().Value).All.Count;
+        }
     }
 
     [Fact]
