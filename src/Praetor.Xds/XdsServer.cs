@@ -62,13 +62,7 @@ public sealed class XdsServer
     {
         (_agent, Time) = (agent, seams.Time);
         var logger = seams.Loggers.CreateLogger<XdsServer>();
-        var queries = new QueryRunner(
-            (query, token, reader, index, ended) =>
-                query.AskAsync(new Asking(agent, Time, token, index) { SoleReader = reader }, ended),
-            Time,
-            new Jitter(seams.Random),
-            logger
-        );
+        var queries = new QueryRunner(new AgentQueries(agent, Time).AskAsync, Time, new Jitter(seams.Random), logger);
         Facts = new FactGraph(SiteOf(agent, seams), queries.FollowAsync, seams.MemoryBytes / 2, logger);
         Log = new ProxyLog(Time, logger);
         _reporter = new ProxyReporter(agent, this, Time, logger);

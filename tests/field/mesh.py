@@ -87,13 +87,14 @@ def decode(name, bytes_):
 class Envoy:
     """Follows a proxy's resources, and acknowledges all. `clusters`, `endpoints`, `listeners` and `routes` have them by name."""
 
-    def __init__(self, agent, proxy, node=""):
+    def __init__(self, agent, proxy, node="", token=""):
         self.clusters, self.endpoints, self.listeners, self.routes = {}, {}, {}, {}
         self.received, self.wanted = [], {"endpoints": set(), "routes": set()}
         self.node = text_field(1, text_field(1, proxy) + text_field(3, text_field(1, text_field(1, "node_name") + text_field(2, text_field(3, node)))))
         self.connection = socket.create_connection((agent.host, 8502))
         call = {":method": "POST", ":scheme": "http", ":authority": "x",
                 ":path": "/envoy.service.discovery.v3.AggregatedDiscoveryService/DeltaAggregatedResources", "content-type": "application/grpc"}
+        call |= {"x-consul-token": token} if token else {}
         window = struct.pack(">I", 1 << 30)
         self.connection.sendall(PREFACE + frame(SETTINGS, 0, 0, b"\0\4" + window) + frame(WINDOW_UPDATE, 0, 0, window) + headers(call))
         self.ask("clusters")

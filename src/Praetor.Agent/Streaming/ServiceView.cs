@@ -68,6 +68,7 @@ internal sealed partial class ServiceView(
     private readonly BudgetClaim _kept = new(unusedViews, client: null, bytesFree: 0);
     private TaskCompletionSource _changed = NewSignal();
     private int _callers;
+    private long _snapshotAt;
     private bool _isOver;
     private bool _isSubscribed;
     private Confirmation? _confirmation;
@@ -173,7 +174,12 @@ internal sealed partial class ServiceView(
                 {
                     return _isOver || _content.Index == 0
                         ? null
-                        : new IndexedCheckServiceNodes { Index = _content.Index, Nodes = _content.Instances };
+                        : new IndexedCheckServiceNodes
+                        {
+                            Index = _content.Index,
+                            Nodes = _content.Instances,
+                            SnapshotAt = _snapshotAt,
+                        };
                 }
 
                 changed = _changed.Task;
@@ -289,6 +295,7 @@ internal sealed partial class ServiceView(
         lock (_gate)
         {
             _confirmation = it is SnapshotBegin ? null : _confirmation;
+            _snapshotAt = it is SnapshotEnd ? time.GetTimestamp() : _snapshotAt;
             if (_content.Apply(it))
             {
                 _changed.SetResult();

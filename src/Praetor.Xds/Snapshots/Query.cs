@@ -38,6 +38,9 @@ internal readonly record struct Answer(ulong Index, object Value, bool IsFiltere
 {
     /// <summary>The memory of the value, roughly; 0 for a small one.</summary>
     public long Bytes { get; init; }
+
+    /// <inheritdoc cref="IndexedCheckServiceNodes.SnapshotAt"/>
+    public long SnapshotAt { get; init; }
 }
 
 /// <summary>What a query is asked with.</summary>
@@ -74,6 +77,8 @@ internal sealed record Asking(LocalAgent Agent, TimeProvider Time, string Token,
         var value = valueOf(reply);
         return new Answer(Math.Max(reply.Index, 1), value, reply.ResultsFilteredByAcls)
         {
+            SnapshotAt = (reply as IndexedCheckServiceNodes)?.SnapshotAt ?? 0,
+
             // Of instances and services only some fields are kept. Other replies are kept whole.
             Bytes = value switch
             {

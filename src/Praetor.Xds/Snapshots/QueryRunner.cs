@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Logging;
-using Praetor.Acl.Authorizer;
 using Praetor.Foundation;
 using Praetor.Foundation.Loops;
 using Praetor.Links;
@@ -7,11 +6,10 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Xds.Snapshots;
 
-/// <summary>Asks a query once. <see cref="Asking"/> describes the parameters.</summary>
+/// <summary>Asks the query of a node once, with the token of a scope and the index of its last answer.</summary>
 internal delegate ValueTask<RpcResult<Answer>> AskQuery(
-    IQuery query,
-    string token,
-    Authorizer? soleReader,
+    FactNode query,
+    Scope asker,
     ulong index,
     CancellationToken cancellationToken
 );
@@ -24,9 +22,6 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
     private const double AnswersPerSecondMax = 50;
     private const int BurstMax = 4;
 
-    // When all tokens that may ask for others were refused, so many of them are tried again before a pause.
-    private const int TokensRetriedMax = 3;
-
     // Thousands of answers can arrive before a proxy is rendered and leaves out the large ones. Those without room are dropped, with their size
     // noted, and asked for again. Only so often, some 15 s: a token that stays near its share must not hold back a query that others share.
     private const int DropsMax = 6;
@@ -36,7 +31,6 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
     // Far more than a round trip between continents, and far less than the 15 s that Envoy waits for a resource.
     private static readonly TimeSpan SlowAfter = TimeSpan.FromSeconds(3);
 
-    private static readonly RpcError NoToken = new(RpcErrorKind.Unavailable, "no proxy's token may read it");
     private static readonly RpcError NoRoom = new(
         RpcErrorKind.Unavailable,
         "the answer waits for room in the agent's memory"
@@ -46,7 +40,8 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
     public async Task FollowAsync(FactGraph graph, FactNode node, CancellationToken cancellationToken)
     {
         var (fact, query, first) = (node.Fact!, (IQuery)node.Fact!, node.State!); // The node of a query has both.
-        var (attempt, woken, drops) = (0, 0, 0);
+        var (woken, drops) = (0, 0);
+        var askers = new QueryAskers(graph, node, AskOnceAsync);
         using var slow = query.MayBeSlow
             ? time.CreateTimer(
                 _ => graph.Publish(node, first, first with { IsWaiting = false, IsPartial = true }),
@@ -64,7 +59,7 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
 
         async ValueTask<RpcResult<ulong>> AskAsync(ulong index, CancellationToken ended)
         {
-            var result = await AskWithAnyTokenAsync(index, ended);
+            var result = await askers.AskAsync(index, ended);
             if (!result.TryGet(out var answer, out var error))
             {
                 Publish(before =>
@@ -92,21 +87,6 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
             return answer.Index;
         }
 
-        async ValueTask<RpcResult<Answer>> AskWithAnyTokenAsync(ulong index, CancellationToken ended)
-        {
-            for (var retried = 0; retried < TokensRetriedMax && graph.AskerOf(node, attempt) is { } asker; attempt++)
-            {
-                retried += asker.IsRefused ? 1 : 0;
-                var result = await AskOnceAsync(fact, asker.Token, node.IsShared ? null : asker.Rights, index, ended);
-                if (asker == node.Scope || !(asker.IsRefused = LacksRights(result)))
-                {
-                    return result;
-                }
-            }
-
-            return NoToken;
-        }
-
         void Publish(Func<FactState, FactState> change)
         {
             // The timer may replace the first state at this moment, and no other.
@@ -120,28 +100,24 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
     }
 
     private async ValueTask<RpcResult<Answer>> AskOnceAsync(
-        Fact fact,
-        string token,
-        Authorizer? soleReader,
+        FactNode query,
+        Scope asker,
         ulong index,
         CancellationToken cancellationToken
     )
     {
         try
         {
-            return await ask((IQuery)fact, token, soleReader, index, cancellationToken);
+            return await ask(query, asker, index, cancellationToken);
         }
         catch (Exception unexpected)
             when (unexpected is not InvariantException && !cancellationToken.IsCancellationRequested)
         {
             // The boundary of a request: the query must go on, or its proxies would wait for ever.
-            LogBug(logger, fact.Subject, unexpected);
+            LogBug(logger, query.Fact!.Subject, unexpected); // A query is a fact.
             return RpcError.Invalid("unexpected exception; see the agent's log");
         }
     }
-
-    private static bool LacksRights(RpcResult<Answer> result) =>
-        result.TryGet(out var answer, out var error) ? answer.IsFiltered : error.Kind == RpcErrorKind.PermissionDenied;
 
     private static FactState StateOf(Answer answer, Fact fact) =>
         new()

@@ -46,7 +46,9 @@ public sealed class RecordLawTests
         Assert.Equal(Convert.ToHexString(bytes), Convert.ToHexString(Foundation.Wire.WireRecords.Encode(again)));
         foreach (var property in Arbitrary.Properties(typeof(T)).Where(p => p.PropertyType.IsValueType))
         {
-            Assert.Equal(property.GetValue(record), property.GetValue(again));
+            var isWritten = property.GetCustomAttribute<WireFieldAttribute>() is not { Ignore: true };
+            var expected = isWritten ? property.GetValue(record) : Activator.CreateInstance(property.PropertyType);
+            Assert.Equal(expected, property.GetValue(again));
         }
     }
 

@@ -43,8 +43,28 @@ public sealed class QueryRunnerTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Query_is_given_the_rights_of_a_token_that_shares_no_answer() =>
-        Assert.Same(Authorizer.DenyAll, (await FirstStateAsync(new RootsQuery(), Valid, Authorizer.DenyAll)).Value);
+    public async Task Each_snapshot_of_a_shared_subscription_is_confirmed_by_one_plain_read()
+    {
+        var payer = new SharedScopes().NewScope(Valid, Authorizer.ManageAll);
+        payer.Leases++;
+        var (snapshots, asked) = (new Queue<long>([1, 1, 2, 2]), new List<ulong>());
+        var askers = new QueryAskers(
+            _graph,
+            new FactNode(new RootsQuery(), payer.Common!, payer),
+            (_, _, index, _) =>
+            {
+                asked.Add(index);
+                return new(new Answer(7, "") { SnapshotAt = index > 0 ? snapshots.Dequeue() : 0 });
+            }
+        );
+
+        while (snapshots.Count > 0)
+        {
+            await askers.AskAsync(index: 7, TestContext.Current.CancellationToken);
+        }
+
+        Assert.Equal([7, 0, 7, 7, 0, 7], asked);
+    }
 
     [Fact]
     public async Task Query_pauses_and_names_the_cause_when_all_tokens_are_refused()
@@ -108,26 +128,21 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         }
     }
 
-    private async Task<FactState> FirstStateAsync(Fact query, string token, Authorizer? rights = null)
+    private async Task<FactState> FirstStateAsync(Fact query, string token)
     {
-        using var lease = _graph.Follow(
-            query,
-            token,
-            rights ?? Authorizer.ManageAll,
-            () => _wakes.Writer.TryWrite(true)
-        );
+        using var lease = _graph.Follow(query, token, Authorizer.ManageAll, () => _wakes.Writer.TryWrite(true));
         await _wakes.Reader.ReadAsync(TestContext.Current.CancellationToken);
         return lease.Read();
     }
 
     private async ValueTask<RpcResult<Answer>> AskAsync(
-        IQuery query,
-        string token,
-        Authorizer? soleReader,
+        FactNode node,
+        Scope asker,
         ulong index,
         CancellationToken cancellationToken
     )
     {
+        var (query, token) = (node.Fact, asker.Token);
         if (query is MeshInstancesQuery { Service: "long" })
         {
             return RpcError.Of(WellKnownErrors.ReplyTooLong);
@@ -152,7 +167,7 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         }
 
         await (index == 0 ? Task.CompletedTask : new TaskCompletionSource().Task).WaitAsync(cancellationToken);
-        return new Answer(1, (object?)soleReader ?? "answer");
+        return new Answer(1, "answer");
     }
 
     private sealed record Nothing : Part<string>
