@@ -1,20 +1,12 @@
 using Grpc.Core;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Acl.Authorizer;
-using Praetor.Acl.Tokens;
-using Praetor.Agent;
-using Praetor.Agent.Membership;
-using Praetor.Agent.Telemetry;
 using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 using Praetor.TestKit.Clocks;
-using Praetor.TestKit.Configuration;
-using Praetor.TestKit.Gossip;
-using Praetor.TestKit.Ids;
-using Praetor.TestKit.Signing;
 using Praetor.TestKit.Simulation;
 using Praetor.Xds.Delta;
 using Praetor.Xds.Resources;
@@ -25,8 +17,7 @@ namespace Praetor.Xds.Tests.Delta;
 /// <summary>The proxy sends one request. Without a <see cref="Gateway"/> it has the recovery token, no server is called and nothing is sent.</summary>
 public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
 {
-    private const string NodeId = "6b1d4f9e-0c52-4a7e-9d3b-0d9a6a3b2c11";
-    private const string Secret = "recovery";
+    private const string Secret = LoneAgent.RecoverySecret;
 
     private readonly TimerClock _clock = new();
     private int _reads;
@@ -45,11 +36,8 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
     public async Task Stream_waits_for_a_turn_after_its_token_has_used_much_time(int seconds, bool isServedAtOnce)
     {
         var ended = TestContext.Current.CancellationToken;
-        await using var pools = new AgentPools(
-            LonePool.Of("alpha", MemberTags.InDatacenter(Config(), NodeId), _clock),
-            Wan: null
-        );
-        var server = ServerOf(pools, _clock, servers: null);
+        await using var lone = new LoneAgent(_clock, servers: null);
+        var server = ServerOf(lone, _clock);
         await server.Turns.RunAsync("xDS", Secret, TimeSpan.FromSeconds(seconds), Work, ended);
         using var stream = new ProxyStream(server, Secret);
 
@@ -72,15 +60,9 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
     [Fact]
     public async Task Stream_names_the_rules_of_its_token_before_it_reads()
     {
-        await using var pools = new AgentPools(
-            LonePool.Of("alpha", MemberTags.InDatacenter(Config(), NodeId), _clock),
-            Wan: null
-        );
+        await using var lone = new LoneAgent(_clock, servers: null);
         int? readsBefore = null;
-        using var stream = new ProxyStream(ServerOf(pools, _clock, servers: null), Secret)
-        {
-            RulesKnown = _ => readsBefore = _reads,
-        };
+        using var stream = new ProxyStream(ServerOf(lone, _clock), Secret) { RulesKnown = _ => readsBefore = _reads };
 
         await stream.RunAsync(this, responses: null!, TestContext.Current.CancellationToken);
 
@@ -122,15 +104,12 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
 
     private async Task<(string? End, bool FollowsRoots)> AfterAnHourAsync(Gateway gateway)
     {
-        await using var pools = new AgentPools(
-            LonePool.Of("alpha", MemberTags.InDatacenter(Config(), NodeId), _clock),
-            Wan: null
-        );
+        await using var lone = new LoneAgent(_clock, gateway);
         (string?, bool) outcome = default;
         gateway.World.Run(
             async () =>
             {
-                var server = ServerOf(pools, gateway.World, gateway);
+                var server = ServerOf(lone, gateway.World);
                 using var stream = new ProxyStream(server, Secret);
                 var first = await Task.WhenAny(
                     server.Facts.RunAsync(CancellationToken.None),
@@ -149,50 +128,19 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
         return outcome;
     }
 
-    private static Configuration.AgentConfig Config() => new ScriptedMachine().Load("-dev").Config!;
-
-    private XdsServer ServerOf(AgentPools pools, TimeProvider time, IServerLink? servers)
-    {
-        var tokens = new TokenSeams
-        {
-            NodeName = "alpha",
-            Datacenter = "dc1",
-            Servers = null!,
-            ServersDatacenter = "dc1",
-            AgentTokens = new AgentTokens(),
-            Time = _clock,
-            Loggers = NullLoggerFactory.Instance,
-        };
-        var seams = new AgentSeams
-        {
-            Server = servers!,
-            Tokens = new TokenResolver(new AclSettings { Enabled = servers is null }, tokens),
-            Pools = pools,
-            Disk = null,
-            Probes = [],
-            Commands = null!,
-            Certificates = new SimulatedIssuer(),
-            Time = _clock,
-            Random = new Random(1),
-            Ids = new SeededIdSource(new Random(1)),
-            Loggers = NullLoggerFactory.Instance,
-            Telemetry = new AgentTelemetry(Config().Telemetry, "machine", _clock),
-        };
-        var agent = new LocalAgent(Config(), NodeId, seams);
-        tokens.AgentTokens.Set(AgentTokenKind.AgentRecovery, Secret);
-        return new XdsServer(
-            agent,
+    private static XdsServer ServerOf(LoneAgent lone, TimeProvider time) =>
+        new(
+            lone.Agent,
             new XdsSeams
             {
                 CountProxies = static () => 1,
                 MemoryBytes = 1 << 30,
                 HasIPv6 = false,
                 Time = time,
-                Random = seams.Random,
-                Loggers = seams.Loggers,
+                Random = new Random(1),
+                Loggers = NullLoggerFactory.Instance,
             }
         );
-    }
 
     /// <summary>A mesh gateway of the catalog, and servers that know only it and the roots, in simulated time.</summary>
     private sealed class Gateway : IAsyncStreamReader<DeltaRequest>, IServerStreamWriter<DeltaResponse>, IServerLink

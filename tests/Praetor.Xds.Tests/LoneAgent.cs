@@ -1,0 +1,59 @@
+using Microsoft.Extensions.Logging.Abstractions;
+using Praetor.Acl.Tokens;
+using Praetor.Agent;
+using Praetor.Agent.Membership;
+using Praetor.Agent.Telemetry;
+using Praetor.Links;
+using Praetor.TestKit.Configuration;
+using Praetor.TestKit.Gossip;
+using Praetor.TestKit.Ids;
+using Praetor.TestKit.Signing;
+
+namespace Praetor.Xds.Tests;
+
+/// <summary>An agent that is the only member of its pool. Without servers it has access control, and knows only its recovery token.</summary>
+internal sealed class LoneAgent : IAsyncDisposable
+{
+    public const string RecoverySecret = "recovery";
+
+    private const string NodeId = "6b1d4f9e-0c52-4a7e-9d3b-0d9a6a3b2c11";
+
+    private readonly AgentPools _pools;
+
+    public LoneAgent(TimeProvider clock, IServerLink? servers)
+    {
+        var config = new ScriptedMachine().Load("-dev").Config!;
+        _pools = new AgentPools(LonePool.Of("alpha", MemberTags.InDatacenter(config, NodeId), clock), Wan: null);
+        var tokens = new TokenSeams
+        {
+            NodeName = "alpha",
+            Datacenter = "dc1",
+            Servers = null!,
+            ServersDatacenter = "dc1",
+            AgentTokens = new AgentTokens(),
+            Time = clock,
+            Loggers = NullLoggerFactory.Instance,
+        };
+        var seams = new AgentSeams
+        {
+            Server = servers!,
+            Tokens = new TokenResolver(new AclSettings { Enabled = servers is null }, tokens),
+            Pools = _pools,
+            Disk = null,
+            Probes = [],
+            Commands = null!,
+            Certificates = new SimulatedIssuer(),
+            Time = clock,
+            Random = new Random(1),
+            Ids = new SeededIdSource(new Random(1)),
+            Loggers = NullLoggerFactory.Instance,
+            Telemetry = new AgentTelemetry(config.Telemetry, "machine", clock),
+        };
+        Agent = new LocalAgent(config, NodeId, seams);
+        tokens.AgentTokens.Set(AgentTokenKind.AgentRecovery, RecoverySecret);
+    }
+
+    public LocalAgent Agent { get; }
+
+    public ValueTask DisposeAsync() => _pools.DisposeAsync();
+}
