@@ -14,6 +14,7 @@ internal sealed class QueryAskers(FactGraph graph, FactNode query, AskQuery ask)
     private static readonly RpcError NoToken = new(RpcErrorKind.Unavailable, "no proxy's token may read it");
 
     private int _attempt;
+    private Scope? _lastAsker;
     private long _confirmedSnapshotAt;
 
     public async ValueTask<RpcResult<Answer>> AskAsync(ulong index, CancellationToken cancellationToken)
@@ -21,6 +22,10 @@ internal sealed class QueryAskers(FactGraph graph, FactNode query, AskQuery ask)
         for (var retried = 0; retried < TokensRetriedMax && graph.AskerOf(query, _attempt) is { } asker; _attempt++)
         {
             retried += asker.IsRefused ? 1 : 0;
+
+            // The last answer may lack what its token could no longer read, so the next one must not wait for a change.
+            index = asker == (_lastAsker ?? asker) ? index : 0;
+            _lastAsker = asker;
             var result = await ask(query, asker, index, cancellationToken);
             if (asker == query.Scope)
             {
@@ -40,7 +45,6 @@ internal sealed class QueryAskers(FactGraph graph, FactNode query, AskQuery ask)
                 return result;
             }
 
-            // The last answer may lack what this token could no longer read.
             index = 0;
         }
 

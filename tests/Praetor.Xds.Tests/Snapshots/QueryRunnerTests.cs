@@ -45,12 +45,10 @@ public sealed class QueryRunnerTests : IAsyncDisposable
     [Fact]
     public async Task Each_snapshot_of_a_shared_subscription_is_confirmed_by_one_plain_read()
     {
-        var payer = new SharedScopes().NewScope(Valid, Authorizer.ManageAll);
-        payer.Leases++;
         var (snapshots, asked) = (new Queue<long>([1, 1, 2, 2]), new List<ulong>());
         var askers = new QueryAskers(
             _graph,
-            new FactNode(new RootsQuery(), payer.Common!, payer),
+            SharedQuery(),
             (_, _, index, _) =>
             {
                 asked.Add(index);
@@ -64,6 +62,32 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         }
 
         Assert.Equal([7, 0, 7, 7, 0, 7], asked);
+    }
+
+    /// <summary>Bug: it waited beyond the index of an answer that the former token's subscription had filtered.</summary>
+    [Fact]
+    public async Task Token_that_takes_a_query_over_begins_with_a_plain_read()
+    {
+        var query = SharedQuery();
+        query.Scope.Askers?.Add(new Scope("other", Authorizer.ManageAll));
+        var asked = new List<(string, ulong)>();
+        var askers = new QueryAskers(
+            _graph,
+            query,
+            (_, asker, index, _) =>
+            {
+                asked.Add((asker.Token, index));
+                return new(new Answer(7, ""));
+            }
+        );
+
+        foreach (var isRefused in (bool[])[false, true, true, false])
+        {
+            query.Payer.IsRefused = isRefused;
+            await askers.AskAsync(index: 7, TestContext.Current.CancellationToken);
+        }
+
+        Assert.Equal([(Valid, 7), ("other", 0), ("other", 7), (Valid, 0)], asked);
     }
 
     [Fact]
@@ -118,6 +142,13 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         await _stopping.CancelAsync();
         await _running.WaitAsync(CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _stopping.Dispose();
+    }
+
+    private static FactNode SharedQuery()
+    {
+        var payer = new SharedScopes().NewScope(Valid, Authorizer.ManageAll);
+        payer.Leases++;
+        return new FactNode(new RootsQuery(), payer.Common!, payer);
     }
 
     private void Hold(int deletedTokens)
