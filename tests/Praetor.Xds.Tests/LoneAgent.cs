@@ -11,7 +11,7 @@ using Praetor.TestKit.Signing;
 
 namespace Praetor.Xds.Tests;
 
-/// <summary>An agent that is the only member of its pool. Without servers it has access control, and knows only its recovery token.</summary>
+/// <summary>An agent that is the only member of its pool. With access control it knows only its recovery token.</summary>
 internal sealed class LoneAgent : IAsyncDisposable
 {
     public const string RecoverySecret = "recovery";
@@ -20,7 +20,7 @@ internal sealed class LoneAgent : IAsyncDisposable
 
     private readonly AgentPools _pools;
 
-    public LoneAgent(TimeProvider clock, IServerLink? servers)
+    public LoneAgent(TimeProvider clock, IServerLink? servers, bool hasAcls)
     {
         var config = new ScriptedMachine().Load("-dev").Config!;
         _pools = new AgentPools(LonePool.Of("alpha", MemberTags.InDatacenter(config, NodeId), clock), Wan: null);
@@ -37,7 +37,7 @@ internal sealed class LoneAgent : IAsyncDisposable
         var seams = new AgentSeams
         {
             Server = servers!,
-            Tokens = new TokenResolver(new AclSettings { Enabled = servers is null }, tokens),
+            Tokens = new TokenResolver(new AclSettings { Enabled = hasAcls }, tokens),
             Pools = _pools,
             Disk = null,
             Probes = [],

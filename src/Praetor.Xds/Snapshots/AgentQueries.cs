@@ -16,31 +16,40 @@ internal sealed class AgentQueries(LocalAgent agent, TimeProvider time)
     {
         var query = (IQuery)node.Fact!; // Only queries are asked.
         var asking = new Asking(agent, time, asker.Token, index) { SoleReader = node.IsShared ? null : asker.Rights };
-        return query is InstancesQuery && node.IsShared && asker.Token.Length > 0
-            ? AskWhileRightsHoldAsync(query, asking, asker, cancellationToken)
+        return query is InstancesQuery instances && node.IsShared && asker.Token.Length > 0
+            ? AskWhileTokenSharesAsync(instances, asking, cancellationToken)
             : query.AskAsync(asking, cancellationToken);
     }
 
-    /// <summary>A denial once the token has other rights than its scope: a subscription would omit new instances without saying so.</summary>
-    private async ValueTask<RpcResult<Answer>> AskWhileRightsHoldAsync(
-        IQuery query,
+    /// <summary>A denial once the token may no longer read all answers: a subscription would omit new instances without saying so.</summary>
+    private async ValueTask<RpcResult<Answer>> AskWhileTokenSharesAsync(
+        InstancesQuery query,
         Asking asking,
-        Scope asker,
         CancellationToken cancellationToken
     )
     {
-        using var watch = agent.TokenResolver.Watch(asker.Token, asker.Rights);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(watch.Changed, cancellationToken);
-        try
+        var tokens = agent.TokenResolver;
+        while (
+            (await tokens.ResolveAsync(asking.Token, cancellationToken)).TryGet(out var rights, out _)
+            && SharedScopes.MayAsk(rights, query)
+        )
         {
-            return await agent.TokenResolver.StillHasAsync(asker.Token, asker.Rights, ended.Token)
-                ? await query.AskAsync(asking, ended.Token)
-                : RpcError.PermissionDenied;
+            using var watch = tokens.Watch(asking.Token, rights);
+            using var ended = CancellationTokenSource.CreateLinkedTokenSource(watch.Changed, cancellationToken);
+            try
+            {
+                return await query.AskAsync(asking, ended.Token);
+            }
+            catch (OperationCanceledException) when (watch.Changed.IsCancellationRequested)
+            {
+                // The new rights decide whether the token goes on.
+                asking = asking with
+                {
+                    Index = 0,
+                };
+            }
         }
-        catch (OperationCanceledException) when (watch.Changed.IsCancellationRequested)
-        {
-            // Another token takes the query over.
-            return RpcError.PermissionDenied;
-        }
+
+        return RpcError.PermissionDenied;
     }
 }

@@ -25,6 +25,10 @@ internal sealed class SharedScopes
             ? new Scope(token, rights) { Common = _common, Remote = RemoteOf(rights) }
             : new Scope(token, rights);
 
+    /// <summary>Whether a token with these rights gets the whole answer of a query that it asks for others.</summary>
+    public static bool MayAsk(Authorizer rights, Fact query) =>
+        ReadsAll(rights) && (query.IsCommon || rights.HoldsInAllDatacenters);
+
     private static bool ReadsAll(Authorizer rights) =>
         // Servers do not tell the anonymous token that an answer was filtered.
         rights.AllowsEverything

@@ -36,7 +36,7 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
     public async Task Stream_waits_for_a_turn_after_its_token_has_used_much_time(int seconds, bool isServedAtOnce)
     {
         var ended = TestContext.Current.CancellationToken;
-        await using var lone = new LoneAgent(_clock, servers: null);
+        await using var lone = new LoneAgent(_clock, servers: null, hasAcls: true);
         var server = ServerOf(lone, _clock);
         await server.Turns.RunAsync("xDS", Secret, TimeSpan.FromSeconds(seconds), Work, ended);
         using var stream = new ProxyStream(server, Secret);
@@ -60,7 +60,7 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
     [Fact]
     public async Task Stream_names_the_rules_of_its_token_before_it_reads()
     {
-        await using var lone = new LoneAgent(_clock, servers: null);
+        await using var lone = new LoneAgent(_clock, servers: null, hasAcls: true);
         int? readsBefore = null;
         using var stream = new ProxyStream(ServerOf(lone, _clock), Secret) { RulesKnown = _ => readsBefore = _reads };
 
@@ -104,7 +104,7 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
 
     private async Task<(string? End, bool FollowsRoots)> AfterAnHourAsync(Gateway gateway)
     {
-        await using var lone = new LoneAgent(_clock, gateway);
+        await using var lone = new LoneAgent(_clock, gateway, hasAcls: false);
         (string?, bool) outcome = default;
         gateway.World.Run(
             async () =>

@@ -13,23 +13,43 @@ public sealed class AgentQueriesTests
     [InlineData(true)]
     public async Task Query_is_given_the_rights_of_a_token_only_if_no_other_shares_the_answer(bool isShared)
     {
-        var clock = new TimerClock();
-        await using var lone = new LoneAgent(clock, servers: null);
-        var asker = new SharedScopes().NewScope("secret", Authorizer.ManageAll);
-        var node = new FactNode(new EchoQuery(), isShared ? asker.Common! : asker, asker);
+        var result = await AskAsync(new EchoQuery(""), isShared, hasAcls: false);
 
-        var result = await new AgentQueries(lone.Agent, clock).AskAsync(
+        Assert.True(result.TryGet(out var answer, out _));
+        Assert.Same(isShared ? null : Authorizer.DenyAll, Assert.IsType<Asking>(answer.Value).SoleReader);
+    }
+
+    /// <summary>Bug: any change of a token stopped the queries of its kept proxy, and the next proxy began with outdated endpoints.</summary>
+    [Theory]
+    [InlineData(true, "", true)]
+    [InlineData(true, "dc2", false)]
+    [InlineData(false, "", false)]
+    public async Task Changed_token_asks_for_others_while_it_may_read_all(
+        bool readsAllHere,
+        string datacenter,
+        bool asks
+    ) =>
+        Assert.Equal(
+            asks ? null : RpcError.PermissionDenied,
+            (await AskAsync(new EchoQuery(datacenter), isShared: true, hasAcls: !readsAllHere)).Error
+        );
+
+    /// <summary>The token has other rights than its scope: those of the recovery token, or without access control all in this datacenter.</summary>
+    private static async Task<RpcResult<Answer>> AskAsync(Fact query, bool isShared, bool hasAcls)
+    {
+        var clock = new TimerClock();
+        await using var lone = new LoneAgent(clock, servers: null, hasAcls);
+        var asker = new Scope(LoneAgent.RecoverySecret, Authorizer.DenyAll);
+        var node = new FactNode(query, isShared ? new Scope("", Authorizer.DenyAll) : asker, asker);
+        return await new AgentQueries(lone.Agent, clock).AskAsync(
             node,
             asker,
             index: 0,
             TestContext.Current.CancellationToken
         );
-
-        Assert.True(result.TryGet(out var answer, out _));
-        Assert.Same(isShared ? null : asker.Rights, Assert.IsType<Asking>(answer.Value).SoleReader);
     }
 
-    private sealed record EchoQuery : Query<Asking>
+    private sealed record EchoQuery(string Datacenter) : InstancesQuery(Datacenter)
     {
         public override string Subject => "what it is asked with";
 
