@@ -28,6 +28,12 @@ public sealed class QueryFollower(Backoff retries, Jitter? jitter, TimeProvider 
     /// <summary>Whether the query after an error is answered at once, instead of waiting for a change since the last answer.</summary>
     public bool RestartsAfterError { get; init; }
 
+    /// <summary>
+    /// Read after an error: a task that completes when its cause may be gone, or null. It ends the pause, but not within its
+    /// first second.
+    /// </summary>
+    public Func<Task?>? RetryDue { get; init; }
+
     /// <summary>Asks at once, and then again until the token is cancelled.</summary>
     /// <exception cref="OperationCanceledException">The only way in which it ends, unless the query throws.</exception>
     public async Task RunAsync(FollowedQuery ask, CancellationToken cancellationToken)
@@ -53,11 +59,31 @@ public sealed class QueryFollower(Backoff retries, Jitter? jitter, TimeProvider 
             else
             {
                 failures++;
-                pause = jitter is null ? retries.After(failures) : retries.After(failures, jitter);
-                index = RestartsAfterError ? 0 : index;
+                await BackOffAsync(failures, cancellationToken);
+                (index, pause) = (RestartsAfterError ? 0 : index, TimeSpan.Zero);
             }
 
             cancellationToken.ThrowIfCancellationRequested();
+        }
+    }
+
+    private async Task BackOffAsync(int failures, CancellationToken cancellationToken)
+    {
+        var pause = jitter is null ? retries.After(failures) : retries.After(failures, jitter);
+        if (pause <= UnchangedInterval || RetryDue?.Invoke() is not { } due)
+        {
+            await Task.Delay(pause, time, cancellationToken);
+            return;
+        }
+
+        await Task.Delay(UnchangedInterval, time, cancellationToken);
+        try
+        {
+            await due.WaitAsync(pause - UnchangedInterval, time, cancellationToken);
+        }
+        catch (TimeoutException)
+        {
+            // The pause has had its whole length.
         }
     }
 }

@@ -37,6 +37,21 @@ public sealed class QueryFollowerTests
         Assert.InRange(asked[4].At - asked[3].At, 1.99, 3);
     }
 
+    [Theory]
+    [InlineData(0, 1)]
+    [InlineData(2, 2)]
+    [InlineData(9, 3)]
+    public void Pause_ends_when_a_retry_is_due_but_not_in_its_first_second(int dueAt, double retriedAt)
+    {
+        var follower = new QueryFollower(Retries, jitter: null, _world)
+        {
+            Rate = static () => new(PerSecond: 50, BurstMax: 4),
+            RetryDue = () => Task.Delay(TimeSpan.FromSeconds(dueAt), _world),
+        };
+
+        Assert.Equal([0, retriedAt, retriedAt], Follow(follower, [null, 5]).Select(static it => it.At));
+    }
+
     [Fact]
     public void Followers_that_fail_together_ask_again_at_different_times()
     {

@@ -41,6 +41,9 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
     private readonly FactMemory _memory = new(bytesMax);
     private long _version;
 
+    /// <inheritdoc cref="SharedScopes.NextAsker"/>
+    public Task NextAsker => _shared.NextAsker;
+
     /// <summary>Runs the queries until stopping.</summary>
     public Task RunAsync(CancellationToken stopping) => _queries.RunAsync(stopping);
 
@@ -61,8 +64,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
 
             if (scope.Leases++ == 0)
             {
-                scope.Common?.Askers?.Add(scope);
-                scope.Remote?.Askers?.Add(scope);
+                _shared.Add(scope);
             }
 
             top = new FactNode(null, scope, scope) { Wake = wake };
@@ -179,8 +181,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
             _memory.Count(top, 0);
             if (--top.Scope.Leases == 0)
             {
-                top.Scope.Common?.Askers?.Remove(top.Scope);
-                top.Scope.Remote?.Askers?.Remove(top.Scope);
+                SharedScopes.Remove(top.Scope);
                 ForgetLocked(top.Scope);
             }
         }

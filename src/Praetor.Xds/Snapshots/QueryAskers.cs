@@ -17,8 +17,14 @@ internal sealed class QueryAskers(FactGraph graph, FactNode query, AskQuery ask)
     private Scope? _lastAsker;
     private long _confirmedSnapshotAt;
 
+    /// <summary>If no token could read the last answer, completes when a further token may ask; otherwise null.</summary>
+    public Task? NextToken { get; private set; }
+
     public async ValueTask<RpcResult<Answer>> AskAsync(ulong index, CancellationToken cancellationToken)
     {
+        // Taken first: a token may come while the others are tried.
+        var nextToken = graph.NextAsker;
+        NextToken = null;
         for (var retried = 0; retried < TokensRetriedMax && graph.AskerOf(query, _attempt) is { } asker; _attempt++)
         {
             retried += asker.IsRefused ? 1 : 0;
@@ -45,9 +51,11 @@ internal sealed class QueryAskers(FactGraph graph, FactNode query, AskQuery ask)
                 return result;
             }
 
+            // A refused token may be tried again at once.
             index = 0;
         }
 
+        NextToken = nextToken;
         return NoToken;
     }
 

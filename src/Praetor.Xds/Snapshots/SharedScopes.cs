@@ -12,6 +12,7 @@ internal sealed class SharedScopes
     private readonly Scope _common = new("", Authorizer.DenyAll) { Askers = [] };
     private readonly Scope _global;
     private readonly Scope _anonymous;
+    private volatile TaskCompletionSource _nextAsker = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public SharedScopes()
     {
@@ -19,11 +20,32 @@ internal sealed class SharedScopes
         _anonymous = new Scope("", Authorizer.DenyAll) { Common = _common };
     }
 
+    /// <summary>Completes when a further token may ask for others. Read without the lock.</summary>
+    public Task NextAsker => _nextAsker.Task;
+
     /// <summary>An empty scope for a token, which refers to the scopes that it shares.</summary>
     public Scope NewScope(string token, Authorizer rights) =>
         ReadsAll(rights)
             ? new Scope(token, rights) { Common = _common, Remote = RemoteOf(rights) }
             : new Scope(token, rights);
+
+    /// <summary>Lets a scope that is now in use ask for the scopes that it shares.</summary>
+    public void Add(Scope scope)
+    {
+        if (scope.Common?.Askers is { } askers)
+        {
+            askers.Add(scope);
+            scope.Remote?.Askers?.Add(scope);
+            _nextAsker.SetResult();
+            _nextAsker = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        }
+    }
+
+    public static void Remove(Scope scope)
+    {
+        scope.Common?.Askers?.Remove(scope);
+        scope.Remote?.Askers?.Remove(scope);
+    }
 
     /// <summary>Whether a token with these rights gets the whole answer of a query that it asks for others.</summary>
     public static bool MayAsk(Authorizer rights, Fact query) =>

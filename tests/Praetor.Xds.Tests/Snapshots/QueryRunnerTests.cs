@@ -90,6 +90,19 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         Assert.Equal([(Valid, 7), ("other", 0), ("other", 7), (Valid, 0)], asked);
     }
 
+    /// <summary>Bug: a new proxy had the last answers of a kept one, whose token was deleted, for up to 15 s.</summary>
+    [Fact]
+    public async Task Refused_query_is_due_when_a_new_token_may_ask_it()
+    {
+        var askers = new QueryAskers(_graph, SharedQuery(), static (_, _, _, _) => new(RpcError.PermissionDenied));
+        await askers.AskAsync(index: 0, TestContext.Current.CancellationToken);
+
+        _graph.Follow(new Nothing(), "narrow", Authorizer.DenyAll, static () => { });
+        Assert.False(askers.NextToken?.IsCompleted);
+        _graph.Follow(new Nothing(), "wide", Authorizer.ManageAll, static () => { });
+        Assert.True(askers.NextToken?.IsCompleted);
+    }
+
     [Fact]
     public async Task Query_pauses_and_names_the_cause_when_all_tokens_are_refused()
     {
