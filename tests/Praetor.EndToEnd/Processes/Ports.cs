@@ -9,8 +9,9 @@ namespace Praetor.EndToEnd.Processes;
 /// </summary>
 internal static class Ports
 {
-    private const int First = 20_000;
-    private const int Last = 32_000;
+    // For the same reason they are below those of tests/golden/record.py, which runs beside these tests, and the default ports of proxies.
+    private const int First = 10_000;
+    private const int Last = 15_000;
 
     // Another run on the same machine begins elsewhere.
     private static int Given = First + Environment.ProcessId * 97 % (Last - First);
