@@ -18,13 +18,13 @@ internal sealed class QueryAskers(FactGraph graph, FactNode query, AskQuery ask)
     private long _confirmedSnapshotAt;
 
     /// <summary>If no token could read the last answer, completes when a further token may ask; otherwise null.</summary>
-    public Task? NextToken { get; private set; }
+    public Task? NextAsker { get; private set; }
 
     public async ValueTask<RpcResult<Answer>> AskAsync(ulong index, CancellationToken cancellationToken)
     {
         // Taken first: a token may come while the others are tried.
-        var nextToken = graph.NextAsker;
-        NextToken = null;
+        var nextAsker = graph.NextAsker;
+        NextAsker = null;
         for (var retried = 0; retried < TokensRetriedMax && graph.AskerOf(query, _attempt) is { } asker; _attempt++)
         {
             retried += asker.IsRefused ? 1 : 0;
@@ -55,7 +55,7 @@ internal sealed class QueryAskers(FactGraph graph, FactNode query, AskQuery ask)
             index = 0;
         }
 
-        NextToken = nextToken;
+        NextAsker = nextAsker;
         return NoToken;
     }
 

@@ -53,7 +53,7 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
         var follower = new QueryFollower(Retries, jitter, time)
         {
             RestartsAfterError = true,
-            RetryDue = () => askers.NextToken,
+            RetryDue = () => askers.NextAsker,
             Rate = () => new QueryRate(Math.Min(AnswersPerSecondMax, WakesPerSecond / Math.Max(woken, 1)), BurstMax),
         };
         await follower.RunAsync(AskAsync, cancellationToken);

@@ -98,9 +98,9 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         await askers.AskAsync(index: 0, TestContext.Current.CancellationToken);
 
         _graph.Follow(new Nothing(), "narrow", Authorizer.DenyAll, static () => { });
-        Assert.False(askers.NextToken?.IsCompleted);
+        Assert.False(askers.NextAsker?.IsCompleted);
         _graph.Follow(new Nothing(), "wide", Authorizer.ManageAll, static () => { });
-        Assert.True(askers.NextToken?.IsCompleted);
+        Assert.True(askers.NextAsker?.IsCompleted);
     }
 
     [Fact]
