@@ -39,6 +39,7 @@ internal sealed record Confirmation(long AskedAt, QueryMeta Reply);
 /// <param name="servers">The servers that can be asked, in the order in which they are tried.</param>
 /// <param name="remote">Subscribes.</param>
 /// <param name="unusedViews">What the views that no client uses may hold together.</param>
+/// <param name="pool">The instances of all views.</param>
 /// <param name="time">For pauses and for the end of unused views.</param>
 /// <param name="jitter">Varies the pauses: all agents lose a server at the same moment.</param>
 /// <param name="logger">Receives a line when the view ends because no server serves it.</param>
@@ -47,6 +48,7 @@ internal sealed partial class ServiceView(
     Func<IReadOnlyList<ServerAddress>> servers,
     IRemoteSubscriptions remote,
     ByteBudget unusedViews,
+    InstancePool pool,
     TimeProvider time,
     Jitter jitter,
     ILogger logger
@@ -64,7 +66,7 @@ internal sealed partial class ServiceView(
 
     // Guards the fields below.
     private readonly Lock _gate = new();
-    private readonly ViewContent _content = new();
+    private readonly ViewContent _content = new(pool);
     private readonly BudgetClaim _kept = new(unusedViews, client: null, bytesFree: 0);
     private TaskCompletionSource _changed = NewSignal();
     private int _callers;

@@ -39,6 +39,7 @@ public sealed class ServiceViews(
     private readonly ChildTasks _following = new(logger);
     private readonly CancellationTokenSource _leaving = new();
     private readonly ByteBudget _unusedViews = new(UnusedBytesMax);
+    private readonly InstancePool _pool = new();
     private readonly Jitter _jitter = new(new Random(random.Next()));
 
     // Guards _views and random.
@@ -156,7 +157,7 @@ public sealed class ServiceViews(
                 return null;
             }
 
-            view = new ServiceView(key, servers, remote, _unusedViews, time, _jitter, logger);
+            view = new ServiceView(key, servers, remote, _unusedViews, _pool, time, _jitter, logger);
             view.TryEnter();
             _views[key] = view;
             _following.Begin(stopping => RunAsync(view, stopping));

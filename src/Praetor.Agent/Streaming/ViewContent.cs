@@ -5,8 +5,8 @@ using Praetor.Model.Subscriptions;
 
 namespace Praetor.Agent.Streaming;
 
-/// <summary>The materialized view of a service: its instances, built from subscription events. Pure; not thread-safe.</summary>
-internal sealed class ViewContent
+/// <summary>The materialized view of a service: its instances, built from subscription events. Not thread-safe.</summary>
+internal sealed class ViewContent(InstancePool pool)
 {
     private static readonly Comparer<InstanceKey> ServerOrder = Comparer<InstanceKey>.Create(
         static (left, right) =>
@@ -75,11 +75,12 @@ internal sealed class ViewContent
     }
 
     /// <returns>How many bytes the instances have grown by.</returns>
-    private static long Apply(IReadOnlyList<InstanceChange> changes, SortedDictionary<InstanceKey, Measured> instances)
+    private long Apply(IReadOnlyList<InstanceChange> changes, SortedDictionary<InstanceKey, Measured> instances)
     {
         var growth = 0L;
-        foreach (var (instance, isGone) in changes)
+        foreach (var (received, isGone) in changes)
         {
+            var instance = isGone ? received : pool.Intern(received);
             var key = InstanceKey.Of(instance);
             growth -= instances.Remove(key, out var old) ? old.Bytes : 0;
             if (!isGone)

@@ -84,6 +84,24 @@ public sealed class ServiceViewsTests : IAsyncDisposable
         Assert.Equal(0, _servers.Calls);
     }
 
+    /// <summary>Bug: a hundred callers of one large service, each with its own token, exhausted the memory of their agent.</summary>
+    [Theory]
+    [InlineData(HealthStatus.Passing, true)]
+    [InlineData(HealthStatus.Critical, false)]
+    public async Task Views_of_two_tokens_keep_one_object_for_an_equal_instance(string status, bool isShared)
+    {
+        var first = await InstanceAsync("one", HealthStatus.Passing);
+
+        Assert.Equal(isShared, ReferenceEquals(first, await InstanceAsync("two", status)));
+
+        async Task<CheckServiceNode> InstanceAsync(string token, string health)
+        {
+            var reply = Ask(1, token: token);
+            (await _servers.SubscribedAsync()).Send(Change(5, "n1", health), new SnapshotEnd(5));
+            return Assert.Single((await reply.WaitAsync(Limit)).Nodes ?? []);
+        }
+    }
+
     [Fact]
     public async Task Wait_that_is_over_is_answered_with_what_is_there()
     {
@@ -155,6 +173,7 @@ public sealed class ServiceViewsTests : IAsyncDisposable
             () => [server],
             _servers,
             budget,
+            new InstancePool(),
             clock,
             new Jitter(new Random(1)),
             NullLogger.Instance
@@ -251,7 +270,8 @@ public sealed class ServiceViewsTests : IAsyncDisposable
         ulong index,
         bool onlyPassing = false,
         GoDuration wait = default,
-        string filter = ""
+        string filter = "",
+        string token = ""
     )
     {
         var request = new ServiceSpecificRequest
@@ -261,6 +281,7 @@ public sealed class ServiceViewsTests : IAsyncDisposable
             MaxQueryTime = wait,
             HealthFilterType = onlyPassing ? 1 : 0,
             Filter = filter,
+            Token = token,
         };
         return (await _link.CallAsync(HealthMethods.ServiceNodes, request, _stop.Token)).Value;
     }
