@@ -50,6 +50,7 @@ public sealed class XdsServer
 
     private readonly LocalAgent _agent;
     private readonly ProxyReporter _reporter;
+    private readonly ReserveKeeper _reserve;
 
     // Guards the field below.
     private readonly Lock _gate = new();
@@ -62,8 +63,10 @@ public sealed class XdsServer
     {
         (_agent, Time) = (agent, seams.Time);
         var logger = seams.Loggers.CreateLogger<XdsServer>();
-        var queries = new QueryRunner(new AgentQueries(agent, Time).AskAsync, Time, new Jitter(seams.Random), logger);
+        var reads = new ReadTurns(new AgentQueries(agent, Time).AskAsync);
+        var queries = new QueryRunner(reads.AskAsync, Time, new Jitter(seams.Random), logger);
         Facts = new FactGraph(SiteOf(agent, seams), queries.FollowAsync, seams.MemoryBytes / 2, logger);
+        _reserve = new ReserveKeeper(Facts, Time, logger);
         Log = new ProxyLog(Time, logger);
         _reporter = new ProxyReporter(agent, this, Time, logger);
         Kept = new KeptProxies(Time);
@@ -108,6 +111,7 @@ public sealed class XdsServer
     public void Run(Background background, CancellationToken stopping)
     {
         background.Run("xds-queries", Facts.RunAsync, stopping);
+        background.Run("xds-reserve", _reserve.RunAsync, stopping);
         background.Run("proxy-reports", _reporter.RunAsync, stopping);
         if (Sessions is { } sessions)
         {

@@ -42,7 +42,7 @@ internal sealed class GivenFacts(ConfigEntry[] entries)
         );
 
     public FactState StateOf(Fact fact) =>
-        fact is IPart ? Snapshot.Render(fact, Site with { ListBytesMax = ListBytesMax }, StateOf, new())
+        fact is IPart ? Snapshot.Render(fact, Site with { ListBytesMax = ListBytesMax }, (it, _) => StateOf(it), new())
         : !Denies(fact) && AnswerTo(fact) is { } value ? new FactState { Value = value }
         : new FactState().Failed(fact, "refused");
 

@@ -60,6 +60,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
             if (!_scopes.TryGetValue(token, out var scope) || !scope.Rights.HasSameRules(rights))
             {
                 _scopes[token] = scope = _shared.NewScope(token, rights);
+                scope.Sequence = ++_version;
             }
 
             if (scope.Leases++ == 0)
@@ -111,10 +112,13 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         }
 
         var fact = query.Fact!; // A query is a fact.
-        after =
-            fact is ChainQuery && after.OwnBytes > room
-                ? before.Failed(fact, FactMemory.Shortage)
-                : InstanceShares.Cut(after, fact, room);
+        after = fact switch
+        {
+            _ when after.OwnBytes <= room => after,
+            ChainQuery => before.Failed(fact, FactMemory.Shortage),
+            AllowedUpstreamsQuery => ServiceLists.Cut(after, fact, room),
+            _ => InstanceShares.Cut(after, fact, room),
+        };
         if (after.IsSameAs(before, fact))
         {
             return 0;
@@ -147,12 +151,14 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
 
     internal FactState Read(FactNode top)
     {
+        FactState? state;
         lock (_gate)
         {
             top.IsStale = false;
+            state = StateInPauseLocked(top);
         }
 
-        var state = Refresh(top.Inputs[0].Key, top.Scope);
+        state ??= Refresh(top.Inputs[0].Key, top.Scope);
         top.Held = state.Footprint;
         if (_replaced.IsWalkDue)
         {
@@ -220,7 +226,8 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
             lock (_gate)
             {
                 (isStale, node.IsStale) = (node.IsStale, false);
-                isResized = _memory.TryResize(node);
+                isResized = _memory.TryResize(node) || (node.IsProxy && node.Suspended != node.Scope.Suspended);
+                node.Suspended = node.IsProxy ? node.Scope.Suspended : null;
             }
 
             return node.State is { } state && !isResized && !(isStale && HasNews(node, payer))
@@ -246,6 +253,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
     {
         var (fact, before) = (part.Fact!, part.State ?? Nothing); // A part is a fact.
         var inputs = new Dictionary<FactNode, FactState>();
+        var owned = part.IsProxy ? new HashSet<(string, FactNode?)>() : null;
         FactState after;
         try
         {
@@ -272,10 +280,11 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         }
 
         after.Footprint ??= after.Value is { } value ? new(after.OwnBytes + fact.SharedBytesOf(value), sources) : null;
+        SetOwnedInputs(part, owned);
         Replace(part, after, seen);
         return after;
 
-        FactState Find(Fact read)
+        FactState Find(Fact read, string? owner)
         {
             // A large proxy renders for seconds, and its answers would go on arriving meanwhile. A shared scope is never overrun.
             if (part.Scope.Overrun.IsCancellationRequested)
@@ -283,7 +292,18 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
                 throw new RenderException("its token has more than its share of the memory");
             }
 
-            var input = Link(part, read, payer);
+            var standIn = owned is null || owner is null ? null : StandInFor(part, owner);
+            var input = standIn is null ? Link(part, read, payer) : null;
+            if (owner is not null)
+            {
+                owned?.Add((owner, input));
+            }
+
+            if (input is null)
+            {
+                return standIn!; // It has one of the two.
+            }
+
             if (!inputs.TryGetValue(input, out var state))
             {
                 inputs[input] = state = Refresh(input, payer);

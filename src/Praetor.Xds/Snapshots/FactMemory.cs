@@ -1,5 +1,3 @@
-using Praetor.Foundation.Text;
-
 namespace Praetor.Xds.Snapshots;
 
 /// <summary>Counts the memory of facts and streams for the tokens that need them. The lock of the <see cref="FactGraph"/> guards it.</summary>
@@ -7,6 +5,9 @@ namespace Praetor.Xds.Snapshots;
 internal sealed class FactMemory(long bytesMax)
 {
     public const string Shortage = "too large while the agent is short of memory";
+
+    /// <summary>In bytes: some ten usual instances.</summary>
+    public const long UsualGrowthMax = 2 * 1024;
 
     // Some fifty usual upstreams for a proxy, and six clusters for one upstream.
     private const double RoomScaleMin = 1.0 / 64;
@@ -17,21 +18,32 @@ internal sealed class FactMemory(long bytesMax)
     // A room is two thirds of a share, so it still fits when the share has shrunk by this factor.
     private const double ResizeFactor = 1.25;
 
-    // Some ten usual instances.
-    private const long UsualGrowthMax = 2 * 1024;
+    // Some 500 usual names.
+    private const long ListBytesMin = 32 * 1024;
 
     // Some 600 usual instances, or a chain with a hundred routes.
     private const long ScarceAnswerBytesMax = 128 * 1024;
 
     private readonly InstanceShares _instances = new();
 
-    // By service: its chains and instances for all the tokens that share none.
-    private readonly Dictionary<string, long> _copies = new(NameCase.Comparer);
-    private long _bytes;
+    // By service: its chains and instances for all the tokens that share none. Each spelling apart, because other services' entries can name any.
+    private readonly Dictionary<string, long> _copies = new(StringComparer.Ordinal);
+    private int _lists;
+
+    // After a division that could free nothing, the lowest that the memory has been since.
+    private long _irreducibleBytes;
+
+    public long Bytes { get; private set; }
+
+    /// <summary>A change of the memory that is worth another division.</summary>
+    public long StepBytes => bytesMax / 64;
+
+    /// <summary>Whether the reserve is reached, and a division may free it.</summary>
+    public bool IsShort => Bytes > Math.Max(bytesMax / 8 * 7, _irreducibleBytes + StepBytes);
 
     /// <summary>Half of what the other tokens leave, in bytes; without a limit for a token that may do everything.</summary>
     public long ShareOf(Scope scope) =>
-        scope.Rights.AllowsEverything ? long.MaxValue : (bytesMax - (_bytes - scope.Bytes)) / 2;
+        scope.Rights.AllowsEverything ? long.MaxValue : (bytesMax - (Bytes - scope.Bytes)) / 2;
 
     /// <summary>Whether a query can grow by so much and leave a quarter of the share, or for a token without one, of all the memory.</summary>
     public bool HasRoom(FactNode query, long growth) =>
@@ -43,6 +55,12 @@ internal sealed class FactMemory(long bytesMax)
     /// </summary>
     public long RoomFor(FactNode query)
     {
+        // Each transparent caller has its own list, which belongs to no upstream. A name takes a hundredth of what its clusters would.
+        if (query.Fact is AllowedUpstreamsQuery)
+        {
+            return Math.Max(ListBytesMin, bytesMax / 16 / Math.Max(_lists, 1));
+        }
+
         if (!IsScarceFor(query))
         {
             return _instances.RoomFor(query, bytesMax / 64);
@@ -71,7 +89,9 @@ internal sealed class FactMemory(long bytesMax)
 
         _instances.Add(node, bytes - node.Bytes);
         node.Payer.Bytes += bytes - node.Bytes;
-        _bytes += bytes - node.Bytes;
+        Bytes += bytes - node.Bytes;
+        _irreducibleBytes = Math.Min(_irreducibleBytes, Bytes);
+        _lists += node.Fact is AllowedUpstreamsQuery ? Math.Sign(bytes) - Math.Sign(node.Bytes) : 0;
         node.Bytes = bytes;
     }
 
@@ -83,7 +103,7 @@ internal sealed class FactMemory(long bytesMax)
     {
         var fraction = node.Fact switch
         {
-            IPart { Omits: not Omission.None } => 2.0 * ShareOf(node.Scope) / bytesMax,
+            _ when node.IsProxy => 2.0 * ShareOf(node.Scope) / bytesMax,
             { Owner: not null } when !node.IsShared => ShareOf(node.Scope) / AmpleShareMin,
             _ => 1,
         };
@@ -93,10 +113,23 @@ internal sealed class FactMemory(long bytesMax)
         return differs;
     }
 
-    /// <summary>In the last eighth of the memory; in the last quarter for a service whose copies take an eighth, so that it leaves room for others.</summary>
+    /// <summary>Chooses the copies to suspend so that a quarter is free. They keep an eighth, also if tokens fill the memory by other means.</summary>
+    public Division Divide(List<List<UpstreamCopy>> byToken)
+    {
+        var wanted = Bytes + byToken.Sum(static copies => copies.Sum(static it => it.Bytes - it.BytesHeld));
+        var candidates = byToken.SelectMany(UpstreamCopy.BeyondGuarantee).ToList();
+        var others = wanted - candidates.Sum(static it => it.Bytes);
+        var suspended = UpstreamCopy.Excess(candidates, Math.Max(bytesMax / 8, (bytesMax / 4 * 3) - others));
+        var division = new Division(suspended, wanted - suspended.Sum(static it => it.Bytes) - StepBytes);
+        _irreducibleBytes = division.Dropped.Any() ? 0 : Bytes;
+        return division;
+    }
+
+    /// <summary>In the last quarter of the memory, for a service whose copies take an eighth. Fewer instances serve its callers better than a suspension.</summary>
     private bool IsScarceFor(FactNode query) =>
         CopiedServiceOf(query) is { } service
-        && ShareOf(query.Scope) < bytesMax / (_copies.GetValueOrDefault(service) > bytesMax / 8 ? 8 : 16);
+        && _copies.GetValueOrDefault(service) > bytesMax / 8
+        && ShareOf(query.Scope) < bytesMax / 8;
 
     private static string? CopiedServiceOf(FactNode node) =>
         node.Fact switch
@@ -107,4 +140,13 @@ internal sealed class FactMemory(long bytesMax)
             InstancesQuery other => other.Subject,
             _ => null,
         };
+}
+
+/// <summary>The outcome of <see cref="FactMemory.Divide"/>.</summary>
+/// <param name="Suspended">All copies that get no memory.</param>
+/// <param name="ResumesBelow">In bytes. Once the facts take less, another division has room for some of these copies.</param>
+internal sealed record Division(List<UpstreamCopy> Suspended, long ResumesBelow)
+{
+    /// <summary>Those that were still in memory.</summary>
+    public IEnumerable<UpstreamCopy> Dropped => Suspended.Where(static it => it.BytesHeld > 0);
 }

@@ -18,6 +18,9 @@ internal sealed record FactState
     /// <summary>Whether the servers have called the last query invalid, so that waiting does not help.</summary>
     public bool IsInvalid { get; init; }
 
+    /// <summary>Whether it stands in for a part that is not followed, because the <see cref="ReserveKeeper"/> has suspended its service.</summary>
+    public bool IsSuspended { get; init; }
+
     /// <summary>What an operator should know about it and about all that it has read.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
@@ -36,10 +39,15 @@ internal sealed record FactState
     /// <summary>Set by the graph for the value of a part. A copy that keeps the value keeps this too.</summary>
     public Footprint? Footprint { get; set; }
 
-    public static string Shorten(string note) =>
-        note.Length <= NoteLengthMax
+    /// <summary>Drops the middle of a long note: its cause is at the end.</summary>
+    public static string Shorten(string note)
+    {
+        return note.Length <= NoteLengthMax
             ? note
-            : note[..(NoteLengthMax - (char.IsLowSurrogate(note[NoteLengthMax]) ? 1 : 0))] + "...";
+            : $"{note[..Boundary(NoteLengthMax / 2)]}...{note[Boundary(note.Length - (NoteLengthMax / 2) + 1)..]}";
+
+        int Boundary(int at) => char.IsLowSurrogate(note[at]) ? at - 1 : at;
+    }
 
     /// <summary>The state after an error, with the last good value.</summary>
     public FactState Failed(Fact fact, string cause) =>

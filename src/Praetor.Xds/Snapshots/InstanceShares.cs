@@ -15,7 +15,7 @@ internal sealed class InstanceShares
     /// <summary>The answer with as many instances as fit. If it were refused, proxies would go on calling instances that are gone.</summary>
     public static FactState Cut(FactState answer, Fact query, long room)
     {
-        if (answer.OwnBytes <= room || answer.Value is not Instances found)
+        if (answer.Value is not Instances found)
         {
             return answer;
         }

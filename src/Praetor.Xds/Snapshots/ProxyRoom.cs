@@ -67,7 +67,7 @@ internal sealed class ProxyRoom(ReadCost size)
     }
 
     /// <summary>Step 2. The largest part does not count: in a small room it would end the turns before the others had theirs.</summary>
-    public void Divide(Func<Fact, ReadCost> measure)
+    public void Divide(Func<Fact, string, ReadCost> measure)
     {
         var order = FairOrder.Of(_accounts.Select(static it => (it.Key, it.Value.Cost)));
         var (loadMax, largest) = (Math.Max(1, Load + ReserveMin), 0.0);
@@ -85,7 +85,7 @@ internal sealed class ProxyRoom(ReadCost size)
                 return null;
             }
 
-            var cost = measure(deferred.Dequeue());
+            var cost = measure(deferred.Dequeue(), owner);
             Count(owner, cost);
             return cost.Sum;
         }

@@ -60,7 +60,7 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
 
         async ValueTask<RpcResult<ulong>> AskAsync(ulong index, CancellationToken ended)
         {
-            var result = await askers.AskAsync(index, ended);
+            var result = await AskOutsidePauseAsync(graph, node, askers, index, ended);
             if (!result.TryGet(out var answer, out var error))
             {
                 Publish(before =>
@@ -96,6 +96,31 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
             if (ReferenceEquals(before, first) && node.State is { } present)
             {
                 graph.Publish(node, present, change(present));
+            }
+        }
+    }
+
+    /// <summary>An answer that would grow during a pause of the graph is dropped, and asked for again afterwards: thousands may arrive.</summary>
+    private static async ValueTask<RpcResult<Answer>> AskOutsidePauseAsync(
+        FactGraph graph,
+        FactNode node,
+        QueryAskers askers,
+        ulong index,
+        CancellationToken cancellationToken
+    )
+    {
+        for (; ; index = 0)
+        {
+            // Before the first answer its size is not known.
+            while (index == 0 && graph.PauseOf(node, long.MaxValue) is { } pause)
+            {
+                await pause.WaitAsync(cancellationToken);
+            }
+
+            var result = await askers.AskAsync(index, cancellationToken);
+            if (!result.TryGet(out var answer, out _) || graph.PauseOf(node, answer.Bytes) is null)
+            {
+                return result;
             }
         }
     }

@@ -23,7 +23,7 @@ internal sealed class ReplacedValues(long bytesMax)
         _bytesSinceWalk += value?.Bytes ?? 0;
     }
 
-    /// <summary>The scopes that must end so that the others are within the bound. As with shares, a token that may do everything is exempt.</summary>
+    /// <summary>The scopes that must end so that the others are within the bound.</summary>
     /// <param name="tops">The nodes of all leases.</param>
     public HashSet<Scope> FindExcess(IReadOnlyCollection<FactNode> tops)
     {
@@ -34,7 +34,7 @@ internal sealed class ReplacedValues(long bytesMax)
         while (true)
         {
             _walk++;
-            var held = tops.Where(top => IsLimited(top.Scope) && !ending.Contains(top.Scope))
+            var held = tops.Where(top => top.Scope.IsLimited && !ending.Contains(top.Scope))
                 .AggregateBy(static top => top.Scope, 0L, (bytes, top) => bytes + BytesBelow(top))
                 .ToList();
             var excess = held.Sum(static it => it.Value) - bytesMax;
@@ -50,9 +50,6 @@ internal sealed class ReplacedValues(long bytesMax)
             }
         }
     }
-
-    private static bool IsLimited(Scope scope) =>
-        !scope.Rights.AllowsEverything && !scope.Overrun.IsCancellationRequested;
 
     private long BytesBelow(FactNode node)
     {

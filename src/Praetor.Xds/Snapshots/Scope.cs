@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using Praetor.Acl.Authorizer;
 
 namespace Praetor.Xds.Snapshots;
@@ -37,6 +38,18 @@ internal sealed class Scope(string token, Authorizer rights)
     /// <summary>The memory of the facts that were first needed with its token, and of its streams.</summary>
     public long Bytes { get; set; }
 
+    /// <summary>Higher for a scope that was made later.</summary>
+    public long Sequence { get; set; }
+
+    /// <summary>The services that its proxies leave out, each with the bytes that its <see cref="UpstreamCopy"/> took. Replaced, never changed.</summary>
+    public IReadOnlyDictionary<string, long> Suspended { get; set; } = ReadOnlyDictionary<string, long>.Empty;
+
+    /// <summary>The services that the last division has granted it; see <see cref="ContendedServices"/>. Replaced, never changed.</summary>
+    public IReadOnlySet<string> Admitted { get; set; } = ReadOnlySet<string>.Empty;
+
+    /// <summary>Whether memory may be taken from it. As with shares, a token that may do everything is exempt.</summary>
+    public bool IsLimited => !rights.AllowsEverything && !Overrun.IsCancellationRequested;
+
     /// <summary>See <see cref="FactLease.Overrun"/>. Not disposed: it has no timer.</summary>
     public CancellationTokenSource Overrun { get; } = new();
 }
@@ -56,6 +69,9 @@ internal sealed class FactNode(Fact? fact, Scope scope, Scope payer)
     /// <summary>Whether other tokens than the payer's may read it.</summary>
     public bool IsShared => scope != payer;
 
+    /// <summary>Whether it is a whole proxy, which can leave other services out.</summary>
+    public bool IsProxy => fact is IPart { Omits: not Omission.None };
+
     /// <summary>Held while a part is brought up to date, so that the streams which share it render it once.</summary>
     public Lock Rendering { get; } = new();
 
@@ -67,6 +83,12 @@ internal sealed class FactNode(Fact? fact, Scope scope, Scope payer)
 
     /// <summary>What it has read, in that order, each with the version that it saw.</summary>
     public KeyValuePair<FactNode, long>[] Inputs { get; set; } = [];
+
+    /// <summary>Of a whole proxy: the parts that it has read for other services; null for one that is suspended.</summary>
+    public (string Owner, FactNode? Part)[] OwnedInputs { get; set; } = [];
+
+    /// <summary>Of a whole proxy: the <see cref="Scope.Suspended"/> that it is rendered with.</summary>
+    public IReadOnlyDictionary<string, long>? Suspended { get; set; }
 
     /// <summary>The value of a part; at the top, the value that the stream has read last.</summary>
     public Footprint? Held { get; set; }

@@ -1,4 +1,5 @@
 using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
 
 namespace Praetor.Xds.Snapshots;
 
@@ -22,30 +23,58 @@ internal static class ServiceLists
             return all;
         }
 
-        // A sidecar is reached under the name of its destination, so it comes last.
-        var bySidecar = all.Select(nameOf)
-            .Distinct(StringComparer.Ordinal)
-            .ToLookup(static it => it.EndsWith("-sidecar-proxy", StringComparison.Ordinal));
-        var taken = new HashSet<string>(StringComparer.Ordinal);
-        Take(bySidecar[false], taken, countMax);
-        Take(bySidecar[true], taken, countMax);
-        if (bySidecar[false].FirstOrDefault(it => !taken.Contains(it)) is { } first)
+        var (taken, omitted) = Choose(all.Select(nameOf), countMax, static _ => 1);
+        if (omitted is not null)
         {
             snapshot.Note(
-                $"{list.Subject}: {GoQuote.Quote(first)} and others are left out, because the agent has memory for {countMax}"
+                $"{list.Subject}: {GoQuote.Quote(omitted)} and others are left out, because the agent has memory for {countMax}"
             );
         }
 
         return [.. all.Where(it => taken.Contains(nameOf(it)))];
     }
 
-    private static void Take(IEnumerable<string> names, HashSet<string> taken, long countMax)
+    /// <summary>An answer that is a list of names, with those that fit so many bytes.</summary>
+    public static FactState Cut(FactState answer, Fact list, long room)
     {
-        var order = FairOrder.Of(names.Select(static it => (it, 0L)));
-        var hasMore = true;
-        while (hasMore && taken.Count < countMax)
+        var all = (IReadOnlyList<string>)answer.Value!; // It has a size.
+        var (taken, omitted) = Choose(all, room, HeapSize.OfText);
+        string[] kept = [.. all.Where(taken.Contains)];
+        return answer with
         {
-            hasMore = order.Turn(name => taken.Add(name) ? 1 : null) is not null;
+            Value = kept,
+            OwnBytes = HeapSize.OfList(kept, HeapSize.OfText),
+            Notes = omitted is null
+                ? answer.Notes
+                :
+                [
+                    FactState.Shorten(
+                        $"{list.Subject}: {GoQuote.Quote(omitted)} and others are left out, because the list is too long for the agent's memory"
+                    ),
+                ],
+        };
+    }
+
+    /// <summary>The names that fit, and the first that does not. A sidecar is reached under the name of its destination, so it comes last and is not missed.</summary>
+    private static (HashSet<string> Taken, string? Omitted) Choose(
+        IEnumerable<string> names,
+        long room,
+        Func<string, long> costOf
+    )
+    {
+        var bySidecar = names
+            .Distinct(StringComparer.Ordinal)
+            .ToLookup(static it => it.EndsWith("-sidecar-proxy", StringComparison.Ordinal));
+        var taken = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var group in bySidecar.OrderBy(static it => it.Key))
+        {
+            var order = FairOrder.Of(group.Select(static it => (it, 0L)));
+            while (room > 0 && order.Turn(name => taken.Add(name) ? costOf(name) : null) is { } cost)
+            {
+                room -= cost;
+            }
         }
+
+        return (taken, bySidecar[false].FirstOrDefault(it => !taken.Contains(it)));
     }
 }

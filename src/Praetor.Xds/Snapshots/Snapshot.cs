@@ -1,5 +1,10 @@
 namespace Praetor.Xds.Snapshots;
 
+/// <summary>Gives the present state of a fact.</summary>
+/// <param name="fact">What a part reads.</param>
+/// <param name="owner">The service that the read counts for; null for what the part needs itself.</param>
+internal delegate FactState FindFact(Fact fact, string? owner);
+
 /// <summary>What a part reads its facts from while it is rendered, and where it leaves notes. Pure: it is given the states of the facts.</summary>
 internal sealed class Snapshot
 {
@@ -16,7 +21,7 @@ internal sealed class Snapshot
     private const double RetryScaleMin = 1.0 / 16;
 
     private readonly Fact _fact;
-    private readonly Func<Fact, FactState> _find;
+    private readonly FindFact _find;
     private readonly ProxyRoom? _room;
     private List<string>? _notes;
     private long _bytesRead;
@@ -24,7 +29,7 @@ internal sealed class Snapshot
     private bool _isWaiting;
     private bool _isPartial;
 
-    private Snapshot(Fact fact, Site site, Func<Fact, FactState> find, ProxyRoom? room)
+    private Snapshot(Fact fact, Site site, FindFact find, ProxyRoom? room)
     {
         (_fact, Site, _find, _room) = (fact, site, find, room);
         Budget = new RenderBudget(Part.BytesMax, room is null ? site.RoomScale : 1);
@@ -48,7 +53,7 @@ internal sealed class Snapshot
     /// <param name="site">The agent.</param>
     /// <param name="find">Gives the state of each fact that the part reads.</param>
     /// <param name="before">The part's last state, whose value stays if rendering fails.</param>
-    public static FactState Render(Fact fact, Site site, Func<Fact, FactState> find, FactState before) =>
+    public static FactState Render(Fact fact, Site site, FindFact find, FactState before) =>
         ((IPart)fact).Omits == Omission.None
             ? new Snapshot(fact, site, find, room: null).RenderPass(before)
             : RenderProxy(fact, site, find, before);
@@ -66,9 +71,7 @@ internal sealed class Snapshot
     {
         if (owner is not null && _room?.FaultOf(fact, owner) is { } cause)
         {
-            // The proxy keeps the resources that it has.
-            _isPartial = true;
-            Note($"{fact.Subject}: left out, because {cause}");
+            Omit(fact, cause);
             return null;
         }
 
@@ -85,7 +88,7 @@ internal sealed class Snapshot
     }
 
     /// <inheritdoc cref="FactState.IsInvalid"/>
-    public bool IsInvalid(Fact query) => _find(query).IsInvalid;
+    public bool IsInvalid(Fact query) => _find(query, owner: null).IsInvalid;
 
     /// <summary>Renders a piece that the part can do without. Null, with a note, if the piece fails; a budget that is used up still fails the part.</summary>
     /// <param name="consequence">Begins the note: <c>the service "db" is left out</c>.</param>
@@ -115,7 +118,7 @@ internal sealed class Snapshot
     public void Note(string note) => Add(FactState.Shorten(note), isFirst: false);
 
     /// <summary>The steps of <see cref="ProxyRoom"/>. Half of the proxy's budget is left for what it makes of the parts, which may repeat them.</summary>
-    private static FactState RenderProxy(Fact fact, Site site, Func<Fact, FactState> find, FactState before)
+    private static FactState RenderProxy(Fact fact, Site site, FindFact find, FactState before)
     {
         for (var scale = 1.0; ; scale /= 4)
         {
@@ -145,7 +148,7 @@ internal sealed class Snapshot
         {
             if (_room is { HasDeferred: true })
             {
-                _room.Divide(part => CostOf(part, _find(part)));
+                _room.Divide((part, owner) => CostOf(part, _find(part, owner)));
             }
 
             var value = Part.RenderValue(this);
@@ -179,7 +182,16 @@ internal sealed class Snapshot
     private T? Take<T>(Fact<T> fact, string? owner, bool waits)
         where T : class
     {
-        var state = _find(fact);
+        var state = _find(fact, owner);
+        if (state.IsSuspended)
+        {
+            // Without a cost: a proxy may have thousands of these.
+            _room?.Count(owner, default);
+            _isWaiting |= state.IsWaiting && waits;
+            Omit(fact, "the agent is short of memory");
+            return null;
+        }
+
         _isWaiting |= state.IsWaiting && waits;
         _isPartial |= state.IsPartial || state.IsWaiting;
         for (var at = 0; at < state.Notes.Count; at++)
@@ -200,6 +212,16 @@ internal sealed class Snapshot
         }
 
         return state.IsWaiting && (waits || !fact.ServesWhileLate) ? null : (T?)state.Value;
+    }
+
+    /// <summary>The proxy keeps the resources that it has.</summary>
+    private void Omit(Fact part, string cause)
+    {
+        _isPartial = true;
+        if (_notes is not { Count: >= NotesMax })
+        {
+            Note($"{part.Subject}: left out, because {cause}");
+        }
     }
 
     /// <summary>Each combination of an upstream's settings has a chain of its own, and each spelling of a target its instances. Other answers are shared.</summary>

@@ -164,6 +164,6 @@ public sealed class ProxyResourcesTests
     private FactState StateOf(Fact fact, Func<Fact, FactState, FactState> change) =>
         change(
             fact,
-            fact is IPart ? Snapshot.Render(fact, _site, it => StateOf(it, change), new()) : _facts.StateOf(fact)
+            fact is IPart ? Snapshot.Render(fact, _site, (it, _) => StateOf(it, change), new()) : _facts.StateOf(fact)
         );
 }

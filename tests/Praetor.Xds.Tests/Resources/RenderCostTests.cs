@@ -163,7 +163,7 @@ public sealed class RenderCostTests
         ?? (
             _states[fact] =
                 fact is IPart
-                    ? Snapshot.Render(fact, new Site("dc1", AllowsByDefault: false, []), StateOf, new())
+                    ? Snapshot.Render(fact, new Site("dc1", AllowsByDefault: false, []), (it, _) => StateOf(it), new())
                     : _change(fact, _facts.StateOf(fact))
         );
 }

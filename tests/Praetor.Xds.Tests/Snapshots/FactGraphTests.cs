@@ -284,7 +284,7 @@ public sealed class FactGraphTests : IAsyncDisposable
 
     /// <summary>Bug: a running proxy got no further instance or route, and none back that it had lost.</summary>
     [Fact]
-    public async Task Answer_can_grow_by_an_eighth_when_other_tokens_make_memory_scarce()
+    public async Task Answer_can_grow_by_an_eighth_when_the_copies_of_its_service_make_memory_scarce()
     {
         using var caller = _graph.Follow(
             new MeshInstancesQuery("db", "", ""),
@@ -294,8 +294,8 @@ public sealed class FactGraphTests : IAsyncDisposable
         );
         var query = (await AskedAsync()).Node;
         KeptOf(5000);
-        using var other = Follow("other", Authorizer.ManageAll);
-        other.IsBeyondShare(ownBytes: 1000 << 20);
+        using var other = _graph.Follow(new ChainQuery("db"), "other", Authorizer.DenyAll, static () => { });
+        Answer((await AskedAsync()).Node, DiscoveryChain.Empty, 800 << 20);
 
         Assert.Equal([5000, 100, 5500], [KeptOf(5000), KeptOf(100), KeptOf(5500)]);
         Assert.InRange(KeptOf(6000), 5500, 5700);

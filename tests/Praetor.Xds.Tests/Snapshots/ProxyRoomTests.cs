@@ -157,7 +157,9 @@ public sealed class ProxyRoomTests
             _states.GetValueOrDefault(fact)
             ?? (
                 _states[fact] =
-                    fact is IPart ? Snapshot.Render(fact, _site, StateOf, new()) : _change(fact, facts.StateOf(fact))
+                    fact is IPart
+                        ? Snapshot.Render(fact, _site, (it, _) => StateOf(it), new())
+                        : _change(fact, facts.StateOf(fact))
             );
     }
 }

@@ -1,0 +1,293 @@
+using System.Threading.Channels;
+using Microsoft.Extensions.Logging.Abstractions;
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Loops;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Rpc;
+using Praetor.TestKit.Clocks;
+using Praetor.Xds.Snapshots;
+using Xunit;
+
+namespace Praetor.Xds.Tests.Snapshots;
+
+/// <summary>
+/// Bug: each caller's copy of one service was within all limits, and together they ended the streams of hundreds of callers. Here each caller has
+/// a token of its own, and an upstream is the pieces that it needs, of which the graph sees only the sizes.
+/// </summary>
+public sealed class ReserveTests : IAsyncDisposable
+{
+    private const long BytesMax = 512 << 20;
+
+    private static readonly Upstream Database = new("db", 1, 300 << 10);
+    private static readonly Upstream Large = new("a-large", 60, 128 << 10);
+
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly Channel<FactNode> _asked = Channel.CreateUnbounded<FactNode>();
+    private readonly TimerClock _clock = new();
+    private readonly FactGraph _graph;
+    private readonly List<Task> _running = [];
+    private int _tokens;
+    private int _wakes;
+
+    public ReserveTests()
+    {
+        _graph = new FactGraph(
+            new Site("dc1", AllowsByDefault: false, []),
+            (_, node, ended) => _asked.Writer.WriteAsync(node, ended).AsTask(),
+            BytesMax,
+            NullLogger.Instance
+        );
+        _running.Add(_graph.RunAsync(_stopping.Token));
+    }
+
+    [Theory]
+    [InlineData(1, 60, 128 << 10)]
+    [InlineData(4, 1, 1 << 20)]
+    [InlineData(100, 1, 32 << 10)]
+    public async Task Large_or_many_services_displace_only_each_other(int names, int pieces, int bytes)
+    {
+        var others = Enumerable.Range(0, names).Select(it => new Upstream($"a-{it}", pieces, bytes));
+
+        var callers = await ConnectAsync(250, [.. others, Database]);
+
+        Assert.DoesNotContain(callers, static it => it.IsBeyondShare(0));
+        Assert.All(callers, static it => Assert.Contains("db", ServedOf(it)));
+        Assert.Equal(names + 1, ServedOf(callers[0]).Length);
+        Assert.Contains(
+            callers,
+            static it =>
+                it.Read() is { IsPartial: true, Notes: [var note, ..] }
+                && note.EndsWith("short of memory", StringComparison.Ordinal)
+        );
+    }
+
+    [Fact]
+    public async Task What_a_chain_leads_to_counts_for_its_upstream_and_not_for_its_target()
+    {
+        var callers = await ConnectAsync(250, [new("db", 20, Database.Bytes) { ReadFor = "a-router" }, Database]);
+
+        Assert.All(callers, static it => Assert.Contains("db", ServedOf(it)));
+        Assert.Contains(callers, static it => ServedOf(it) is ["db"]);
+    }
+
+    [Fact]
+    public async Task Service_that_wants_far_more_than_the_others_gets_less_than_half()
+    {
+        var callers = await ConnectAsync(250, [Large, new("db", 1, 1 << 20)]);
+
+        Assert.All(callers, static it => Assert.Contains("db", ServedOf(it)));
+    }
+
+    [Fact]
+    public async Task Further_token_does_not_render_a_contended_service_before_a_division()
+    {
+        await ConnectAsync(70, [Large]);
+        var (late, bytes) = (Follow(new Proxy([Large])), _graph.Bytes);
+
+        Assert.True(late.Read().IsWaiting);
+        Assert.InRange(_graph.Bytes, bytes, bytes + 1024);
+        Assert.True(_graph.DivisionDue.IsCompleted);
+
+        _graph.Divide();
+        Assert.Empty(ServedOf(late));
+    }
+
+    [Fact]
+    public async Task Usual_proxies_keep_their_upstreams_and_are_not_paused_for_ever()
+    {
+        var callers = await ConnectAsync(2300, [new("db", 1, 200 << 10)]);
+
+        Assert.InRange(_graph.Bytes, BytesMax / 8 * 7, BytesMax);
+        Assert.All(callers, static it => Assert.Equal(["db"], ServedOf(it)));
+        Assert.False(_graph.DivisionDue.IsCompleted);
+    }
+
+    [Fact]
+    public async Task Pause_stops_rendering_and_its_end_wakes_the_stream()
+    {
+        var running = (await ConnectAsync(1, [Database]))[0];
+        running.IsBeyondShare(BytesMax);
+        var (late, bytes) = (Follow(new Proxy([Database])), _graph.Bytes);
+
+        Assert.True(late.Read().IsWaiting);
+        Assert.Equal(["db"], ServedOf(running));
+        Assert.InRange(_graph.Bytes, 0, bytes);
+
+        _wakes = 0;
+        _graph.EndPause();
+        Assert.Equal(2, _wakes);
+    }
+
+    [Fact]
+    public async Task Answer_that_grows_during_a_pause_is_asked_for_again_afterwards()
+    {
+        var (lease, indexes) = (Follow(new Piece("db", 0, 0)), Channel.CreateUnbounded<ulong>());
+        var calls = 0;
+        var runner = new QueryRunner(AskAsync, _clock, new Jitter(new Random(1)), NullLogger.Instance);
+        _running.Add(runner.FollowAsync(_graph, await AskedAsync(), _stopping.Token));
+        Assert.True(lease.Read().IsWaiting);
+
+        lease.IsBeyondShare(0);
+        _graph.EndPause();
+
+        Assert.Equal(
+            [0UL, 0, 1],
+            await indexes.Reader.ReadAllAsync(_stopping.Token).Take(3).ToArrayAsync(_stopping.Token)
+        );
+        Assert.Equal("answer 2", lease.Read().Value);
+
+        async ValueTask<RpcResult<Answer>> AskAsync(FactNode query, Scope asker, ulong index, CancellationToken ended)
+        {
+            lease.IsBeyondShare(++calls == 1 ? BytesMax : 0);
+            indexes.Writer.TryWrite(index);
+            await (index == 0 ? Task.CompletedTask : new TaskCompletionSource().Task).WaitAsync(ended);
+            return new Answer(1, $"answer {calls}") { Bytes = 1 << 20 };
+        }
+    }
+
+    [Fact]
+    public async Task Keeper_frees_the_reserve_and_resumes_a_service_when_memory_is_free_again()
+    {
+        var callers = await ConnectAsync(50, [Large]);
+        var other = Follow(new Proxy([]));
+        other.IsBeyondShare(BytesMax / 8);
+        other.Read();
+
+        _running.Add(new ReserveKeeper(_graph, _clock, NullLogger.Instance).RunAsync(_stopping.Token));
+        await AdvanceUntilAsync(() => !_graph.IsPaused);
+        Assert.InRange(_graph.Bytes, BytesMax / 2, BytesMax / 5 * 4);
+        Assert.Empty(ServedOf(callers[^1]));
+
+        callers[..^1].ForEach(static it => it.Dispose());
+        _wakes = 0;
+        await AdvanceUntilAsync(() => Volatile.Read(ref _wakes) > 0);
+        Assert.True(callers[^1].Read().IsWaiting);
+    }
+
+    [Fact]
+    public async Task Lists_of_transparent_callers_share_a_bound_and_lose_a_crowded_prefix_first()
+    {
+        string[] names = [.. Enumerable.Range(0, 2000).Select(static it => $"a-{it:D250}"), "db"];
+        var lists = Enumerable
+            .Range(0, 100)
+            .Select(it => Follow(new AllowedUpstreamsQuery($"web{it}", false)))
+            .ToList();
+
+        foreach (var _ in lists)
+        {
+            Answer(await AskedAsync(), names, HeapSize.OfList(names, HeapSize.OfText));
+        }
+
+        Assert.InRange(_graph.Bytes, 0, BytesMax / 12);
+        Assert.All(lists, static it => Assert.Contains("db", ServedOf(it)));
+        Assert.Single(lists[0].Read().Notes);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _stopping.CancelAsync();
+        await Task.WhenAll(_running).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _stopping.Dispose();
+    }
+
+    private static string[] ServedOf(FactLease caller) => Assert.IsType<string[]>(caller.Read().Value);
+
+    /// <summary>Connects one caller after the other, answers its queries, and takes the steps of the keeper.</summary>
+    private async Task<List<FactLease>> ConnectAsync(int count, Upstream[] upstreams)
+    {
+        var (callers, scopes) = (new List<FactLease>(), new List<Scope>());
+        while (callers.Count < count)
+        {
+            callers.Add(Follow(new Proxy(upstreams)));
+            using var probe = _graph.Follow(
+                new Piece("probe", 0, 0),
+                $"t{scopes.Count}",
+                Authorizer.DenyAll,
+                static () => { }
+            );
+            while (scopes.Count < callers.Count)
+            {
+                scopes.AddRange(
+                    (await AskedAsync()).Scope is var scope && scope.Token == $"t{scopes.Count}" ? [scope] : []
+                );
+            }
+
+            for (Serve(callers.Count - 1); _graph.DivisionDue.IsCompleted; )
+            {
+                _graph.Divide();
+                _graph.EndPause();
+                Enumerable.Range(0, callers.Count).ToList().ForEach(Serve);
+            }
+        }
+
+        return callers;
+
+        void Serve(int caller)
+        {
+            callers[caller].Read();
+            foreach (var node in scopes[caller].Nodes.Values)
+            {
+                if (node is { Fact: Piece piece, State.IsWaiting: true })
+                {
+                    Answer(node, "piece", piece.Bytes);
+                }
+            }
+
+            // The second read notices a shortage that the first has caused.
+            callers[caller].Read();
+            callers[caller].Read();
+        }
+    }
+
+    private async Task AdvanceUntilAsync(Func<bool> isReached)
+    {
+        using var deadline = new CancellationTokenSource(TimeSpan.FromMinutes(1), TimeProvider.System);
+        while (!isReached())
+        {
+            Assert.False(deadline.IsCancellationRequested, "the keeper has not acted");
+            _clock.Advance(TimeSpan.FromSeconds(1));
+            await Task.Yield();
+        }
+    }
+
+    private FactLease Follow(Fact fact) => _graph.Follow(fact, $"t{_tokens++}", Authorizer.DenyAll, () => _wakes++);
+
+    private ValueTask<FactNode> AskedAsync() => _asked.Reader.ReadAsync(TestContext.Current.CancellationToken);
+
+    private void Answer(FactNode query, object value, long bytes) =>
+        _graph.Publish(query, query.State!, new FactState { Value = value, OwnBytes = bytes });
+
+    private sealed record Piece(string Service, int Number, int Bytes) : Query<string>
+    {
+        public override string Subject => "a piece";
+
+        public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
+            throw new NotSupportedException();
+    }
+
+    private sealed record Upstream(string Service, int Count, int Bytes) : Part<string>
+    {
+        public string ReadFor { get; init; } = Service;
+
+        public override string Subject => ReadFor;
+
+        public override string Owner => Service;
+
+        public IEnumerable<Piece> Pieces() => Enumerable.Range(0, Count).Select(it => new Piece(Service, it, Bytes));
+
+        protected override string? Render(Snapshot snapshot) =>
+            Pieces().Count(it => snapshot.Read(it) is not null) == Count ? ReadFor : null;
+    }
+
+    private sealed record Proxy(Upstream[] Upstreams) : Part<string[]>
+    {
+        public override string Subject => "the proxy";
+
+        public override long BytesMax => ProxyBytesMax;
+
+        public override Omission Omits => Omission.Excess;
+
+        protected override string[] Render(Snapshot snapshot) =>
+            [.. Upstreams.Select(it => snapshot.Read(it, it.ReadFor)).OfType<string>()];
+    }
+}
