@@ -21,6 +21,8 @@ internal sealed record ProxyResources(ProxyRegistration Proxy) : Part<ResourceSe
 
     public override string Subject => $"the configuration of {GoQuote.Quote(Proxy.Service.ID)}";
 
+    public override string ProxyIdentity => Proxy.Identity;
+
     public override long BytesMax => CostMax;
 
     public override Omission Omits => IsOverdue ? Omission.ExcessAndLate : Omission.Excess;
@@ -41,6 +43,8 @@ internal sealed record ProxyResources(ProxyRegistration Proxy) : Part<ResourceSe
 internal sealed record ProxyPlan(ProxyRegistration Proxy, Version? EnvoyVersion, Omission Omission) : ResourcePart
 {
     public override string Subject => $"the configuration of {GoQuote.Quote(Proxy.Service.ID)}";
+
+    public override string ProxyIdentity => Proxy.Identity;
 
     public override long BytesMax => 2 * ProxyBytesMax;
 

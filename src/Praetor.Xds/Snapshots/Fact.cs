@@ -24,6 +24,9 @@ internal abstract record Fact
     /// <summary>The service whose entries or instances decide its size. Null for what a whole proxy needs itself, and so never leaves out for its size.</summary>
     public virtual string? Owner => null;
 
+    /// <summary>Of a whole proxy, the service that it acts for; see <see cref="Caller"/>.</summary>
+    public virtual string ProxyIdentity => "";
+
     /// <summary>Whether a proxy that does not wait for it gets its last value. Never for a fact that contains intentions.</summary>
     public virtual bool ServesWhileLate => false;
 

@@ -1,8 +1,6 @@
-using Praetor.Foundation.Text;
-
 namespace Praetor.Xds.Snapshots;
 
-// The steps of the ReserveKeeper. But for PauseOf, only its loop calls the public ones.
+// The steps of the ReserveKeeper. But for MustWait, only its loop calls the public ones.
 internal sealed partial class FactGraph
 {
     private static readonly FactState Suspended = new() { IsSuspended = true };
@@ -12,13 +10,15 @@ internal sealed partial class FactGraph
     // The lock guards the fields below.
     private readonly HashSet<FactNode> _pausedTops = [];
     private TaskCompletionSource _divisionDue = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly HashSet<Scope> _pausedScopes = [];
     private TaskCompletionSource? _pause;
+    private bool _pausesAll;
     private ContendedServices _contended = new([], division: null);
 
-    // The token whose proxy is being rendered to free memory. It gets no service that the division has not counted.
-    private Scope? _shrinking;
+    // The caller whose proxy is being rendered to free memory. It gets no service that the division has not counted.
+    private Caller? _shrinking;
 
-    /// <summary>Completes when a pause begins, or a proxy lacks a service that no division has decided on for its token.</summary>
+    /// <summary>Completes when a pause begins, or a proxy lacks a service that no division has decided on for it.</summary>
     public Task DivisionDue => _divisionDue.Task;
 
     /// <summary>Read without the lock.</summary>
@@ -27,14 +27,18 @@ internal sealed partial class FactGraph
     /// <summary>The memory of all facts and streams. Read without the lock.</summary>
     public long Bytes => _memory.Bytes;
 
-    /// <summary>A task that ends with the pause, if a query must not grow to so many bytes until then; otherwise null.</summary>
-    public Task? PauseOf(FactNode query, long bytes)
+    /// <inheritdoc cref="FactMemory.StepBytes"/>
+    public long StepBytes => _memory.StepBytes;
+
+    /// <summary>Whether a query must not grow to so many bytes until a pause has ended.</summary>
+    public bool MustWait(FactNode query, long bytes, out Task pause)
     {
         lock (_gate)
         {
-            return query.IsShared || bytes - query.State!.OwnBytes <= FactMemory.UsualGrowthMax // A query has a state.
-                ? null
-                : PauseLocked(query.Scope);
+            var growth = bytes - (query.State?.OwnBytes ?? 0);
+            var mustWait = !query.IsShared && growth > FactMemory.UsualGrowthMax && PauseIfShortLocked(query.Scope);
+            pause = _pause?.Task ?? Task.CompletedTask;
+            return mustWait;
         }
     }
 
@@ -42,29 +46,36 @@ internal sealed partial class FactGraph
     public Division Divide()
     {
         Division division;
-        List<FactNode> changed;
-        List<FactNode> dropping;
+        List<(FactNode Top, FactNode Proxy, bool Drops)> proxies;
         lock (_gate)
         {
-            var scopes = _tops.Select(static it => it.Scope).Where(static it => it.IsLimited).Distinct().ToList();
-            var copies = scopes.ConvertAll(it => UpstreamCopy.AllOf(it, _contended));
-            division = _memory.Divide(copies);
-            _contended = new(copies.SelectMany(static it => it), division);
-            _divisionDue = new(TaskCreationOptions.RunContinuationsAsynchronously);
-            var suspended = division.Suspended.ToLookup(static it => it.Scope);
-            changed = ProxiesLocked(scopes.Where((scope, at) => ApplyLocked(scope, copies[at], suspended[scope])));
-            var freed = division.Dropped.AggregateBy(static it => it.Scope, 0L, static (sum, it) => sum + it.BytesHeld);
-            dropping = ProxiesLocked(freed.OrderByDescending(static it => it.Value).Select(static it => it.Key));
+            division = DivideLocked();
+            var freed = division
+                .Dropped.AggregateBy(static it => it.Caller, 0L, static (sum, it) => sum + it.BytesHeld)
+                .ToDictionary();
+            proxies =
+            [
+                .. from top in _tops
+                let proxy = ProxyOf(top)
+                where proxy is not null && proxy.Suspended != proxy.Caller.Allowance.Suspended
+                let bytes = freed.GetValueOrDefault(proxy.Caller)
+                orderby bytes descending
+                select (top, proxy, bytes > 0),
+            ];
         }
 
         // A proxy may also grow when it is rendered. The next division then counts that first.
-        var bytesMaxNow = Bytes + _memory.StepBytes;
-        foreach (var top in dropping.TakeWhile(_ => Bytes <= bytesMaxNow))
+        var bytesMaxNow = Bytes + StepBytes;
+        foreach (var (top, proxy, drops) in proxies)
         {
-            RenderFor(top);
+            if (drops && Bytes <= bytesMaxNow)
+            {
+                Shrink(proxy);
+            }
+
+            top.Wake?.Invoke();
         }
 
-        changed.ForEach(static top => top.Wake?.Invoke());
         return division;
     }
 
@@ -75,7 +86,8 @@ internal sealed partial class FactGraph
         lock (_gate)
         {
             _pause?.SetResult();
-            _pause = null;
+            (_pause, _pausesAll) = (null, false);
+            _pausedScopes.Clear();
             paused = [.. _pausedTops];
             _pausedTops.Clear();
         }
@@ -86,24 +98,49 @@ internal sealed partial class FactGraph
     /// <summary>During a pause a proxy is not rendered. Its stream gets the last state, unless the stream is new: that state may be minutes old.</summary>
     private FactState? StateInPauseLocked(FactNode top)
     {
-        if (!FollowsProxy(top) || PauseLocked(top.Scope) is null)
+        if (ProxyOf(top) is not { } proxy || !PauseIfShortLocked(top.Scope))
         {
             return null;
         }
 
         _pausedTops.Add(top);
-        return top.Held is null ? Paused : top.Inputs[0].Key.State;
+        return top.Held is null ? Paused : proxy.State;
     }
 
-    private Task? PauseLocked(Scope scope)
+    /// <summary>Renderings that were under way can take a token a little beyond its share. Its streams are then checked again after the division.</summary>
+    private bool AwaitsDivisionLocked(FactNode top)
     {
-        if (scope.IsLimited && _pause is null && _memory.IsShort)
+        var scope = top.Scope;
+        if (
+            scope.Bytes / 5 * 4 > _memory.ShareOf(scope)
+            || !scope.Nodes.Values.Any(static it => it.IsProxy)
+            || !PauseIfShortLocked(scope)
+        )
+        {
+            return false;
+        }
+
+        _pausedTops.Add(top);
+        return true;
+    }
+
+    /// <summary>Whether the token is paused. One that nears its own share pauses no other.</summary>
+    private bool PauseIfShortLocked(Scope scope)
+    {
+        _pausesAll |= _memory.IsShort;
+        if (_memory.IsShortFor(scope))
+        {
+            _pausedScopes.Add(scope);
+        }
+
+        var isPaused = _pausesAll || _pausedScopes.Contains(scope);
+        if (isPaused && _pause is null)
         {
             _pause = new(TaskCreationOptions.RunContinuationsAsynchronously);
             _divisionDue.TrySetResult();
         }
 
-        return scope.IsLimited ? _pause?.Task : null;
+        return isPaused;
     }
 
     /// <summary>The state that replaces the parts of a service for a proxy; null if it may read them. A first configuration waits for the decision.</summary>
@@ -111,15 +148,14 @@ internal sealed partial class FactGraph
     {
         lock (_gate)
         {
-            var scope = proxy.Scope;
-            if (scope.Suspended.ContainsKey(service))
+            var (suspended, admitted) = proxy.Caller.Allowance;
+            if (suspended.ContainsKey(service))
             {
                 return Suspended;
             }
 
-            var needsAdmission =
-                scope.IsLimited && (scope == _shrinking || _contended.BytesOf(scope, service) is not null);
-            return !needsAdmission || scope.Admitted.Contains(service) ? null
+            var needsAdmission = proxy.Caller == _shrinking || _contended.BytesOf(proxy.Scope, service) is not null;
+            return !needsAdmission || admitted.Contains(service) ? null
                 : proxy.State?.Value is null ? Undecided
                 : Suspended;
         }
@@ -135,60 +171,66 @@ internal sealed partial class FactGraph
         lock (_gate)
         {
             part.OwnedInputs = [.. owned];
-            if (Array.Exists(part.OwnedInputs, it => it.Part is null && !part.Scope.Suspended.ContainsKey(it.Owner)))
+            if (
+                Array.Exists(
+                    part.OwnedInputs,
+                    it => it.Part is null && !part.Caller.Allowance.Suspended.ContainsKey(it.Owner)
+                )
+            )
             {
                 _divisionDue.TrySetResult();
             }
         }
     }
 
-    /// <returns>Whether the token's proxies must be rendered again.</returns>
-    private static bool ApplyLocked(Scope scope, List<UpstreamCopy> copies, IEnumerable<UpstreamCopy> suspended)
+    private Division DivideLocked()
     {
-        var next = suspended.ToDictionary(static it => it.Service, static it => it.Bytes, NameCase.Comparer);
+        var scopes = _tops
+            .Select(static it => it.Scope)
+            .Distinct()
+            .Where(static it => !it.Overrun.IsCancellationRequested)
+            .ToList();
+        var copies = scopes.SelectMany(it => UpstreamCopy.AllOf(it, _contended)).ToList();
+        var division = _memory.Divide(scopes, copies);
+        var callers = copies.GroupBy(static it => it.Caller).ToLookup(static it => it.Key.Scope);
+        foreach (var scope in scopes)
+        {
+            scope.Allowances = callers[scope]
+                .ToDictionary(
+                    static it => it.Key.Identity,
+                    it => it.Key.Allowance.After(division, it),
+                    StringComparer.Ordinal
+                );
+        }
 
-        // A copy of unknown size was not counted. If its service is contended, the next division has an estimate.
-        scope.Admitted = copies
-            .Where(static it => it is not { IsLeftOut: true, Bytes: 0 })
-            .Select(static it => it.Service)
-            .Where(it => !next.ContainsKey(it))
-            .ToHashSet(NameCase.Comparer);
-        var isSame =
-            next.Count == scope.Suspended.Count
-            && next.Keys.All(scope.Suspended.ContainsKey)
-            && next.Count == copies.Count(static it => it.IsLeftOut);
-        scope.Suspended = isSame ? scope.Suspended : next;
-        return !isSame;
+        _contended = new(copies, division);
+        _divisionDue = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        return division;
     }
 
-    private List<FactNode> ProxiesLocked(IEnumerable<Scope> scopes) =>
-        [.. scopes.Join(_tops.Where(FollowsProxy), static it => it, static top => top.Scope, static (_, top) => top)];
+    private static FactNode? ProxyOf(FactNode top) => top.Inputs is [{ Key: { IsProxy: true } proxy }] ? proxy : null;
 
-    private static bool FollowsProxy(FactNode top) => top.Inputs is [{ Key.IsProxy: true }];
-
-    /// <summary>Its stream may be stalled or gone. It may also end meanwhile, so a reader of this method's own keeps the facts.</summary>
-    private void RenderFor(FactNode top)
+    /// <summary>Renders a proxy without its stream, which may be stalled. The stream may also end meanwhile, so a further reader keeps the facts.</summary>
+    private void Shrink(FactNode proxy)
     {
-        if (top.Inputs is not [{ Key.Fact: { } proxy }])
-        {
-            return;
-        }
-
-        var reader = new FactNode(null, top.Scope, top.Scope);
-        reader.Inputs = [new(Link(reader, proxy, top.Scope), 0)];
+        var reader = new FactNode(null, proxy.Scope, proxy.Scope) { Inputs = [new(proxy, 0)] };
         lock (_gate)
         {
-            _shrinking = top.Scope;
+            if (proxy.Readers.Count == 0)
+            {
+                return;
+            }
+
+            proxy.Readers.Add(reader);
+            _shrinking = proxy.Caller;
         }
 
-        Refresh(reader.Inputs[0].Key, top.Scope);
+        Refresh(proxy, proxy.Scope);
         Replace(reader, Nothing, []);
         lock (_gate)
         {
             _shrinking = null;
             _memory.Count(reader, 0);
         }
-
-        top.Wake?.Invoke();
     }
 }

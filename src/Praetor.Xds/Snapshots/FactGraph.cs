@@ -174,7 +174,8 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         lock (_gate)
         {
             _memory.Count(top, ownBytes);
-            return top.Scope.Overrun.IsCancellationRequested || top.Scope.Bytes > _memory.ShareOf(top.Scope);
+            return top.Scope.Overrun.IsCancellationRequested
+                || (top.Scope.Bytes > _memory.ShareOf(top.Scope) && !AwaitsDivisionLocked(top));
         }
     }
 
@@ -226,8 +227,9 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
             lock (_gate)
             {
                 (isStale, node.IsStale) = (node.IsStale, false);
-                isResized = _memory.TryResize(node) || (node.IsProxy && node.Suspended != node.Scope.Suspended);
-                node.Suspended = node.IsProxy ? node.Scope.Suspended : null;
+                var suspended = node.IsProxy ? node.Caller.Allowance.Suspended : null;
+                isResized = _memory.TryResize(node) || node.Suspended != suspended;
+                node.Suspended = suspended;
             }
 
             return node.State is { } state && !isResized && !(isStale && HasNews(node, payer))

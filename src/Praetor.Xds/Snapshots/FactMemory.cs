@@ -41,6 +41,10 @@ internal sealed class FactMemory(long bytesMax)
     /// <summary>Whether the reserve is reached, and a division may free it.</summary>
     public bool IsShort => Bytes > Math.Max(bytesMax / 8 * 7, _irreducibleBytes + StepBytes);
 
+    /// <summary>The same for the last eighth of a token's share.</summary>
+    public bool IsShortFor(Scope scope) =>
+        scope.IsLimited && scope.Bytes > Math.Max(ShareOf(scope) / 8 * 7, scope.IrreducibleBytes + StepBytes);
+
     /// <summary>Half of what the other tokens leave, in bytes; without a limit for a token that may do everything.</summary>
     public long ShareOf(Scope scope) =>
         scope.Rights.AllowsEverything ? long.MaxValue : (bytesMax - (Bytes - scope.Bytes)) / 2;
@@ -89,6 +93,7 @@ internal sealed class FactMemory(long bytesMax)
 
         _instances.Add(node, bytes - node.Bytes);
         node.Payer.Bytes += bytes - node.Bytes;
+        node.Payer.IrreducibleBytes = Math.Min(node.Payer.IrreducibleBytes, node.Payer.Bytes);
         Bytes += bytes - node.Bytes;
         _irreducibleBytes = Math.Min(_irreducibleBytes, Bytes);
         _lists += node.Fact is AllowedUpstreamsQuery ? Math.Sign(bytes) - Math.Sign(node.Bytes) : 0;
@@ -113,15 +118,17 @@ internal sealed class FactMemory(long bytesMax)
         return differs;
     }
 
-    /// <summary>Chooses the copies to suspend so that a quarter is free. They keep an eighth, also if tokens fill the memory by other means.</summary>
-    public Division Divide(List<List<UpstreamCopy>> byToken)
+    /// <summary>Makes a division, and notes where it frees nothing: another one is then due only after more growth.</summary>
+    public Division Divide(List<Scope> scopes, List<UpstreamCopy> copies)
     {
-        var wanted = Bytes + byToken.Sum(static copies => copies.Sum(static it => it.Bytes - it.BytesHeld));
-        var candidates = byToken.SelectMany(UpstreamCopy.BeyondGuarantee).ToList();
-        var others = wanted - candidates.Sum(static it => it.Bytes);
-        var suspended = UpstreamCopy.Excess(candidates, Math.Max(bytesMax / 8, (bytesMax / 4 * 3) - others));
-        var division = new Division(suspended, wanted - suspended.Sum(static it => it.Bytes) - StepBytes);
-        _irreducibleBytes = division.Dropped.Any() ? 0 : Bytes;
+        var division = new Division(copies, Bytes, bytesMax);
+        var shrinking = division.Dropped.Select(static it => it.Caller.Scope).ToHashSet();
+        _irreducibleBytes = shrinking.Count > 0 ? 0 : Bytes;
+        foreach (var scope in scopes.Where(it => IsShortFor(it) && !shrinking.Contains(it)))
+        {
+            scope.IrreducibleBytes = scope.Bytes;
+        }
+
         return division;
     }
 
@@ -140,13 +147,4 @@ internal sealed class FactMemory(long bytesMax)
             InstancesQuery other => other.Subject,
             _ => null,
         };
-}
-
-/// <summary>The outcome of <see cref="FactMemory.Divide"/>.</summary>
-/// <param name="Suspended">All copies that get no memory.</param>
-/// <param name="ResumesBelow">In bytes. Once the facts take less, another division has room for some of these copies.</param>
-internal sealed record Division(List<UpstreamCopy> Suspended, long ResumesBelow)
-{
-    /// <summary>Those that were still in memory.</summary>
-    public IEnumerable<UpstreamCopy> Dropped => Suspended.Where(static it => it.BytesHeld > 0);
 }

@@ -112,13 +112,13 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
         for (; ; index = 0)
         {
             // Before the first answer its size is not known.
-            while (index == 0 && graph.PauseOf(node, long.MaxValue) is { } pause)
+            while (index == 0 && graph.MustWait(node, long.MaxValue, out var pause))
             {
                 await pause.WaitAsync(cancellationToken);
             }
 
             var result = await askers.AskAsync(index, cancellationToken);
-            if (!result.TryGet(out var answer, out _) || graph.PauseOf(node, answer.Bytes) is null)
+            if (!result.TryGet(out var answer, out _) || !graph.MustWait(node, answer.Bytes, out _))
             {
                 return result;
             }

@@ -4,7 +4,7 @@ using Praetor.Foundation.Text;
 namespace Praetor.Xds.Snapshots;
 
 /// <summary>
-/// Keeps an eighth of the memory for facts free. The owner of a service decides what each <see cref="UpstreamCopy"/> of it takes, and with enough
+/// Keeps an eighth of the memory for facts free, and of each token's share. The owner of a service decides what each <see cref="UpstreamCopy"/> of it takes, and with enough
 /// callers could otherwise end all streams. Limits on single parts and answers cannot prevent that, so this loop measures the sum.
 /// </summary>
 /// <remarks>
@@ -26,6 +26,11 @@ internal sealed partial class ReserveKeeper(FactGraph graph, TimeProvider time, 
     // Long enough to see whether the copies that were last resumed still grow.
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(5);
 
+    // A service that is suspended for all its callers frees nothing when it shrinks.
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(1);
+
+    private long _dividedAt;
+
     // Memory below which suspended copies get room; null if none is suspended.
     private long? _resumesBelow;
 
@@ -41,7 +46,8 @@ internal sealed partial class ReserveKeeper(FactGraph graph, TimeProvider time, 
             }
 
             var isSettled = graph.Bytes - bytesBefore <= bytesBefore / 64;
-            if (isDue || (isSettled && graph.Bytes < _resumesBelow))
+            var mayResume = graph.Bytes < _resumesBelow || time.GetElapsedTime(_dividedAt) >= RetryInterval;
+            if (isDue || (isSettled && mayResume))
             {
                 await Task.Delay(Divide() ? ReleaseTime : TimeSpan.Zero, time, stopping);
                 graph.EndPause();
@@ -70,6 +76,7 @@ internal sealed partial class ReserveKeeper(FactGraph graph, TimeProvider time, 
     private bool Divide()
     {
         var division = graph.Divide();
+        _dividedAt = time.GetTimestamp();
         if (division.Suspended.Count > 0 && _resumesBelow is null)
         {
             var services = division.Suspended.GroupBy(
@@ -84,7 +91,7 @@ internal sealed partial class ReserveKeeper(FactGraph graph, TimeProvider time, 
             LogResumed(logger);
         }
 
-        _resumesBelow = division.Suspended.Count > 0 ? division.ResumesBelow : null;
+        _resumesBelow = division.Suspended.Count > 0 ? division.BytesPlanned - graph.StepBytes : null;
         return division.Dropped.Any();
     }
 

@@ -41,13 +41,14 @@ internal sealed class Scope(string token, Authorizer rights)
     /// <summary>Higher for a scope that was made later.</summary>
     public long Sequence { get; set; }
 
-    /// <summary>The services that its proxies leave out, each with the bytes that its <see cref="UpstreamCopy"/> took. Replaced, never changed.</summary>
-    public IReadOnlyDictionary<string, long> Suspended { get; set; } = ReadOnlyDictionary<string, long>.Empty;
+    /// <summary>By <see cref="Caller.Identity"/>.</summary>
+    public IReadOnlyDictionary<string, Allowance> Allowances { get; set; } =
+        ReadOnlyDictionary<string, Allowance>.Empty;
 
-    /// <summary>The services that the last division has granted it; see <see cref="ContendedServices"/>. Replaced, never changed.</summary>
-    public IReadOnlySet<string> Admitted { get; set; } = ReadOnlySet<string>.Empty;
+    /// <summary>After a division that could not bring it within its share, the lowest that <see cref="Bytes"/> has been since.</summary>
+    public long IrreducibleBytes { get; set; }
 
-    /// <summary>Whether memory may be taken from it. As with shares, a token that may do everything is exempt.</summary>
+    /// <summary>Whether its streams can still be ended for their memory. A token that may do everything is exempt.</summary>
     public bool IsLimited => !rights.AllowsEverything && !Overrun.IsCancellationRequested;
 
     /// <summary>See <see cref="FactLease.Overrun"/>. Not disposed: it has no timer.</summary>
@@ -72,6 +73,9 @@ internal sealed class FactNode(Fact? fact, Scope scope, Scope payer)
     /// <summary>Whether it is a whole proxy, which can leave other services out.</summary>
     public bool IsProxy => fact is IPart { Omits: not Omission.None };
 
+    /// <summary>Of a whole proxy.</summary>
+    public Caller Caller => new(scope, fact?.ProxyIdentity ?? "");
+
     /// <summary>Held while a part is brought up to date, so that the streams which share it render it once.</summary>
     public Lock Rendering { get; } = new();
 
@@ -87,7 +91,7 @@ internal sealed class FactNode(Fact? fact, Scope scope, Scope payer)
     /// <summary>Of a whole proxy: the parts that it has read for other services; null for one that is suspended.</summary>
     public (string Owner, FactNode? Part)[] OwnedInputs { get; set; } = [];
 
-    /// <summary>Of a whole proxy: the <see cref="Scope.Suspended"/> that it is rendered with.</summary>
+    /// <summary>Of a whole proxy: the <see cref="Allowance.Suspended"/> that it is rendered with.</summary>
     public IReadOnlyDictionary<string, long>? Suspended { get; set; }
 
     /// <summary>The value of a part; at the top, the value that the stream has read last.</summary>

@@ -26,13 +26,20 @@ public sealed class ReadTurnsTests
         reads.AddRange(AskAsync("db", index: 0), AskAsync("large", index: 1));
         Assert.Equal(10, asked);
 
+        var busy = new Scope("busy", Authorizer.DenyAll);
+        reads.AddRange([
+            .. Enumerable.Range(0, 20).Select(_ => AskAsync("DB", index: 0, busy)),
+            AskAsync("db", index: 0),
+        ]);
+        Assert.Equal(13, asked);
+
         answer.SetResult(new Answer(1, "instances"));
         await Task.WhenAll(reads);
-        Assert.Equal(102, asked);
+        Assert.Equal(123, asked);
 
-        Task AskAsync(string service, ulong index)
+        Task AskAsync(string service, ulong index, Scope? scope = null)
         {
-            var scope = new Scope("token", Authorizer.DenyAll);
+            scope ??= new Scope("token", Authorizer.DenyAll);
             var node = new FactNode(new MeshInstancesQuery(service, "", ""), scope, scope);
             return turns.AskAsync(node, scope, index, TestContext.Current.CancellationToken).AsTask();
         }

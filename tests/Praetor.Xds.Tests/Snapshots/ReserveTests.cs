@@ -11,8 +11,8 @@ using Xunit;
 namespace Praetor.Xds.Tests.Snapshots;
 
 /// <summary>
-/// Bug: each caller's copy of one service was within all limits, and together they ended the streams of hundreds of callers. Here each caller has
-/// a token of its own, and an upstream is the pieces that it needs, of which the graph sees only the sizes.
+/// Bug: each caller's copy of one service was within all limits, and together they ended the streams of hundreds of callers. Here
+/// an upstream is the pieces that it needs, of which the graph sees only the sizes.
 /// </summary>
 public sealed class ReserveTests : IAsyncDisposable
 {
@@ -43,7 +43,7 @@ public sealed class ReserveTests : IAsyncDisposable
     [Theory]
     [InlineData(1, 60, 128 << 10)]
     [InlineData(4, 1, 1 << 20)]
-    [InlineData(100, 1, 32 << 10)]
+    [InlineData(40, 1, 48 << 10)]
     public async Task Large_or_many_services_displace_only_each_other(int names, int pieces, int bytes)
     {
         var others = Enumerable.Range(0, names).Select(it => new Upstream($"a-{it}", pieces, bytes));
@@ -93,12 +93,73 @@ public sealed class ReserveTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Moderate_service_with_thousands_of_callers_is_suspended_for_some()
+    {
+        var callers = await ConnectAsync(2600, [new("a", 1, 180 << 10), new("db", 1, 20 << 10)]);
+
+        Assert.InRange(_graph.Bytes, 0, BytesMax / 8 * 7);
+        Assert.All(callers, static it => Assert.Contains("db", ServedOf(it)));
+    }
+
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(1, false)]
+    [InlineData(3, false)]
+    public void Callers_that_share_a_token_stay_within_its_share_and_the_memory(int tokens, bool allowsEverything)
+    {
+        var rights = allowsEverything ? Authorizer.ManageAll : Authorizer.DenyAll;
+        var callers = Enumerable
+            .Range(0, 600)
+            .Select(it =>
+                _graph.Follow(
+                    new Proxy([new Clusters("a", it, 1 << 20), new Clusters("db", it, 100 << 10)])
+                    {
+                        Name = $"web{it}",
+                    },
+                    $"t{it % tokens}",
+                    rights,
+                    static () => { }
+                )
+            )
+            .ToList();
+
+        for (callers.ForEach(Serve); _graph.DivisionDue.IsCompleted; callers.ForEach(Serve))
+        {
+            _graph.Divide();
+            _graph.EndPause();
+        }
+
+        Assert.InRange(_graph.Bytes, 0, BytesMax / 8 * 7);
+        Assert.All(callers, static it => Assert.Contains("db", ServedOf(it)));
+        Assert.Equal(["a", "db"], ServedOf(callers[0]));
+
+        static void Serve(FactLease caller)
+        {
+            caller.Read();
+            Assert.False(caller.IsBeyondShare(0));
+        }
+    }
+
+    [Fact]
+    public async Task Token_beyond_its_share_pauses_no_other_and_ends_if_a_division_frees_nothing()
+    {
+        var large = (await ConnectAsync(1, [Database]))[0];
+
+        Assert.False(large.IsBeyondShare(BytesMax / 2));
+        Assert.Empty(ServedOf(Follow(new Proxy([]))));
+
+        _graph.Divide();
+        _graph.EndPause();
+        Assert.True(large.IsBeyondShare(BytesMax / 2));
+    }
+
+    [Fact]
     public async Task Usual_proxies_keep_their_upstreams_and_are_not_paused_for_ever()
     {
-        var callers = await ConnectAsync(2300, [new("db", 1, 200 << 10)]);
+        var callers = await ConnectAsync(2100, [.. "abcd".Select(static it => new Upstream($"{it}", 1, 50 << 10))]);
 
         Assert.InRange(_graph.Bytes, BytesMax / 8 * 7, BytesMax);
-        Assert.All(callers, static it => Assert.Equal(["db"], ServedOf(it)));
+        Assert.All(callers, static it => Assert.Equal(4, ServedOf(it).Length));
         Assert.False(_graph.DivisionDue.IsCompleted);
     }
 
@@ -165,6 +226,19 @@ public sealed class ReserveTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Keeper_tries_a_service_again_that_was_too_large_for_any_caller()
+    {
+        _running.Add(new ReserveKeeper(_graph, _clock, NullLogger.Instance).RunAsync(_stopping.Token));
+        var caller = Follow(new Proxy([Database]));
+        caller.Read();
+        Answer(await AskedAsync(), "piece", BytesMax / 2);
+
+        caller.Read();
+
+        await AdvanceUntilAsync(() => caller.Read().IsWaiting && _asked.Reader.TryPeek(out _));
+    }
+
+    [Fact]
     public async Task Lists_of_transparent_callers_share_a_bound_and_lose_a_crowded_prefix_first()
     {
         string[] names = [.. Enumerable.Range(0, 2000).Select(static it => $"a-{it:D250}"), "db"];
@@ -212,7 +286,9 @@ public sealed class ReserveTests : IAsyncDisposable
                 );
             }
 
-            for (Serve(callers.Count - 1); _graph.DivisionDue.IsCompleted; )
+            // As with the keeper, one division decides for several new callers.
+            var isLastOfBatch = (count - callers.Count) % 50 == 0;
+            for (Serve(callers.Count - 1); _graph.IsPaused || (isLastOfBatch && _graph.DivisionDue.IsCompleted); )
             {
                 _graph.Divide();
                 _graph.EndPause();
@@ -279,8 +355,23 @@ public sealed class ReserveTests : IAsyncDisposable
             Pieces().Count(it => snapshot.Read(it) is not null) == Count ? ReadFor : null;
     }
 
-    private sealed record Proxy(Upstream[] Upstreams) : Part<string[]>
+    private sealed record Clusters(string Service, int Caller, int Bytes) : Part<string>
     {
+        public override string Subject => Service;
+
+        protected override string Render(Snapshot snapshot)
+        {
+            snapshot.Budget.Charge(Bytes);
+            return Service;
+        }
+    }
+
+    private sealed record Proxy(Part<string>[] Upstreams) : Part<string[]>
+    {
+        public string Name { get; init; } = "web";
+
+        public override string ProxyIdentity => Name;
+
         public override string Subject => "the proxy";
 
         public override long BytesMax => ProxyBytesMax;
@@ -288,6 +379,6 @@ public sealed class ReserveTests : IAsyncDisposable
         public override Omission Omits => Omission.Excess;
 
         protected override string[] Render(Snapshot snapshot) =>
-            [.. Upstreams.Select(it => snapshot.Read(it, it.ReadFor)).OfType<string>()];
+            [.. Upstreams.Select(it => snapshot.Read(it, it.Subject)).OfType<string>()];
     }
 }
