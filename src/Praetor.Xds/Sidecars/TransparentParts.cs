@@ -14,17 +14,27 @@ internal sealed record Addresses(IReadOnlyList<string> Virtual, IReadOnlyList<st
 /// <summary>Takes the addresses from the instances. They stay when only health changes, so no listener is rendered then.</summary>
 internal sealed record ClaimedAddresses(InstancesQuery Query) : Part<Addresses>
 {
+    // About what one costs in the listener of each caller.
+    private const long BytesPerAddress = 48;
+
     public override string Subject => Query.Subject;
 
     public override bool IsCommon => Query.IsCommon;
 
-    protected override Addresses? Render(Snapshot snapshot) =>
-        snapshot.Read(Query)?.All is not { } all
-            ? null
-            : new Addresses(
-                Sorted(all.SelectMany(static it => (string[])[it.VirtualIP, it.PlatformIP])),
-                Sorted(all.Where(static it => it.IsDialedDirectly).Select(static it => it.Host))
-            );
+    protected override Addresses? Render(Snapshot snapshot)
+    {
+        if (snapshot.Read(Query)?.All is not { } all)
+        {
+            return null;
+        }
+
+        var addresses = new Addresses(
+            Sorted(all.SelectMany(static it => (string[])[it.VirtualIP, it.PlatformIP])),
+            Sorted(all.Where(static it => it.IsDialedDirectly).Select(static it => it.Host))
+        );
+        snapshot.Budget.Charge(BytesPerAddress * (addresses.Virtual.Count + addresses.Direct.Count));
+        return addresses;
+    }
 
     protected override bool IsSameValue(Addresses before, Addresses after) =>
         before.Virtual.SequenceEqual(after.Virtual) && before.Direct.SequenceEqual(after.Direct);

@@ -26,7 +26,7 @@ internal sealed record Allowance(IReadOnlyDictionary<string, long> Suspended, IR
         var next = isSuspended[true]
             .ToDictionary(
                 static it => it.Service,
-                static it => Math.Min(it.Bytes, ProxyRoom.BytesPerOwnerMax),
+                static it => Math.Min(it.IsJoint ? it.BytesAlone : it.Bytes, ProxyRoom.BytesPerOwnerMax),
                 NameCase.Comparer
             );
         var isSame =

@@ -41,8 +41,8 @@ internal sealed class Division
     private long GrowthOf(UpstreamCopy copy) => (Suspended.Contains(copy) ? 0 : copy.Bytes) - copy.BytesHeld;
 
     /// <summary>
-    /// Services keep copies in <see cref="FairOrder"/>. Of one service, those come first that are served now, so that few proxies change; then the
-    /// smaller ones, and then those of the older tokens.
+    /// Services keep copies in <see cref="FairOrder"/>. Of one service, the joint ones come first, all or none. Then come those that are served now,
+    /// so that few proxies change; then the smaller ones, and then those of the older tokens.
     /// </summary>
     /// <param name="copies">To choose from.</param>
     /// <param name="excess">The bytes to free.</param>
@@ -56,14 +56,14 @@ internal sealed class Division
             .ToLookup(static it => it.Service, NameCase.Comparer);
         var waiting = byService.ToDictionary(
             static it => it.Key,
-            it => new Queue<UpstreamCopy>(it.Where(copy => !Suspended.Contains(copy))),
+            it => TurnsOf(it.Where(copy => !Suspended.Contains(copy))),
             NameCase.Comparer
         );
         var order = FairOrder.Of(
             waiting.Keys.Select(static it => (it, 0L)),
             name => byService[name].Sum(static it => it.Bytes)
         );
-        var left = waiting.Values.SelectMany(static it => it);
+        var left = waiting.Values.SelectMany(static it => it).SelectMany(static it => it.Copies);
         var room = Math.Max(keptMin, left.Sum(static it => it.Bytes) - excess);
         while (
             order.Turn(name =>
@@ -77,6 +77,17 @@ internal sealed class Division
 
         BytesPlanned -= left.Sum(static it => it.Bytes);
         Suspended.UnionWith(left);
+    }
+
+    private static Queue<(UpstreamCopy[] Copies, long Bytes)> TurnsOf(IEnumerable<UpstreamCopy> ofService)
+    {
+        var isJoint = ofService.ToLookup(static it => it.IsJoint);
+        UpstreamCopy[][] turns =
+        [
+            [.. isJoint[true]],
+            .. isJoint[false].Chunk(1),
+        ];
+        return new(turns.Select(static it => (it, it.Sum(static copy => copy.Bytes))));
     }
 
     /// <summary>The large copies of a caller; if it has many, also the small ones.</summary>

@@ -30,13 +30,13 @@ internal sealed partial class FactGraph
     /// <inheritdoc cref="FactMemory.StepBytes"/>
     public long StepBytes => _memory.StepBytes;
 
-    /// <summary>Whether a query must not grow to so many bytes until a pause has ended.</summary>
+    /// <summary>Whether a query must not grow to so many bytes until a pause has ended. The pause of one token stops no shared query.</summary>
     public bool MustWait(FactNode query, long bytes, out Task pause)
     {
         lock (_gate)
         {
             var growth = bytes - (query.State?.OwnBytes ?? 0);
-            var mustWait = !query.IsShared && growth > FactMemory.UsualGrowthMax && PauseIfShortLocked(query.Scope);
+            var mustWait = growth > FactMemory.UsualGrowthMax && PauseIfShortLocked(query.Scope);
             pause = _pause?.Task ?? Task.CompletedTask;
             return mustWait;
         }
@@ -190,7 +190,7 @@ internal sealed partial class FactGraph
             .Distinct()
             .Where(static it => !it.Overrun.IsCancellationRequested)
             .ToList();
-        var copies = scopes.SelectMany(it => UpstreamCopy.AllOf(it, _contended)).ToList();
+        var copies = UpstreamCopy.AllOf(scopes, _contended);
         var division = _memory.Divide(scopes, copies);
         var callers = copies.GroupBy(static it => it.Caller).ToLookup(static it => it.Key.Scope);
         foreach (var scope in scopes)

@@ -125,7 +125,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         }
 
         var woken = new List<Action>();
-        var isOverrun = false;
+        Scope? overrun = null;
         lock (_gate)
         {
             if (ReferenceEquals(query.State, before))
@@ -136,15 +136,12 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
 
                 // An answer may arrive after the last reader has gone.
                 _memory.Count(query, query.Readers.Count > 0 ? QueryBytes + after.OwnBytes : 0);
-                isOverrun = query.Payer.Bytes / 3 * 2 > _memory.ShareOf(query.Payer) && ForgetLocked(query.Payer);
+                var payer = query.Payer;
+                overrun = payer.Bytes / 3 * 2 > _memory.ShareOf(payer) && ForgetLocked(payer) ? payer : null;
             }
         }
 
-        if (isOverrun)
-        {
-            query.Payer.Overrun.Cancel();
-        }
-
+        overrun?.Overrun.Cancel();
         woken.ForEach(static wake => wake());
         return woken.Count;
     }

@@ -121,6 +121,7 @@ internal sealed class FactMemory(long bytesMax)
     /// <summary>Makes a division, and notes where it frees nothing: another one is then due only after more growth.</summary>
     public Division Divide(List<Scope> scopes, List<UpstreamCopy> copies)
     {
+        copies.ForEach(TakeOverShared);
         var division = new Division(copies, Bytes, bytesMax);
         var shrinking = division.Dropped.Select(static it => it.Caller.Scope).ToHashSet();
         _irreducibleBytes = shrinking.Count > 0 ? 0 : Bytes;
@@ -130,6 +131,24 @@ internal sealed class FactMemory(long bytesMax)
         }
 
         return division;
+    }
+
+    /// <summary>
+    /// A shared fact counts for the token that needed it first, also when that no longer reads it. If that token nears its share, a reader with
+    /// less memory pays instead: suspending the first token's copies would not free the fact.
+    /// </summary>
+    private void TakeOverShared(UpstreamCopy copy)
+    {
+        foreach (var node in copy.Nodes)
+        {
+            var (payer, reader, bytes) = (node.Payer, copy.Caller.Scope, node.Bytes);
+            if (node.IsShared && payer.Bytes > Math.Max(ShareOf(payer) / 2, reader.Bytes + bytes))
+            {
+                Count(node, 0);
+                node.Payer = reader;
+                Count(node, bytes);
+            }
+        }
     }
 
     /// <summary>In the last quarter of the memory, for a service whose copies take an eighth. Fewer instances serve its callers better than a suspension.</summary>

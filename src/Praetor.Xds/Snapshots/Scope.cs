@@ -35,7 +35,7 @@ internal sealed class Scope(string token, Authorizer rights)
     /// <summary>How many <see cref="FactLease"/> objects use it.</summary>
     public int Leases { get; set; }
 
-    /// <summary>The memory of the facts that were first needed with its token, and of its streams.</summary>
+    /// <summary>The memory of the facts that it is the <see cref="FactNode.Payer"/> of, and of its streams.</summary>
     public long Bytes { get; set; }
 
     /// <summary>Higher for a scope that was made later.</summary>
@@ -58,17 +58,17 @@ internal sealed class Scope(string token, Authorizer rights)
 /// <summary>A fact that is in use, in the graph of who reads what; or the reader at the top, which stands for a stream.</summary>
 /// <param name="fact">Null for the reader at the top.</param>
 /// <param name="scope">Where it is found.</param>
-/// <param name="payer">Whose memory it counts for.</param>
+/// <param name="payer">Whose memory it counts for. A division may pass a shared fact to another token that reads it.</param>
 internal sealed class FactNode(Fact? fact, Scope scope, Scope payer)
 {
     public Fact? Fact => fact;
 
     public Scope Scope => scope;
 
-    public Scope Payer => payer;
+    public Scope Payer { get; set; } = payer;
 
     /// <summary>Whether other tokens than the payer's may read it.</summary>
-    public bool IsShared => scope != payer;
+    public bool IsShared => scope != Payer;
 
     /// <summary>Whether it is a whole proxy, which can leave other services out.</summary>
     public bool IsProxy => fact is IPart { Omits: not Omission.None };

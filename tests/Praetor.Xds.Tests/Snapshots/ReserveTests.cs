@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Acl.Authorizer;
+using Praetor.Acl.Rules;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Rpc;
@@ -18,6 +19,7 @@ public sealed class ReserveTests : IAsyncDisposable
 {
     private const long BytesMax = 512 << 20;
 
+    private static readonly Authorizer ReadsAll = new(new RuleSet([], allowsByDefault: true), "");
     private static readonly Upstream Database = new("db", 1, 300 << 10);
     private static readonly Upstream Large = new("a-large", 60, 128 << 10);
 
@@ -108,36 +110,67 @@ public sealed class ReserveTests : IAsyncDisposable
     public void Callers_that_share_a_token_stay_within_its_share_and_the_memory(int tokens, bool allowsEverything)
     {
         var rights = allowsEverything ? Authorizer.ManageAll : Authorizer.DenyAll;
-        var callers = Enumerable
-            .Range(0, 600)
-            .Select(it =>
-                _graph.Follow(
-                    new Proxy([new Clusters("a", it, 1 << 20), new Clusters("db", it, 100 << 10)])
-                    {
-                        Name = $"web{it}",
-                    },
-                    $"t{it % tokens}",
-                    rights,
-                    static () => { }
-                )
-            )
-            .ToList();
+        var callers = Connect(
+            600,
+            tokens,
+            rights,
+            static it => [new Clusters("a", it, 1 << 20), new Clusters("db", it, 100 << 10)]
+        );
 
-        for (callers.ForEach(Serve); _graph.DivisionDue.IsCompleted; callers.ForEach(Serve))
-        {
-            _graph.Divide();
-            _graph.EndPause();
-        }
-
-        Assert.InRange(_graph.Bytes, 0, BytesMax / 8 * 7);
         Assert.All(callers, static it => Assert.Contains("db", ServedOf(it)));
         Assert.Equal(["a", "db"], ServedOf(callers[0]));
+    }
 
-        static void Serve(FactLease caller)
+    /// <summary>Bug: what tokens share belonged to no copy, so large routes for different callers filled the memory.</summary>
+    [Theory]
+    [InlineData(1, 3, 300)]
+    [InlineData(1, 3, 1)]
+    [InlineData(2, 6, 300)]
+    [InlineData(10, 20, 1)]
+    public void Large_shared_parts_are_suspended_for_all_their_callers_at_once(
+        int callersEach,
+        int services,
+        int tokens
+    )
+    {
+        var callers = Connect(
+            300,
+            tokens,
+            tokens == 1 ? Authorizer.ManageAll : ReadsAll,
+            it => [.. RoutesOf($"a-{it / callersEach}", services), new Routes("db")]
+        );
+
+        Assert.All(callers, static it => Assert.Contains("db", ServedOf(it)));
+
+        // Three quarters of the memory hold 384 of these parts.
+        Assert.InRange(callers.Sum(static it => ServedOf(it).Length - 1) / callersEach, 300, 448);
+    }
+
+    [Fact]
+    public void What_a_proxy_repeats_of_a_shared_part_counts_for_that_service()
+    {
+        var callers = Connect(
+            600,
+            600,
+            ReadsAll,
+            static it => [new Routes("a") { IsRepeated = true }, new Clusters("db", it, 20 << 10)]
+        );
+
+        Assert.All(callers, static it => Assert.Contains("db", ServedOf(it)));
+    }
+
+    [Fact]
+    public void Token_near_its_share_stops_paying_for_shared_parts_that_only_others_read()
+    {
+        var first = _graph.Follow(new Proxy([]), "first", ReadsAll, static () => { });
+        foreach (var prefix in Enumerable.Range(0, 26))
         {
-            caller.Read();
-            Assert.False(caller.IsBeyondShare(0));
+            var proxy = new Proxy([.. RoutesOf($"{prefix}", 10)]);
+            using var before = _graph.Follow(proxy, "first", ReadsAll, static () => { });
+            Settle([before, _graph.Follow(proxy, $"{prefix}", ReadsAll, static () => { }), first]);
         }
+
+        Assert.InRange(_graph.Bytes, BytesMax / 2, BytesMax);
     }
 
     [Fact]
@@ -266,6 +299,45 @@ public sealed class ReserveTests : IAsyncDisposable
 
     private static string[] ServedOf(FactLease caller) => Assert.IsType<string[]>(caller.Read().Value);
 
+    private static IEnumerable<Routes> RoutesOf(string prefix, int count) =>
+        Enumerable.Range(0, count).Select(it => new Routes($"{prefix}-{it}"));
+
+    /// <summary>Connects callers whose upstreams need no answers.</summary>
+    private List<FactLease> Connect(int count, int tokens, Authorizer rights, Func<int, Part<string>[]> upstreamsOf)
+    {
+        var callers = Enumerable
+            .Range(0, count)
+            .Select(it =>
+                _graph.Follow(
+                    new Proxy(upstreamsOf(it)) { Name = $"web{it}" },
+                    $"t{it % tokens}",
+                    rights,
+                    static () => { }
+                )
+            )
+            .ToList();
+        Settle(callers);
+        return callers;
+    }
+
+    /// <summary>Takes the steps of the streams and of the keeper until none is due. No stream may end, and the reserve must then be free.</summary>
+    private void Settle(List<FactLease> callers)
+    {
+        for (callers.ForEach(Serve); _graph.DivisionDue.IsCompleted; callers.ForEach(Serve))
+        {
+            _graph.Divide();
+            _graph.EndPause();
+        }
+
+        Assert.InRange(_graph.Bytes, 0, BytesMax / 8 * 7);
+
+        static void Serve(FactLease caller)
+        {
+            caller.Read();
+            Assert.False(caller.IsBeyondShare(0));
+        }
+    }
+
     /// <summary>Connects one caller after the other, answers its queries, and takes the steps of the keeper.</summary>
     private async Task<List<FactLease>> ConnectAsync(int count, Upstream[] upstreams)
     {
@@ -366,6 +438,23 @@ public sealed class ReserveTests : IAsyncDisposable
         }
     }
 
+    private sealed record Routes(string Service) : Part<string>
+    {
+        public const int Bytes = 1 << 20;
+
+        public bool IsRepeated { get; init; }
+
+        public override string Subject => Service;
+
+        public override bool IsCommon => true;
+
+        protected override string Render(Snapshot snapshot)
+        {
+            snapshot.Budget.Charge(Bytes);
+            return Service;
+        }
+    }
+
     private sealed record Proxy(Part<string>[] Upstreams) : Part<string[]>
     {
         public string Name { get; init; } = "web";
@@ -378,7 +467,11 @@ public sealed class ReserveTests : IAsyncDisposable
 
         public override Omission Omits => Omission.Excess;
 
-        protected override string[] Render(Snapshot snapshot) =>
-            [.. Upstreams.Select(it => snapshot.Read(it, it.Subject)).OfType<string>()];
+        protected override string[] Render(Snapshot snapshot)
+        {
+            var served = Array.FindAll(Upstreams, it => snapshot.Read(it, it.Subject) is not null);
+            snapshot.Budget.Charge(Routes.Bytes * served.Count(static it => it is Routes { IsRepeated: true }));
+            return Array.ConvertAll(served, static it => it.Subject);
+        }
     }
 }
