@@ -121,7 +121,7 @@ internal sealed partial class GrpcApplication(
 
         if (method.Limits.Type == MethodType.DuplexStreaming)
         {
-            context.Features.Set(new CallClaims(request, reply));
+            context.Features.Set(new RequestClaim(request));
         }
 
         // A caller cancels its call when its deadline has passed. The library's timer would end the response in the middle of a message.

@@ -31,7 +31,8 @@ internal sealed class DiscoveryService(XdsServer server)
         ServerCallContext context
     )
     {
-        using var stream = new ProxyStream(server, context.Token()) { RulesKnown = CallClaims.Of(context).CountFor };
-        await stream.RunAsync(requestStream, responseStream, context.CancellationToken);
+        using var stream = new ProxyStream(server, context.Token()) { RulesKnown = RequestClaim.Of(context).CountFor };
+        var responses = new SlicedReplies<DeltaResponse>(responseStream, context, ResponsePieces.Of);
+        await stream.RunAsync(requestStream, responses, context.CancellationToken);
     }
 }

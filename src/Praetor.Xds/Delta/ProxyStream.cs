@@ -210,7 +210,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
                 await proxy.CheckRightsAsync(aborted);
                 response.ControlPlane = proxy.IsBuiltIn ? new() { Identifier = ProxyTraffic.ControlPlane } : null;
 
-                // The port times only large replies, and a small one stalls as well.
+                // The port times only the replies in its budget, and these are outside of it.
                 if (responses.WriteAsync(response, _deadline.Token) is { IsCompletedSuccessfully: false } write)
                 {
                     await _deadline.WatchAsync(

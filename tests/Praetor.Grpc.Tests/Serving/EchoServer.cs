@@ -50,6 +50,9 @@ internal sealed class EchoServer : Echo.EchoBase, IGrpcService, IServerLink, IAs
     /// <summary>An address gets half of each: room for two of the longest requests, and for one such reply.</summary>
     public GrpcBudgets Budgets { get; } = new() { Requests = new(2 << 20), Replies = new(2 << 20) };
 
+    /// <summary>Cancels the writes of <see cref="Each"/>.</summary>
+    public CancellationToken Sending { get; set; }
+
     public Measurements Measured { get; } = new();
 
     public ChannelBase Channel => _channel;
@@ -152,12 +155,18 @@ internal sealed class EchoServer : Echo.EchoBase, IGrpcService, IServerLink, IAs
     {
         if (context.Token() is [var rules])
         {
-            CallClaims.Of(context).CountFor(rules);
+            // As xDS does.
+            RequestClaim.Of(context).CountFor(rules);
+            responseStream = new SlicedReplies<Payload>(
+                responseStream,
+                context,
+                static it => it.ToByteArray().Chunk(50_000).Select(static piece => new ReadOnlyMemory<byte>(piece))
+            );
         }
 
         await foreach (var request in requestStream.ReadAllAsync(context.CancellationToken))
         {
-            await responseStream.WriteAsync(request, context.CancellationToken);
+            await responseStream.WriteAsync(request, Sending);
         }
     }
 

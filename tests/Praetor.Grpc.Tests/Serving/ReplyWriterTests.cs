@@ -51,30 +51,12 @@ public sealed class ReplyWriterTests : IAsyncDisposable
         Assert.Empty(_server.Lines);
     }
 
-    /// <summary>Bug: the stalled streams of one sidecar kept large replies from all others of its agent.</summary>
-    [Theory]
-    [InlineData("a", StatusCode.ResourceExhausted)]
-    [InlineData("b", null)]
-    public async Task Tokens_of_one_address_have_a_common_share_only_if_their_rules_are_equal(
-        string token,
-        StatusCode? refusal
-    )
-    {
-        using var stalled = await StallAsync("a");
-
-        using var call = _server.Client.Each(TokenHeader.Of(token), cancellationToken: _server.Limit);
-        await call.RequestStream.WriteAsync(EchoServer.PayloadOf(200_000), _server.Limit);
-        var failure = await Record.ExceptionAsync(() => call.ResponseStream.MoveNext());
-
-        Assert.Equal(refusal, ((RpcException?)failure)?.StatusCode);
-    }
-
     public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     /// <summary>A call whose reply is being sent, and is not read.</summary>
-    private async Task<AsyncDuplexStreamingCall<Payload, Payload>> StallAsync(string token = "")
+    private async Task<AsyncDuplexStreamingCall<Payload, Payload>> StallAsync()
     {
-        var call = _server.Client.Each(TokenHeader.Of(token), cancellationToken: _server.Limit);
+        var call = _server.Client.Each(cancellationToken: _server.Limit);
         await call.RequestStream.WriteAsync(Large, _server.Limit);
         await _server.UntilAsync(() => _server.Budgets.Replies.Held > 0);
         return call;

@@ -1,0 +1,75 @@
+using System.Buffers;
+using System.Buffers.Binary;
+using Google.Protobuf;
+using Grpc.Core;
+using Praetor.Foundation;
+
+namespace Praetor.Grpc.Serving;
+
+/// <summary>
+/// A stream of replies that consist of bytes which the service already holds and counts. The library would copy each whole, so a large one needs
+/// room in the budget of replies, and ends the call without it. Here a large reply is copied a slice at a time, and is never refused.
+/// </summary>
+/// <param name="library">Sends the small replies.</param>
+/// <param name="call">Whose replies they are.</param>
+/// <param name="encode">Gives the encoding of a reply in pieces of any length, as they are needed.</param>
+public sealed class SlicedReplies<T>(
+    IServerStreamWriter<T> library,
+    ServerCallContext call,
+    Func<T, IEnumerable<ReadOnlyMemory<byte>>> encode
+) : IServerStreamWriter<T>
+    where T : IMessage
+{
+    public WriteOptions? WriteOptions
+    {
+        get => library.WriteOptions;
+        set => library.WriteOptions = value;
+    }
+
+    public Task WriteAsync(T message) => WriteAsync(message, call.CancellationToken);
+
+    /// <summary>Waits without a time limit while the client does not read. Cancelling resets the stream.</summary>
+    public Task WriteAsync(T message, CancellationToken cancellationToken) =>
+        message.CalculateSize() is > ReplyWriter.SliceLength and var length
+            ? WriteLargeAsync(encode(message), length, cancellationToken)
+            : library.WriteAsync(message, cancellationToken);
+
+    private async Task WriteLargeAsync(
+        IEnumerable<ReadOnlyMemory<byte>> pieces,
+        int length,
+        CancellationToken cancellationToken
+    )
+    {
+        var http = call.GetHttpContext();
+        await using var reset = cancellationToken.Register(http.Abort);
+        await http.Response.StartAsync(cancellationToken);
+        var body = http.Response.BodyWriter;
+        body.Write(PrefixOf(length));
+        foreach (var piece in pieces)
+        {
+            length -= piece.Length;
+            for (var rest = piece; !rest.IsEmpty; )
+            {
+                var count = (int)Math.Min(rest.Length, ReplyWriter.SliceLength - body.UnflushedBytes);
+                body.Write(rest.Span[..count]);
+                rest = rest[count..];
+                if (body.UnflushedBytes == ReplyWriter.SliceLength)
+                {
+                    await body.FlushAsync(cancellationToken);
+                    call.CancellationToken.ThrowIfCancellationRequested();
+                }
+            }
+        }
+
+        Invariant.Check(length == 0, "The pieces of a reply have the length of its encoding.");
+        await body.FlushAsync(cancellationToken);
+    }
+
+    /// <summary>"Not compressed" and the length: https://github.com/grpc/grpc/blob/master/doc/PROTOCOL-HTTP2.md, Length-Prefixed-Message.</summary>
+    private static byte[] PrefixOf(int length)
+    {
+        var prefix = new byte[1 + sizeof(int)];
+        BinaryPrimitives.WriteInt32BigEndian(prefix.AsSpan(1), length);
+        return prefix;
+    }
+}

@@ -1,0 +1,48 @@
+using Google.Protobuf;
+using Praetor.Xds.Delta;
+using Xunit;
+
+namespace Praetor.Xds.Tests.Delta;
+
+public sealed class ResponsePiecesTests
+{
+    [Theory]
+    [InlineData(0)]
+    [InlineData(127)]
+    [InlineData(128)]
+    [InlineData(3 << 20)]
+    public void Pieces_decode_to_the_response_and_have_its_length(int length)
+    {
+        var resource = new VersionedResource
+        {
+            Name = "ä",
+            Version = "1",
+            Resource = new() { TypeUrl = "t", Value = ByteString.CopyFrom(new byte[length]) },
+        };
+        var response = new DeltaResponse
+        {
+            Resources = { resource, resource },
+            Removed = { "a", "" },
+            TypeUrl = "t",
+            Nonce = "2",
+            ControlPlane = new() { Identifier = "c" },
+        };
+
+        byte[] bytes = [.. ResponsePieces.Of(response).SelectMany(static it => it.ToArray())];
+
+        Assert.Equal(response, DeltaResponse.Parser.ParseFrom(bytes));
+        Assert.Equal(response.CalculateSize(), bytes.Length);
+    }
+
+    [Fact]
+    public void Response_has_no_field_that_the_pieces_lack() =>
+        Assert.Equal(
+            [5, 3, 2],
+            new[]
+            {
+                DeltaResponse.Descriptor,
+                VersionedResource.Descriptor,
+                VersionedResource.Types.Packed.Descriptor,
+            }.Select(static it => it.Fields.InDeclarationOrder().Count)
+        );
+}
