@@ -13,6 +13,9 @@ namespace Praetor.Xds.Delta;
 /// </remarks>
 internal sealed class DeltaSession
 {
+    // Some 8,000 usual names, more than a proxy has room for. A proxy that reconnects names all that it has, in a request of at most 4 MiB.
+    private const long KeptClusterBytesMax = 3 * 1024 * 1024;
+
     private readonly Subscription?[] _subscriptions = new Subscription?[ResourceTypes.All.Count];
     private ResourceSet? _resources;
     private bool _keepsAll;
@@ -44,7 +47,7 @@ internal sealed class DeltaSession
 
     /// <summary>Sets what the proxy should have.</summary>
     /// <param name="resources">All of it.</param>
-    /// <param name="isPartial">Whether some resources are missing because of an error, so that none may be removed.</param>
+    /// <param name="isPartial">Whether some resources are missing because of an error, so that the proxy should keep those that it has.</param>
     public void Offer(ResourceSet resources, bool isPartial)
     {
         // A registration that gets its virtual IP, for example, is rendered again to the same resources.
@@ -79,7 +82,7 @@ internal sealed class DeltaSession
                             ?? Next(
                                 resources,
                                 ResourceType.Cluster,
-                                removes: !_keepsAll && HasCurrentListeners(resources)
+                                removes: !KeepsClusters() && HasCurrentListeners(resources)
                             )
                 );
 
@@ -91,6 +94,9 @@ internal sealed class DeltaSession
             _subscriptions[type]?.ForgetAllBut(resources?[(ResourceType)type]);
         }
     }
+
+    /// <summary>A part can be missing for ever, while another service adds clusters with ever new names.</summary>
+    private bool KeepsClusters() => _keepsAll && Of(ResourceType.Cluster)?.Bytes <= KeptClusterBytesMax;
 
     /// <summary>A listener that could not be replaced yet may still use a cluster that is gone.</summary>
     private bool HasCurrentListeners(ResourceSet resources) =>

@@ -130,6 +130,30 @@ public sealed class DeltaSessionTests
         Assert.Null(_session.Next());
     }
 
+    /// <summary>Bug: beside a faulty service, another could add clusters without end, until the proxy's request to reconnect was too long.</summary>
+    [Fact]
+    public void Clusters_that_are_gone_do_not_accumulate_while_a_part_is_missing()
+    {
+        var (held, heldMax) = (0, 0);
+        for (var round = 0; round < 100; round++)
+        {
+            var resources = new ResourceSet(new RenderBudget(1 << 20));
+            foreach (var number in Enumerable.Range(100 * round, 100))
+            {
+                resources.Add(new Cluster { Name = $"{number:D250}" });
+            }
+
+            _session.Offer(resources, isPartial: true);
+            while (_session.Next() is { } response)
+            {
+                heldMax = Math.Max(heldMax, held += response.Resources.Count - response.Removed.Count);
+                Answer(response);
+            }
+        }
+
+        Assert.InRange(heldMax, 4000, 5000);
+    }
+
     [Fact]
     public void A_gateway_loses_a_listener_also_while_a_part_is_missing()
     {
