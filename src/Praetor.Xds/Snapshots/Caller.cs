@@ -22,6 +22,7 @@ internal sealed record Allowance(IReadOnlyDictionary<string, long> Suspended, IR
     {
         var isSuspended = copies.ToLookup(division.Suspended.Contains);
 
+        // Whichever joint copy is resumed first takes all that they shared.
         // A copy that is remembered as larger than any room would never be tried again.
         var next = isSuspended[true]
             .ToDictionary(

@@ -79,6 +79,7 @@ internal sealed class Division
         Suspended.UnionWith(left);
     }
 
+    /// <summary>The first turn is for the joint copies. Without any it costs nothing.</summary>
     private static Queue<(UpstreamCopy[] Copies, long Bytes)> TurnsOf(IEnumerable<UpstreamCopy> ofService)
     {
         var isJoint = ofService.ToLookup(static it => it.IsJoint);

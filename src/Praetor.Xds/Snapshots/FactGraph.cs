@@ -77,7 +77,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
     }
 
     /// <summary>
-    /// Whose token a query is asked with. A shared query takes the one that needed it first, because servers give turns by token. Else it takes
+    /// Whose token a query is asked with. A shared query takes that of its payer, because servers give turns by token. Else it takes
     /// one that was not refused; if there is none, another with each attempt.
     /// </summary>
     public Scope? AskerOf(FactNode query, int attempt)

@@ -9,7 +9,7 @@ namespace Praetor.Xds.Snapshots;
 /// </summary>
 /// <remarks>
 /// <list type="number">
-/// <item>When the reserve is reached, the graph pauses: no stream renders its proxy, and no answer grows.</item>
+/// <item>When the reserve is reached, the graph pauses: no stream renders its proxy, and no answer grows by more than a few instances.</item>
 /// <item>The loop suspends copies until a quarter is free, and ends the pause. Proxies leave a suspended service out, as one that exceeds their room.</item>
 /// <item>While any copy is suspended, the loop checks at intervals whether memory has become free, and then divides it again. It also does when a
 /// further proxy asks for one of the <see cref="ContendedServices"/>.</item>

@@ -23,6 +23,8 @@ internal sealed record UpstreamCopy(Caller Caller, string Service, FactNode[] No
     /// <summary>What it would take without other callers.</summary>
     public long BytesAlone { get; private init; }
 
+    private long BytesRepeated { get; init; }
+
     private long? BytesExpected { get; init; }
 
     /// <summary>Measures the copies of all callers, under the lock of the graph. A fact that several need counts for each in equal shares.</summary>
@@ -31,19 +33,22 @@ internal sealed record UpstreamCopy(Caller Caller, string Service, FactNode[] No
         var byCaller = scopes
             .SelectMany(static it => it.Nodes.Values)
             .Where(static it => it.IsProxy)
-            .GroupBy(static it => it.Caller, (caller, proxies) => Unmeasured(caller, proxies, contended).ToList())
+            .GroupBy(static it => it.Caller, (caller, proxies) => OfCaller(caller, proxies, contended).ToList())
             .ToList();
-        var copies = byCaller.SelectMany(NodesOf).CountBy(static it => it).ToDictionary();
-        var callers = byCaller.SelectMany(static it => NodesOf(it).Distinct()).CountBy(static it => it).ToDictionary();
+        var copyCounts = byCaller.SelectMany(NodesOf).CountBy(static it => it).ToDictionary();
+        var callerCounts = byCaller
+            .SelectMany(static it => NodesOf(it).Distinct())
+            .CountBy(static it => it)
+            .ToDictionary();
         return
         [
             .. from copy in byCaller.SelectMany(static it => it)
-            let held = copy.BytesHeld + copy.Nodes.Sum(it => it.Bytes / copies[it])
+            let held = copy.BytesRepeated + copy.Nodes.Sum(it => it.Bytes / copyCounts[it])
             select copy with
             {
                 BytesHeld = held,
-                IsJoint = copy.Nodes.Sum(it => callers[it] > 1 ? it.Bytes / copies[it] : 0) > held / 2,
-                BytesAlone = copy.BytesHeld + copy.Nodes.Sum(it => it.Bytes * callers[it] / copies[it]),
+                IsJoint = copy.Nodes.Sum(it => callerCounts[it] > 1 ? it.Bytes / copyCounts[it] : 0) > held / 2,
+                BytesAlone = copy.BytesRepeated + copy.Nodes.Sum(it => it.Bytes * callerCounts[it] / copyCounts[it]),
             },
         ];
 
@@ -54,7 +59,7 @@ internal sealed record UpstreamCopy(Caller Caller, string Service, FactNode[] No
     /// The copies of a caller, without the bytes of their nodes. A proxy repeats some of its parts, such as addresses in its listener, so its own
     /// bytes count for the parts in proportion to their sizes.
     /// </summary>
-    private static IEnumerable<UpstreamCopy> Unmeasured(
+    private static IEnumerable<UpstreamCopy> OfCaller(
         Caller caller,
         IEnumerable<FactNode> proxies,
         ContendedServices contended
@@ -70,7 +75,7 @@ internal sealed record UpstreamCopy(Caller Caller, string Service, FactNode[] No
             let parts = ofService.Select(static it => it.Part)
             select new UpstreamCopy(caller, ofService.Key, WithInputs(parts.OfType<FactNode>()))
             {
-                BytesHeld = ofService.Sum(static it => it.BytesRepeated),
+                BytesRepeated = ofService.Sum(static it => it.BytesRepeated),
                 BytesExpected =
                     caller.Allowance.Suspended.TryGetValue(ofService.Key, out var last) ? last
                     : parts.Contains(null) ? contended.BytesOf(caller.Scope, ofService.Key) ?? 0
