@@ -13,9 +13,6 @@ namespace Praetor.Xds.Delta;
 /// </remarks>
 internal sealed class DeltaSession
 {
-    // Some 8,000 usual names, more than a proxy has room for. A proxy that reconnects names all that it has, in a request of at most 4 MiB.
-    private const long KeptClusterBytesMax = 3 * 1024 * 1024;
-
     private readonly Subscription?[] _subscriptions = new Subscription?[ResourceTypes.All.Count];
     private ResourceSet? _resources;
     private bool _keepsAll;
@@ -82,7 +79,7 @@ internal sealed class DeltaSession
                             ?? Next(
                                 resources,
                                 ResourceType.Cluster,
-                                removes: !KeepsClusters() && HasCurrentListeners(resources)
+                                removes: HasTooManyClusters() || (!_keepsAll && HasCurrentListeners(resources))
                             )
                 );
 
@@ -95,8 +92,8 @@ internal sealed class DeltaSession
         }
     }
 
-    /// <summary>A part can be missing for ever, while another service adds clusters with ever new names.</summary>
-    private bool KeepsClusters() => _keepsAll && Of(ResourceType.Cluster)?.Bytes <= KeptClusterBytesMax;
+    /// <summary>A part can be missing or a route rejected for ever, while another service adds clusters with ever new names.</summary>
+    private bool HasTooManyClusters() => Of(ResourceType.Cluster)?.ReconnectLength > ReconnectRequest.KeptLengthMax;
 
     /// <summary>A listener that could not be replaced yet may still use a cluster that is gone.</summary>
     private bool HasCurrentListeners(ResourceSet resources) =>

@@ -9,13 +9,10 @@ internal sealed class DiscoveryService(XdsServer server)
     : AggregatedDiscoveryService.AggregatedDiscoveryServiceBase,
         IGrpcService
 {
-    // A proxy that reconnects names what it has: this is enough for twenty thousand resources of a type.
-    private const int RequestLengthMax = 4 * 1024 * 1024;
-
     public void AddTo(GrpcMethods methods)
     {
         methods.Accept(DiscoveryRequest.Parser);
-        methods.Accept(DeltaRequest.Parser, RequestLengthMax, RequestFields.AreFew);
+        methods.Accept(DeltaRequest.Parser, ReconnectRequest.LengthMax, RequestFields.AreFew);
         AggregatedDiscoveryService.BindService(methods, this);
     }
 

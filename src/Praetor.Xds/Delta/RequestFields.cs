@@ -9,7 +9,7 @@ namespace Praetor.Xds.Delta;
 /// </summary>
 internal static class RequestFields
 {
-    // A resource that a proxy has takes four, so this is enough for twenty thousand of a type beside a node of 160 KiB.
+    // A resource that a proxy has takes four, so this is enough for the 28,000 that it can have of a type, beside a node of 100 KiB.
     private const int CountMax = 160 * 1024;
     private const int FieldLengthMin = 2;
 

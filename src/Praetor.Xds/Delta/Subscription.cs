@@ -46,6 +46,9 @@ internal sealed class Subscription
 
     public long Bytes { get; private set; }
 
+    /// <summary>What the names that the proxy has would take of a <see cref="ReconnectRequest"/>.</summary>
+    public long ReconnectLength { get; private set; }
+
     public bool IsPending => _pending is not null;
 
     /// <summary>Why the proxy has rejected the last response; null if it has not.</summary>
@@ -186,10 +189,12 @@ internal sealed class Subscription
     private void SetVersion(string name, string? version)
     {
         Bytes -= _versions.Remove(name, out var old) ? BytesOf(name) + BytesOf(old) : 0;
+        ReconnectLength -= old is null ? 0 : ReconnectRequest.LengthOf(name);
         if (version is not null)
         {
             _versions[name] = version;
             Bytes += BytesOf(name) + BytesOf(version);
+            ReconnectLength += ReconnectRequest.LengthOf(name);
         }
     }
 

@@ -3,6 +3,7 @@ using Envoy.Config.Listener.V3;
 using Envoy.Config.Route.V3;
 using Envoy.Extensions.TransportSockets.Tls.V3;
 using Praetor.Model.Mesh;
+using Praetor.Xds.Delta;
 using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Resources;
@@ -51,14 +52,19 @@ internal sealed class ResourceSet(RenderBudget budget)
 
     public bool IsAnsweredWhenEmpty(ResourceType type) => AnsweredWhenEmpty.Contains(type);
 
-    public void Add(Cluster cluster) =>
+    public void Add(Cluster cluster)
+    {
+        // The charge for a load assignment covers a name of up to 130 bytes.
+        var hasAssignment = cluster.Type == Cluster.Types.DiscoveryType.Eds;
+        budget.Charge(Math.Max(0, ReconnectRequest.ChargeFor(cluster.Name) - (hasAssignment ? BytesPerAssignment : 0)));
         Add(
             XdsResource.Of(ResourceType.Cluster, cluster.Name, cluster, budget) with
             {
-                Children = cluster.Type == Cluster.Types.DiscoveryType.Eds ? [cluster.Name] : [],
+                Children = hasAssignment ? [cluster.Name] : [],
                 Traffic = Traffic,
             }
         );
+    }
 
     /// <param name="listener">What is added.</param>
     /// <param name="routes">The names of the route configurations that its filters ask for.</param>
@@ -71,8 +77,11 @@ internal sealed class ResourceSet(RenderBudget budget)
             }
         );
 
-    public void Add(RouteConfiguration routes) =>
+    public void Add(RouteConfiguration routes)
+    {
+        budget.Charge(ReconnectRequest.ChargeFor(routes.Name));
         Add(XdsResource.Of(ResourceType.Route, routes.Name, routes, budget) with { Traffic = Traffic });
+    }
 
     public void Add(Secret secret) => Add(XdsResource.Of(ResourceType.Secret, secret.Name, secret, budget));
 

@@ -130,28 +130,39 @@ public sealed class DeltaSessionTests
         Assert.Null(_session.Next());
     }
 
-    /// <summary>Bug: beside a faulty service, another could add clusters without end, until the proxy's request to reconnect was too long.</summary>
-    [Fact]
-    public void Clusters_that_are_gone_do_not_accumulate_while_a_part_is_missing()
+    /// <summary>
+    /// Bug: other services' long names, or ever new ones beside a faulty service, made a proxy's request to reconnect too long. Each round fills a
+    /// proxy's room with new clusters.
+    /// </summary>
+    [Theory]
+    [InlineData('a', 65)]
+    [InlineData('a', 1024)]
+    [InlineData('中', 339)]
+    public void Proxy_can_always_name_its_clusters_in_one_request(char letter, int length)
     {
-        var (held, heldMax) = (0, 0);
-        for (var round = 0; round < 100; round++)
+        var (reconnect, number) = (new DeltaRequest(), 0);
+        for (var round = 0; round < 5; round++)
         {
-            var resources = new ResourceSet(new RenderBudget(1 << 20));
-            foreach (var number in Enumerable.Range(100 * round, 100))
+            var budget = new RenderBudget(128 << 20);
+            var resources = new ResourceSet(budget);
+            while (budget.Spent < 64 << 20)
             {
-                resources.Add(new Cluster { Name = $"{number:D250}" });
+                resources.Add(new Cluster { Name = $"{number++}{new string(letter, length)}" });
             }
 
             _session.Offer(resources, isPartial: true);
             while (_session.Next() is { } response)
             {
-                heldMax = Math.Max(heldMax, held += response.Resources.Count - response.Removed.Count);
+                reconnect.InitialVersions.Add(
+                    response.Resources.ToDictionary(static it => it.Name, static it => it.Version)
+                );
+                response.Removed.ToList().ForEach(it => reconnect.InitialVersions.Remove(it));
+                reconnect.Subscribe.Clear();
+                reconnect.Subscribe.Add(reconnect.InitialVersions.Keys);
+                Assert.InRange(reconnect.CalculateSize(), 0, ReconnectRequest.LengthMax);
                 Answer(response);
             }
         }
-
-        Assert.InRange(heldMax, 4000, 5000);
     }
 
     [Fact]
