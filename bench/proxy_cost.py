@@ -10,7 +10,7 @@ import argparse, os, resource, selectors, signal, socket, statistics, subprocess
 sys.dont_write_bytecode = True
 if "INSIDE" not in os.environ:
     os.execvpe("unshare", ["unshare", "-n", sys.executable, *sys.argv], dict(os.environ, INSIDE="1"))
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.dirname(os.path.realpath(__file__))), "tests", "traffic"))
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.dirname(os.path.realpath(__file__))), "tests", "end-to-end", "traffic"))
 import traffic
 p = argparse.ArgumentParser(); p.add_argument("--quick", action="store_true"); p.add_argument("--profile", action="store_true"); p.add_argument("--ours"); p.add_argument("--envoy"); p.add_argument("agent"); a = p.parse_args()
 CONSUL, ENVOY = a.agent, a.envoy

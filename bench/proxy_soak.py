@@ -8,7 +8,7 @@ import argparse, collections, contextlib, io, itertools, os, shutil, sys, tempfi
 sys.dont_write_bytecode = True
 if "INSIDE" not in os.environ:
     os.execvpe("unshare", ["unshare", "-n", sys.executable, *sys.argv], dict(os.environ, INSIDE="1"))
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.dirname(os.path.realpath(__file__))), "tests", "traffic"))
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.dirname(os.path.realpath(__file__))), "tests", "end-to-end", "traffic"))
 import traffic
 
 binary, plot, minutes = os.path.abspath(sys.argv[1]), os.path.abspath(sys.argv[2]), float((sys.argv[3:] or [60])[0])

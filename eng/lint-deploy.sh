@@ -6,7 +6,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 compose() { docker-compose -f "$1" config --quiet; }
-dockerfile() { tests/Praetor.EndToEnd/node_modules/.bin/dockerfile-utils lint "$1"; }
+dockerfile() { tests/end-to-end/Praetor.EndToEnd/node_modules/.bin/dockerfile-utils lint "$1"; }
 unit() {
   # A root folder of its own, in which the unit's programs exist and the units of this machine do not.
   install -D /bin/true "$work/root/usr/bin/consul"

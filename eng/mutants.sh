@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Puts each defect of tests/mutants into a copy of HEAD, on purpose, and runs what must catch it. A patch names that itself:
-#   Simulation: ARGUMENTS   tests/Praetor.Simulation with these arguments, once for each such line; prints the seed and step at which it is caught
+# Puts each defect of tests/support/mutants into a copy of HEAD, on purpose, and runs what must catch it. A patch names that itself:
+#   Simulation: ARGUMENTS   tests/simulation/Praetor.Simulation with these arguments, once for each such line; prints the seed and step at which it is caught
 #   Tests: PROJECT CLASS    a class of unit tests
-#   Faults: SECONDS         real servers with this defect, whose clients' histories are checked (tests/Praetor.EndToEnd/Faults)
+#   Faults: SECONDS         real servers with this defect, whose clients' histories are checked (tests/end-to-end/Praetor.EndToEnd/Faults)
 # Fails if a defect survives, or if a patch no longer applies.
 # Usage: eng/mutants.sh [F0 F3 ...]
 set -euo pipefail
@@ -10,7 +10,7 @@ set -euo pipefail
 root=$(git -C "$(dirname "$0")" rev-parse --show-toplevel)
 names=("$@")
 if [ ${#names[@]} -eq 0 ]; then
-  mapfile -t names < <(cd "$root/tests/mutants" && ls -- *.patch | sed 's/\.patch$//')
+  mapfile -t names < <(cd "$root/tests/support/mutants" && ls -- *.patch | sed 's/\.patch$//')
 fi
 
 work=$(mktemp -d)
@@ -26,10 +26,10 @@ build() {
 }
 
 simulate() {
-  build tests/Praetor.Simulation
+  build tests/simulation/Praetor.Simulation
   local status=0
   # shellcheck disable=SC2086
-  dotnet run -c Release --no-build --project "$work/tests/Praetor.Simulation" -- $1 >"$work/run.log" 2>&1 || status=$?
+  dotnet run -c Release --no-build --project "$work/tests/simulation/Praetor.Simulation" -- $1 >"$work/run.log" 2>&1 || status=$?
   case $status in
     0)
       echo "$name: SURVIVED $1: $(head -n 1 "$work/run.log")"
@@ -47,8 +47,8 @@ simulate() {
 }
 
 run_tests() {
-  build "tests/$1"
-  if dotnet run -c Release --no-build --project "$work/tests/$1" -- -noColor -class "*$2" >"$work/run.log" 2>&1; then
+  build "tests/unit/$1"
+  if dotnet run -c Release --no-build --project "$work/tests/unit/$1" -- -noColor -class "*$2" >"$work/run.log" 2>&1; then
     echo "$name: SURVIVED $2"
     failed=1
   else
@@ -58,9 +58,9 @@ run_tests() {
 
 run_faults() {
   build src/Praetor
-  build tests/Praetor.EndToEnd
+  build tests/end-to-end/Praetor.EndToEnd
   PRAETOR_BINARY="$work/artifacts/bin/Praetor/release/praetor" PRAETOR_FAULT_SECONDS=$1 \
-    dotnet run -c Release --no-build --project "$work/tests/Praetor.EndToEnd" -- -noColor -class '*FaultTests' >"$work/run.log" 2>&1 || true
+    dotnet run -c Release --no-build --project "$work/tests/end-to-end/Praetor.EndToEnd" -- -noColor -class '*FaultTests' >"$work/run.log" 2>&1 || true
   if grep -q 'is not linearizable' "$work/run.log"; then
     echo "$name: caught by real servers: $(grep -m 1 -A 1 'is not linearizable' "$work/run.log" | tr -s ' \n' ' ')"
   else
@@ -75,7 +75,7 @@ git -C "$root" archive HEAD -- Directory.Build.props Directory.Packages.props gl
   tar -x -C "$work" -m
 
 for name in "${names[@]}"; do
-  patch="$root/tests/mutants/$name.patch"
+  patch="$root/tests/support/mutants/$name.patch"
   (cd "$work" && git apply --unsafe-paths "$patch")
   mapfile -t simulations < <(sed -n 's/^Simulation: //p' "$patch")
   tests=$(sed -n 's/^Tests: //p' "$patch")

@@ -44,7 +44,7 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     need /usr/share/doc/postgresql postgresql
     need /usr/lib/python3/dist-packages/consul python3-consul
     need script bsdutils
-    need_npm tests/Praetor.EndToEnd
+    need_npm tests/end-to-end/Praetor.EndToEnd
     # The OpenID provider of the console's tests.
     need_npm ui
     ;;
@@ -53,7 +53,7 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     need systemd-analyze systemd
     # It only recommends the Docker daemon, which is therefore not installed.
     need docker-compose docker-compose
-    need_npm tests/Praetor.EndToEnd
+    need_npm tests/end-to-end/Praetor.EndToEnd
     ;;
   template-partners)
     need nginx nginx-light

@@ -9,9 +9,9 @@ stage_quick() {
   once build
   local project
   # Two at a time: the longest test of a project often computes alone. Those with the longest tests begin.
-  for project in $(printf '%s\n' tests/Praetor.{Consensus,State,Server}.Tests tests/*.Tests tests/Praetor.Tidy | awk '!seen[$0]++'); do
+  for project in $(printf '%s\n' tests/unit/Praetor.{Consensus,State,Server}.Tests tests/unit/*.Tests tests/unit/Praetor.Tidy | awk '!seen[$0]++'); do
     while [ "$(jobs -rp | wc -l)" -ge 2 ]; do wait -n || true; done
-    xunit "${project#tests/}" -trait- Needs=Go &
+    xunit "${project#tests/unit/}" -trait- Needs=Go &
   done
   wait
   xunit Praetor.EndToEnd -trait Needs=Nothing
@@ -20,7 +20,7 @@ stage_quick() {
 stage_format() {
   dotnet tool restore >/dev/null
   check dotnet csharpier check .
-  for patch in tests/mutants/*.patch; do check git apply --check "$patch"; done
+  for patch in tests/support/mutants/*.patch; do check git apply --check "$patch"; done
 }
 
 # A build of its own, with a compiler process of its own, so that it can run beside other stages at a lower priority.
@@ -44,7 +44,7 @@ stage_go() {
   # These parts need no particular server to stay the leader, so a loaded machine only makes them slower.
   local parts="rpc removals client replay"
   [ "${PRAETOR_TESTS:-}" != full ] || parts=""
-  PARTS=$parts check tests/peer/prove.sh "$PRAETOR_BINARY"
+  PARTS=$parts check tests/end-to-end/peer/prove.sh "$PRAETOR_BINARY"
 }
 
 # The published executable under real clients, the golden replays and the field cases.
@@ -61,7 +61,7 @@ stage_end-to-end() {
   local bootstraps=(proxy-defaults-config ingress-gateway grpc-tls template)
   [ "${PRAETOR_TESTS:-}" != full ] || bootstraps=()
   if unshare --net true 2>/dev/null; then
-    check tests/bootstraps/run "$PRAETOR_BINARY" "${bootstraps[@]}"
+    check tests/recordings/bootstraps/run "$PRAETOR_BINARY" "${bootstraps[@]}"
   else
     echo "left out: this machine permits no network namespaces, in which Envoy's bootstraps are replayed"
   fi
@@ -75,10 +75,10 @@ stage_templates() {
   elif [ "${PRAETOR_TESTS:-}" = full ]; then
     eng/setup.sh template-partners
     PATH=$PWD/artifacts/programs/vault/bin:$PWD/artifacts/programs/nomad/bin:$PATH
-    check tests/templates/run "$PRAETOR_BINARY"
-    check tests/templates/programs.py "$PRAETOR_BINARY"
+    check tests/recordings/templates/run "$PRAETOR_BINARY"
+    check tests/recordings/templates/programs.py "$PRAETOR_BINARY"
   else
-    check tests/templates/run "$PRAETOR_BINARY" --quick --without vault --without nomad
+    check tests/recordings/templates/run "$PRAETOR_BINARY" --quick --without vault --without nomad
   fi
 }
 
@@ -91,9 +91,9 @@ stage_traffic() {
   elif [ "${PRAETOR_TESTS:-}" = full ]; then
     eng/setup.sh proxy-partners
     for program in consul traefik grpcurl; do PATH=$PWD/artifacts/programs/$program/bin:$PATH; done
-    check tests/traffic/run "$PRAETOR_BINARY"
+    check tests/end-to-end/traffic/run "$PRAETOR_BINARY"
   else
-    check tests/traffic/run "$PRAETOR_BINARY" -j 3 beyond intentions caller upstream-wrong-identity tcp-half-close http-messages http-own-answers \
+    check tests/end-to-end/traffic/run "$PRAETOR_BINARY" -j 3 beyond intentions caller upstream-wrong-identity tcp-half-close http-messages http-own-answers \
       http-odd-requests grpc websocket router-paths retry-on-status resolver-failover ingress-hosts terminating-tls api-gateway-tls \
       normalization-settings pages-and-causes refuses-what-it-lacks deny-ends-open-traffic without peering-http peering-through-gateways
   fi
@@ -104,12 +104,12 @@ stage_packages() {
   published
   eng/package.sh artifacts/publish
   if unshare --mount true 2>/dev/null; then
-    check tests/packages/deb.sh artifacts/publish/praetor_*.deb
+    check tests/end-to-end/packages/deb.sh artifacts/publish/praetor_*.deb
   else
     echo "left out: this machine permits no mounts, on which the package is installed"
   fi
   if unshare --net ip link add probe type veth 2>/dev/null; then
-    check tests/packages/entrypoint.sh "$PRAETOR_BINARY"
+    check tests/end-to-end/packages/entrypoint.sh "$PRAETOR_BINARY"
   else
     echo "left out: this machine permits no network namespace, in which the container's entry point runs"
   fi
@@ -150,7 +150,7 @@ stage_walkthroughs() {
     return
   fi
   ip netns del praetor-probe
-  for walk in tests/walkthroughs/*.sh; do
+  for walk in tests/end-to-end/walkthroughs/*.sh; do
     [ "${walk##*/}" != lib.sh ] || continue
     echo "= ${walk##*/}"
     check "$walk"
@@ -170,7 +170,7 @@ stage_containers() {
     mmdebstrap --quiet --variant=essential --include=apt,ca-certificates,tini,passwd bookworm "$run/debian.tar"
     mv "$run/debian.tar" "$PRAETOR_BASE"
   fi
-  for case in tests/containers/[0-9]*; do
+  for case in tests/end-to-end/containers/[0-9]*; do
     echo "= ${case##*/}"
     check python3 -B "$case" "$PRAETOR_BINARY"
   done
@@ -185,7 +185,7 @@ stage_hunts() {
   for hunt in "disk --seeds 10000" "raft --seeds 1000" "restore --seeds 1000" "catch-up --seeds 100" "peering --seeds 100" "members --seeds 2000" "gossip-fuzz --count 1000000"; do
     echo "= $hunt"
     # shellcheck disable=SC2086
-    check dotnet run -c Release --project tests/Praetor.Simulation -- --scenario $hunt
+    check dotnet run -c Release --project tests/simulation/Praetor.Simulation -- --scenario $hunt
   done
 }
 
@@ -211,7 +211,7 @@ published() {
 partner() {
   export PRAETOR_PEER="$PWD/artifacts/peer/peer"
   mkdir -p artifacts/peer
-  once tests/peer/build.sh "$PRAETOR_PEER"
+  once tests/end-to-end/peer/build.sh "$PRAETOR_PEER"
 }
 
 # check COMMAND...: counts as one test.

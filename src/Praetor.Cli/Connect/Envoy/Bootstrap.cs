@@ -6,7 +6,7 @@ namespace Praetor.Cli.Connect.Envoy;
 
 /// <summary>
 /// The file with which Envoy starts: who it is, where it gets the rest of its configuration, and how it reports. It is built as data, so no value can
-/// change the structure around it. tests/bootstraps has what Consul writes.
+/// change the structure around it. tests/recordings/bootstraps has what Consul writes.
 /// </summary>
 internal static class Bootstrap
 {

@@ -1,0 +1,114 @@
+using Praetor.Agent.Diagnosis;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Diagnosis;
+using Xunit;
+
+namespace Praetor.Agent.Tests.Diagnosis;
+
+/// <summary>The limits of the findings. tests/end-to-end/walkthroughs/status.sh plants the faults in a real cluster.</summary>
+public sealed class ClusterFindingsTests
+{
+    private static readonly DateTimeOffset Now = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
+
+    [Theory]
+    [InlineData(3, 3, 0, "")]
+    [InlineData(3, 3, 1, "critical server-down, warning quorum")]
+    [InlineData(2, 3, 0, "warning quorum")]
+    [InlineData(4, 5, 0, "warning quorum")]
+    [InlineData(5, 3, 1, "critical server-down")]
+    [InlineData(1, 1, 1, "critical no-server, critical server-down")]
+    public void Missing_server_is_found_also_after_autopilot_has_removed_it(
+        int voters,
+        int expected,
+        int down,
+        string kinds
+    )
+    {
+        var status = Cluster(voters, (it, place) => place < voters - down ? it : it with { Failure = "refused" });
+
+        Assert.Equal(kinds, KindsOf(status with { VotersExpected = expected }));
+    }
+
+    [Theory]
+    [InlineData(255, 1000, "critical disk")]
+    [InlineData(999, 10_000, "warning disk")]
+    [InlineData(1000, 10_000, "")]
+    [InlineData(20_000, 1_000_000, "")]
+    public void Disk_is_judged_by_share_and_by_size(long freeMebibytes, long mebibytes, string kinds) =>
+        Assert.Equal(
+            kinds,
+            KindsOf(WithLeaderReport(new() { DiskBytes = mebibytes << 20, DiskBytesFree = freeMebibytes << 20 }))
+        );
+
+    [Theory]
+    [InlineData(120, "")]
+    [InlineData(121, "warning backup")]
+    public void Backup_is_overdue_after_two_intervals(int minutesAgo, string kinds)
+    {
+        var report = new AgentReport
+        {
+            Ended = GoTime.From(Now),
+            LastBackup = GoTime.From(Now.AddMinutes(-minutesAgo)),
+            BackupInterval = GoDuration.FromSeconds(3600),
+        };
+
+        Assert.Equal(kinds, KindsOf(WithLeaderReport(report)));
+    }
+
+    /// <summary>Bug: a cluster was called healthy while the disk of a follower hung.</summary>
+    [Fact]
+    public void Server_that_answers_but_falls_behind_does_not_count_for_the_quorum() =>
+        Assert.Equal(
+            "warning quorum, warning server-behind",
+            KindsOf(Cluster(3, static (it, place) => place == 2 ? it with { EntriesBehind = 1500 } : it))
+        );
+
+    [Fact]
+    public void Asking_agent_is_named_if_all_other_clocks_agree()
+    {
+        var status = Cluster(
+            3,
+            static (it, place) => it with { ClockOffset = GoDuration.FromSeconds(place == 0 ? 0 : 90) }
+        );
+
+        Assert.Equal("The clock of s0 is 90 s behind the others", Assert.Single(ClusterFindings.Of(status)).Problem);
+    }
+
+    [Theory]
+    [InlineData(0, 0)]
+    [InlineData(4, 0)]
+    [InlineData(14, 10)]
+    [InlineData(-10, -10)]
+    public void Time_on_the_network_is_not_taken_for_an_offset(int beganSecond, int offsetSeconds)
+    {
+        var began = Now.AddSeconds(beganSecond);
+        var report = new AgentReport { Began = GoTime.From(began), Ended = GoTime.From(began.AddSeconds(1)) };
+
+        Assert.Equal(
+            GoDuration.FromSeconds(offsetSeconds),
+            ClusterSurvey.OffsetOf(report, Now, TimeSpan.FromSeconds(5))
+        );
+    }
+
+    private static ClusterStatus WithLeaderReport(AgentReport report) =>
+        Cluster(3, (it, _) => it.Leader ? it with { Report = report } : it);
+
+    private static ClusterStatus Cluster(int voters, Func<AgentStatus, int, AgentStatus> change)
+    {
+        var servers = Enumerable
+            .Range(0, voters)
+            .Select(static it => new AgentStatus
+            {
+                Node = $"s{it}",
+                Server = true,
+                Voter = true,
+                Leader = it == 0,
+                Report = new(),
+            });
+        return new ClusterStatus { Voters = voters, Agents = [.. servers.Select(change)] };
+    }
+
+    private static string KindsOf(ClusterStatus status) =>
+        string.Join(", ", ClusterFindings.Of(status).Select(static it => $"{it.Severity} {it.Kind}"));
+}

@@ -1,0 +1,164 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using Praetor.Cli.Tests.Running;
+using Xunit;
+
+namespace Praetor.Cli.Tests.Connect;
+
+/// <summary>What the recordings in tests/recordings/bootstraps do not show: keys together, wrong values, and values that try to change the structure.</summary>
+public sealed class EnvoyCommandTests
+{
+    private const string Token = "secret-of-the-proxy";
+
+    [Fact]
+    public async Task Listeners_share_one_cluster_that_leads_to_the_admin_address()
+    {
+        var resources = (
+            await BootstrapAsync(
+                """{"envoy_prometheus_bind_addr":":1","envoy_stats_bind_addr":"[::]:2","envoy_ready_bind_addr":"10.0.0.1:3"}""",
+                "-admin-bind=127.0.0.2:19001"
+            )
+        )["static_resources"]!;
+
+        Assert.Equal(["local_agent", "self_admin"], Each(resources["clusters"], static it => it["name"]));
+        Assert.Contains("127.0.0.2", resources["clusters"]![1]!.ToJsonString(), StringComparison.Ordinal);
+        Assert.Equal(
+            ["0.0.0.0", "::", "10.0.0.1"],
+            Each(resources["listeners"], static it => it["address"]!["socket_address"]!["address"])
+        );
+    }
+
+    [Fact]
+    public async Task Collector_does_not_slow_down_other_sinks()
+    {
+        var bootstrap = await BootstrapAsync(
+            """{"envoy_hcp_metrics_bind_socket_dir":"/run/","envoy_dogstatsd_url":"udp://${HOST_IP}:8125"}"""
+        );
+
+        Assert.Equal(2, bootstrap["stats_sinks"]!.AsArray().Count);
+        Assert.Contains("10.1.2.3", bootstrap["stats_sinks"]![0]!.ToJsonString(), StringComparison.Ordinal);
+        Assert.Null(bootstrap["stats_flush_interval"]);
+    }
+
+    [Fact]
+    public async Task Tag_of_the_user_replaces_ours()
+    {
+        var bootstrap = await BootstrapAsync("""{"envoy_stats_tags":["canary","local_cluster=a=b"]}""");
+
+        var tags = Each(bootstrap["stats_config"]!["stats_tags"], static it => $"{it["tag_name"]} {it["fixed_value"]}");
+        Assert.Equal(["canary 1", "local_cluster a=b"], tags.Take(2));
+        Assert.DoesNotContain("local_cluster web", tags);
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("""{"stats_flush_interval":"{{.StatsFlushInterval}}"}""")]
+    public async Task Value_of_a_key_cannot_add_members(string template)
+    {
+        const string Value = "1s\",\"tracing\":\"x";
+        var config = new JsonObject { ["envoy_stats_flush_interval"] = Value, ["envoy_bootstrap_json_tpl"] = template };
+
+        var bootstrap = await BootstrapAsync(config.ToJsonString());
+
+        Assert.Equal(Value, (string?)bootstrap["stats_flush_interval"]);
+        Assert.Null(bootstrap["tracing"]);
+    }
+
+    [Fact]
+    public async Task Key_in_another_case_has_no_effect() =>
+        Assert.Null((await BootstrapAsync("""{"Envoy_Tracing_JSON":"{}"}"""))["tracing"]);
+
+    [Fact]
+    public async Task Template_gets_the_parts_that_the_keys_make()
+    {
+        var config = new JsonObject
+        {
+            ["envoy_stats_bind_addr"] = ":1",
+            ["envoy_extra_static_clusters_json"] = """{"name":"a"},{"name":"b"}""",
+            ["envoy_bootstrap_json_tpl"] =
+                """{"c":[{{.StaticClustersJSON}}],"t":"{{if not .AgentTLS}}{{.Token}}{{end}}"}""",
+        };
+
+        var bootstrap = await BootstrapAsync(config.ToJsonString());
+
+        Assert.Equal(["a", "b", "self_admin"], Each(bootstrap["c"], static it => it["name"]));
+        Assert.Equal(Token, (string?)bootstrap["t"]);
+    }
+
+    [Theory]
+    [InlineData("envoy_statsd_url", "$CONSUL_HTTP_TOKEN")]
+    [InlineData("envoy_statsd_url", "tcp://10.0.0.1:1")]
+    [InlineData("envoy_prometheus_bind_addr", "9102")]
+    [InlineData("envoy_tracing_json", "{},{}")]
+    [InlineData("envoy_tracing_json", """{"a":1,"a":2}""")]
+    [InlineData("envoy_tracing_json", """{"a":"\ud800"}""")]
+    [InlineData("envoy_extra_static_clusters_json", """{}],"admin":[{}""")]
+    [InlineData("envoy_extra_static_listeners_json", "null")]
+    [InlineData("envoy_bootstrap_json_tpl", "{{.Missing}}")]
+    [InlineData("envoy_bootstrap_json_tpl", "{")]
+    public async Task Wrong_key_is_named_and_the_token_is_not(string key, string value)
+    {
+        var run = await RunAsync(new JsonObject { [key] = value }.ToJsonString());
+
+        Assert.Equal((1, ""), (run.Exit, run.Output));
+        Assert.Contains(key, run.Error, StringComparison.Ordinal);
+        Assert.DoesNotContain(Token, run.Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("-register", "only be used for gateways")]
+    [InlineData("-gateway=mesh -expose-servers", "requires -gateway=mesh and -register")]
+    [InlineData("-gateway=api -mesh-gateway", "cannot be used with -gateway")]
+    [InlineData("-gateway=mesh -register -address=192.0.2.1:1", "will not be bindable")]
+    [InlineData("-gateway=mesh -register -admin-bind=x", "-admin-bind")]
+    [InlineData("-envoy-ready-bind-address=127.0.0.1", "-envoy-ready-bind-port")]
+    [InlineData("-prometheus-cert-file=a", "-prometheus-key-file")]
+    [InlineData("-grpc-addr=https://127.0.0.1:1 -grpc-ca-file=/dev/null", "has no certificate")]
+    public async Task Wrong_flags_are_refused_before_any_request(string flags, string expected)
+    {
+        var run = await RunAsync("{}", flags.Split(' '));
+
+        Assert.Contains(expected, run.Error, StringComparison.Ordinal);
+        Assert.Single(run.Agent.Missing);
+    }
+
+    [Theory]
+    [InlineData("-sidecar-for=WEB", "IDs: a, b")]
+    [InlineData("-gateway=mesh", "IDs: c, d")]
+    [InlineData("-gateway=ingress", "No ingress-gateway registered")]
+    public async Task Choice_must_name_one_proxy(string flag, string expected)
+    {
+        const string Services = """
+            {"a":{"ID":"a","Kind":"connect-proxy","Proxy":{"DestinationServiceID":"web"}},"c":{"ID":"c","Kind":"mesh-gateway"},
+             "b":{"ID":"b","Kind":"connect-proxy","Proxy":{"DestinationServiceID":"web"}},"d":{"ID":"d","Kind":"mesh-gateway"}}
+            """;
+
+        var run = await CliRun.OfAsync(
+            ["connect", "envoy", flag],
+            [new("GET /v1/agent/services", HttpStatusCode.OK, Services)]
+        );
+
+        Assert.Contains(expected, run.Error, StringComparison.Ordinal);
+    }
+
+    private static List<string?> Each(JsonNode? list, Func<JsonNode, JsonNode?> member) =>
+        [.. list!.AsArray().Select(it => (string?)member(it!))];
+
+    private static async Task<JsonNode> BootstrapAsync(string config, params string[] flags)
+    {
+        var run = await RunAsync(config, flags);
+        Assert.Equal("", run.Error);
+        return JsonNode.Parse(run.Output)!;
+    }
+
+    private static Task<CliRun> RunAsync(string config, params string[] flags)
+    {
+        var service =
+            $$"""{"Kind":"connect-proxy","Datacenter":"dc1","Proxy":{"DestinationServiceName":"web","Config":{{config}} } }""";
+        return CliRun.OfAsync(
+            ["connect", "envoy", "-bootstrap", "-proxy-id=p", "-grpc-addr=127.0.0.1:8502", .. flags],
+            [new("GET /v1/agent/service/p", HttpStatusCode.OK, service)],
+            new Dictionary<string, string> { ["CONSUL_HTTP_TOKEN"] = Token, ["HOST_IP"] = "10.1.2.3" }
+        );
+    }
+}

@@ -1,0 +1,35 @@
+using Praetor.Cli.Tests.Running;
+using Xunit;
+
+namespace Praetor.Cli.Tests.Connect;
+
+/// <summary>What the rules do to traffic is tested in tests/end-to-end/walkthroughs/redirect-traffic.sh.</summary>
+public sealed class RedirectTrafficTests
+{
+    [Theory]
+    [InlineData("-proxy-uid=", "-proxy-uid is required")]
+    [InlineData("-proxy-inbound-port=0", "either -proxy-id or -proxy-inbound-port")]
+    [InlineData("-proxy-id=p", "cannot be provided together")]
+    [InlineData("-proxy-outbound-port=65536", "invalid value")]
+    [InlineData("-exclude-uid=1; flush ruleset", "invalid value")]
+    [InlineData("-exclude-inbound-port=1\n", "invalid value")]
+    [InlineData("-exclude-outbound-port=1 -j ACCEPT", "invalid value")]
+    [InlineData("-exclude-outbound-cidr=::/0", "invalid value")]
+    [InlineData("-consul-dns-ip=example.com", "invalid value")]
+    [InlineData("-firewall=pf", "-firewall must be")]
+    public async Task Wrong_value_reaches_no_firewall(string flag, string expected)
+    {
+        // The namespace does not exist, so a failure of this test changes no rules.
+        var run = await CliRun.OfAsync([
+            "connect",
+            "redirect-traffic",
+            "-netns=/none",
+            "-proxy-uid=1",
+            "-proxy-inbound-port=2",
+            flag,
+        ]);
+
+        Assert.Contains(expected, run.Error, StringComparison.Ordinal);
+        Assert.Equal(1, run.Exit);
+    }
+}

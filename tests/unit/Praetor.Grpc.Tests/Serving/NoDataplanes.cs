@@ -1,0 +1,28 @@
+using Praetor.Links;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Grpc.Tests.Serving;
+
+/// <summary>For servers in tests that no dataplane calls. tests/end-to-end/field/171-dataplanes-are-served makes those calls.</summary>
+internal sealed class NoDataplanes : IDataplaneCalls
+{
+    public ValueTask<RpcError?> DenialOfFeaturesAsync(string token, CancellationToken cancellationToken) =>
+        throw new NotSupportedException();
+
+    public IAsyncEnumerable<RpcResult<IndexedCARoots>> WatchRootsAsync(
+        string token,
+        CancellationToken cancellationToken
+    ) => throw new NotSupportedException();
+
+    public IAsyncEnumerable<RpcResult<IReadOnlyList<ReadyServer>>> WatchServersAsync(
+        string token,
+        CancellationToken cancellationToken
+    ) => throw new NotSupportedException();
+
+    public ValueTask<RpcResult<CatalogProxy>> FindProxyAsync(
+        string token,
+        (string Node, string Id) instance,
+        CancellationToken cancellationToken
+    ) => throw new NotSupportedException();
+}
