@@ -170,7 +170,7 @@ stage_containers() {
     mmdebstrap --quiet --variant=essential --include=apt,ca-certificates,tini,passwd bookworm "$run/debian.tar"
     mv "$run/debian.tar" "$PRAETOR_BASE"
   fi
-  for case in tests/end-to-end/containers/[0-9]*; do
+  for case in tests/end-to-end/containers/*[^y]; do
     echo "= ${case##*/}"
     check python3 -B "$case" "$PRAETOR_BINARY"
   done

@@ -6,7 +6,7 @@ namespace Praetor.Rpc.Port;
 /// <summary>Lets the reads and writes of one socket complete without the thread pool, which requests can fill for seconds.</summary>
 /// <remarks>
 /// .NET's public switch for this applies to all sockets of the process, and one long request would then stop all others. The property for one
-/// socket is internal, and kept for callers like this one. The field case <c>raft-without-the-pool</c> fails if a new runtime changes it. Windows has no such property.
+/// socket is internal, and kept for callers like this one. The field case <c>busy-thread-pool-does-not-stall-raft</c> fails if a new runtime changes it. Windows has no such property.
 /// </remarks>
 internal static class InlineCompletions
 {

@@ -14,7 +14,7 @@ if "CONTROL_GROUP" not in os.environ:
         os.rmdir(folder)
     sys.exit(ended.returncode)
 
-sys.path.append(f"{ROOT}/tests/end-to-end/field")
+sys.path.append(f"{ROOT}/tests/end-to-end/field/lib")
 from field import *
 
 HOST = "192.0.2.10"

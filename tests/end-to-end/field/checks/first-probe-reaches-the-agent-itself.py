@@ -1,0 +1,9 @@
+"""People let an agent check its own API. Expected: no first probe is refused because the agent does not listen yet.
+First probes are spread over the interval, so among many checks some are due at once."""
+from field import *
+
+checks = [{"id": f"own{n}", "name": "own", "tcp": f"{address(0)}:8500", "interval": "1s", "status": "passing"} for n in range(300)]
+a = Agent(config={"checks": checks})
+check(until(lambda: all(it["Output"] for it in a.get("/v1/agent/checks").json.values())), "every check has probed")
+check("connection refused" not in a.output(), "none was refused", a.output()[-500:])
+done()

@@ -1,0 +1,60 @@
+"""A cluster that used `init`, `join`, an order and all of the journal writes only log entries that Consul 1.16 applies or skips, and only Consul's records into an archive."""
+import glob, io, struct, tarfile
+
+from machines import *
+from msgpack import unpack_all
+
+# The types that Consul 1.16 applies from its log, and those that it restores from a snapshot.
+APPLIED = {*range(10), 11, 12, 13, *range(17, 29), 30, 31, *range(35, 44)}
+RESTORED = {0, 2, 3, 5, 6, 7, 9, *range(12, 18), 19, 22, 23, 25, 27, *range(29, 34), 35, 38, 40, 42}
+SAFE_TO_SKIP, CONFIG_ENTRY, JOURNAL = 128, 22, 63
+
+
+def commands():
+    """The extensions and data of each command; docs/internals/raft.md has the format."""
+    for segment in glob.glob(f"{agent.data}/raft/log/*"):
+        raw = open(segment, "rb").read()
+        at = raw.find(b"PREC")
+        while raw[at:at + 4] == b"PREC":
+            length, extensions = struct.unpack_from("<II", raw, at + 8)
+            if raw[at + 40] == 0:
+                yield raw[at + 56:at + 56 + extensions], raw[at + 56 + extensions:at + 56 + length]
+            at += 56 + length
+
+
+agent, worker = Machine(0, "s1"), Machine(1, "worker")
+_, for_clients = agent.init()
+check((got := worker.set_up("join", for_clients)).returncode == 0, "a client agent joins", got.err)
+worker.start()
+agent.manage("PUT", "/v1/praetor/order", {"Action": "start-maintenance", "Node": worker.node})
+check(until(lambda: "_node_maintenance" in str(agent.manage("GET", "/v1/health/node/worker"))), "it carries out an order")
+ada = agent.token('key_prefix "" { policy = "write" }')
+agent.manage("PUT", "/v1/praetor/journal/prefixes", {"Keep": ["app/"]})
+for key, value in (("app/a", "former-value"), ("app/a", "2"), ("app/b", "purged-value"), ("app/b", "2"), ("other", "unnamed-value")):
+    agent.put(f"/v1/kv/{key}", value, headers=header(ada))
+agent.manage("DELETE", "/v1/praetor/journal/kv/app/b")
+agent.manage("PUT", "/v1/catalog/register", {"Node": "box", "Address": "10.0.0.1", "Service": {"Service": "db"}})
+agent.manage("PUT", "/v1/config", {"Kind": "service-defaults", "Name": "db", "Protocol": "http"})
+until(lambda: agent.put("/v1/connect/intentions/exact?source=web&destination=db", {"Action": "deny"}, headers=ROOT).status == 200)
+authored = {it["Kind"] for it in agent.manage("GET", "/v1/praetor/journal")["Events"] if "AccessorID" in it}
+check(authored >= {"token", "policy", "journal", "key", "node", "service", "config-entry", "intention"}, "each kind of write has its author", authored)
+archive = agent.get("/v1/snapshot", headers=ROOT).body
+agent.stop(signal.SIGKILL)
+
+log = list(commands())
+check({data[0] for _, data in log if data[0] & ~SAFE_TO_SKIP not in APPLIED} == {JOURNAL | SAFE_TO_SKIP}, "the one type of our own is safe to skip")
+check(not any(extensions for extensions, _ in log), "no entry has extensions, which Consul would take for a part of a command")
+for _, data in log:
+    if b"AuthorID" in data:
+        [record] = unpack_all(data[1:])
+        _, fields = unpack_all(record) if data[0] == CONFIG_ENTRY else (None, record)
+        check(len(fields["AuthorID"]) == 36, f"a command of type {data[0]} is one well-formed map, with one more field")
+
+state = tarfile.open(fileobj=io.BytesIO(archive)).extractfile("state.bin").read()
+types = set(unpack_all(state)[1::2])
+check({0, 2, 17, 22, 31} <= types <= RESTORED, "the archive has only Consul's types of records", types)
+check(b"former-value" not in state and b"AuthorID" not in state, "the archive has nothing of the past")
+saved = open(f"{agent.data}/raft/journal.bin", "rb").read()
+check(b"former-value" in saved, "the server's own file has the past")
+check(not [it for it in ("purged-value", "unnamed-value", ada["SecretID"], "PRIVATE KEY") if it.encode() in saved], "that file has no secrets")
+done()
