@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Tests the web console: lint, types, unit tests, that ui/dist is what the sources build, and Chromium against real agents.
-# Ends with a line `console: N ok, N not ok`, which eng/test.sh adds to its counts. Run `eng/setup.sh console` first.
+# Ends with a line `N passed, N failed`, which eng/test.sh adds to its counts. Run `eng/setup.sh console` first.
 #
 #   PRAETOR_BINARY   the agent, with the console embedded; the debug build by default
 set -euo pipefail
@@ -45,5 +45,5 @@ suite "$scratch/unit.json" '[.numPassedTests, .numTotalTests - .numPassedTests]'
 suite "$scratch/e2e.json" '.stats | [.expected, .unexpected + .flaky + .skipped]' \
   env PLAYWRIGHT_JSON_OUTPUT_FILE="$scratch/e2e.json" npm run -s e2e -- --reporter list,json
 
-echo "console: $passed ok, $failed not ok"
+echo "$passed passed, $failed failed"
 [ "$failed" -eq 0 ]

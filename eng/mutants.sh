@@ -1,92 +1,93 @@
 #!/usr/bin/env bash
-# Puts each defect of tests/support/mutants into a copy of HEAD, on purpose, and runs what must catch it. A patch names that itself:
-#   Simulation: ARGUMENTS   tests/simulation/Praetor.Simulation with these arguments, once for each such line; prints the seed and step at which it is caught
-#   Tests: PROJECT CLASS    a class of unit tests
-#   Faults: SECONDS         real servers with this defect, whose clients' histories are checked (tests/end-to-end/Praetor.EndToEnd/Faults)
-# Fails if a defect survives, or if a patch no longer applies.
-# Usage: eng/mutants.sh [F0 F3 ...]
+# Puts each defect of tests/support/mutants into a copy of HEAD, and runs the tests that must find it. Each patch names those tests:
+#
+#   Tests: PROJECT CLASS    a class of unit tests, which `eng/test.sh` also runs
+#   Simulation: ARGUMENTS   Praetor.Simulation with these arguments; the output names the seed and the step that found the defect
+#   Faults: SECONDS         real servers under faults, whose clients' histories must be linearizable (Praetor.EndToEnd/Faults)
+#
+# A patch changes the bodies of methods in one project of src/. Only that project is compiled again.
+# The last line is `N passed, N failed`. A test fails if the defect survives it.
+#
+# Usage: eng/mutants.sh [NAME...]    for example: eng/mutants.sh F0 P3
 set -euo pipefail
+cd "$(dirname "$0")/.."
 
-root=$(git -C "$(dirname "$0")" rev-parse --show-toplevel)
-names=("$@")
-if [ ${#names[@]} -eq 0 ]; then
-  mapfile -t names < <(cd "$root/tests/support/mutants" && ls -- *.patch | sed 's/\.patch$//')
-fi
+patches=("$PWD"/tests/support/mutants/*.patch)
+if [ $# -gt 0 ]; then mapfile -t patches < <(printf "$PWD/tests/support/mutants/%s.patch\n" "$@"); fi
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
+git archive HEAD | tar -x -m -C "$work"
+cd "$work"
+passed=0
 failed=0
 
 build() {
-  if ! dotnet build -c Release "$work/$1" -p:TreatWarningsAsErrors=false --nologo -v quiet -clp:ErrorsOnly >"$work/build.log" 2>&1; then
-    cat "$work/build.log"
-    echo "$name: does not build" >&2
-    exit 2
+  dotnet build "$@" -p:TreatWarningsAsErrors=false -v quiet -clp:ErrorsOnly >build.log 2>&1 && return
+  cat build.log
+  echo "The build failed: dotnet build $*" >&2
+  exit 2
+}
+
+# projects_of PATCH: the directories of the projects whose programs run for this mutant.
+projects_of() {
+  sed -nE -e 's|^Tests: ([^ ]+) .*|tests/unit/\1|p' -e 's|^Simulation: .*|tests/simulation/Praetor.Simulation|p' \
+    -e 's|^Faults: .*|src/Praetor\ntests/end-to-end/Praetor.EndToEnd|p' "$1"
+}
+
+# mutated PROJECT: copies the project's build output, puts the defective assembly into the copy, and prints the copy's directory.
+mutated() {
+  local copy=$work/artifacts/bin/$1/mutant
+  rm -rf "$copy"
+  cp -r "artifacts/bin/$1/debug" "$copy"
+  cp "artifacts/bin/$changed/debug/$changed.dll" "$copy/"
+  echo "$copy"
+}
+
+# expect_failure PATTERN COMMAND...: the defect is found if the command fails and prints a line that matches the pattern.
+expect_failure() {
+  if ! "${@:2}" >run.log 2>&1 && grep -qE -- "$1" run.log; then
+    echo "$name: found by $(grep -m 1 -E -- "$1" run.log | sed 's/^ *//' | cut -c 1-200)"
+    passed=$((passed + 1))
+  else
+    tail -n 20 run.log
+    echo "[FAIL] $name survived: ${*:2}"
+    failed=$((failed + 1))
   fi
 }
 
-simulate() {
-  build tests/simulation/Praetor.Simulation
-  local status=0
-  # shellcheck disable=SC2086
-  dotnet run -c Release --no-build --project "$work/tests/simulation/Praetor.Simulation" -- $1 >"$work/run.log" 2>&1 || status=$?
-  case $status in
-    0)
-      echo "$name: SURVIVED $1: $(head -n 1 "$work/run.log")"
-      failed=1
-      ;;
-    1)
-      echo "$name: caught at $(head -n 1 "$work/run.log" | sed 's/^FAILED //')"
-      ;;
-    *)
-      cat "$work/run.log"
-      echo "$name: the simulation ended with $status" >&2
-      exit 2
-      ;;
+# run_test KIND ARGUMENTS...: runs one line of a patch's header.
+run_test() {
+  case $1 in
+  Tests:) expect_failure '\[FAIL\]' dotnet "$(mutated "$2")/$2.dll" -noColor -stopOnFail -trait- Needs=Go -class "*$3" ;;
+  Simulation:) expect_failure '^FAILED ' dotnet "$(mutated Praetor.Simulation)/Praetor.Simulation.dll" "${@:2}" ;;
+  Faults:)
+    expect_failure 'is not linearizable' env PRAETOR_BINARY="$(mutated Praetor)/praetor" PRAETOR_FAULT_SECONDS="$2" \
+      dotnet artifacts/bin/Praetor.EndToEnd/debug/Praetor.EndToEnd.dll -noColor -class '*FaultTests'
+    ;;
   esac
 }
 
-run_tests() {
-  build "tests/unit/$1"
-  if dotnet run -c Release --no-build --project "$work/tests/unit/$1" -- -noColor -class "*$2" >"$work/run.log" 2>&1; then
-    echo "$name: SURVIVED $2"
-    failed=1
-  else
-    echo "$name: caught by $(grep -m 1 -o "$2[^ ]*" "$work/run.log")"
-  fi
-}
+echo "Building the tests without defects. This takes a few minutes."
+{
+  echo '<Solution>'
+  for patch in "${patches[@]}"; do projects_of "$patch"; done | sort -u | sed -E 's|.*/(.*)|<Project Path="&/\1.csproj" />|'
+  echo '</Solution>'
+} >Mutants.slnx
+build Mutants.slnx
 
-run_faults() {
-  build src/Praetor
-  build tests/end-to-end/Praetor.EndToEnd
-  PRAETOR_BINARY="$work/artifacts/bin/Praetor/release/praetor" PRAETOR_FAULT_SECONDS=$1 \
-    dotnet run -c Release --no-build --project "$work/tests/end-to-end/Praetor.EndToEnd" -- -noColor -class '*FaultTests' >"$work/run.log" 2>&1 || true
-  if grep -q 'is not linearizable' "$work/run.log"; then
-    echo "$name: caught by real servers: $(grep -m 1 -A 1 'is not linearizable' "$work/run.log" | tr -s ' \n' ' ')"
-  else
-    tail -n 40 "$work/run.log"
-    echo "$name: SURVIVED $1 s of faults"
-    failed=1
-  fi
-}
-
-# One folder for all, in which only the files of a patch change: only what depends on them is built again.
-git -C "$root" archive HEAD -- Directory.Build.props Directory.Packages.props global.json .editorconfig eng src tests |
-  tar -x -C "$work" -m
-
-for name in "${names[@]}"; do
-  patch="$root/tests/support/mutants/$name.patch"
-  (cd "$work" && git apply --unsafe-paths "$patch")
-  mapfile -t simulations < <(sed -n 's/^Simulation: //p' "$patch")
-  tests=$(sed -n 's/^Tests: //p' "$patch")
-  faults=$(sed -n 's/^Faults: //p' "$patch")
-  for simulation in "${simulations[@]}"; do
-    simulate "$simulation"
+for patch in "${patches[@]}"; do
+  name=$(basename "$patch" .patch)
+  changed=$(sed -nE 's|^\+\+\+ b/src/([^/]+)/.*|\1|p' "$patch" | sort -u)
+  git apply "$patch"
+  build "src/$changed" --no-restore --no-dependencies
+  mapfile -t lines < <(grep -E '^(Tests|Simulation|Faults): ' "$patch")
+  for line in "${lines[@]:?names no test}"; do
+    # shellcheck disable=SC2086
+    run_test $line
   done
-  # shellcheck disable=SC2086
-  [ -z "$tests" ] || run_tests $tests
-  [ -z "$faults" ] || run_faults "$faults"
-  (cd "$work" && git apply --unsafe-paths --reverse "$patch")
+  git apply --reverse "$patch"
 done
 
-exit $failed
+echo "$passed passed, $failed failed"
+[ "$failed" -eq 0 ]

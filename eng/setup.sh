@@ -3,6 +3,8 @@
 #
 #   eng/setup.sh GROUP...    native, go, clients, template-partners, deploy, packages, containers, console, other-tools, consul, mesh, s3, firewalls, clocks
 set -euo pipefail
+# Stages run beside each other, and only one of them can install at a time.
+[ -n "${PRAETOR_SETUP_LOCKED:-}" ] || PRAETOR_SETUP_LOCKED=1 exec flock --close "$0" "$0" "$@"
 cd "$(dirname "$0")/.."
 
 missing=()
@@ -31,6 +33,7 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     ;;
   clients)
     need dig bind9-dnsutils
+    need openssl openssl
     need unbound unbound
     need dnsmasq dnsmasq-base
     need strace strace

@@ -1,129 +1,103 @@
 #!/usr/bin/env bash
-# The stages of the tests, a function stage_NAME each. eng/test.sh calls this file with one name, and sums up what the stages count.
+# The stages of the tests. Each stage is a function stage_NAME. eng/test.sh calls this file with one name, and adds up the counts.
+# Stages run beside each other, so they must not share ports. A stage that lacks a program or a permission fails.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 run=${PRAETOR_RUN:?call eng/test.sh STAGE}
+network=()
 
 # Unit tests with a slice of each simulation, the repository's own rules, and three real servers with a client agent.
 stage_quick() {
   once build
   local project
-  # Two at a time: the longest test of a project often computes alone. Those with the longest tests begin.
-  for project in $(printf '%s\n' tests/unit/Praetor.{Consensus,State,Server}.Tests tests/unit/*.Tests tests/unit/Praetor.Tidy | awk '!seen[$0]++'); do
-    while [ "$(jobs -rp | wc -l)" -ge 2 ]; do wait -n || true; done
-    xunit "${project#tests/unit/}" -trait- Needs=Go &
+  # Three projects run at a time, because many tests wait or use only one core. The longest projects begin.
+  for project in $(printf '%s\n' tests/unit/Praetor.{TestKit,Consensus,Server,Xds}.Tests tests/unit/* | awk '!seen[$0]++'); do
+    while [ "$(jobs -rp | wc -l)" -ge 3 ]; do wait -n || true; done
+    xunit "${project##*/}" -trait- Needs=Go &
   done
   wait
   xunit Praetor.EndToEnd -trait Needs=Nothing
 }
 
-stage_format() {
-  dotnet tool restore >/dev/null
-  check dotnet csharpier check .
-  for patch in tests/support/mutants/*.patch; do check git apply --check "$patch"; done
-}
-
-# A build of its own, with a compiler process of its own, so that it can run beside other stages at a lower priority.
-stage_analyzers() {
-  check dotnet build Praetor.slnx -p:RunAnalyzers=true -p:RestoreLockedMode=true -p:ArtifactsPath="$PWD/artifacts/analyzing" \
-    -p:SharedCompilationId=praetor-analyzers -warnaserror -clp:ErrorsOnly -v quiet
-}
-
-stage_deploy() {
-  eng/setup.sh deploy
-  check eng/lint-deploy.sh
-}
-
-# Beside Go's crypto/x509 and text/template, and beside a partner on HashiCorp's own libraries.
-stage_go() {
-  eng/setup.sh native go
-  once build
-  partner
-  for name in Certificates Consensus Grpc Templates; do xunit "Praetor.$name.Tests" -trait Needs=Go; done
-  published
-  # These parts need no particular server to stay the leader, so a loaded machine only makes them slower.
-  local parts="rpc removals client replay"
-  [ "${PRAETOR_TESTS:-}" != full ] || parts=""
-  PARTS=$parts check tests/end-to-end/peer/prove.sh "$PRAETOR_BINARY"
-}
-
-# The published executable under real clients, the golden replays and the field cases.
+# The executable under real clients and faults, and the replay of Consul's recorded HTTP and DNS responses.
 stage_end-to-end() {
-  eng/setup.sh native go clients
-  [ "${PRAETOR_TESTS:-}" != full ] || eng/setup.sh other-tools
+  eng/setup.sh go clients
   once build
-  partner
-  published
+  use_go_partner
+  use_executable
   xunit Praetor.EndToEnd
-  local recordings=(--only 'upstream-*,router-*,intentions-l7-*,stream-intention-*,peer-failover,protocol/acl-*')
-  [ "${PRAETOR_TESTS:-}" != full ] || recordings=()
-  check dotnet artifacts/bin/Praetor.XdsReplay/debug/Praetor.XdsReplay.dll --binary "$PRAETOR_BINARY" "${recordings[@]}"
-  local bootstraps=(proxy-defaults-config ingress-gateway grpc-tls template)
-  [ "${PRAETOR_TESTS:-}" != full ] || bootstraps=()
-  if unshare --net true 2>/dev/null; then
-    check tests/recordings/bootstraps/run "$PRAETOR_BINARY" "${bootstraps[@]}"
-  else
-    echo "left out: this machine permits no network namespaces, in which Envoy's bootstraps are replayed"
-  fi
 }
 
-stage_templates() {
-  eng/setup.sh native
-  published
-  if ! unshare --net --pid --fork --mount-proc true 2>/dev/null; then
-    echo "left out: this machine permits no namespaces"
-  elif [ "${PRAETOR_TESTS:-}" = full ]; then
-    eng/setup.sh template-partners
-    PATH=$PWD/artifacts/programs/vault/bin:$PWD/artifacts/programs/nomad/bin:$PATH
-    check tests/recordings/templates/run "$PRAETOR_BINARY"
-    check tests/recordings/templates/programs.py "$PRAETOR_BINARY"
-  else
-    check tests/recordings/templates/run "$PRAETOR_BINARY" --quick --without vault --without nomad
-  fi
+stage_field() {
+  eng/setup.sh clients
+  if is_full; then eng/setup.sh other-tools; fi
+  use_executable
+  suite tests/end-to-end/field/run "$PRAETOR_BINARY"
 }
 
-# Traffic through the built-in proxy. Each push runs the scenarios that need no long wait and no large transfer.
+# Traffic through the built-in proxy. CI runs the scenarios that need no long wait and no large transfer.
 stage_traffic() {
-  eng/setup.sh native traffic
-  published
-  if ! unshare --net true 2>/dev/null; then
-    echo "left out: this machine permits no network namespaces"
-  elif [ "${PRAETOR_TESTS:-}" = full ]; then
+  require_namespaces --net
+  eng/setup.sh traffic
+  use_executable
+  if is_full; then
     eng/setup.sh proxy-partners
     for program in consul traefik grpcurl; do PATH=$PWD/artifacts/programs/$program/bin:$PATH; done
-    check tests/end-to-end/traffic/run "$PRAETOR_BINARY"
+    suite tests/end-to-end/traffic/run "$PRAETOR_BINARY" -j 3
   else
-    check tests/end-to-end/traffic/run "$PRAETOR_BINARY" -j 3 beyond intentions caller upstream-wrong-identity tcp-half-close http-messages http-own-answers \
+    suite tests/end-to-end/traffic/run "$PRAETOR_BINARY" -j 3 beyond intentions caller upstream-wrong-identity tcp-half-close http-messages http-own-answers \
       http-odd-requests grpc websocket router-paths retry-on-status resolver-failover ingress-hosts terminating-tls api-gateway-tls \
       normalization-settings pages-and-causes refuses-what-it-lacks deny-ends-open-traffic without peering-http peering-through-gateways
   fi
 }
 
-stage_packages() {
-  eng/setup.sh native packages
-  published
-  eng/package.sh artifacts/publish
-  if unshare --mount true 2>/dev/null; then
-    check tests/end-to-end/packages/deb.sh artifacts/publish/praetor_*.deb
+# Replays of Consul's xDS responses and of its bootstrap files for Envoy.
+stage_xds() {
+  once build
+  use_executable
+  use_own_network
+  local recordings=(--only 'upstream-*,router-*,intentions-l7-*,stream-intention-*,peer-failover,protocol/acl-*')
+  local bootstraps=(proxy-defaults-config ingress-gateway grpc-tls template)
+  if is_full; then recordings=() bootstraps=(); fi
+  check "${network[@]}" dotnet artifacts/bin/Praetor.XdsReplay/debug/Praetor.XdsReplay.dll --binary "$PRAETOR_BINARY" "${recordings[@]}"
+  suite tests/recordings/bootstraps/run "$PRAETOR_BINARY" "${bootstraps[@]}"
+}
+
+stage_templates() {
+  require_namespaces --net --pid --fork --mount-proc
+  use_executable
+  if is_full; then
+    eng/setup.sh template-partners
+    PATH=$PWD/artifacts/programs/vault/bin:$PWD/artifacts/programs/nomad/bin:$PATH
+    suite tests/recordings/templates/run "$PRAETOR_BINARY"
+    check tests/recordings/templates/programs.py "$PRAETOR_BINARY"
   else
-    echo "left out: this machine permits no mounts, on which the package is installed"
+    suite tests/recordings/templates/run "$PRAETOR_BINARY" --quick --without vault --without nomad
   fi
-  if unshare --net ip link add probe type veth 2>/dev/null; then
-    check tests/end-to-end/packages/entrypoint.sh "$PRAETOR_BINARY"
-  else
-    echo "left out: this machine permits no network namespace, in which the container's entry point runs"
-  fi
+}
+
+# Comparisons with Go's crypto/x509 and text/template, and with a partner on HashiCorp's own libraries.
+stage_go() {
+  eng/setup.sh go
+  once build
+  use_go_partner
+  for name in Certificates Consensus Grpc Templates; do xunit "Praetor.$name.Tests" -trait Needs=Go; done
+  use_executable
+  # These parts need no particular server to stay the leader, so a loaded machine only makes them slower.
+  local parts="rpc removals client replay"
+  if is_full; then parts=""; fi
+  PARTS=$parts check tests/end-to-end/peer/prove.sh "$PRAETOR_BINARY"
 }
 
 # The NuGet packages. They have a solution of their own, so that `quick` neither restores nor builds them.
 stage_dotnet() {
-  eng/setup.sh native
   once build
-  published
+  use_executable
+  use_own_network
   dotnet build packages/Packages.slnx -p:RunAnalyzers=true -p:RestoreLockedMode=true -clp:ErrorsOnly -v quiet
   # The tests mostly wait.
   OUTPUT=artifacts/dotnet xunit Tests -maxThreads 4 -trait- Needs=Time
-  [ "${PRAETOR_TESTS:-}" = full ] || return 0
+  is_full || return 0
   OUTPUT=artifacts/dotnet xunit Tests -trait Needs=Time
   eng/setup.sh consul
   OUTPUT=artifacts/dotnet PRAETOR_BINARY=$PWD/artifacts/programs/consul/bin/consul xunit Tests -trait- Needs=Consul1.9
@@ -132,24 +106,55 @@ stage_dotnet() {
   OUTPUT=artifacts/samples xunit Tests
 }
 
+# The web UI in Chromium.
 stage_console() {
-  eng/setup.sh native console
-  published
-  check eng/envoy-descriptors.sh --check
-  eng/console.sh 2>&1 | tee "$run/console" || true
-  sed -nE 's/^console: ([0-9]+) ok, ([0-9]+) not ok$/\1 \2/p' "$run/console" | grep . >>"$run/counts"
+  eng/setup.sh console
+  use_executable
+  suite eng/console.sh
 }
 
-# Each agent has a network namespace, which takes root.
+# The files for systemd and containers.
+stage_deploy() {
+  require_namespaces --net
+  eng/setup.sh deploy
+  use_executable
+  check eng/lint-deploy.sh
+  check tests/end-to-end/packages/entrypoint.sh "$PRAETOR_BINARY"
+}
+
+# The layout of the code, and whether generated files and the patches of the mutants are up to date.
+stage_format() {
+  dotnet tool restore >/dev/null
+  check dotnet csharpier check .
+  check eng/envoy-descriptors.sh --check
+  for patch in tests/support/mutants/*.patch; do check git apply --check "$patch"; done
+}
+
+# The build with the .NET analyzers, which include those for trimming and NativeAOT. .ci/run turns them on for `quick` instead.
+stage_analyzers() {
+  RunAnalyzers=true check build
+}
+
+# The executable that is shipped.
+stage_native() {
+  once publish
+  check artifacts/publish/praetor version
+}
+
+stage_packages() {
+  require_namespaces --mount
+  eng/setup.sh packages
+  once publish
+  eng/package.sh artifacts/publish
+  check tests/end-to-end/packages/deb.sh artifacts/publish/praetor_*.deb
+}
+
+# The guides and other tasks of operators. Each agent has a network namespace.
 stage_walkthroughs() {
-  eng/setup.sh native go clients other-tools mesh s3 firewalls clocks
-  partner
-  published
-  if ! ip netns add praetor-probe 2>/dev/null; then
-    echo "left out: this machine permits no network namespaces"
-    return
-  fi
-  ip netns del praetor-probe
+  require_namespaces --net --mount --pid --fork
+  eng/setup.sh go clients other-tools mesh s3 firewalls clocks
+  use_go_partner
+  use_native_executable
   for walk in tests/end-to-end/walkthroughs/*.sh; do
     [ "${walk##*/}" != lib.sh ] || continue
     echo "= ${walk##*/}"
@@ -157,20 +162,18 @@ stage_walkthroughs() {
   done
 }
 
-# A real Docker engine in namespaces of its own, which takes root.
+# A real Docker engine in namespaces of its own.
 stage_containers() {
-  if ! unshare --net --mount --pid --cgroup --fork true 2>/dev/null; then
-    echo "left out: this machine permits no namespaces, in which the container engine runs"
-    return
-  fi
-  eng/setup.sh native containers
-  published
+  require_namespaces --net --mount --pid --cgroup --fork
+  eng/setup.sh containers
+  use_native_executable
   export PRAETOR_BASE=$PWD/artifacts/debian.tar
   if [ ! -e "$PRAETOR_BASE" ]; then
     mmdebstrap --quiet --variant=essential --include=apt,ca-certificates,tini,passwd bookworm "$run/debian.tar"
     mv "$run/debian.tar" "$PRAETOR_BASE"
   fi
-  for case in tests/end-to-end/containers/*[^y]; do
+  for case in tests/end-to-end/containers/*; do
+    [ "${case##*/}" != engine.py ] || continue
     echo "= ${case##*/}"
     check python3 -B "$case" "$PRAETOR_BINARY"
   done
@@ -178,43 +181,80 @@ stage_containers() {
 
 stage_mutants() {
   eng/setup.sh clients
-  check eng/mutants.sh
+  suite eng/mutants.sh
 }
 
+# The simulations with many more seeds than the unit tests use.
 stage_hunts() {
+  once build
   for hunt in "disk --seeds 10000" "raft --seeds 1000" "restore --seeds 1000" "catch-up --seeds 100" "peering --seeds 100" "members --seeds 2000" "gossip-fuzz --count 1000000"; do
     echo "= $hunt"
     # shellcheck disable=SC2086
-    check dotnet run -c Release --project tests/simulation/Praetor.Simulation -- --scenario $hunt
+    check dotnet artifacts/bin/Praetor.Simulation/debug/Praetor.Simulation.dll --scenario $hunt
   done
 }
 
-# once COMMAND...: runs it unless an earlier stage of this run has.
+is_full() { [ "${PRAETOR_TESTS:-}" = full ]; }
+
+# once FUNCTION: runs the function unless another stage of this run has done so. It waits while another stage is running the function.
 once() {
-  local mark=$run/done-${1##*/}
-  [ -e "$mark" ] || "$@"
-  touch "$mark"
+  (
+    flock 9
+    if [ ! -e "$run/$1.done" ]; then "$1" 9>&-; fi
+    touch "$run/$1.done"
+  ) 9>"$run/$1.lock"
 }
 
 build() {
-  echo "Building. The first time this takes a minute or two."
-  # Optimized, because the simulations and property tests take most of their time in our own code.
-  dotnet build Praetor.slnx -p:Optimize=true -p:RestoreLockedMode=true -clp:ErrorsOnly -v quiet
+  echo "Building. The first build takes a few minutes, and prints only errors."
+  dotnet build Praetor.slnx -p:RestoreLockedMode=true -clp:ErrorsOnly -v quiet
 }
 
-# What is tested end to end is what is shipped.
-published() {
-  once eng/publish.sh artifacts/publish
-  export PRAETOR_BINARY="$PWD/artifacts/publish/praetor"
+publish() {
+  eng/setup.sh native
+  eng/publish.sh artifacts/publish
 }
 
-partner() {
-  export PRAETOR_PEER="$PWD/artifacts/peer/peer"
+build_go_partner() {
   mkdir -p artifacts/peer
-  once tests/end-to-end/peer/build.sh "$PRAETOR_PEER"
+  tests/end-to-end/peer/build.sh artifacts/peer/peer
 }
 
-# check COMMAND...: counts as one test.
+# Sets PRAETOR_BINARY unless the user has set it: to the native executable for `full`, and otherwise to the ordinary build.
+use_executable() {
+  if is_full; then
+    use_native_executable
+  elif [ -z "${PRAETOR_BINARY:-}" ]; then
+    once build
+    export PRAETOR_BINARY=$PWD/artifacts/bin/Praetor/debug/praetor
+  fi
+}
+
+use_native_executable() {
+  [ -z "${PRAETOR_BINARY:-}" ] || return 0
+  once publish
+  export PRAETOR_BINARY=$PWD/artifacts/publish/praetor
+}
+
+use_go_partner() {
+  once build_go_partner
+  export PRAETOR_PEER=$PWD/artifacts/peer/peer
+}
+
+# Gives each later test command of the stage a network namespace, in which no other stage can take its ports.
+use_own_network() {
+  require_namespaces --net
+  network=(unshare --net sh -c 'ip link set lo up && exec "$@"' sh)
+}
+
+# require_namespaces OPTION...: fails the stage unless `unshare OPTION...` is permitted.
+require_namespaces() {
+  unshare "$@" true && return
+  echo "This stage needs Linux namespaces (unshare $*). Run it as root. In a container, also grant CAP_SYS_ADMIN and CAP_NET_ADMIN." >&2
+  exit 1
+}
+
+# check COMMAND...: counts the command as one test.
 check() {
   if "$@"; then
     echo "1 0" >>"$run/counts"
@@ -224,11 +264,22 @@ check() {
   fi
 }
 
+# suite COMMAND...: counts the tests of a command whose last line is `N passed, N failed`. A command that runs no test fails.
+suite() {
+  local out status=0 passed failed
+  out=$(mktemp -p "$run")
+  "$@" 2>&1 | tee "$out" || status=$?
+  read -r passed failed < <(tail -n 1 "$out" | sed -nE 's/^([0-9]+) passed, ([0-9]+) failed$/\1 \2/p') || { passed=0 failed=0; }
+  if [ "$failed" -eq 0 ] && { [ "$status" -ne 0 ] || [ "$passed" -eq 0 ]; }; then failed=1; fi
+  echo "$passed $failed" >>"$run/counts"
+  [ "$failed" -eq 0 ] || echo "[FAIL] $failed in $*" >>"$run/failures"
+}
+
 # xunit PROJECT [FILTER...]: a skipped test counts as failed, since a missing program is no reason to pass. So does a filter that finds no test.
 xunit() {
   local out status=0 total errors failures skipped bad
   out=$(mktemp -p "$run")
-  dotnet "${OUTPUT:-artifacts}/bin/$1/debug/$1.dll" -noColor -noLogo "${@:2}" >"$out" 2>&1 || status=$?
+  "${network[@]}" dotnet "${OUTPUT:-artifacts}/bin/$1/debug/$1.dll" -noColor -noLogo "${@:2}" >"$out" 2>&1 || status=$?
   grep -vE '^ *(Starting|Finished|Discovering|Discovered):|^=== TEST' "$out" | tail -n 200 || true
   grep -F -A 6 "[FAIL]" "$out" | head -n 40 >>"$run/failures" || true
   read -r total errors failures skipped < <(

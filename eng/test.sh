@@ -1,65 +1,86 @@
 #!/usr/bin/env bash
-# Runs stages of the tests, prints the time of each, and ends with a line `N passed, N failed`; the exit code says the same.
+# Runs stages of the tests, and prints the time of each. The last line is `N passed, N failed`, and the exit code is 0 only if nothing failed.
 #
-#   eng/test.sh             the stage `quick`, which needs only the .NET SDK
-#   eng/test.sh STAGE...    these stages of eng/stages.sh; each installs the Debian and npm packages that it needs, after saying so
-#   eng/test.sh all         what every push runs: `quick`, and then `rest`
-#   eng/test.sh full        the same with longer versions of many tests, and the stages walkthroughs, containers, mutants and hunts
+#   eng/test.sh                 the stage `quick`, which needs only the .NET SDK
+#   eng/test.sh STAGE...        the named stages of eng/stages.sh; `ci` names all stages that .ci/run runs after `quick`
+#   eng/test.sh full            all stages, with the long versions of the tests, against the native executable
+#   eng/test.sh full STAGE...   the named stages in that form
+#
+#   PRAETOR_BINARY   the executable to test, instead of the ordinary or the native build
+#   PRAETOR_JOBS     how many stages run at a time (default: 3)
+#
+# docs/testing.md describes the levels and the stages.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 CI="${CI:-true}"
+# The compiler, the tests and their agents run for too short a time to gain from profile-guided optimization.
+# Collecting the profile is about a third of their work.
+export DOTNET_TieredPGO=0
 
-# +A runs A beside the stages after it, at the lowest priority: they often wait, and A only computes.
-rest=(format deploy go +analyzers end-to-end traffic templates packages dotnet console)
-stages=()
-for word in "${@:-quick}"; do
-  case "$word" in
-  rest) stages+=("${rest[@]}") ;;
-  all) stages+=(quick "${rest[@]}") ;;
-  full)
-    export PRAETOR_TESTS=full
-    stages+=(quick "${rest[@]}" walkthroughs containers mutants hunts)
-    ;;
-  *) stages+=("$word") ;;
-  esac
-done
+# The longest stages come first, so that the short ones fill the time in which the long ones wait.
+ci=(end-to-end console field traffic templates xds go dotnet deploy format)
+only_full=(walkthroughs containers packages mutants hunts)
+
+if [ "${1:-}" = full ]; then
+  export PRAETOR_TESTS=full
+  shift
+  [ $# -gt 0 ] || set -- quick native ci "${only_full[@]}"
+fi
 
 known=$(sed -nE 's/^stage_([a-z-]+)\(\).*/\1/p' eng/stages.sh)
-for stage in "${stages[@]#+}"; do
-  if grep -qvxF "$known" <<<"$stage"; then
-    echo "There is no stage '$stage'. There are: ${known//$'\n'/ }; and the groups rest, all and full." >&2
+stages=()
+for word in "${@:-quick}"; do
+  if [ "$word" = ci ]; then
+    stages+=("${ci[@]}")
+  elif grep -qxF -- "$word" <<<"$known"; then
+    stages+=("$word")
+  else
+    echo "There is no stage '$word'. The stages are: ${known//$'\n'/ }. To run everything that CI runs, use .ci/run." >&2
     exit 2
   fi
 done
 
-# The stages append to `counts` (passed, failed) and `failures` in this folder.
+# The stages append to the files `counts` (passed, failed) and `failures` in this directory.
 PRAETOR_RUN=$(mktemp -d)
 export PRAETOR_RUN
 trap 'rm -rf "$PRAETOR_RUN"' EXIT
-touch "$PRAETOR_RUN"/{counts,failures,times,beside}
+touch "$PRAETOR_RUN"/{counts,failures,times}
 
-# run STAGE [PREFIX...]: a stage that ends early, such as at an error of the compiler, counts as one failure.
+# run STAGE: a stage that exits early, for example after a compiler error, counts as one failure.
 run() {
   local began=$SECONDS
-  echo "== $1"
-  if ! "${@:2}" eng/stages.sh "$1"; then
+  if ! eng/stages.sh "$1"; then
     echo "0 1" >>"$PRAETOR_RUN/counts"
-    echo "[FAIL] the stage $1 ended early" >>"$PRAETOR_RUN/failures"
+    echo "[FAIL] The stage $1 could not run to its end." >>"$PRAETOR_RUN/failures"
   fi
   printf '%5d s  %s\n' $((SECONDS - began)) "$1" | tee -a "$PRAETOR_RUN/times"
 }
 
+# run_in_background STAGE: prints the output in one piece when the stage has finished, so that the outputs of stages do not mix.
+run_in_background() {
+  local log=artifacts/logs/$1.log
+  while [ "$(jobs -rp | wc -l)" -ge "${PRAETOR_JOBS:-3}" ]; do wait -n || true; done
+  echo "== $1 has started. Its output goes to $log."
+  mkdir -p artifacts/logs
+  {
+    run "$1" >"$log" 2>&1
+    echo "== $1 has finished:"$'\n'"$(cat "$log")"
+  } &
+}
+
 for stage in "${stages[@]}"; do
-  if [[ $stage == +* ]]; then
-    run "${stage#+}" nice -n 19 >>"$PRAETOR_RUN/beside" 2>&1 &
-  else
+  # These two stages keep all cores busy, so they run alone.
+  if [ "${#stages[@]}" -eq 1 ] || [ "$stage" = quick ] || [ "$stage" = native ]; then
+    wait
+    echo "== $stage"
     run "$stage"
+  else
+    run_in_background "$stage"
   fi
 done
 wait
-cat "$PRAETOR_RUN/beside"
 
-# Again at the end, where a log that was cut still shows them.
+# The times and the failures are repeated at the end, where a truncated log still shows them.
 [ "${#stages[@]}" -eq 1 ] || cat "$PRAETOR_RUN/times"
 cat "$PRAETOR_RUN/failures"
 awk '{ passed += $1; failed += $2 } END { printf "%d passed, %d failed\n", passed, failed; exit failed > 0 }' "$PRAETOR_RUN/counts"

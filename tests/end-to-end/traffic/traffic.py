@@ -397,7 +397,7 @@ def one(options, name):
     have = {"h2": wire.h2, "root": os.getuid() == 0 and open("/proc/self/uid_map").read().split()[2] != "1"}
     missing = [{"h2": "python3-h2"}.get(n, n) for n in function.needs if not (have[n] if n in have else shutil.which(n))]
     if missing:
-        return "skipped", f"skipped {name}: needs {', '.join(missing)}"
+        return "FAILED", f"FAILED {name}: it needs {', '.join(missing)}"
     folder = tempfile.mkdtemp(prefix=f"traffic-{name[:24]}-")
     with open(f"{folder}/checks.txt", "w+") as out:
         process = subprocess.Popen(["unshare", "--net", *["--map-root-user"] * (os.getuid() != 0), sys.executable, "-B", sys.argv[0],
@@ -478,7 +478,7 @@ def main(here):
         for job in concurrent.futures.as_completed([pool.submit(one, options, name) for name in names]):
             verdicts.append(job.result()[0])
             print(job.result()[1], flush=True)
-    if "known" in verdicts or "skipped" in verdicts:
-        print(f"not counted: {verdicts.count('skipped')} skipped, {verdicts.count('known')} beyond the reference")
+    if "known" in verdicts:
+        print(f"not counted: {verdicts.count('known')} beyond the reference")
     print(f"{verdicts.count('passed')} passed, {verdicts.count('FAILED')} failed")
     sys.exit("FAILED" in verdicts)
