@@ -1,0 +1,23 @@
+using System.Text;
+
+namespace Praetor.Proxy.Tests.Loopback;
+
+/// <summary>Reads the first line and the headers of an HTTP/1.1 message, and no byte after them.</summary>
+internal static class HttpHead
+{
+    /// <summary>Returns false if the connection closes before the empty line.</summary>
+    /// <param name="head">Receives each byte as one character, so it keeps an incomplete head too.</param>
+    public static async Task<bool> ReadAsync(Stream stream, StringBuilder head)
+    {
+        var next = new byte[1];
+        while (await stream.ReadAsync(next) > 0)
+        {
+            if (head.Append((char)next[0]) is [.., '\r', '\n', '\r', '\n'])
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+}
