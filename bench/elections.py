@@ -3,7 +3,7 @@
 
     bench/elections.py --binary PATH [--minutes 30] [--burners N]
 
-Starts a busy loop for each core; with `--burners 0` other work, such as `eng/test.sh all`, has to keep them busy. A client writes once a second.
+Starts a busy loop for each core; with `--burners 0` other work, such as `.ci/run`, has to keep them busy. A client writes once a second.
 """
 import argparse, json, os, subprocess, sys, time
 

@@ -3,7 +3,7 @@ using Praetor.Configuration;
 
 namespace Praetor.Agent.Diagnosis;
 
-/// <summary>The settings of SECURITY.md that a production agent needs, and what is open without each.</summary>
+/// <summary>The security settings that a production agent needs, and what is open without each.</summary>
 public static class OpenSettings
 {
     private static readonly Rule[] Rules =

@@ -34,7 +34,7 @@ public sealed partial record AgentReport
     /// <summary>For each chain in the agent's files, the certificate that expires first.</summary>
     public IReadOnlyList<CertificateEnd>? Certificates { get; init; }
 
-    /// <summary>The settings of SECURITY.md that the agent lacks, as they are written in a file.</summary>
+    /// <summary>The security settings that the agent lacks, as they are written in a file.</summary>
     public IReadOnlyList<string>? MissingSettings { get; init; }
 
     /// <summary>The ports of other members that the agent tried and did not reach.</summary>
