@@ -40,7 +40,8 @@ mutated() {
   local copy=$work/artifacts/bin/$1/mutant
   rm -rf "$copy"
   cp -r "artifacts/bin/$1/debug" "$copy"
-  cp "artifacts/bin/$changed/debug/$changed.dll" "$copy/"
+  # The assembly of the project Praetor is praetor.dll.
+  find "artifacts/bin/$changed/debug" -iname "$changed.dll" -exec cp {} "$copy/" \;
   echo "$copy"
 }
 
