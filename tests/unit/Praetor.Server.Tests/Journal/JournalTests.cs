@@ -6,6 +6,7 @@ using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.Journal;
 using Praetor.Model.Kv;
+using Praetor.Model.Rpc;
 using Praetor.Model.Transactions;
 using Praetor.Server.Journal;
 using Praetor.Server.Tests.Running;
@@ -192,6 +193,53 @@ public sealed class JournalTests : IAsyncLifetime
         Assert.Equal(
             ["created a", "created ab >2", "created t/a", "created x", "purged a", "purged-tree t/", "updated x"],
             await LinesAsync(Keys)
+        );
+    }
+
+    /// <summary>A purge cannot be undone, so a recursive purge requires write permission on every key below its prefix.</summary>
+    [Theory]
+    [InlineData("app/open/", true, "app/open/a")]
+    [InlineData("app/open/a", false, "app/open/a")]
+    [InlineData("app/", true, null)]
+    [InlineData("app/sec", true, null)]
+    [InlineData("app/secret/", true, null)]
+    [InlineData("app/secret/a", true, null)]
+    [InlineData("app/secret/a", false, null)]
+    [InlineData("app/mixed/", true, null)]
+    [InlineData("app/shared/", true, null)]
+    [InlineData("other/", true, null)]
+    [InlineData("", true, null)]
+    public async Task Purge_is_denied_unless_the_token_may_write_every_affected_key(
+        string key,
+        bool recurse,
+        string? purged
+    )
+    {
+        var token = await TokenAsync(
+            """
+            key_prefix "app/" { policy = "write" }
+            key_prefix "app/secret/" { policy = "deny" }
+            key_prefix "app/shared/fixed/" { policy = "read" }
+            key "app/mixed/a" { policy = "deny" }
+            """
+        );
+        string[] keys = ["app/mixed/a", "app/open/a", "app/secret/a", "app/shared/fixed/a", "other/a"];
+        await PutAsync([.. keys.Select(static it => $"{it}=1")]);
+
+        var result = await _server.TryAsync(
+            JournalMethods.Purge,
+            new()
+            {
+                Token = token.SecretID,
+                Key = key,
+                Recurse = recurse,
+            }
+        );
+
+        Assert.Equal(purged is null ? RpcErrorKind.PermissionDenied : null, result.Error?.Kind);
+        Assert.Equal(
+            keys.Select(it => it == purged ? $"created {it}" : $"created {it} >1"),
+            (await LinesAsync(Keys)).Take(keys.Length)
         );
     }
 
