@@ -11,7 +11,7 @@ using Praetor.TestKit.Signing;
 
 namespace Praetor.Xds.Tests;
 
-/// <summary>An agent that is the only member of its pool. With access control it knows only its recovery token.</summary>
+/// <summary>An agent that is the only member of its pool. With ACLs it denies by default, and it needs servers for every token but its recovery token.</summary>
 internal sealed class LoneAgent : IAsyncDisposable
 {
     public const string RecoverySecret = "recovery";
@@ -28,7 +28,7 @@ internal sealed class LoneAgent : IAsyncDisposable
         {
             NodeName = "alpha",
             Datacenter = "dc1",
-            Servers = null!,
+            Servers = servers!,
             ServersDatacenter = "dc1",
             AgentTokens = new AgentTokens(),
             Time = clock,
@@ -37,7 +37,10 @@ internal sealed class LoneAgent : IAsyncDisposable
         var seams = new AgentSeams
         {
             Server = servers!,
-            Tokens = new TokenResolver(new AclSettings { Enabled = hasAcls }, tokens),
+            Tokens = new TokenResolver(
+                new AclSettings { Enabled = hasAcls, DefaultPolicy = hasAcls ? "deny" : "allow" },
+                tokens
+            ),
             Pools = _pools,
             Disk = null,
             Probes = [],
