@@ -210,6 +210,8 @@ build() {
   dotnet build Praetor.slnx -p:RestoreLockedMode=true -clp:ErrorsOnly -v quiet
 }
 
+precompile() { eng/precompile.sh artifacts/precompiled; }
+
 publish() {
   eng/setup.sh native
   eng/publish.sh artifacts/publish
@@ -226,7 +228,8 @@ use_executable() {
     use_native_executable
   elif [ -z "${PRAETOR_BINARY:-}" ]; then
     once build
-    export PRAETOR_BINARY=$PWD/artifacts/bin/Praetor/debug/praetor
+    once precompile
+    export PRAETOR_BINARY=$PWD/artifacts/precompiled/praetor
   fi
 }
 

@@ -7,7 +7,7 @@
 #   eng/test.sh full STAGE...   the named stages in that form
 #
 #   PRAETOR_BINARY   the executable to test, instead of the ordinary or the native build
-#   PRAETOR_JOBS     how many stages run at a time (default: 3)
+#   PRAETOR_JOBS     how many stages run at a time (default: 2)
 #
 # docs/testing.md describes the levels and the stages.
 set -euo pipefail
@@ -18,7 +18,7 @@ export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 CI="${CI:-true}"
 export DOTNET_TieredPGO=0
 
 # The longest stages come first, so that the short ones fill the time in which the long ones wait.
-ci=(end-to-end console field traffic templates xds go dotnet deploy format)
+ci=(end-to-end field console traffic templates xds go dotnet deploy format)
 only_full=(walkthroughs containers packages mutants hunts)
 
 if [ "${1:-}" = full ]; then
@@ -59,7 +59,7 @@ run() {
 # run_in_background STAGE: prints the output in one piece when the stage has finished, so that the outputs of stages do not mix.
 run_in_background() {
   local log=artifacts/logs/$1.log
-  while [ "$(jobs -rp | wc -l)" -ge "${PRAETOR_JOBS:-3}" ]; do wait -n || true; done
+  while [ "$(jobs -rp | wc -l)" -ge "${PRAETOR_JOBS:-2}" ]; do wait -n || true; done
   echo "== $1 has started. Its output goes to $log."
   mkdir -p artifacts/logs
   {
