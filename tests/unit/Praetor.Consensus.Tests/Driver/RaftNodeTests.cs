@@ -339,7 +339,7 @@ public sealed class RaftNodeTests
     [Fact]
     public void Leader_reports_the_age_of_its_oldest_entry()
     {
-        var age = double.NaN;
+        List<double> ages = [];
         using var listener = new MeterListener
         {
             InstrumentPublished = static (instrument, self) =>
@@ -350,10 +350,8 @@ public sealed class RaftNodeTests
                 }
             },
         };
-        // Other tests may have nodes too; theirs are younger.
-        listener.SetMeasurementEventCallback<double>(
-            (_, value, _, _) => age = Math.Max(double.IsNaN(age) ? 0 : age, value)
-        );
+        // The listener also sees the nodes of tests that run at the same time. They report other ages, or NaN as followers.
+        listener.SetMeasurementEventCallback<double>((_, value, _, _) => ages.Add(value));
         listener.Start();
         Run(async node =>
         {
@@ -362,7 +360,7 @@ public sealed class RaftNodeTests
             await ProposeAsync(node, "a");
             listener.RecordObservableInstruments();
         });
-        Assert.InRange(age, 240_000, 241_000);
+        Assert.Contains(ages, static age => age is >= 240_000 and <= 241_000);
     }
 
     [Fact]
