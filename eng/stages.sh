@@ -144,9 +144,10 @@ stage_native() {
 stage_packages() {
   require_namespaces --mount
   eng/setup.sh packages
-  once publish
-  eng/package.sh artifacts/publish
-  check tests/end-to-end/packages/deb.sh artifacts/publish/praetor_*.deb
+  use_native_executable
+  install -D "$PRAETOR_BINARY" artifacts/packages/praetor
+  eng/package.sh artifacts/packages
+  check tests/end-to-end/packages/deb.sh artifacts/packages/praetor_*.deb
 }
 
 # The guides and other tasks of operators. Each agent has a network namespace.
