@@ -72,7 +72,8 @@ public sealed class TestAuthority : IDisposable
         var names = new SubjectAlternativeNameBuilder();
         if (name.StartsWith("spiffe://", StringComparison.Ordinal))
         {
-            names.AddUri(new Uri(name));
+            // A space separates several SPIFFE IDs.
+            Array.ForEach(name.Split(' '), uri => names.AddUri(new Uri(uri)));
         }
         else
         {

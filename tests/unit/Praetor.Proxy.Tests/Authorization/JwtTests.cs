@@ -79,6 +79,17 @@ public sealed class JwtTests : IDisposable
     }
 
     [Theory]
+    [InlineData("okta", 200)]
+    [InlineData("other", 403)]
+    public async Task Claims_count_only_for_the_provider_that_verified_them(string provider, int expected)
+    {
+        await using var proxy = await TestProxy.StartAsync(Sidecar(provider));
+        var client = await proxy.ConnectAsAsync("api");
+
+        await proxy.AssertOutcomeAsync(expected, await client.GetAsync("/", HeaderOf(TokenOf("valid"))));
+    }
+
+    [Theory]
     [InlineData("/?tok=TOKEN", "", 200)]
     [InlineData("/", "Cookie: a=b; ck=TOKEN", 200)]
     [InlineData("/?access_token=TOKEN", "", 403)]
@@ -153,27 +164,28 @@ public sealed class JwtTests : IDisposable
     /// The recorded provider with this test's key, under default deny. An intention requires a token of the provider
     /// for every path, and the claim <c>role=admin</c> below <c>/admin</c>.
     /// </summary>
-    private ProxyConfig Sidecar() =>
+    /// <param name="provider">The provider whose claims the intention reads. Only "okta" verifies tokens.</param>
+    private ProxyConfig Sidecar(string provider = "okta") =>
         new ProxyConfig("jwt-provider-local")
             .With("localJwks", $"'inlineString':null,'inlineBytes':'{Convert.ToBase64String(KeySet)}'")
             .With(
                 "RBAC",
                 $$"""
                 'rules': { 'action': 'ALLOW', 'policies': { 'consul-intentions-layer7-0': {
-                  'principals': [{{ClaimRule("iss", Issuer)}}],
+                  'principals': [{{ClaimRule(provider, "iss", Issuer)}}],
                   'permissions': [
                     { 'notRule': { 'urlPath': { 'path': { 'prefix': '/admin' } } } },
-                    {{ClaimRule("role", "admin")}}
+                    {{ClaimRule(provider, "role", "admin")}}
                   ]
                 } } }
                 """
             );
 
-    private static string ClaimRule(string claim, string value) =>
+    private static string ClaimRule(string provider, string claim, string value) =>
         $$"""
             { 'metadata': {
               'filter': 'envoy.filters.http.jwt_authn',
-              'path': [{ 'key': 'jwt_payload_okta' }, { 'key': '{{claim}}' }],
+              'path': [{ 'key': 'jwt_payload_{{provider}}' }, { 'key': '{{claim}}' }],
               'value': { 'stringMatch': { 'exact': '{{value}}' } }
             } }
             """;

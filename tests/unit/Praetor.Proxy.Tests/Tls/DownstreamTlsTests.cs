@@ -46,6 +46,15 @@ public sealed class DownstreamTlsTests
         await proxy.AssertOutcomeAsync(expected, await client.GetAsync());
     }
 
+    [Fact]
+    public async Task Client_with_two_SPIFFE_IDs_is_rejected()
+    {
+        await using var proxy = await TestProxy.StartAsync(ProxyConfig.TcpSidecar());
+        var client = await proxy.ConnectAsync(TlsWith(For($"{SpiffeIdOf("api")} {SpiffeIdOf("admin")}")));
+
+        await proxy.AssertOutcomeAsync(Closed, await client.GetAsync());
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]

@@ -23,6 +23,9 @@ public sealed class UpstreamTlsTests
     [InlineData(Services + "db-2", Leaf.Valid, Closed, WrongName)]
     [InlineData("spiffe://" + Domain + "/ns/default/dc/dc2/svc/db", Leaf.Valid, Closed, WrongName)]
     [InlineData("spiffe://" + PeerDomain + "/ns/default/dc/dc1/svc/db", Leaf.Valid, Closed, WrongName)]
+    // A certificate must have exactly one identity.
+    [InlineData(Services + "db " + Services + "other", Leaf.Valid, Closed, WrongName)]
+    [InlineData(Services + "other " + Services + "db", Leaf.Valid, Closed, WrongName)]
     // A DNS name that equals the SNI does not replace the SPIFFE ID.
     [InlineData("db.default.dc1.internal." + Domain, Leaf.Valid, Closed, WrongName)]
     [InlineData(Services + "db", Leaf.IntermediateNotSent, Closed, "unknown authority")]

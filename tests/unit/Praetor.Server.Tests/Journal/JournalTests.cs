@@ -207,6 +207,7 @@ public sealed class JournalTests : IAsyncLifetime
     [InlineData("app/secret/a", false, null)]
     [InlineData("app/mixed/", true, null)]
     [InlineData("app/shared/", true, null)]
+    [InlineData("app/shared/fixed/a", false, null)]
     [InlineData("other/", true, null)]
     [InlineData("", true, null)]
     public async Task Purge_is_denied_unless_the_token_may_write_every_affected_key(
