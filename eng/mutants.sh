@@ -35,11 +35,11 @@ projects_of() {
     -e 's|^Faults: .*|src/Praetor\ntests/end-to-end/Praetor.EndToEnd|p' "$1"
 }
 
-# mutated PROJECT: copies the project's build output, puts the defective assembly into the copy, and prints the copy's directory.
+# mutated PROJECT: copies the project's original output, puts the defective assembly into the copy, and prints the copy's directory.
 mutated() {
   local copy=$work/artifacts/bin/$1/mutant
   rm -rf "$copy"
-  cp -r "artifacts/bin/$1/debug" "$copy"
+  cp -r "artifacts/bin/$1/original" "$copy"
   # The assembly of the project Praetor is praetor.dll.
   find "artifacts/bin/$changed/debug" -iname "$changed.dll" -exec cp {} "$copy/" \;
   echo "$copy"
@@ -70,12 +70,15 @@ run_test() {
 }
 
 echo "Building the tests without defects. This takes a few minutes."
+mapfile -t projects < <(for patch in "${patches[@]}"; do projects_of "$patch"; done | sort -u)
 {
   echo '<Solution>'
-  for patch in "${patches[@]}"; do projects_of "$patch"; done | sort -u | sed -E 's|.*/(.*)|<Project Path="&/\1.csproj" />|'
+  for project in "${projects[@]}"; do echo "<Project Path=\"$project/${project##*/}.csproj\" />"; done
   echo '</Solution>'
 } >Mutants.slnx
 build Mutants.slnx
+# The defective assemblies stay in the directories `debug`. These copies keep them from reaching a later mutant's tests.
+for project in "${projects[@]##*/}"; do cp -r "artifacts/bin/$project/debug" "artifacts/bin/$project/original"; done
 
 for patch in "${patches[@]}"; do
   name=$(basename "$patch" .patch)

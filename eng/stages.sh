@@ -9,13 +9,16 @@ network=()
 # Unit tests with a slice of each simulation, the repository's own rules, and three real servers with a client agent.
 stage_quick() {
   once build
-  local project
+  echo "Running the unit tests. The longest projects take about a minute, and each project prints its result when it has finished."
+  local project running=()
   # Three projects run at a time, because many tests wait or use only one core. The longest projects begin.
   for project in $(printf '%s\n' tests/unit/Praetor.{TestKit,Consensus,Server,Xds}.Tests tests/unit/* | awk '!seen[$0]++'); do
-    while [ "$(jobs -rp | wc -l)" -ge 3 ]; do wait -n || true; done
+    while [ "$(jobs -rp | wc -l)" -ge 3 ]; do sleep 0.2; done
     xunit "${project##*/}" -trait- Needs=Go &
+    running+=($!)
   done
-  wait
+  # Each call counts its own failures. A call that was killed has counted nothing, and fails the stage here.
+  for pid in "${running[@]}"; do wait "$pid"; done
   xunit Praetor.EndToEnd -trait Needs=Nothing
 }
 
@@ -200,7 +203,8 @@ is_full() { [ "${PRAETOR_TESTS:-}" = full ]; }
 # once FUNCTION: runs the function unless another stage of this run has done so. It waits while another stage is running the function.
 once() {
   (
-    flock 9
+    # Stages run beside each other only on Linux. macOS runs `quick` alone, and has no flock.
+    if command -v flock >/dev/null; then flock 9; fi
     if [ ! -e "$run/$1.done" ]; then "$1" 9>&-; fi
     touch "$run/$1.done"
   ) 9>"$run/$1.lock"
@@ -208,7 +212,7 @@ once() {
 
 build() {
   echo "Building. The first build takes a few minutes, and prints only errors."
-  dotnet build Praetor.slnx -p:RestoreLockedMode=true -clp:ErrorsOnly -v quiet
+  dotnet build Praetor.slnx -p:RestoreLockedMode=true ${RunAnalyzers:+-warnaserror} -clp:ErrorsOnly -v quiet
 }
 
 precompile() { eng/precompile.sh artifacts/precompiled; }

@@ -21,6 +21,14 @@ export DOTNET_TieredPGO=0
 ci=(end-to-end field console traffic templates xds go dotnet deploy format)
 only_full=(walkthroughs containers packages mutants hunts)
 
+usage() { sed -nE '2,/^set /s/^# ?//p' eng/test.sh; }
+case "${1:-}" in -h | --help) usage && exit ;; esac
+jobs_max=${PRAETOR_JOBS:-2}
+if [[ ! $jobs_max =~ ^[1-9][0-9]*$ ]]; then
+  echo "PRAETOR_JOBS must be a number of at least 1, not '$jobs_max'." >&2
+  exit 2
+fi
+
 if [ "${1:-}" = full ]; then
   export PRAETOR_TESTS=full
   shift
@@ -35,7 +43,8 @@ for word in "${@:-quick}"; do
   elif grep -qxF -- "$word" <<<"$known"; then
     stages+=("$word")
   else
-    echo "There is no stage '$word'. The stages are: ${known//$'\n'/ }. To run everything that CI runs, use .ci/run." >&2
+    echo "There is no stage '$word'. The stages are: ${known//$'\n'/ }." >&2
+    usage >&2
     exit 2
   fi
 done
@@ -46,20 +55,22 @@ export PRAETOR_RUN
 trap 'rm -rf "$PRAETOR_RUN"' EXIT
 touch "$PRAETOR_RUN"/{counts,failures,times}
 
+fail() {
+  echo "0 1" >>"$PRAETOR_RUN/counts"
+  echo "[FAIL] $1" >>"$PRAETOR_RUN/failures"
+}
+
 # run STAGE: a stage that exits early, for example after a compiler error, counts as one failure.
 run() {
   local began=$SECONDS
-  if ! eng/stages.sh "$1"; then
-    echo "0 1" >>"$PRAETOR_RUN/counts"
-    echo "[FAIL] The stage $1 could not run to its end." >>"$PRAETOR_RUN/failures"
-  fi
+  eng/stages.sh "$1" || fail "The stage $1 could not run to its end."
   printf '%5d s  %s\n' $((SECONDS - began)) "$1" | tee -a "$PRAETOR_RUN/times"
 }
 
 # run_in_background STAGE: prints the output in one piece when the stage has finished, so that the outputs of stages do not mix.
 run_in_background() {
   local log=artifacts/logs/$1.log
-  while [ "$(jobs -rp | wc -l)" -ge "${PRAETOR_JOBS:-2}" ]; do wait -n || true; done
+  while [ "$(jobs -rp | wc -l)" -ge "$jobs_max" ]; do wait -n || true; done
   echo "== $1 has started. Its output goes to $log."
   mkdir -p artifacts/logs
   {
@@ -80,7 +91,12 @@ for stage in "${stages[@]}"; do
 done
 wait
 
+# A stage that has recorded no time was killed or could not start, for example because its log file is not writable.
+for stage in "${stages[@]}"; do
+  grep -q " s  $stage\$" "$PRAETOR_RUN/times" || fail "The stage $stage did not report a result."
+done
+
 # The times and the failures are repeated at the end, where a truncated log still shows them.
 [ "${#stages[@]}" -eq 1 ] || cat "$PRAETOR_RUN/times"
 cat "$PRAETOR_RUN/failures"
-awk '{ passed += $1; failed += $2 } END { printf "%d passed, %d failed\n", passed, failed; exit failed > 0 }' "$PRAETOR_RUN/counts"
+awk '{ passed += $1; failed += $2 } END { printf "%d passed, %d failed\n", passed, failed; exit failed > 0 || passed == 0 }' "$PRAETOR_RUN/counts"
