@@ -28,6 +28,8 @@ check(until(lambda: all(ask(it, "/v1/kv/k") for it in servers)), "454, 2073: all
 
 # https://github.com/hashicorp/raft/issues/122
 one.stop(signal.SIGKILL), two.stop(signal.SIGKILL)
+# Until its lease expires, a remaining leader would add the new servers, and they would report it as their leader.
+check(until(lambda: ask(head, "/v1/status/leader") == ""), "the remaining server has no leader")
 fresh = [server(n, 3, servers.index(head)) for n in (6, 7)]
 until(lambda: all(members(it) for it in fresh))
 time.sleep(10)
