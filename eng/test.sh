@@ -14,7 +14,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 CI="${CI:-true}"
 # The compiler, the tests and their agents run for too short a time to gain from profile-guided optimization.
-# Collecting the profile is about a third of their work.
+# Collecting the profile is about a third of the compiler's work.
 export DOTNET_TieredPGO=0
 
 # The longest stages come first, so that the short ones fill the time in which the long ones wait.
