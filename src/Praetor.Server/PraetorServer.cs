@@ -132,6 +132,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     {
         await _raft.StartAsync(cancellationToken);
         _parts.UnappliedAcls.Load();
+        _parts.CreateGauges();
     }
 
     /// <summary>Starts the server's loops; they run until stopping.</summary>

@@ -37,6 +37,16 @@ internal sealed partial class ServerParts
             Logger = Logger<StreamSession>(),
         };
 
+    /// <summary>Creates the server's gauges. Call it only after Raft has started, because a metrics sink can read a gauge as soon as it exists.</summary>
+    public void CreateGauges()
+    {
+        Metrics.Observe(_store, _quota, Raft, _seams.Lan, _autopilot, _authority);
+        if (_settings.IsPeeringEnabled)
+        {
+            Metrics.Observe(Streams, Raft);
+        }
+    }
+
     public AclReplication CreateAclReplication()
     {
         var primary = new PrimaryLink(_forwarding, _settings);
@@ -120,7 +130,6 @@ internal sealed partial class ServerParts
         }
 
         PeerAcceptor.AddTo(tasks);
-        Metrics.Observe(Streams, Raft);
         if (_seams.Peers is { } peers)
         {
             new StreamDialing(Streams, peers, _jitter).AddTo(tasks);

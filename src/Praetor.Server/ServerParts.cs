@@ -44,6 +44,7 @@ internal sealed partial class ServerParts
     private readonly InvalidationLog _invalidations;
     private readonly PendingCoordinates _coordinates;
     private readonly JournalRecorder _journal;
+    private readonly StateQuota _quota;
     private readonly Proposals _proposals;
     private readonly RequestForwarding _forwarding;
     private readonly IntentionMigration _intentions;
@@ -72,8 +73,8 @@ internal sealed partial class ServerParts
         Metrics = new ServerMetrics(seams.Meters, settings.Datacenter, seams.Time);
         _journal = new JournalRecorder(settings.Journal, new JournalFile(seams.Disk, Logger<JournalFile>()));
         Raft = CreateRaft(raftOptions);
-        var quota = new StateQuota(_store, _lockDelays, settings.StateBytesMax, seams.Time, Logger<StateQuota>());
-        _proposals = new Proposals(Raft, quota);
+        _quota = new StateQuota(_store, _lockDelays, settings.StateBytesMax, seams.Time, Logger<StateQuota>());
+        _proposals = new Proposals(Raft, _quota);
         _forwarding = CreateForwarding();
         _intentions = new IntentionMigration(_store, _proposals, _directory, _forwarding, settings);
         FollowerReads = CreateFollowerReads();
@@ -101,7 +102,6 @@ internal sealed partial class ServerParts
         _autopilot = CreateAutopilot();
         Gateways = CreateGatewayLocator();
         LeaderTasks = new LeaderTasks(seams.Threads, seams.Time);
-        Metrics.Observe(_store, quota, Raft, seams.Lan, _autopilot, _authority);
     }
 
     public ServerMetrics Metrics { get; }

@@ -31,6 +31,16 @@ public sealed class Measurements : IMeterFactory
     /// <summary>What an instrument counted so far; of one with fractions, such as durations, how many there were.</summary>
     public long this[string instrument] => _counts.GetValueOrDefault(instrument);
 
+    /// <summary>Whether an instrument with this name exists.</summary>
+    public bool Has(string name)
+    {
+        var isFound = false;
+        using var reader = new MeterListener();
+        reader.InstrumentPublished = (it, _) => isFound |= it.Meter.Scope == this && it.Name == name;
+        reader.Start();
+        return isFound;
+    }
+
     /// <summary>The present values of all gauges with this name, without those that are not a number.</summary>
     public IReadOnlyList<double> Gauges(string name)
     {

@@ -117,6 +117,15 @@ internal sealed class RunningServer : IAsyncDisposable
         return server;
     }
 
+    /// <summary>Starts one, and calls an action when the server has been created but has not yet loaded its log.</summary>
+    public static async Task<RunningServer> StartAsync(IMeterFactory meters, Action beforeStart)
+    {
+        var server = new RunningServer(Settings, static () => [], changed: it => it with { Meters = meters });
+        beforeStart();
+        await server.StartAsync();
+        return server;
+    }
+
     /// <summary>Starts one whose log a test reads.</summary>
     public static async Task<RunningServer> StartAsync(ILoggerFactory loggers)
     {
