@@ -188,7 +188,7 @@ public sealed class XdsServer
         }
     }
 
-    private static Site SiteOf(LocalAgent agent, XdsSeams seams)
+    internal static Site SiteOf(LocalAgent agent, XdsSeams seams)
     {
         var own = agent.Config.Addresses.Advertise;
         List<(IPAddress, int)> sources =
@@ -204,7 +204,7 @@ public sealed class XdsServer
         string[] domains = [agent.Config.Node.Domain.Trim('.'), agent.Config.Node.AltDomain.Trim('.')];
         return new Site(
             agent.Config.Node.Datacenter,
-            agent.Config.Acl.Settings.AllowsWithoutIntention,
+            agent.Config.Acl.Settings.ProxiesAllowWithoutIntention,
             [.. sources.Distinct()]
         )
         {

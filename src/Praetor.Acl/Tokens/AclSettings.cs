@@ -34,9 +34,16 @@ public sealed record AclSettings
 
     public bool AllowsByDefault => DefaultPolicy == "allow";
 
-    /// <summary>Whether a service may call another one if no intention decides.</summary>
+    /// <summary>Whether the API, for example <c>/v1/agent/connect/authorize</c>, allows a connection that no intention matches.</summary>
     public bool AllowsWithoutIntention =>
         DefaultIntentionPolicy.Length > 0 ? DefaultIntentionPolicy == "allow" : !Enabled || AllowsByDefault;
+
+    /// <summary>
+    /// Whether a proxy that is configured through xDS allows a connection that no intention matches. As in Consul,
+    /// <see cref="DefaultPolicy"/> applies to these proxies even while ACLs are not enabled.
+    /// </summary>
+    public bool ProxiesAllowWithoutIntention =>
+        DefaultIntentionPolicy.Length > 0 ? DefaultIntentionPolicy == "allow" : AllowsByDefault;
 
     internal bool ExtendsCache => DownPolicy is "extend-cache" or "async-cache";
 }

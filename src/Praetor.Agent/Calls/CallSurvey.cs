@@ -188,7 +188,7 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
         }
 
         var deciding = IntentionSet.Deciding(reply.Matches is [{ } all] ? all : [], source.ServiceName, target.Service);
-        return CallSteps.OfIntention(deciding, target.Service, agent.Config.Acl.Settings.AllowsWithoutIntention);
+        return CallSteps.OfIntention(deciding, target.Service, agent.Config.Acl.Settings.ProxiesAllowWithoutIntention);
     }
 
     private async ValueTask ExamineProxiesAsync()

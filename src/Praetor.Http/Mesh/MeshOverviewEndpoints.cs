@@ -132,7 +132,7 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
     private CallGraph GraphOf(IReadOnlyList<Intention> intentions, Authorizer rights) =>
         new(
             intentions,
-            agent.Agent.Config.Acl.Settings.AllowsWithoutIntention,
+            agent.Agent.Config.Acl.Settings.ProxiesAllowWithoutIntention,
             service => rights.Allows(AclResource.Intention, AclAccess.Read, service)
         );
 

@@ -20,9 +20,9 @@ internal sealed class LoneAgent : IAsyncDisposable
 
     private readonly AgentPools _pools;
 
-    public LoneAgent(TimeProvider clock, IServerLink? servers, bool hasAcls)
+    public LoneAgent(TimeProvider clock, IServerLink? servers, bool hasAcls, params string[] flags)
     {
-        var config = new ScriptedMachine().Load("-dev").Config!;
+        var config = new ScriptedMachine().Load(["-dev", .. flags]).Config!;
         _pools = new AgentPools(LonePool.Of("alpha", MemberTags.InDatacenter(config, NodeId), clock), Wan: null);
         var tokens = new TokenSeams
         {
