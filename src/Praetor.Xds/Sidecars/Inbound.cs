@@ -91,6 +91,13 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : R
         ExposePath path
     )
     {
+        if (Proxy.WithheldPaths.Contains(path))
+        {
+            throw new RenderException(
+                "a config entry may not use a port of the agent or of another service's proxy. Choose other ports, or put the path into the proxy's registration"
+            );
+        }
+
         var protocol = path.Protocol == "http2" ? path.Protocol : "http";
         var cluster = LocalCluster;
         if (path.LocalPathPort != Config.LocalServicePort)

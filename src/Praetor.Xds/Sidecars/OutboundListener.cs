@@ -37,6 +37,9 @@ internal sealed class OutboundListener(
     public static ListenerFilter OriginalDestination() =>
         ListenerStyle.ListenerFilterOf("envoy.filters.listener.original_dst", new OriginalDst());
 
+    public static int PortOf(ConnectProxyConfig proxy) =>
+        proxy.TransparentProxy.OutboundListenerPort is not 0 and var port ? port : PortDefault;
+
     public void Add()
     {
         var services = snapshot.ReadFitting(
@@ -53,11 +56,10 @@ internal sealed class OutboundListener(
         AddServices(reached);
         AddDestinations(destinations);
 
-        var port = _config.TransparentProxy.OutboundListenerPort is not 0 and var set ? set : PortDefault;
         var listener = style.NewListener(
             snapshot,
             "outbound_listener",
-            Basics.AddressOf("127.0.0.1", port),
+            Basics.AddressOf("127.0.0.1", PortOf(_config)),
             TrafficDirection.Outbound
         );
         listener.FilterChains.Add(_chains.OrderBy(static it => SortKeyOf(it.FilterChainMatch), StringComparer.Ordinal));

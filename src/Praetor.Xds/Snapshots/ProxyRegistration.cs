@@ -1,10 +1,12 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Agent.Local;
+using Praetor.Configuration;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
+using Praetor.Xds.Sidecars;
 
 namespace Praetor.Xds.Snapshots;
 
@@ -22,6 +24,9 @@ internal sealed class ProxyRegistration(NodeService service)
     /// <summary>The paths of the checks that the agent sends through it.</summary>
     public IReadOnlyList<ExposePath> CheckPaths { get; init; } = [];
 
+    /// <summary>The paths that must not be exposed; see <see cref="NeighbourPorts"/>.</summary>
+    public IReadOnlyList<ExposePath> WithheldPaths { get; init; } = [];
+
     public Place Place { get; } = Place.Of(service.Locality);
 
     public static string IdentityOf(NodeService service) =>
@@ -32,7 +37,10 @@ internal sealed class ProxyRegistration(NodeService service)
         service.Locality is null && ofNode is { Region.Length: > 0 } ? service with { Locality = ofNode } : service;
 
     public bool IsSameAs(ProxyRegistration other) =>
-        Token == other.Token && CheckPaths.SequenceEqual(other.CheckPaths) && Service.SameContent(other.Service);
+        Token == other.Token
+        && WithheldPaths.SequenceEqual(other.WithheldPaths)
+        && CheckPaths.SequenceEqual(other.CheckPaths)
+        && Service.SameContent(other.Service);
 }
 
 /// <summary>The registration of the proxy that a stream names; no value while there is none.</summary>
@@ -74,6 +82,7 @@ internal sealed record RegisteredProxy(string Id, string Node) : Part<ProxyRegis
         {
             Token = local.TokenOf(entry),
             CheckPaths = [.. local.View.Exposed.Values.Where(it => it.ProxyId == Id).Select(static it => it.Path)],
+            WithheldPaths = NeighbourPorts.WithheldPaths(entry, local.View, local.Ports),
         };
     }
 
@@ -102,8 +111,13 @@ internal sealed record RegisteredProxy(string Id, string Node) : Part<ProxyRegis
     }
 }
 
-/// <summary>The services of this agent, the token of each, and the locality of its node.</summary>
-internal sealed record LocalServices(LocalView View, Func<ServiceEntry, string> TokenOf, Locality Locality);
+/// <summary>The services of this agent, the token of each, the locality of its node, and the agent's own ports.</summary>
+internal sealed record LocalServices(
+    LocalView View,
+    Func<ServiceEntry, string> TokenOf,
+    Locality Locality,
+    PortsConfig Ports
+);
 
 /// <summary>Follows the agent's own services. It needs no rights: a stream checks its token before it uses a registration.</summary>
 internal sealed record LocalServicesQuery : Query<LocalServices>
@@ -125,7 +139,10 @@ internal sealed record LocalServicesQuery : Query<LocalServices>
                     cancellationToken
                 );
         var locality = new Locality { Region = asking.Agent.Config.Node.Region, Zone = asking.Agent.Config.Node.Zone };
-        return new Answer((ulong)view.Version + 1, new LocalServices(view, asking.Agent.TokenOf, locality));
+        return new Answer(
+            (ulong)view.Version + 1,
+            new LocalServices(view, asking.Agent.TokenOf, locality, asking.Agent.Config.Ports)
+        );
     }
 
     /// <summary>Most changes are results of checks.</summary>

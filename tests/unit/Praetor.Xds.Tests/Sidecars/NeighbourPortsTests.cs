@@ -1,0 +1,69 @@
+using Praetor.Agent.Local;
+using Praetor.Configuration;
+using Praetor.Model.Catalog;
+using Praetor.Model.Proxies;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+using Xunit;
+
+namespace Praetor.Xds.Tests.Sidecars;
+
+/// <summary>Bug: with <c>Expose.Paths</c> in its service-defaults, a service opened a neighbour's upstream to the network.</summary>
+public sealed class NeighbourPortsTests
+{
+    private static readonly ServiceEntry Neighbour = new()
+    {
+        Service = RenderedSidecar.Json<NodeService>(
+            """
+            {'Kind':'connect-proxy','ID':'n','Service':'n','Port':21001,'Proxy':{'DestinationServiceName':'billing','LocalServicePort':9000,
+             'Mode':'transparent','Upstreams':[{'DestinationName':'db','LocalBindPort':5432},{'DestinationName':'web','LocalBindPort':80}]}}
+            """
+        ),
+    };
+
+    [Theory]
+    [InlineData(30000, 5432, false)]
+    [InlineData(30000, 9000, false)]
+    [InlineData(30000, 15001, false)]
+    [InlineData(30000, 8500, false)]
+    [InlineData(5432, 9102, false)]
+    [InlineData(30000, 9102, true)]
+    [InlineData(30000, 80, true)]
+    public void Config_entry_exposes_no_port_of_the_agent_or_a_neighbour(int listener, int local, bool isExposed)
+    {
+        var (names, notes) = Render(listener, local, isFromEntry: true);
+
+        Assert.Equal(isExposed, names.Contains("exposed_path", StringComparison.Ordinal));
+        Assert.Equal(!isExposed, notes.Contains("another service's proxy", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Registration_can_expose_any_port() =>
+        Assert.Contains("exposed_path", Render(30000, 5432, isFromEntry: false).Listeners, StringComparison.Ordinal);
+
+    private static (string Listeners, string Notes) Render(int listener, int local, bool isFromEntry)
+    {
+        var service = RenderedSidecar.Json<NodeService>(
+            $$"""
+            {'Kind':'connect-proxy','ID':'p','Service':'p','Port':21000,'Proxy':{'DestinationServiceName':'blog','LocalServicePort':80,
+             'Expose':{'Paths':[{'Path':'/x','ListenerPort':{{listener}},'LocalPathPort':{{local}} }]} } }
+            """
+        );
+        var own = new ServiceEntry
+        {
+            Service = service,
+            RegisteredProxy = isFromEntry ? service.Proxy with { Expose = ExposeConfig.Empty } : service.Proxy,
+        };
+        var services = new LocalServices(
+            LocalView.Empty.With(Neighbour).With(own),
+            static _ => "",
+            new Locality(),
+            PortsConfig.Default
+        );
+        var facts = new GivenFacts([]) { Peers = it => it is LocalServicesQuery ? services : null };
+        var registration = Assert.IsType<ProxyRegistration>(facts.StateOf(new RegisteredProxy("p", "")).Value);
+        var state = facts.StateOf(new ProxyResources(registration));
+        var listeners = Assert.IsType<ResourceSet>(state.Value)[ResourceType.Listener].Keys;
+        return (string.Join(' ', listeners), string.Join(' ', state.Notes));
+    }
+}
