@@ -38,7 +38,7 @@ internal static partial class CheckLog
     [LoggerMessage(
         EventId = 11321,
         Level = LogLevel.Warning,
-        Message = "Check is now {Status}: check={Check} output=\"{Output}\""
+        Message = "Check is now {Status}: check={Check} output={Output}"
     )]
     private static partial void LogFails(ILogger logger, string status, string check, string output);
 

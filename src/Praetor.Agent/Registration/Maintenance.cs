@@ -69,7 +69,7 @@ public static partial class Maintenance
     [LoggerMessage(
         EventId = 11323,
         Level = LogLevel.Information,
-        Message = "Node entered maintenance mode: reason=\"{Reason}\""
+        Message = "Node entered maintenance mode: reason={Reason}"
     )]
     private static partial void LogNodeEntered(ILogger logger, string reason);
 
@@ -79,7 +79,7 @@ public static partial class Maintenance
     [LoggerMessage(
         EventId = 11325,
         Level = LogLevel.Information,
-        Message = "Service entered maintenance mode: service={Service} reason=\"{Reason}\""
+        Message = "Service entered maintenance mode: service={Service} reason={Reason}"
     )]
     private static partial void LogServiceEntered(ILogger logger, string service, string reason);
 

@@ -67,7 +67,7 @@ internal sealed partial class RequestLog(TimeProvider time, ILogger logger)
     [LoggerMessage(
         EventId = 9010,
         Level = LogLevel.Error,
-        Message = "Request error: method={Method} url={Url} from={Source} error=\"{Error}\" failed_since_last_line={Suppressed}"
+        Message = "Request error: method={Method} url={Url} from={Source} error={Error} failed_since_last_line={Suppressed}"
     )]
     private static partial void LogError(
         ILogger logger,

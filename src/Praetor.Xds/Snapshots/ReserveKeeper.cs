@@ -84,7 +84,7 @@ internal sealed partial class ReserveKeeper(FactGraph graph, TimeProvider time, 
                 static it => it.Bytes,
                 NameCase.Comparer
             );
-            LogSuspended(logger, GoQuote.Quote(services.OrderBy(static it => it.Sum()).Last().Key));
+            LogSuspended(logger, services.OrderBy(static it => it.Sum()).Last().Key);
         }
         else if (division.Suspended.Count == 0 && _resumesBelow is not null)
         {

@@ -156,10 +156,10 @@ internal sealed class AgentLog : ILoggerProvider
     {
         if (_failures.IsDue(out _))
         {
-            var text = $"Log entries are missing in {missingIn}: error={reason}";
+            var text = new LogFields($"Log entries are missing in {missingIn}: error={LogFields.Quoted(reason)}", []);
             WriteToOutput(
                 _asJson
-                    ? LogLine.Json(_time.GetUtcNow(), LogLevel.Error, "agent", text, error: null, properties: null)
+                    ? LogLine.Json(_time.GetUtcNow(), LogLevel.Error, "agent", text, error: null)
                     : LogLine.Text(_time.GetUtcNow(), LogLevel.Error, "agent", text, error: null)
             );
         }
@@ -233,18 +233,14 @@ internal sealed class AgentLog : ILoggerProvider
             }
 
             var now = log._time.GetUtcNow();
-            var message = formatter(state, exception);
+            var entry = new LogFields(
+                formatter(state, exception),
+                state as IReadOnlyList<KeyValuePair<string, object?>> ?? []
+            );
             string Format(bool asJson) =>
                 asJson
-                    ? LogLine.Json(
-                        now,
-                        logLevel,
-                        name,
-                        message,
-                        exception,
-                        state as IReadOnlyList<KeyValuePair<string, object?>>
-                    )
-                    : LogLine.Text(now, logLevel, name, message, exception);
+                    ? LogLine.Json(now, logLevel, name, entry, exception)
+                    : LogLine.Text(now, logLevel, name, entry, exception);
 
             if (logLevel >= log._levelMin)
             {

@@ -2,47 +2,64 @@ using System.Collections;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Praetor.Foundation.Text;
 
 namespace Praetor.Logging;
 
 /// <summary>
-/// A log entry as Consul's JSON has it: <c>Request finished: from={Source}</c> is the sentence <c>Request finished</c> and the field
-/// <c>from</c>. Log pipelines group by both. A value within the sentence stays there, and is a field under the name of its placeholder too.
+/// Formats the values of a log entry. The template <c>Request finished: from={Source}</c> has the sentence <c>Request finished</c> and the field
+/// <c>from</c>. In JSON, a value within the sentence stays there, and is also a field under the name of its placeholder.
 /// </summary>
-internal sealed partial class LogFields
+/// <remarks>Clients choose many values. This class quotes and escapes them, so that no value can forge a field. Callers pass values as they are.</remarks>
+/// <param name="message">The text of an entry that has no template.</param>
+/// <param name="properties">The values by the names of their placeholders, and the template.</param>
+internal sealed partial class LogFields(string message, IReadOnlyList<KeyValuePair<string, object?>> properties)
 {
-    private readonly IReadOnlyList<KeyValuePair<string, object?>> _properties;
+    private const string PlaceholderPattern = @"\{(?<name>\w+)(?::(?<format>[^}]*))?\}";
 
-    /// <param name="message">The whole text; the sentence of an entry that has no template.</param>
-    /// <param name="properties">The values by the names of their placeholders, and the template.</param>
-    public LogFields(string message, IReadOnlyList<KeyValuePair<string, object?>> properties)
+    private string? Template => Find("{OriginalFormat}") as string;
+
+    /// <summary>The value of a field in a line of text. It is quoted if a reader of <c>key=value</c> pairs would not take it as one word.</summary>
+    public static string Quoted(string value) =>
+        value.Length == 0 || value.Any(static it => it is <= ' ' or '"' or '\'' or '\\' or > '~')
+            ? GoQuote.QuoteWhole(value)
+            : value;
+
+    /// <summary>The sentence and the fields as one line of text.</summary>
+    public string Text() => Template is { } template ? PairOrPlaceholder.Replace(template, Format) : message;
+
+    /// <summary>The sentence without the fields, and the fields as whole numbers, truth values and texts.</summary>
+    public (string Sentence, SortedList<string, object?> Values) Split()
     {
-        _properties = properties;
-        Sentence = Find("{OriginalFormat}") is string template
-            ? Placeholder.Replace(Pair.Replace(template, TakePair), TakeInline)
-            : message;
+        var values = new SortedList<string, object?>(StringComparer.Ordinal);
+        return (Template is { } template ? PairOrPlaceholder.Replace(template, Take) : message, values);
+
+        string Take(Match match)
+        {
+            if (!match.Groups["key"].Success)
+            {
+                values.TryAdd(JsonNamingPolicy.SnakeCaseLower.ConvertName(match.Groups["name"].Value), ValueOf(match));
+                return TextOf(match);
+            }
+
+            var value = match.Groups["value"].Value;
+            var first = Placeholder.Match(value);
+            values[match.Groups["key"].Value] =
+                first.Value == value ? ValueOf(first) : Placeholder.Replace(value, TextOf);
+            return "";
+        }
     }
 
-    public string Sentence { get; }
-
-    /// <summary>Whole numbers, truth values and texts, by name.</summary>
-    public SortedList<string, object?> Values { get; } = new(StringComparer.Ordinal);
-
-    private string TakePair(Match pair)
+    private string Format(Match match)
     {
-        var value = pair.Groups["value"].Value;
-        var first = Placeholder.Match(value);
-        Values[pair.Groups["key"].Value] = first.Value == value ? ValueOf(first) : Placeholder.Replace(value, TextOf);
-        return "";
-    }
+        if (match.Groups["key"].Success)
+        {
+            return match.Groups["lead"].Value + Quoted(Placeholder.Replace(match.Groups["value"].Value, TextOf));
+        }
 
-    private string TakeInline(Match placeholder)
-    {
-        Values.TryAdd(
-            JsonNamingPolicy.SnakeCaseLower.ConvertName(placeholder.Groups["name"].Value),
-            ValueOf(placeholder)
-        );
-        return TextOf(placeholder);
+        // Within the sentence, a value is quoted only if it looks like a field, or if it could hide the fields after it in a quotation.
+        var text = TextOf(match);
+        return CouldForgeField.IsMatch(text) || text.Count(static it => it == '"') % 2 == 1 ? Quoted(text) : text;
     }
 
     private object ValueOf(Match placeholder) =>
@@ -59,11 +76,17 @@ internal sealed partial class LogFields
         };
 
     private object? Find(string name) =>
-        _properties.FirstOrDefault(it => it.Key.Equals(name, StringComparison.OrdinalIgnoreCase)).Value;
+        properties.FirstOrDefault(it => it.Key.Equals(name, StringComparison.OrdinalIgnoreCase)).Value;
 
-    [GeneratedRegex(""":? (?<key>\w+)=(?:"(?<value>[^"]+)"|(?<value>\{[^}]+\}\w*))""", RegexOptions.CultureInvariant)]
-    private static partial Regex Pair { get; }
+    [GeneratedRegex(
+        $$"""(?<lead>:? (?<key>\w+)=)(?:"(?<value>[^"]+)"|(?<value>\{[^}]+\}\w*))|{{PlaceholderPattern}}""",
+        RegexOptions.CultureInvariant
+    )]
+    private static partial Regex PairOrPlaceholder { get; }
 
-    [GeneratedRegex(@"\{(?<name>\w+)(?::(?<format>[^}]*))?\}", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(PlaceholderPattern, RegexOptions.CultureInvariant)]
     private static partial Regex Placeholder { get; }
+
+    [GeneratedRegex(@"\w=|\\""", RegexOptions.CultureInvariant)]
+    private static partial Regex CouldForgeField { get; }
 }

@@ -10,7 +10,7 @@ namespace Praetor.Logging;
 /// <summary>How a log entry looks: Consul's line, <c>2006-01-02T15:04:05.000Z [INFO]  agent.server: message</c>, or its JSON.</summary>
 internal static class LogLine
 {
-    public static string Text(DateTimeOffset time, LogLevel level, string name, string message, Exception? error)
+    public static string Text(DateTimeOffset time, LogLevel level, string name, LogFields entry, Exception? error)
     {
         var line = new StringBuilder(128);
         line.Append(time.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.fff'Z'", CultureInfo.InvariantCulture))
@@ -19,36 +19,29 @@ internal static class LogLine
             .Append(' ')
             .Append(name)
             .Append(": ")
-            .Append(OneLine(message));
+            .Append(OneLine(entry.Text()));
         if (error is not null)
         {
-            line.Append(": error=\"").Append(OneLine(error.Message)).Append('"');
+            line.Append(": error=").Append(LogFields.Quoted(error.Message));
             if (level >= LogLevel.Error)
             {
-                // A person must act on it, and will want to report where it happened.
-                line.AppendLine().Append(error);
+                // A person must act on it, and will want to report where it happened. The indentation keeps its lines from passing for entries.
+                line.Append($"\n{error}".ReplaceLineEndings("\n    "));
             }
         }
 
         return line.Append('\n').ToString();
     }
 
-    public static string Json(
-        DateTimeOffset time,
-        LogLevel level,
-        string name,
-        string message,
-        Exception? error,
-        IReadOnlyList<KeyValuePair<string, object?>>? properties
-    )
+    public static string Json(DateTimeOffset time, LogLevel level, string name, LogFields entry, Exception? error)
     {
-        var entry = new LogFields(message, properties ?? []);
+        var (sentence, values) = entry.Split();
         var buffer = new ArrayBufferWriter<byte>(256);
         using (var json = new Utf8JsonWriter(buffer))
         {
             json.WriteStartObject();
             json.WriteString("@level", Word(level));
-            json.WriteString("@message", entry.Sentence);
+            json.WriteString("@message", sentence);
             json.WriteString("@module", name);
             json.WriteString(
                 "@timestamp",
@@ -56,10 +49,10 @@ internal static class LogLine
             );
             if (error is not null)
             {
-                entry.Values["error"] = error.ToString();
+                values["error"] = error.ToString();
             }
 
-            foreach (var (key, value) in entry.Values)
+            foreach (var (key, value) in values)
             {
                 json.WritePropertyName(key);
                 JsonWrite.Dynamic(json, value);

@@ -97,8 +97,7 @@ internal sealed partial class LoginHandlers(
             return error == RpcError.PermissionDenied ? NoBinding : error;
         }
 
-        var quotedSubject = GoQuote.Quote(subject);
-        LogOidcLogin(logger, method.Name, quotedSubject, token.AccessorID);
+        LogOidcLogin(logger, method.Name, subject, token.AccessorID);
         return token;
     }
 
