@@ -1,5 +1,7 @@
 using Envoy.Config.Route.V3;
+using Praetor.Foundation.Text;
 using Praetor.Model.Chains;
+using Praetor.Xds.Peers;
 using Praetor.Xds.Resources;
 using Praetor.Xds.Snapshots;
 
@@ -20,8 +22,7 @@ internal sealed record Backend(DiscoveryChain Chain, ResourceSet Clusters, IRead
 /// Renders the routes of a service together with its clusters. Services share a route configuration, and Envoy rejects all of it for one route that
 /// is invalid or lacks its cluster; so a service whose entries are faulty keeps the last pair that fitted.
 /// </summary>
-internal sealed record BackendPart(ChainQuery Query, UpstreamClusters Clusters, RouteCopies Copies = default)
-    : Part<Backend>
+internal sealed record BackendPart(UpstreamClusters Clusters, RouteCopies Copies = default) : Part<Backend>
 {
     public override string Subject => Clusters.Subject;
 
@@ -49,7 +50,7 @@ internal sealed record BackendPart(ChainQuery Query, UpstreamClusters Clusters, 
     protected override Backend? Render(Snapshot snapshot)
     {
         if (
-            (ChainNames.Read(snapshot, Query, Clusters.IsExported), snapshot.Read(Clusters))
+            (ChainNames.Read(snapshot, Clusters.Upstream, Clusters.IsExported), snapshot.Read(Clusters))
             is not
             ({ } chain, { } clusters)
         )
@@ -65,6 +66,11 @@ internal sealed record BackendPart(ChainQuery Query, UpstreamClusters Clusters, 
 
         // The gateway encodes them, and must know their size before.
         var routes = ChainRoutes.Of(chain, snapshot.Budget);
+        foreach (var header in Clusters.IsExported ? ExportedHeaders.Protect(routes) : [])
+        {
+            snapshot.Note($"{Subject}: a mesh gateway does not change the request header {GoQuote.Quote(header)}");
+        }
+
         snapshot.Budget.Charge(Copies.CostOf(routes));
         return new Backend(chain, clusters, routes.ConvertAll(EnvoyRules.Checked));
     }

@@ -55,13 +55,14 @@ internal sealed class Frontend(Snapshot snapshot, ProxyRegistration proxy, Func<
             Chain = chain,
             Limits = limits,
             HealthCheck = check,
+            RenamedServices = snapshot.RenamedServices,
         };
         var part = new UpstreamClusters(target, Gateway.Name, Gateway.Style.FetchTimeout)
         {
             IsOfGateway = true,
             Place = Gateway.Place,
         };
-        return _backends[service] = new BackendPart(chain, part, copiesOf(service)).AddTo(Resources, snapshot);
+        return _backends[service] = new BackendPart(part, copiesOf(service)).AddTo(Resources, snapshot);
     }
 
     /// <summary>Listens at a port of each address. A port that cannot be rendered is closed, with a note, and leaves the others alone.</summary>

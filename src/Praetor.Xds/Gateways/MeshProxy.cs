@@ -44,11 +44,7 @@ internal static class MeshProxy
         }
 
         servers?.AddClusters(gateway, keepalive, resources);
-        foreach (var service in snapshot.ReadFitting(new ServiceNamesQuery(), static it => it, bytesEach: 28 * 1024))
-        {
-            resources.Add(snapshot.Read(new PassedService(gateway, service)));
-        }
-
+        AddServices(snapshot, gateway, resources);
         var peers = PeerPassages.Add(snapshot, gateway, resources, keepalive);
         foreach (var address in BindAddress.AllOf(snapshot, proxy.Service))
         {
@@ -59,6 +55,25 @@ internal static class MeshProxy
         }
 
         return resources;
+    }
+
+    /// <summary>The subset <c>a</c> of <c>b</c> has the SNI of the service <c>a.b</c>. That service has more dots, is added first, and keeps the SNI.</summary>
+    private static void AddServices(Snapshot snapshot, Gateway gateway, ResourceSet resources)
+    {
+        var parts = snapshot
+            .ReadFitting(new ServiceNamesQuery(), static it => it, bytesEach: 28 * 1024)
+            .Select(it => (Service: it, Part: snapshot.Read(new PassedService(gateway, it))));
+        foreach (var (service, part) in parts.OrderByDescending(static it => it.Service.Count(static c => c == '.')))
+        {
+            if (
+                part?[ResourceType.Cluster].Keys.FirstOrDefault(resources[ResourceType.Cluster].ContainsKey) is { } name
+            )
+            {
+                snapshot.Note(ServerNames.TakenNote(service, name));
+            }
+
+            resources.Add(part);
+        }
     }
 
     private static Listener ListenerOf(

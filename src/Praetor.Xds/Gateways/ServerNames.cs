@@ -1,5 +1,6 @@
 using Envoy.Config.Listener.V3;
 using Envoy.Extensions.Filters.Network.SniCluster.V3;
+using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Xds.Resources;
 using Praetor.Xds.Snapshots;
@@ -30,6 +31,10 @@ internal static class ServerNames
             yield return ($"{key}.{name}", subset);
         }
     }
+
+    /// <summary>The note for a service that a gateway does not serve under one of its names.</summary>
+    public static string TakenNote(string service, string name) =>
+        $"the service {GoQuote.Quote(service)} is not served as {GoQuote.Quote(name)}: that name is taken, or has a star";
 
     /// <summary>Envoy rejects a listener that matches a name with a star anywhere but in a first label of its own.</summary>
     public static bool CanBeMatched(string name) =>

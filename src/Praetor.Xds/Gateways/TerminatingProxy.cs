@@ -42,24 +42,25 @@ internal static class TerminatingProxy
         return resources;
     }
 
-    /// <summary>The subset <c>a</c> of <c>b</c> has the name of the service <c>a.b</c>. The chain and the cluster of a name are those of one service.</summary>
+    /// <summary>The subset <c>a</c> of <c>b</c> has the name of the service <c>a.b</c>. That service keeps the name, for both its chain and its cluster.</summary>
     private static List<Entrance> EntrancesOf(Snapshot snapshot, Gateway gateway)
     {
         var byName = new SortedDictionary<string, Entrance>(StringComparer.Ordinal);
         var links = snapshot.ReadFitting(new GatewayLinksQuery(gateway.Name), static it => it.Service.Name);
-        foreach (var link in links.Where(static it => it.GatewayKind == ServiceKinds.TerminatingGateway))
+        var entrances =
+            from link in links
+            where link.GatewayKind == ServiceKinds.TerminatingGateway
+            from entrance in snapshot.Read(new LinkEntrances(gateway, link)) ?? []
+            orderby link.Service.Name.Count(static it => it == '.') descending
+            select (link.Service.Name, entrance);
+        foreach (var (service, entrance) in entrances)
         {
-            foreach (var entrance in snapshot.Read(new LinkEntrances(gateway, link)) ?? [])
+            if (
+                entrance.Name.Contains('*', StringComparison.Ordinal)
+                || !byName.TryAdd(NameCase.Lower(entrance.Name), entrance)
+            )
             {
-                if (
-                    entrance.Name.Contains('*', StringComparison.Ordinal)
-                    || !byName.TryAdd(NameCase.Lower(entrance.Name), entrance)
-                )
-                {
-                    snapshot.Note(
-                        $"the service {GoQuote.Quote(link.Service.Name)} is not served as {GoQuote.Quote(entrance.Name)}: that name is taken, or has a star"
-                    );
-                }
+                snapshot.Note(ServerNames.TakenNote(service, entrance.Name));
             }
         }
 

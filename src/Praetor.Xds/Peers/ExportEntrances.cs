@@ -40,7 +40,7 @@ internal sealed class ExportEntrances(Snapshot snapshot, Gateway gateway, Resour
     {
         var query = new ChainQuery(service);
         var clusters = new UpstreamClusters(
-            new UpstreamTarget(service) { Chain = query },
+            new UpstreamTarget(service) { Chain = query, RenamedServices = snapshot.RenamedServices },
             gateway.Name,
             gateway.Style.FetchTimeout
         )
@@ -48,7 +48,7 @@ internal sealed class ExportEntrances(Snapshot snapshot, Gateway gateway, Resour
             IsExported = true,
             Place = gateway.Place,
         };
-        if (new BackendPart(query, clusters).AddTo(resources, snapshot) is not { } backend)
+        if (new BackendPart(clusters).AddTo(resources, snapshot) is not { } backend)
         {
             return null;
         }

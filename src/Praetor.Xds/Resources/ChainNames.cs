@@ -1,3 +1,4 @@
+using System.Globalization;
 using Praetor.Foundation.Text;
 using Praetor.Model.Chains;
 using Praetor.Xds.Peers;
@@ -6,28 +7,42 @@ using Praetor.Xds.Snapshots;
 namespace Praetor.Xds.Resources;
 
 /// <summary>Finds the steps of a chain, and the names that a proxy has for them.</summary>
+/// <remarks>
+/// Consul's names are ambiguous. For example, the subset <c>api</c> of <c>shop</c> has the same cluster name as the service <c>api.shop</c>.
+/// If a proxy needs both clusters, <c>api.shop</c> keeps the name, and the clusters of <c>shop</c> get a suffix.
+/// </remarks>
 internal static class ChainNames
 {
+    /// <summary>Separates the names in <see cref="UpstreamTarget.RenamedServices"/>.</summary>
+    public const char Separator = '\0';
+
     /// <summary>How the names of the clusters begin by which a mesh gateway serves peers.</summary>
     private const string ExportedPrefix = "exported~";
 
     /// <summary>A chain in which each target has the name of its cluster. Servers name none at a peer: the name ends with the peer's trust domain.</summary>
     /// <param name="snapshot">The facts.</param>
-    /// <param name="query">Finds the chain.</param>
+    /// <param name="upstream">Names the chain. The result is null if it has none.</param>
     /// <param name="isExported">Whether a mesh gateway serves the chain to peers. Its other clusters have the plain names.</param>
-    public static DiscoveryChain? Read(Snapshot snapshot, ChainQuery query, bool isExported = false)
+    public static DiscoveryChain? Read(Snapshot snapshot, UpstreamTarget upstream, bool isExported = false)
     {
-        var chain = snapshot.Read(query);
-        return chain?.Targets is { } targets && (isExported || targets.Values.Any(static it => it.Peer.Length > 0))
+        var chain = upstream.Chain is { } query ? snapshot.Read(query) : null;
+        var renamed = upstream.RenamedServices.Split(Separator, StringSplitOptions.RemoveEmptyEntries);
+        return
+            chain?.Targets is { } targets
+            && (isExported || renamed.Length > 0 || targets.Values.Any(static it => it.Peer.Length > 0))
             ? chain with
             {
                 Targets = targets.ToDictionary(
                     static it => it.Key,
-                    it => it.Value with { Name = NameOf(it.Value) },
+                    it => it.Value with { Name = NameOf(it.Value) + SuffixOf(it.Value.Service) },
                     StringComparer.Ordinal
                 ),
             }
             : chain;
+
+        // Other names end with a trust domain. Two services whose names collide differ in length.
+        string SuffixOf(string service) =>
+            renamed.Contains(service) ? string.Create(CultureInfo.InvariantCulture, $"~{service.Length}") : "";
 
         string NameOf(ChainTarget target) =>
             isExported ? ExportedPrefix + (target.Peer.Length > 0 ? target.ID : target.Name)

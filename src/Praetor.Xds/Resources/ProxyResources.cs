@@ -52,7 +52,25 @@ internal sealed record ProxyPlan(ProxyRegistration Proxy, Version? EnvoyVersion,
 
     protected override ResourceSet? Render(Snapshot snapshot)
     {
-        var resources = Proxy.Service.Kind switch
+        var resources = RenderKind(snapshot);
+        if (resources.Displaced is { } displaced)
+        {
+            foreach (var service in displaced)
+            {
+                snapshot.Note(
+                    $"the clusters of {GoQuote.Quote(service)} were renamed, because one of them has the name of another service's cluster"
+                );
+            }
+
+            snapshot.RenamedServices = string.Join(ChainNames.Separator, displaced);
+            resources = RenderKind(snapshot);
+        }
+
+        return ExtensionPass.Apply(snapshot, Proxy, EnvoyVersion, resources);
+    }
+
+    private ResourceSet RenderKind(Snapshot snapshot) =>
+        Proxy.Service.Kind switch
         {
             ServiceKinds.ConnectProxy => Sidecar.Render(snapshot, Proxy),
             ServiceKinds.TerminatingGateway => TerminatingProxy.Render(snapshot, Proxy),
@@ -64,8 +82,6 @@ internal sealed record ProxyPlan(ProxyRegistration Proxy, Version? EnvoyVersion,
                 $"this version of Praetor does not configure proxies of the kind {GoQuote.Quote(kind)}"
             ),
         };
-        return ExtensionPass.Apply(snapshot, Proxy, EnvoyVersion, resources);
-    }
 
     private static ResourceSet Refused(Snapshot snapshot, string cause) =>
         new(snapshot.Budget) { Refusal = FactState.Shorten(cause) };

@@ -45,6 +45,9 @@ internal sealed class ResourceSet(RenderBudget budget)
     /// <summary>The load assignments, which are rendered apart: instances change far more often than anything else.</summary>
     public IEnumerable<Assignment> Assignments => _assignments.Select(static it => it.Part);
 
+    /// <summary>The services for which a cluster was generated with the name of another service's cluster; see <see cref="ChainNames"/>.</summary>
+    public SortedSet<string>? Displaced { get; private set; }
+
     /// <summary>What a pass over its names costs.</summary>
     public long IndexBytes => BytesPerName * (_assignments.Count + _byType.Sum(static it => it?.Count ?? 0L));
 
@@ -149,7 +152,17 @@ internal sealed class ResourceSet(RenderBudget budget)
     private void Add(XdsResource resource)
     {
         budget.Charge(BytesPerName);
-        (_byType[(int)resource.Type] ??= new(StringComparer.Ordinal)).TryAdd(resource.Name, resource);
+        var named = _byType[(int)resource.Type] ??= new(StringComparer.Ordinal);
+        if (
+            !named.TryAdd(resource.Name, resource)
+            && (named[resource.Name].Traffic?.Target, resource.Traffic?.Target)
+                is ({ Length: > 0 } first, { Length: > 0 } second)
+            && first.Length != second.Length
+        )
+        {
+            // A generated name adds to the name of its service, so the cluster's name is the plain one of the longer service.
+            (Displaced ??= new(StringComparer.Ordinal)).Add(first.Length < second.Length ? first : second);
+        }
     }
 }
 

@@ -39,7 +39,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
 
     protected override ResourceSet? Render(Snapshot snapshot)
     {
-        var chain = Upstream.Chain is { } query ? ChainNames.Read(snapshot, query, IsExported) : null;
+        var chain = ChainNames.Read(snapshot, Upstream, IsExported);
         var found = Upstream.Query is { } prepared ? snapshot.Read(prepared) : null;
         var import = Upstream.Import is { } service ? snapshot.Read(new ImportedService(service)) : null;
         var needsTls = !IsExported || Protocols.IsHttp(chain?.Protocol ?? "");

@@ -30,7 +30,7 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
         var routes = new ResourceSet(snapshot.Budget) { Traffic = Upstream.Traffic };
         var filter = (Upstream.Chain, Upstream.Query) switch
         {
-            ({ } query, _) when ChainNames.Read(snapshot, query) is { } chain => OfChain(snapshot, chain, routes),
+            (not null, _) when ChainNames.Read(snapshot, Upstream) is { } chain => OfChain(snapshot, chain, routes),
             (_, { } query) when snapshot.Require(new RootsQuery()) is { } roots => ToCluster(
                 snapshot,
                 ("upstream", Upstream.Name),

@@ -37,6 +37,12 @@ internal sealed record UpstreamTarget(string Name)
     /// <summary>The setting <c>envoy_cluster_json</c>; empty for none.</summary>
     public string ClusterJson { get; init; } = "";
 
+    /// <summary>
+    /// The services whose clusters cannot have their usual names at this proxy, joined by <see cref="ChainNames.Separator"/>. Nearly always empty.
+    /// It is a string so that equal upstreams compare as equal.
+    /// </summary>
+    public string RenamedServices { get; init; } = "";
+
     /// <summary>The name of its service or query alone, by which extensions know it.</summary>
     public string Service => Chain?.Service ?? Query?.Name ?? Import?.Service ?? "";
 
@@ -86,6 +92,7 @@ internal sealed record UpstreamTarget(string Name)
             Limits = LimitsOf(settings.Map("limits")),
             HealthCheck = HealthCheckOf(settings.Map("passive_health_check")),
             ClusterJson = settings.Text("envoy_cluster_json"),
+            RenamedServices = snapshot.RenamedServices,
         };
     }
 

@@ -27,7 +27,12 @@ internal static class Sidecar
 
         if (TelemetrySocket.FolderOf(settings.Text) is { } folder && registration.Identity != Collector)
         {
-            var target = new UpstreamTarget(Collector) { Chain = new ChainQuery(Collector), Protocol = "grpc" };
+            var target = new UpstreamTarget(Collector)
+            {
+                Chain = new ChainQuery(Collector),
+                Protocol = "grpc",
+                RenamedServices = snapshot.RenamedServices,
+            };
             Add(
                 new UpstreamListener(target, style)
                 {

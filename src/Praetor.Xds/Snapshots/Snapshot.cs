@@ -46,6 +46,9 @@ internal sealed class Snapshot
         set;
     }
 
+    /// <summary>While a whole proxy is rendered, the value for <see cref="Resources.UpstreamTarget.RenamedServices"/> of its upstreams.</summary>
+    public string RenamedServices { get; set; } = "";
+
     private IPart Part => (IPart)_fact;
 
     /// <summary>The next state of a part, from the present states of what it reads.</summary>

@@ -62,6 +62,42 @@ public sealed class UntrustedPeerTests
         );
     }
 
+    /// <summary>Bug: with its own token, an exported service could name a peer's service as the client of its requests.</summary>
+    [Theory]
+    [InlineData("X-Forwarded-Client-Cert")]
+    [InlineData("x_forwarded_client_cert")]
+    [InlineData("x-forwarded-client-cert ")]
+    [InlineData("x-forwarded-client-cert:By=x")]
+    [InlineData("Connection")]
+    [InlineData("Content-Length")]
+    [InlineData("Transfer-Encoding")]
+    public void Exported_routes_and_splits_cannot_change_the_identity_header(string header)
+    {
+        var changes =
+            $"'RequestHeaders':{{'Set':{{'{header}':'1','x-set':'1'}},'Add':{{'{header}':'1'}},'Remove':['{header}','x-gone']}}";
+        var gateway = MeshGateway(
+            it => it is ExportsQuery ? (PeerService[])[new("a", "east")] : null,
+            RenderedGateway.AllHttp,
+            RenderedGateway.Entry<ServiceRouter>(
+                ConfigEntryKinds.ServiceRouter,
+                $"{{'Name':'a','Routes':[{{'Destination':{{'Service':'a',{changes} }} }}]}}"
+            ),
+            RenderedGateway.Entry<ServiceSplitter>(
+                ConfigEntryKinds.ServiceSplitter,
+                $"{{'Name':'a','Splits':[{{'Weight':100,'Service':'b',{changes} }}]}}"
+            )
+        );
+
+        var route = gateway.Routes.Single().VirtualHosts[0].Routes[0];
+        var split = route.Route_.WeightedClusters.Clusters.Single();
+        Assert.Equal(
+            ["x-set", "x-set"],
+            route.RequestHeadersToAdd.Concat(split.RequestHeadersToAdd).Select(it => it.Header.Key)
+        );
+        Assert.Equal(["x-gone", "x-gone"], route.RequestHeadersToRemove.Concat(split.RequestHeadersToRemove));
+        Assert.Contains("does not change the request header", gateway.Notes, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Gateway_without_its_leaf_leaves_out_only_the_exported_HTTP_services()
     {
