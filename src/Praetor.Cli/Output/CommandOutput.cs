@@ -18,11 +18,21 @@ public sealed class CommandOutput(Stream stream)
     /// <summary>Whether the user accepts colour on a terminal; see https://no-color.org.</summary>
     public bool AllowsColour { get; init; }
 
-    /// <summary>Writes text as it is.</summary>
-    public void Write(string text) => stream.Write(Encoding.UTF8.GetBytes(text));
+    /// <summary>
+    /// Whether control characters are written as escapes such as <c>\x1b</c>. Set it for every kind of terminal: names, tags and values come from
+    /// other users, and could otherwise move the cursor or write to the clipboard.
+    /// </summary>
+    public bool EscapesControls { get; init; }
 
-    /// <summary>Writes bytes as they are.</summary>
-    public void Write(ReadOnlySpan<byte> bytes) => stream.Write(bytes);
+    /// <summary>Writes text; see <see cref="EscapesControls"/>.</summary>
+    public void Write(string text) => Write(Encoding.UTF8.GetBytes(text));
+
+    /// <summary>Writes bytes; see <see cref="EscapesControls"/>.</summary>
+    public void Write(ReadOnlySpan<byte> bytes) =>
+        stream.Write(EscapesControls ? ControlCharacters.Escape(bytes) : bytes);
+
+    /// <summary>Writes an escape sequence of the command's own.</summary>
+    public void WriteControl(ReadOnlySpan<byte> sequence) => stream.Write(sequence);
 
     /// <summary>Writes a text and a line end.</summary>
     public void WriteLine(string text)
@@ -32,7 +42,13 @@ public sealed class CommandOutput(Stream stream)
     }
 
     /// <summary>Writes an error and a line end; in red on a terminal.</summary>
-    public void WriteFailure(string text) => WriteLine(IsTerminal && AllowsColour ? $"\e[31m{text}\e[0m" : text);
+    public void WriteFailure(string text)
+    {
+        var isColoured = IsTerminal && AllowsColour;
+        WriteControl(isColoured ? "\e[31m"u8 : []);
+        Write(text);
+        WriteControl(isColoured ? "\e[0m\n"u8 : "\n"u8);
+    }
 
     /// <summary>Writes a line of a command that keeps running: at once, or not at all if the output fails.</summary>
     public void Log(string line)

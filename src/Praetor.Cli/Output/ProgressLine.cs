@@ -6,10 +6,10 @@ namespace Praetor.Cli.Output;
 /// <summary>One line on standard error that tells a person at a terminal how far a slow command is.</summary>
 internal static class ProgressLine
 {
-    private const string EraseToEnd = "\e[K";
-
     // Also the time before the first line, so that a quick command shows none.
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
+
+    private static ReadOnlySpan<byte> EraseToEnd => "\e[K"u8;
 
     /// <summary>Such as <c>[#####               ] 25 %</c>.</summary>
     public static string Bar(long done, long total)
@@ -42,14 +42,16 @@ internal static class ProgressLine
         {
             var text = describe().ToString(CultureInfo.InvariantCulture);
             var seconds = context.Clock.GetElapsedTime(started).TotalSeconds;
-            context.Error.Write(string.Create(CultureInfo.InvariantCulture, $"{text} ({seconds:F1}s){EraseToEnd}\r"));
+            context.Error.Write(string.Create(CultureInfo.InvariantCulture, $"{text} ({seconds:F1}s)"));
+            context.Error.WriteControl(EraseToEnd);
+            context.Error.WriteControl("\r"u8);
             context.Error.Flush();
             isShown = true;
         }
 
         if (isShown)
         {
-            context.Error.Write(EraseToEnd);
+            context.Error.WriteControl(EraseToEnd);
             context.Error.Flush();
         }
 

@@ -11,6 +11,7 @@ internal static class Terminal
         new(stream)
         {
             IsTerminal = !isRedirected && Environment.GetEnvironmentVariable("TERM") is not (null or "" or "dumb"),
+            EscapesControls = !isRedirected,
             AllowsColour = Environment.GetEnvironmentVariable("NO_COLOR") is null or "",
         };
 
