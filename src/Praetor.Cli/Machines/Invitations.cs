@@ -19,9 +19,14 @@ public sealed class Invitations(ApiClient client, string authorities)
 
     public static readonly GoDuration DefaultLifetime = GoDuration.FromSeconds(3600);
 
+    /// <param name="isForServers">Whether the token admits servers instead of client agents.</param>
+    /// <param name="count">How many machines the token admits; null for the default of the role.</param>
+    /// <param name="lifetime">The time after which the token expires.</param>
+    /// <param name="cancellationToken">Cancels the requests.</param>
     /// <exception cref="ApiException">The agent refuses.</exception>
     public async Task<JoinToken> CreateAsync(
         bool isForServers,
+        int? count,
         GoDuration lifetime,
         CancellationToken cancellationToken
     )
@@ -39,7 +44,7 @@ public sealed class Invitations(ApiClient client, string authorities)
             Servers = await client.Status.PeersAsync(cancellationToken),
         };
         await client.Acl.Tokens.CreateAsync(
-            MachineTokens.OfJoin(token.Secret, isForServers, lifetime),
+            MachineTokens.OfJoin(token.Secret, isForServers, lifetime, count),
             cancellationToken
         );
         return token;

@@ -2,6 +2,7 @@ using Praetor.Cli.Running;
 using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
+using Praetor.Model.Machines;
 
 namespace Praetor.Cli.Machines;
 
@@ -9,6 +10,7 @@ namespace Praetor.Cli.Machines;
 internal sealed class MachineInviteCommand : AgentAskingCommand
 {
     private readonly GoFlag<bool> _forServers;
+    private readonly GoFlag<long> _count;
     private readonly GoFlag<GoDuration> _lifetime;
     private readonly GoFlag<string> _folder;
 
@@ -19,6 +21,11 @@ internal sealed class MachineInviteCommand : AgentAskingCommand
             "server",
             false,
             "Admits servers. Such a token is worth as much as a management token."
+        );
+        _count = Flags.AddInteger(
+            "count",
+            0,
+            "How many nodes the token admits, up to 1000. The default is 2 servers or 1000 client agents."
         );
         _lifetime = Flags.AddDuration("ttl", Invitations.DefaultLifetime, "How long the token is valid; at least 1m.");
         _folder = Flags.AddString(
@@ -40,6 +47,8 @@ internal sealed class MachineInviteCommand : AgentAskingCommand
     ) =>
         arguments.Count > 0 ? throw new CommandException("Should have no non-flag arguments.")
         : _lifetime.Value == GoDuration.Zero ? throw new CommandException("A join token must expire: -ttl cannot be 0.")
+        : _count.Value is < 0 or > MachineTokens.CountMax
+            ? throw new CommandException("-count must be between 1 and 1000.")
         : AskAsync(
             context,
             "Error creating the join token",
@@ -47,6 +56,7 @@ internal sealed class MachineInviteCommand : AgentAskingCommand
             {
                 var token = await new Invitations(client, Authorities()).CreateAsync(
                     _forServers.Value,
+                    _count.Value == 0 ? null : (int)_count.Value,
                     _lifetime.Value,
                     cancellationToken
                 );

@@ -30,6 +30,9 @@ public sealed partial record MachineRequest : WriteRequest
     public string Node { get; init; } = "";
 
     public bool IsServer { get; init; }
+
+    /// <summary>The IP address of the new machine, for the log. The server that accepts the machine's connection sets it.</summary>
+    public string Source { get; init; } = "";
 }
 
 /// <summary>Answers <c>Machine.Authorities</c>.</summary>

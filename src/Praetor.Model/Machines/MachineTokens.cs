@@ -1,3 +1,4 @@
+using System.Globalization;
 using Praetor.Foundation.Ids;
 using Praetor.Foundation.Text;
 using Praetor.Model.Acl;
@@ -10,6 +11,12 @@ namespace Praetor.Model.Machines;
 /// </summary>
 public static class MachineTokens
 {
+    /// <summary>The most machines that one join token admits, so that its bearer cannot fill the state.</summary>
+    public const int CountMax = 1000;
+
+    // Each server gets the private key of the servers' CA. Two more servers complete the usual cluster.
+    private const int ServersDefault = 2;
+
     public static string RoleOf(bool isServer) => isServer ? "server" : "client";
 
     /// <summary>The accessor that makes a secret a join token for one role.</summary>
@@ -20,15 +27,28 @@ public static class MachineTokens
     public static string AccessorOfMachine(string node) => UuidText.Derive($"machine/{NameCase.Lower(node)}");
 
     /// <summary>What the servers store of a join token.</summary>
-    public static AclToken OfJoin(string secret, bool isServer, GoDuration lifetime) =>
+    /// <param name="secret">The secret in the token's text.</param>
+    /// <param name="isServer">Whether the token admits servers instead of client agents.</param>
+    /// <param name="lifetime">The time after which the token expires.</param>
+    /// <param name="count">How many machines the token admits; null for the default of the role.</param>
+    public static AclToken OfJoin(string secret, bool isServer, GoDuration lifetime, int? count = null) =>
         new()
         {
             AccessorID = AccessorOfJoin(secret, isServer),
             SecretID = secret,
-            Description = $"Join token for {RoleOf(isServer)}s",
+            Description = string.Create(
+                CultureInfo.InvariantCulture,
+                $"Join token for {RoleOf(isServer)}s, admits {count ?? DefaultCount(isServer)}"
+            ),
             Local = true,
             ExpirationTtl = lifetime,
         };
+
+    /// <summary>How many machines a stored join token admits: the last word of its description, or else the default of the role.</summary>
+    public static int CountOf(AclToken join, bool isServer) =>
+        int.TryParse(join.Description.Split(' ')[^1], NumberStyles.None, CultureInfo.InvariantCulture, out var count)
+            ? Math.Min(count, CountMax)
+            : DefaultCount(isServer);
 
     /// <summary>The agent token of a machine, still without a secret.</summary>
     public static AclToken OfMachine(AclNodeIdentity identity, string description) =>
@@ -39,4 +59,6 @@ public static class MachineTokens
             Local = true,
             NodeIdentities = [identity],
         };
+
+    private static int DefaultCount(bool isServer) => isServer ? ServersDefault : CountMax;
 }

@@ -131,7 +131,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
             await using var secured = await AcceptAsync(accept, isVerified: false, socket, client, stopping);
             using var deadline = HandshakeDeadline(stopping);
             var calls = new CallServer(
-                options.LinkFor(client),
+                new JoinSourceLink(options.LinkFor(client), client),
                 static method => AutoConfigMethods.Has(method) || MachineMethods.Has(method),
                 AdmissionOf(client),
                 _metrics.Answered

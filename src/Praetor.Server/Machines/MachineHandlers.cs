@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Rules;
 using Praetor.Foundation.Text;
@@ -12,17 +13,24 @@ using Praetor.State;
 namespace Praetor.Server.Machines;
 
 /// <summary>Admits machines that have a join token: docs/internals/machines.md. Anyone who reaches the server port can call these methods.</summary>
-internal sealed class MachineHandlers(TokenWriter tokens, StateStore store, ServerSettings settings, ServerSeams seams)
+internal sealed partial class MachineHandlers(
+    TokenWriter tokens,
+    StateStore store,
+    ServerSettings settings,
+    ServerSeams seams
+)
 {
-    // Of one join token, so that its bearer cannot fill the state. Calls that run at the same time can exceed it by their number.
-    private const int MachinesMax = 1000;
-
     // The longest label in DNS.
     private const int NameLengthMax = 63;
 
     private static readonly RpcError TurnedOff = RpcError.Invalid(
         "this server admits no machines: it lacks machines.ca_key_file or a gossip key"
     );
+
+    private readonly ILogger _logger = seams.Loggers.CreateLogger<MachineHandlers>();
+
+    // Completes when the latest admission is stored or has failed. Each admission waits for the one before it, so that the count of a token is exact.
+    private Task _latest = Task.CompletedTask;
 
     public void AddTo(MethodTable table)
     {
@@ -35,7 +43,7 @@ internal sealed class MachineHandlers(TokenWriter tokens, StateStore store, Serv
         table.Add(
             MachineMethods.Join,
             seams.AuthorityKey is null ? AnsweredBy.AnyServer : AnsweredBy.Leader,
-            (request, _, ended) => JoinAsync(request, ended),
+            (request, _, _) => JoinAsync(request),
             resolvesToken: false
         );
     }
@@ -45,44 +53,71 @@ internal sealed class MachineHandlers(TokenWriter tokens, StateStore store, Serv
             ? TurnedOff
             : new MachineAuthorities { Pem = string.Concat(seams.Tls().Authorities) };
 
-    private async ValueTask<RpcResult<Admission>> JoinAsync(MachineRequest request, CancellationToken cancellationToken)
+    private async ValueTask<RpcResult<Admission>> JoinAsync(MachineRequest request)
     {
         if (seams.AuthorityKey is not { } authorityKey || seams.Lan.PrimaryKey is not { } gossipKey)
         {
             return TurnedOff;
         }
 
+        // Before the wait, so that a client without a join token cannot delay other joins.
+        if (DenialOf(request, store.View()) is { } denial)
+        {
+            return denial;
+        }
+
+        var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        try
+        {
+            await Interlocked.Exchange(ref _latest, done.Task);
+            return (await CreateAgentTokenAsync(request)).TryGet(out var own, out var error)
+                ? new Admission
+                {
+                    Datacenter = settings.Datacenter,
+                    Domain = settings.Domain,
+                    GossipKey = gossipKey,
+                    Servers = [.. AutoConfigHandlers.ServersIn(seams.Lan)],
+                    AgentToken = own.SecretID,
+                    AuthorityKey = request.IsServer ? authorityKey : "",
+                }
+                : error;
+        }
+        finally
+        {
+            done.SetResult();
+        }
+    }
+
+    private async ValueTask<RpcResult<AclToken>> CreateAgentTokenAsync(MachineRequest request)
+    {
         var view = store.View();
         if ((DenialOf(request, view) ?? FaultOfName(request.Node, view)) is { } refusal)
         {
             return refusal;
         }
 
-        var description =
-            $"Machine that joined with the token {MachineTokens.AccessorOfJoin(request.Token, request.IsServer)}";
-        if (view.AclTokens().Count(it => it.Description == description) >= MachinesMax)
+        var join = view.AclTokenBySecret(request.Token)!; // DenialOf has found it.
+        var description = $"Machine that joined with the token {join.AccessorID}";
+        var admitted = view.AclTokens().Count(it => it.Description == description);
+        if (admitted >= MachineTokens.CountOf(join, request.IsServer))
         {
-            return RpcError.Invalid($"this join token has admitted {MachinesMax} machines; make another");
+            return RpcError.Invalid(
+                $"this join token has admitted {admitted} machines; make another with `praetor machine invite`"
+            );
         }
 
-        var wanted = MachineTokens.OfMachine(
-            new() { NodeName = request.Node, Datacenter = settings.Datacenter },
-            description
-        );
-        return (await tokens.CreateAsync(wanted, isFromLogin: false, cancellationToken)).TryGet(
-            out var own,
-            out var error
-        )
-            ? new Admission
-            {
-                Datacenter = settings.Datacenter,
-                Domain = settings.Domain,
-                GossipKey = gossipKey,
-                Servers = [.. AutoConfigHandlers.ServersIn(seams.Lan)],
-                AgentToken = own.SecretID,
-                AuthorityKey = request.IsServer ? authorityKey : "",
-            }
-            : error;
+        var identity = new AclNodeIdentity { NodeName = request.Node, Datacenter = settings.Datacenter };
+        var wanted = MachineTokens.OfMachine(identity, description);
+
+        // A client that disconnects must not let the next admission begin before this token is stored.
+        var created = await tokens.CreateAsync(wanted, isFromLogin: false, CancellationToken.None);
+        if (created.Error is null)
+        {
+            var role = MachineTokens.RoleOf(request.IsServer);
+            LogAdmitted(_logger, request.Node, role, request.Source, join.AccessorID);
+        }
+
+        return created;
     }
 
     private RpcError? DenialOf(MachineRequest request, StateView view) =>
@@ -127,4 +162,11 @@ internal sealed class MachineHandlers(TokenWriter tokens, StateStore store, Serv
             && PolicyParser.TryParse(policy.Rules, out var rules, out _)
             && rules.Any(it => it.Resource == AclResource.Node && NameCase.Same(it.Name.ToString(), node));
     }
+
+    [LoggerMessage(
+        EventId = 5981,
+        Level = LogLevel.Information,
+        Message = "Admitted a node with a join token: node={Node} role={Role} from={Source} accessorID={Accessor}"
+    )]
+    private static partial void LogAdmitted(ILogger logger, string node, string role, string source, string accessor);
 }

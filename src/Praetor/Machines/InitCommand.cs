@@ -20,6 +20,12 @@ internal sealed class InitCommand : SetUpCommand
     private const int AuthorityDays = 20 * 365;
     private const int GossipKeyBytes = 32;
 
+    // With Consul's defaults, /public/..%2fadmin and //admin can pass intentions that are meant to protect /admin.
+    private static ReadOnlySpan<byte> MeshEntry =>
+        """
+        {"Kind": "mesh", "HTTP": {"Incoming": {"RequestNormalization": {"MergeSlashes": true, "PathWithEscapedSlashesAction": "REJECT_REQUEST"}}}}
+        """u8;
+
     private readonly RandomIdSource _ids = new();
     private readonly GoFlag<string> _datacenter;
 
@@ -123,6 +129,7 @@ internal sealed class InitCommand : SetUpCommand
                 "Machine that ran init"
             );
             await client.Acl.Tokens.CreateAsync(own with { SecretID = admission.AgentToken }, cancellationToken);
+            await client.ConfigEntries.WriteAsync(MeshEntry.ToArray(), index: null, cancellationToken);
             return await ReportAsync(files, management, new Invitations(client, authorities), cancellationToken);
         }
         finally
@@ -138,9 +145,15 @@ internal sealed class InitCommand : SetUpCommand
         CancellationToken cancellationToken
     )
     {
-        var servers = await invitations.CreateAsync(isForServers: true, Invitations.DefaultLifetime, cancellationToken);
+        var servers = await invitations.CreateAsync(
+            isForServers: true,
+            count: null,
+            Invitations.DefaultLifetime,
+            cancellationToken
+        );
         var clients = await invitations.CreateAsync(
             isForServers: false,
+            count: null,
             Invitations.DefaultLifetime,
             cancellationToken
         );

@@ -208,7 +208,6 @@ internal sealed record MachineFiles
         $$"""
             server = true
             auto_encrypt { allow_tls = true }
-            journal { keep_values = [""] }
             machines { ca_key_file = {{QuoteWhole(PathOf(AuthorityKey))}} }
             tls {
               internal_rpc {

@@ -1,5 +1,6 @@
 """Public reports about securing a cluster and checking it from scripts, tried on one that `init` and `join` make with IPv6 addresses."""
 # full: waits for voters and for failure detection
+import glob
 from cluster import *
 from machines import Machine
 from mesh import expect
@@ -30,6 +31,11 @@ check(until(lambda: worker.cli("status").returncode == 0 and parsed(worker.cli("
 expect("consul 22225: the servers form the WAN pool", lambda: first.cli("members", "-wan").out.count("alive"), 3)
 check(not any("blocked by ACL" in it.output() for it in AGENTS), "consul 3054, 5196: no agent lacks a right")
 check("no longer allowed" in first.cli("acl", "bootstrap").err, "consul 5109: nobody bootstraps a second time")
+
+logs = "".join(it.output() for it in (first, second, third))
+check(re.search(r"Admitted a node .* node=s2 role=server from=[0-9a-f:]+ ", logs), "the leader logs each server that gets the CA's key", logs)
+check('"REJECT_REQUEST"' in (got := worker.cli("config", "read", "-kind", "mesh", "-name", "mesh")).out, "init makes sidecars reject escaped slashes", got.out + got.err)
+check(not any("keep_values" in open(path).read() for path in glob.glob(f"{first.files}/*.hcl")), "init keeps no old values of keys")
 
 reused = on_ipv6(4, "reused", {"datacenter": "old"})
 check(reused.set_up("join", for_clients).returncode == 1, "a file that names another datacenter stops a join")

@@ -5,6 +5,7 @@ using Praetor.Model.Machines;
 using Praetor.Model.Rpc;
 using Praetor.Server.Tests.Running;
 using Praetor.TestKit.Fuzzing;
+using Praetor.TestKit.Logging;
 using Xunit;
 
 namespace Praetor.Server.Tests.Machines;
@@ -17,6 +18,7 @@ public sealed class MachineTests : IAsyncLifetime
     private const string ForServers = "33333333-2222-4333-8444-555555555555";
 
     private readonly ShiftedClock _clock = new();
+    private readonly LogRecorder _log = new();
     private RunningServer _server = null!; // Set before each test.
 
     [Theory]
@@ -131,6 +133,29 @@ public sealed class MachineTests : IAsyncLifetime
         Assert.Contains("make another", (await JoinAsync(ForClients, "new")).Error?.Text, StringComparison.Ordinal);
     }
 
+    /// <summary>Bug: a join token for servers handed out the CA's private key up to 1,000 times, and without a log line.</summary>
+    [Fact]
+    public async Task Token_for_servers_admits_two_even_at_the_same_time_and_each_is_logged()
+    {
+        var results = await Task.WhenAll(Enumerable.Range(0, 10).Select(it => JoinAsync(ForServers, $"s{it}", true)));
+
+        Assert.Equal(2, results.Count(static it => it.Error is null));
+        Assert.Equal(
+            2,
+            _log.Lines.Count(it => it.Text.Contains("role=server from=10.0.0.7", StringComparison.Ordinal))
+        );
+    }
+
+    [Theory]
+    [InlineData(true, null, 2)]
+    [InlineData(false, null, 1000)]
+    [InlineData(true, 4, 4)]
+    public void Stored_token_has_the_count_that_it_was_created_with(bool isServer, int? count, int expected) =>
+        Assert.Equal(
+            expected,
+            MachineTokens.CountOf(MachineTokens.OfJoin(ForServers, isServer, default, count), isServer)
+        );
+
     [Fact]
     [FuzzTarget(typeof(JoinToken))]
     public void Broken_join_token_is_refused()
@@ -152,7 +177,7 @@ public sealed class MachineTests : IAsyncLifetime
                     InitialManagement = Management,
                 },
             },
-            seams => seams with { AuthorityKey = "the key", Time = _clock }
+            seams => seams with { AuthorityKey = "the key", Time = _clock, Loggers = _log }
         );
         foreach (var secret in new[] { ForClients, ForServers })
         {
@@ -169,7 +194,11 @@ public sealed class MachineTests : IAsyncLifetime
         }
     }
 
-    public ValueTask DisposeAsync() => _server.DisposeAsync();
+    public async ValueTask DisposeAsync()
+    {
+        await _server.DisposeAsync();
+        _log.Dispose();
+    }
 
     private async Task<RpcResult<Admission>> JoinAsync(string token, string node, bool isServer = false) =>
         await _server.TryAsync(
@@ -179,6 +208,7 @@ public sealed class MachineTests : IAsyncLifetime
                 Token = token,
                 Node = node,
                 IsServer = isServer,
+                Source = "10.0.0.7",
             }
         );
 
