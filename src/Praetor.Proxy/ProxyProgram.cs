@@ -57,7 +57,8 @@ public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider ti
                 ended.Cancel();
             }
         );
-        var log = new ProxyLog(string.Join(',', plan.Sources.Select(static it => it.Id)), _logger, time);
+        var ids = string.Join(',', plan.Sources.Select(static it => it.Id));
+        var log = new ProxyLog(ids, _logger, time);
         var services = new ProxyServices(time, _logger, new SocketWebClient(time), new AccessLogWriter(log));
         var descriptors = new DescriptorLimit(OpenFileLimit.Current, time, loggers.CreateLogger<DescriptorLimit>());
         using var servers = new HttpServers(log, time);
@@ -88,6 +89,7 @@ public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider ti
             if (address is not null)
             {
                 var port = new ListeningPort(
+                    ids,
                     address,
                     "",
                     socket => visitors.Begin(socket, address, it => servers.ServeAsync(it, AdminHeadersKiB, page)),

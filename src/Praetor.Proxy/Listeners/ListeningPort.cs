@@ -6,10 +6,15 @@ using Praetor.Proxy.Reporting;
 
 namespace Praetor.Proxy.Listeners;
 
-/// <summary>Binds one address, again and again while that fails, and accepts its connections. A later process of the same user can bind it too.</summary>
+/// <summary>
+/// Binds one address, again and again while that fails, and accepts its connections. On Linux, a later process of the same proxy can bind
+/// the address too. Every other proxy finds the address in use.
+/// </summary>
+/// <param name="proxy">The ID of the proxy.</param>
 /// <param name="mode">The permission bits of a Unix socket, octal; empty for the default.</param>
 /// <param name="accepted">Takes each socket, and does not wait.</param>
 internal sealed class ListeningPort(
+    string proxy,
     EndPoint address,
     string mode,
     Action<Socket> accepted,
@@ -54,7 +59,9 @@ internal sealed class ListeningPort(
                 await Task.Delay(Rebinding.After(failures), time, closed);
             }
 
+            using var claim = PortClaim.Take(proxy, address);
             _isOpen = true;
+            log.Listening(address);
             while (true)
             {
                 await AcceptAsync(listener, closed);
@@ -116,14 +123,13 @@ internal sealed class ListeningPort(
             listener = NewSocket();
             if (address is IPEndPoint)
             {
-                BindShared(listener);
+                BindPort(listener);
             }
             else
             {
                 BindFile(listener, $"{address}");
             }
 
-            log.Listening(address);
             return listener;
         }
         catch (Exception failure)
@@ -135,28 +141,41 @@ internal sealed class ListeningPort(
         }
     }
 
-    private Socket NewSocket() => new(address.AddressFamily, SocketType.Stream, ProtocolType.Unspecified);
+    /// <summary>.NET sets SO_REUSEADDR only for <see cref="ProtocolType.Tcp"/>. Without it, connections in TIME_WAIT would block a restart.</summary>
+    private Socket NewSocket() =>
+        new(
+            address.AddressFamily,
+            SocketType.Stream,
+            address is IPEndPoint ? ProtocolType.Tcp : ProtocolType.Unspecified
+        );
 
-    private void BindShared(Socket listener)
+    /// <summary>
+    /// Without a predecessor, SO_REUSEPORT is set only after the port has been bound. Otherwise two proxies that start at the same time
+    /// could both get the port.
+    /// </summary>
+    private void BindPort(Socket listener)
     {
-        var isShared = false;
-        try
+        var hasPredecessor = PortClaim.Exists(proxy, address);
+        if (hasPredecessor)
         {
-            using var alone = NewSocket();
-            alone.Bind(address);
-        }
-        catch (SocketException taken) when (taken.SocketErrorCode == SocketError.AddressAlreadyInUse)
-        {
-            isShared = true;
+            AllowSharing(listener);
         }
 
-        // .NET sets SO_REUSEPORT with it. On Windows it would let any user take the port.
-        listener.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.ReuseAddress, !OperatingSystem.IsWindows());
         listener.Bind(address);
         listener.Listen();
-        if (isShared)
+        AllowSharing(listener);
+        if (hasPredecessor)
         {
             log.SharesPort(address);
+        }
+    }
+
+    private static void AllowSharing(Socket listener)
+    {
+        if (OperatingSystem.IsLinux())
+        {
+            // .NET sets SO_REUSEPORT together with this option.
+            listener.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.ReuseAddress, true);
         }
     }
 
@@ -175,11 +194,32 @@ internal sealed class ListeningPort(
             throw new IOException("a file with content has this name");
         }
 
+        if (File.Exists(path) && !PortClaim.Exists(proxy, address) && HasListener())
+        {
+            throw new SocketException((int)SocketError.AddressAlreadyInUse);
+        }
+
         var first = $"{path}~";
         File.Delete(first);
         listener.Bind(new UnixDomainSocketEndPoint(first));
         SocketFile.SetAccess(first, user: "", group: "", mode);
         listener.Listen();
         File.Move(first, path, overwrite: true);
+    }
+
+    /// <summary>A socket file that a process has left behind refuses connections. Any other result means that the socket may be in use.</summary>
+    private bool HasListener()
+    {
+        using var probe = NewSocket();
+        probe.Blocking = false;
+        try
+        {
+            probe.Connect(address);
+            return true;
+        }
+        catch (SocketException failure)
+        {
+            return failure.SocketErrorCode is not (SocketError.ConnectionRefused or SocketError.NotSocket);
+        }
     }
 }

@@ -114,7 +114,7 @@ internal sealed partial class ProxyLog(string proxy, ILogger logger, TimeProvide
     [LoggerMessage(
         EventId = 22006,
         Level = LogLevel.Warning,
-        Message = "Another process listens on {Address} too, and gets a share of its connections. That is right only while this proxy replaces it: proxy={Proxy}"
+        Message = "Another process listens on {Address} with the same proxy ID, and gets a share of the connections. Stop the older process: proxy={Proxy}"
     )]
     private static partial void LogSharesPort(ILogger logger, EndPoint address, string proxy);
 
