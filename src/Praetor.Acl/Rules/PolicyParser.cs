@@ -29,14 +29,15 @@ public static class PolicyParser
     }
 
     /// <summary>
-    /// Why a policy may not be written with these rules; null if it may. A key that is set twice is refused, since the second value would
-    /// silently replace a deny. <see cref="TryParse"/> accepts it, because stored policies must keep working.
+    /// Why a policy may not be written with these rules; null if it may. A key that is set to two different values is rejected, because the
+    /// second value could silently replace a deny. <see cref="TryParse"/> accepts such a key, because stored policies must keep working.
+    /// A key may be repeated with the same value, which consul-k8s does.
     /// </summary>
     public static string? FaultOfNew(string text) =>
         TryParse(text, out _, out var error)
         && HclTree.TryRead(text, out var document, out _)
         && FindRepeatedKey(document) is { } repeated
-            ? $"{Unreadable}At {repeated.Position}: {repeated.Key}: set more than once"
+            ? $"{Unreadable}At {repeated.Position}: {repeated.Key}: set more than once, with different values"
             : error;
 
     // Not recursive: the value of an unknown key may be nested deeply.
@@ -51,10 +52,12 @@ public static class PolicyParser
             }
             else if (nodes[at] is ObjectNode block)
             {
-                var keys = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
+                var firstValues = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
                 var repeated =
                     block.FirstReplacement
-                    ?? block.Entries.FirstOrDefault(it => it.Value is TextNode or NullNode && !keys.Add(it.Key));
+                    ?? block.Entries.FirstOrDefault(it =>
+                        TextOf(it.Value) is { } text && !firstValues.TryAdd(it.Key, text) && firstValues[it.Key] != text
+                    );
                 if (repeated is not null)
                 {
                     return repeated;

@@ -262,8 +262,12 @@ public static class HclTree
                 return;
             }
 
+            var isRepetition = Entries[place].Value with { Position = value.Position } == value;
             Entries[place] = new ObjectEntry(key, position, value);
-            FirstReplacement ??= Entries[place];
+            if (!isRepetition)
+            {
+                FirstReplacement ??= Entries[place];
+            }
         }
 
         // In place, since a policy may have thousands of blocks of one name. Only this reader has the list yet.

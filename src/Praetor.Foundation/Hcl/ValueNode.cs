@@ -30,7 +30,7 @@ public sealed record ObjectNode(TextPosition Position, IReadOnlyList<ObjectEntry
     /// <summary>An object without members.</summary>
     public static ObjectNode Empty { get; } = new(default, []);
 
-    /// <summary>The first member of HCL that replaced an earlier one with its key, which <see cref="Entries"/> therefore lacks.</summary>
+    /// <summary>The first member of HCL that replaced a different value of its key. <see cref="Entries"/> lacks the earlier value.</summary>
     public ObjectEntry? FirstReplacement { get; init; }
 
     /// <inheritdoc/>

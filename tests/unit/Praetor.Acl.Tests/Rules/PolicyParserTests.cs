@@ -43,14 +43,28 @@ public sealed class PolicyParserTests
     [Theory]
     [InlineData("acl = 'deny' acl = 'write'", "acl")]
     [InlineData("acl = 'deny' ACL = 'write'", "ACL")]
+    [InlineData("acl = 'deny' acl = 'deny' acl = 'write' acl = 'write'", "acl")]
     [InlineData("key 'a' { policy = 'deny' policy = 'write' }", "policy")]
     [InlineData("{'service':{'a':{'policy':'read','intentions':'deny','intentions':null}}}", "intentions")]
     public void Repeated_key_is_refused_in_a_new_policy_and_accepted_in_a_stored_one(string text, string key)
     {
         text = text.Replace('\'', '"');
-        Assert.EndsWith($": {key}: set more than once", PolicyParser.FaultOfNew(text), StringComparison.Ordinal);
+        Assert.EndsWith(
+            $": {key}: set more than once, with different values",
+            PolicyParser.FaultOfNew(text),
+            StringComparison.Ordinal
+        );
         Assert.True(PolicyParser.TryParse(text, out _, out _));
     }
+
+    /// <summary>Bug: Consul's Helm chart could not be installed with ACLs, because it writes <c>acl = "write"</c> twice.</summary>
+    [Theory]
+    [InlineData("acl = 'write' node_prefix '' { policy = 'read' } acl = 'write'")]
+    [InlineData("acl = 'write' ACL = 'write'")]
+    [InlineData("key 'a' { policy = 'deny' policy = 'deny' }")]
+    [InlineData("{'mesh':'read','mesh':'read'}")]
+    public void Key_may_repeat_with_an_equal_value(string text) =>
+        Assert.Null(PolicyParser.FaultOfNew(text.Replace('\'', '"')));
 
     [Theory]
     [InlineData("key 'a' { policy = 'deny' } key 'a' { policy = 'write' }")]
