@@ -1,31 +1,105 @@
 namespace Praetor.Http.Exchanges;
 
 /// <summary>
-/// Tenancy that a client asks for. Consul's open edition refuses it, and a client that names a namespace must not
-/// be answered as if it had one.
+/// Finds a namespace or an admin partition in a request. Consul's free edition rejects both on most endpoints, so that a client does not
+/// read or change the data of the default namespace by mistake. The other endpoints ignore them, and clients depend on that.
+/// For example, consul-k8s lists the nodes with <c>ns=*</c>.
 /// </summary>
 internal static class EnterpriseInput
 {
-    /// <summary>The text of the refusal, or null.</summary>
-    public static string? Find(ApiExchange exchange)
+    /// <summary>The error for a namespace or partition that the endpoint rejects; null if the request has none.</summary>
+    /// <param name="exchange">The request, with its query parsed.</param>
+    /// <param name="pattern">The pattern of the request's route.</param>
+    public static string? Find(ApiExchange exchange, string pattern)
     {
-        if (exchange.Query.Get("ns").Length > 0)
+        var ofNamespace = Find(exchange, "ns", "X-Consul-Namespace", "Namespaces");
+        var ofPartition = Find(exchange, "partition", "X-Consul-Partition", "Partitions");
+        if ((ofNamespace ?? ofPartition) is null || IgnoresBoth(exchange.Method, pattern))
         {
-            return "Invalid query parameter: \"ns\" - Namespaces are a Consul Enterprise feature";
+            return null;
         }
 
-        if (exchange.RequestHeaders["X-Consul-Namespace"] is [{ Length: > 0 }, ..])
+        return IgnoresOnlyNamespace(pattern) ? ofPartition : ofNamespace ?? ofPartition;
+    }
+
+    /// <summary>
+    /// These endpoints were observed on Consul 1.16.4. The list also has the endpoints that were not tried and that act on a whole agent or
+    /// cluster, such as snapshots and reloads.
+    /// </summary>
+    internal static bool IgnoresBoth(string method, string pattern) =>
+        pattern switch
         {
-            return "Invalid header: \"X-Consul-Namespace\" - Namespaces are a Consul Enterprise feature";
+            "/v1/config/" => method == "DELETE",
+            "/v1/connect/intentions/" => method is "GET" or "DELETE",
+            "/v1/acl/bootstrap"
+            or "/v1/acl/logout"
+            or "/v1/acl/replication"
+            or "/v1/acl/token/self"
+            or "/v1/agent/check/update/"
+            or "/v1/agent/connect/ca/roots"
+            or "/v1/agent/host"
+            or "/v1/agent/leave"
+            or "/v1/agent/maintenance"
+            or "/v1/agent/metrics"
+            or "/v1/agent/metrics/stream"
+            or "/v1/agent/monitor"
+            or "/v1/agent/reload"
+            or "/v1/agent/self"
+            or "/v1/agent/service/maintenance/"
+            or "/v1/agent/token/"
+            or "/v1/agent/version"
+            or "/v1/catalog/datacenters"
+            or "/v1/config"
+            or "/v1/connect/ca/configuration"
+            or "/v1/connect/ca/roots"
+            or "/v1/coordinate/datacenters"
+            or "/v1/event/fire/"
+            or "/v1/event/list"
+            or "/v1/internal/acl/authorize"
+            or "/v1/internal/federation-state/"
+            or "/v1/internal/federation-states"
+            or "/v1/internal/federation-states/mesh-gateways"
+            or "/v1/internal/ui/catalog-overview"
+            or "/v1/internal/ui/metrics-proxy/"
+            or "/v1/operator/autopilot/configuration"
+            or "/v1/operator/autopilot/health"
+            or "/v1/operator/autopilot/state"
+            or "/v1/operator/keyring"
+            or "/v1/operator/raft/configuration"
+            or "/v1/operator/raft/peer"
+            or "/v1/operator/raft/transfer-leader"
+            or "/v1/peering/establish"
+            or "/v1/peering/token"
+            or "/v1/query"
+            or "/v1/query/"
+            or "/v1/snapshot"
+            or "/v1/status/leader"
+            or "/v1/status/peers"
+            or "/v1/txn" => true,
+            _ => pattern.StartsWith("/debug/", StringComparison.Ordinal),
+        };
+
+    /// <summary>Nodes, gossip members and peerings belong to a partition, but not to a namespace.</summary>
+    internal static bool IgnoresOnlyNamespace(string pattern) =>
+        pattern
+            is "/v1/agent/force-leave/"
+                or "/v1/agent/join/"
+                or "/v1/agent/members"
+                or "/v1/catalog/nodes"
+                or "/v1/coordinate/node/"
+                or "/v1/coordinate/nodes"
+                or "/v1/peering/"
+                or "/v1/peerings";
+
+    private static string? Find(ApiExchange exchange, string parameter, string header, string feature)
+    {
+        if (exchange.Query.Get(parameter).Length > 0)
+        {
+            return $"Invalid query parameter: \"{parameter}\" - {feature} are a Consul Enterprise feature";
         }
 
-        if (exchange.Query.Get("partition").Length > 0)
-        {
-            return "Invalid query parameter: \"partition\" - Partitions are a Consul Enterprise feature";
-        }
-
-        return exchange.RequestHeaders["X-Consul-Partition"] is [{ Length: > 0 }, ..]
-            ? "Invalid header: \"X-Consul-Partition\" - Partitions are a Consul Enterprise feature"
+        return exchange.RequestHeaders[header] is [{ Length: > 0 }, ..]
+            ? $"Invalid header: \"{header}\" - {feature} are a Consul Enterprise feature"
             : null;
     }
 }

@@ -221,7 +221,7 @@ internal sealed partial class ApiApplication(
         }
 
         settings.Audit?.Begin(exchange);
-        if (EnterpriseInput.Find(exchange) is { } refusal)
+        if (EnterpriseInput.Find(exchange, route.Pattern) is { } refusal)
         {
             return exchange.AnswerTextAsync(StatusCodes.Status400BadRequest, refusal);
         }

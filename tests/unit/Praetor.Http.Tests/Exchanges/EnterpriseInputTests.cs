@@ -1,0 +1,77 @@
+using System.Net;
+using System.Text;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Routing;
+using Praetor.Model.Rpc;
+using Xunit;
+
+namespace Praetor.Http.Tests.Exchanges;
+
+public sealed class EnterpriseInputTests
+{
+    // Both lists were observed on Consul 1.16.4.
+    private const string IgnoringBoth = """
+        PUT acl/bootstrap, POST acl/logout, GET acl/replication, GET acl/token/self, PUT agent/token/x, GET agent/self, GET agent/host,
+        GET agent/version, PUT agent/maintenance, GET agent/metrics, PUT agent/check/update/x, GET agent/connect/ca/roots,
+        PUT agent/service/maintenance/x, GET catalog/datacenters, DELETE config/x/y, PUT config, GET connect/ca/configuration,
+        PUT connect/ca/configuration, GET connect/ca/roots, GET connect/intentions/x, DELETE connect/intentions/x, GET coordinate/datacenters,
+        GET internal/federation-states, GET internal/federation-states/mesh-gateways, GET internal/federation-state/x, PUT event/fire/x,
+        GET event/list, GET internal/ui/catalog-overview, POST internal/acl/authorize, GET operator/raft/configuration,
+        DELETE operator/raft/peer, GET operator/keyring, POST operator/keyring, PUT operator/keyring, DELETE operator/keyring,
+        GET operator/autopilot/configuration, PUT operator/autopilot/configuration, GET operator/autopilot/health,
+        GET operator/autopilot/state, POST peering/token, POST peering/establish, GET query, POST query, GET query/x, GET status/leader,
+        GET status/peers, PUT txn
+        """;
+
+    private const string IgnoringOnlyNamespace =
+        "GET agent/members, GET catalog/nodes, GET coordinate/nodes, GET coordinate/node/x, GET peering/x, DELETE peering/x, GET peerings";
+
+    [Fact]
+    public async Task Endpoints_ignore_what_they_ignore_in_Consul()
+    {
+        await using var agent = await ScriptedAgent.StartAsync("", static _ => RpcError.NoLeader);
+        var table = new RouteTable(agent.Routes);
+
+        Assert.All(RoutesOf(IgnoringBoth), it => Assert.True(EnterpriseInput.IgnoresBoth(it.Method, it.Pattern)));
+        Assert.All(
+            RoutesOf(IgnoringOnlyNamespace),
+            it => Assert.True(EnterpriseInput.IgnoresOnlyNamespace(it.Pattern))
+        );
+
+        IEnumerable<(string Method, string Pattern)> RoutesOf(string requests) =>
+            from request in requests.Split(',', StringSplitOptions.TrimEntries)
+            let words = request.Split(' ')
+            select (words[0], table.Find(Encoding.UTF8.GetBytes("/v1/" + words[1]), out _)?.Pattern ?? request);
+    }
+
+    /// <summary>Bug: consul-k8s could not deregister pods, because it lists the nodes with <c>ns=*</c>.</summary>
+    [Theory]
+    [InlineData("catalog/nodes?ns=*", "", null)]
+    [InlineData("catalog/nodes", "X-Consul-Namespace", null)]
+    [InlineData("catalog/nodes?ns=*&partition=p", "", "Invalid query parameter: \"partition\"")]
+    [InlineData("catalog/nodes", "X-Consul-Partition", "Invalid header: \"X-Consul-Partition\"")]
+    [InlineData("catalog/datacenters?ns=n&partition=p", "", null)]
+    [InlineData("catalog/services?ns=n&partition=p", "", "Invalid query parameter: \"ns\"")]
+    [InlineData("config/mesh/mesh", "X-Consul-Namespace", "Invalid header: \"X-Consul-Namespace\"")]
+    public async Task Only_endpoints_with_namespaces_or_partitions_reject_them(
+        string target,
+        string header,
+        string? error
+    )
+    {
+        await using var agent = await ScriptedAgent.StartAsync("", static _ => RpcError.Invalid("reached the server"));
+        if (header.Length > 0)
+        {
+            agent.Client.DefaultRequestHeaders.Add(header, "x");
+        }
+
+        using var response = await agent.Client.GetAsync("/v1/" + target);
+
+        Assert.StartsWith(
+            error ?? "reached the server",
+            await response.Content.ReadAsStringAsync(),
+            StringComparison.Ordinal
+        );
+        Assert.Equal(error is not null, response.StatusCode == HttpStatusCode.BadRequest);
+    }
+}
