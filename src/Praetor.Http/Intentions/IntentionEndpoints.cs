@@ -57,6 +57,7 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
             )
             : exchange.AnswerErrorAsync(refusal);
 
+    /// <summary>As in Consul, a name without intentions has the value <c>null</c>.</summary>
     private static void WriteMatches(
         Utf8JsonWriter json,
         IEnumerable<(string Name, IReadOnlyList<Intention>? Intentions)> matches
@@ -70,7 +71,7 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
         )
         {
             json.WritePropertyName(name);
-            JsonWrite.List(json, intentions ?? [], static (writer, it) => it.WriteJson(writer));
+            JsonWrite.List(json, intentions is [] ? null : intentions, static (writer, it) => it.WriteJson(writer));
         }
 
         json.WriteEndObject();
@@ -118,6 +119,14 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
+        if (ends.SourceName.Length == 0 || ends.DestinationName.Length == 0)
+        {
+            await exchange.AnswerErrorAsync(
+                RpcError.Invalid("the query parameters 'source' and 'destination' must each name a service")
+            );
+            return;
+        }
+
         if (isRead)
         {
             await GetAsync(exchange, new IntentionQueryRequest { Exact = ends });
@@ -126,7 +135,8 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
 
         var isWrite = HttpMethods.IsPut(exchange.Method);
         if (
-            (isWrite ? await AgentRequests.DecodeBodyAsync<Intention>(exchange, settings) : Intention.Empty) is { } body
+            (isWrite ? await AgentRequests.DecodeBodyAsync<IntentionBody>(exchange, settings) : IntentionBody.Empty) is
+            { Intention: var body }
         )
         {
             var named = body with { ID = "", SourceName = ends.SourceName, DestinationName = ends.DestinationName };
@@ -174,7 +184,7 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
         Intention intention;
         try
         {
-            intention = GoJson.Decode<Intention>(body.Bytes);
+            intention = GoJson.Decode<IntentionBody>(body.Bytes).Intention;
         }
         catch (JsonFormatException bad)
         {

@@ -52,7 +52,7 @@ check(home.get("/v1/health/service/db?sameness-group=dbs&peer=east").status == 4
 check("query " in home.root_cli("operator", "downgrade-check").out, "the query bars the way back")
 
 entry(home, "service-intentions", "api", Sources=[{"Name": "web", "SamenessGroup": "dbs", "Action": "allow"}, {"Name": "web", "Peer": "east", "Action": "deny"}])
-matched = lambda by, name: [(it.get("SourcePeer"), it["Action"]) for it in home.get(f"/v1/connect/intentions/match?by={by}&name={name}").json[name]]
+matched = lambda by, name: [(it.get("SourcePeer"), it["Action"]) for it in home.get(f"/v1/connect/intentions/match?by={by}&name={name}").json[name] or []]
 check(matched("destination", "api") == [(None, "allow"), ("east", "deny"), ("west", "allow")], "an intention holds for each member", matched("destination", "api"))
 entry(home, "sameness-group", "dbs", Members=[{"Peer": "west"}])
 check(matched("source", "web") == [] and not home.get("/v1/connect/intentions/check?source=web&destination=api").json["Allowed"], "and not for this cluster when it has left the group")
