@@ -167,13 +167,16 @@ internal sealed class DumpHandlers(BlockingQuery queries)
     {
         var (index, links) = new GatewayLinks(view, watch).OfGateway(gateway);
         var dump = new List<GatewayInstance>();
-        foreach (var link in links.Where(link => CanRead(rights, link)))
+        var readableLinks = rights.Readable(links, CanRead);
+        var isFiltered = readableLinks.Count < links.Count;
+        foreach (var link in readableLinks)
         {
             var instances = view.CheckServiceNodes(watch, link.Service.Name);
             index = Math.Max(index, instances.Index);
+            var readable = rights.Readable(instances.Value, CatalogRights.CanRead);
+            isFiltered |= readable.Count < instances.Value.Count;
             dump.AddRange(
-                rights
-                    .Readable(instances.Value, CatalogRights.CanRead)
+                readable
                     .DefaultIfEmpty()
                     .Select(instance => new GatewayInstance
                     {
@@ -185,7 +188,12 @@ internal sealed class DumpHandlers(BlockingQuery queries)
             );
         }
 
-        return new GatewayServiceDump { Index = index, Dump = dump };
+        return new GatewayServiceDump
+        {
+            Index = index,
+            Dump = dump,
+            ResultsFilteredByAcls = isFiltered,
+        };
     }
 
     private ValueTask<RpcResult<IndexedGatewayServices>> GatewayLinksAsync(

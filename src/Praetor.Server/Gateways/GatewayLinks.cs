@@ -31,7 +31,7 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
     public Indexed<IReadOnlyList<GatewayService>> OfGateway(string name) =>
         Expand([.. Kinds.Select(kind => Entries.Find(kind, name)).OfType<ConfigEntry>()]);
 
-    /// <summary>The instances of the ingress gateways that offer a service.</summary>
+    /// <summary>The instances of the ingress gateways that offer a service. As in Consul, every instance with a gateway's name counts, whatever its kind.</summary>
     public Indexed<IReadOnlyList<CheckServiceNode>> IngressInstances(string service)
     {
         List<ConfigEntry> gateways = [.. Entries.OfKind(ConfigEntryKinds.IngressGateway)];
@@ -46,7 +46,7 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
         {
             var found = view.CheckServiceNodes(watch, gateway.Name);
             index = Math.Max(index, found.Index);
-            instances.AddRange(found.Value.Where(static it => it.Service?.Kind == ServiceKinds.IngressGateway));
+            instances.AddRange(found.Value);
         }
 
         return new(index, instances);

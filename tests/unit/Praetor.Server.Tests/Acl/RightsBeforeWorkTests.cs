@@ -71,6 +71,23 @@ public sealed class RightsBeforeWorkTests : IAsyncLifetime
 
     public ValueTask DisposeAsync() => _server.DisposeAsync();
 
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("service 'web' { policy = 'read' }", true)]
+    [InlineData("service 'web' { policy = 'read' } node 'hidden' { policy = 'read' }", false)]
+    public async Task Services_behind_a_gateway_say_whether_ACLs_have_filtered_them(string rules, bool isFiltered)
+    {
+        await _server.WriteAsync("terminating-gateway", "exit", "'Services':[{'Name':'web'}]", Management);
+        var token = await TokenAsync($"service 'exit' {{ policy = 'read' }} {rules}".Replace('\'', '"'));
+
+        var dump = await _server.CallAsync(
+            CatalogMethods.GatewayServiceDump,
+            new() { ServiceName = "exit", Token = token }
+        );
+
+        Assert.Equal(isFiltered, dump.ResultsFilteredByAcls);
+    }
+
     [Fact]
     public async Task Requests_that_need_no_right_because_they_change_nothing_or_must_fail_reach_no_log()
     {

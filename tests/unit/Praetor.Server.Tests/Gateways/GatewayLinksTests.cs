@@ -34,11 +34,11 @@ public sealed class GatewayLinksTests
         );
         Write(ConfigEntryKinds.ServiceDefaults, new ServiceDefaults { Name = "web", Protocol = "http" });
         Register(new() { Service = "in", Kind = ServiceKinds.IngressGateway });
-        Register(new() { Service = "in", ID = "impostor" });
+        Register(new() { Service = "in", ID = "without-a-kind" });
         Register(new() { Service = "web" });
 
         Assert.Equal(
-            ("web", 1),
+            ("web", 2),
             After(() =>
                 Register(
                     new()
