@@ -59,7 +59,7 @@ public static class CatalogRights
         public bool CanSeeTokens() => rights.Allows(AclResource.Acl, AclAccess.Write, ""u8);
 
         /// <summary>
-        /// A proxy receives the traffic of its destination, so registering one writes both services. The catalog takes a destination for gateways
+        /// A proxy receives the traffic of its destination, so registering one writes both services. The catalog takes a destination for unknown kinds
         /// too, and merges the defaults of that service into them.
         /// </summary>
         public RpcError? RequireWrite(NodeService service) =>

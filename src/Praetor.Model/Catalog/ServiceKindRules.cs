@@ -72,7 +72,7 @@ public static class ServiceKindRules
 
     private static IEnumerable<string> UpstreamFaults(IReadOnlyList<Upstream> upstreams)
     {
-        var names = new HashSet<(string, string, string, string)>();
+        var names = new HashSet<(string, string, string, string, string, string)>();
         var listeners = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var upstream in upstreams)
         {
@@ -83,7 +83,15 @@ public static class ServiceKindRules
             }
 
             var type = upstream.DestinationType.Length > 0 ? upstream.DestinationType : "service";
-            if (!names.Add((type, upstream.DestinationName, upstream.Datacenter, upstream.DestinationPeer)))
+            var name = (
+                type,
+                upstream.DestinationName,
+                upstream.DestinationNamespace,
+                upstream.DestinationPartition,
+                upstream.Datacenter,
+                upstream.DestinationPeer
+            );
+            if (!names.Add(name))
             {
                 yield return $"upstreams cannot contain duplicates of {type}:{upstream.DestinationName}";
             }
@@ -97,14 +105,19 @@ public static class ServiceKindRules
     }
 
     private static string? FaultOf(Upstream upstream) =>
-        upstream.DestinationType is not ("" or "service" or "prepared_query")
-            ? $"unknown upstream destination type: {GoQuote.Quote(upstream.DestinationType)}"
-        : upstream.DestinationName.Length == 0 ? "upstream destination name cannot be empty"
-        : upstream.CentrallyConfigured ? null
-        : upstream.DestinationName == Wildcard ? "upstream destination name cannot be a wildcard"
-        : upstream is { LocalBindPort: 0, LocalBindSocketPath.Length: 0 }
-            ? "upstream local bind port or local socket path must be defined and nonzero"
-        : null;
+        upstream switch
+        {
+            { DestinationType: not ("" or "service" or "prepared_query") } =>
+                $"unknown upstream destination type: {GoQuote.Quote(upstream.DestinationType)}",
+            { DestinationName: "" } => "upstream destination name cannot be empty",
+            { CentrallyConfigured: true } => null,
+            { DestinationName: Wildcard } => "upstream destination name cannot be a wildcard",
+            { LocalBindPort: 0, LocalBindSocketPath: "" } =>
+                "upstream local bind port or local socket path must be defined and nonzero",
+            { LocalBindPort: not 0, LocalBindSocketPath: not "" } =>
+                "upstream cannot have both a local bind port and a local socket path",
+            _ => null,
+        };
 
     /// <summary>Where the proxy listens for an upstream.</summary>
     private static string ListenerOf(Upstream upstream) =>
@@ -120,6 +133,11 @@ public static class ServiceKindRules
         var listeners = new HashSet<int>();
         foreach (var path in expose.Paths ?? [])
         {
+            if (path.Path.Length == 0)
+            {
+                yield return "expose: a path cannot be empty";
+            }
+
             if (path.ListenerPort is <= 0 or > ushort.MaxValue)
             {
                 yield return string.Create(

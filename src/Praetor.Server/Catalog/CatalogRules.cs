@@ -114,7 +114,7 @@ internal static class CatalogRules
             return RpcError.Invalid("Invalid service address");
         }
 
-        return service.Kind == ServiceKinds.ConnectProxy && ServiceKindRules.FaultsOf(service) is { Count: > 0 } faults
+        return ServiceKindRules.FaultsOf(service) is { Count: > 0 } faults
             ? RpcError.Invalid(MultiError.Format(faults))
             : service with
             {

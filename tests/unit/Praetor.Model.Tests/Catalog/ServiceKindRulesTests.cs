@@ -15,6 +15,16 @@ public sealed class ServiceKindRulesTests
             { Db with { DestinationName = "cache", LocalBindAddress = "127.0.0.2" }, "" },
             // A datacenter makes another service of the same name.
             { Db with { Datacenter = "dc2", LocalBindPort = 9192 }, "" },
+            { Db with { DestinationNamespace = "other", LocalBindPort = 9192 }, "" },
+            { Db with { DestinationPartition = "other", LocalBindPort = 9192 }, "" },
+            {
+                Db with
+                {
+                    DestinationName = "cache",
+                    LocalBindSocketPath = "cache.sock",
+                },
+                "upstream cannot have both a local bind port and a local socket path"
+            },
             { Db with { LocalBindPort = 9192 }, "upstreams cannot contain duplicates of service:db" },
             {
                 Db with
@@ -58,12 +68,13 @@ public sealed class ServiceKindRulesTests
         );
 
     [Fact]
-    public void Exposed_paths_need_distinct_listener_ports_and_an_HTTP_protocol() =>
+    public void Exposed_paths_need_a_path_and_distinct_listener_ports_and_an_HTTP_protocol() =>
         Assert.Equal(
             [
                 "duplicate listener ports exposed",
                 "protocol 'tcp' not supported for path: /c, must be http or http2",
                 "expose: invalid listener port: 0",
+                "expose: a path cannot be empty",
             ],
             ServiceKindRules.FaultsOf(
                 new NodeService
@@ -86,6 +97,7 @@ public sealed class ServiceKindRulesTests
                                     Protocol = "tcp",
                                 },
                                 new ExposePath { Path = "/d" },
+                                new ExposePath { ListenerPort = 3 },
                             ],
                         },
                     },

@@ -1,8 +1,11 @@
+using System.Text;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
+using Praetor.Model.Json;
 using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
 using Praetor.Model.Transactions;
+using Praetor.Server.Catalog;
 using Praetor.Server.Tests.Running;
 using Xunit;
 
@@ -53,6 +56,33 @@ public sealed class CatalogRulesTests
                 (instance.ServiceWeights.Passing, instance.ServiceWeights.Warning)
             );
         }
+    }
+
+    [Theory]
+    [InlineData("""{"Kind":"mesh-gateway"}""", "Port must be non-zero for a mesh-gateway")]
+    [InlineData("""{"Kind":"terminating-gateway"}""", "Port must be non-zero for a terminating-gateway")]
+    [InlineData(
+        """{"Kind":"ingress-gateway","Proxy":{"Upstreams":[{}]}}""",
+        "Proxy.Upstreams configuration is invalid"
+    )]
+    [InlineData("""{"Connect":{"Native":true}}""", "must be set for a Connect native service")]
+    [InlineData("""{"Connect":{"SidecarService":{"ID":"side"}}}""", "A SidecarService cannot specify an ID")]
+    public void Rules_of_every_service_kind_apply_before_the_proposal(string json, string error)
+    {
+        var service = GoJson.Decode<NodeService>(Encoding.UTF8.GetBytes(json)) with { Service = "web" };
+        var request = new RegisterRequest
+        {
+            Node = "n",
+            Address = "10.0.0.1",
+            Service = service,
+        };
+
+        Assert.Contains(error, CatalogRules.Apply(request).Error?.Text, StringComparison.Ordinal);
+        Assert.Contains(
+            error,
+            CatalogRules.Apply(SetService("n", service), "dc1").Error?.Text,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

@@ -354,9 +354,9 @@ public sealed class LimitedWriterTests : IAsyncLifetime
         Assert.Null(await _server.TryWriteAsync(entry, _web));
     }
 
-    /// <summary>Bug: a gateway named any destination, and a read with merge-central-config showed the defaults of that service.</summary>
+    /// <summary>Bug: a service of an unknown kind named any destination, and a read with merge-central-config showed the defaults of that service.</summary>
     [Theory]
-    [InlineData("terminating-gateway")]
+    [InlineData("Terminating-Gateway")]
     [InlineData("Connect-Proxy")]
     public async Task Destination_needs_its_right_for_every_kind_that_gets_its_defaults(string kind)
     {

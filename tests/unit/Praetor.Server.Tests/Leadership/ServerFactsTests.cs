@@ -97,6 +97,7 @@ public sealed class ServerFactsTests
         var service = new NodeService
         {
             Service = "geo",
+            Port = 1,
             Connect = new ServiceConnect { Native = true },
         };
         var registration = new RegisterRequest
