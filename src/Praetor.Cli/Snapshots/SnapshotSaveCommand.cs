@@ -62,10 +62,9 @@ internal sealed class SnapshotSaveCommand : AgentAskingCommand
         CancellationToken cancellationToken
     )
     {
-        var unverified = $"{path}.unverified";
         var unfinished = string.Create(
             CultureInfo.InvariantCulture,
-            $"{unverified}.tmp{context.Clock.GetUtcNow().Ticks % 10_000_000_000}"
+            $"{path}.unverified.tmp{context.Clock.GetUtcNow().Ticks % 10_000_000_000}"
         );
         using var interrupted = new EndSignal(context, cancellationToken);
         try
@@ -76,9 +75,8 @@ internal sealed class SnapshotSaveCommand : AgentAskingCommand
                 await ProgressLine.ShowAsync(context, saving, () => $"Saving snapshot: {file.Position / 1e6:F1} MB");
             }
 
-            File.Move(unfinished, unverified, overwrite: true);
-            var meta = await VerifyAsync(context, unverified, interrupted.Token);
-            File.Move(unverified, path, overwrite: true);
+            var meta = await VerifyAsync(context, unfinished, interrupted.Token);
+            File.Move(unfinished, path, overwrite: true);
             context.Output.WriteLine(
                 string.Create(CultureInfo.InvariantCulture, $"Saved and verified snapshot to index {meta.Index}")
             );
@@ -94,7 +92,6 @@ internal sealed class SnapshotSaveCommand : AgentAskingCommand
         }
         catch (OperationCanceledException) when (interrupted.Token.IsCancellationRequested)
         {
-            DeleteIfThere(unverified);
             return Fail(context, "Interrupted: no snapshot was saved");
         }
         finally

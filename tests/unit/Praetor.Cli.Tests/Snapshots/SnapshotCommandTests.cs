@@ -144,6 +144,7 @@ public sealed class SnapshotCommandTests : IDisposable
         );
         Assert.Equal(1, broken.Exit);
         Assert.StartsWith("Error verifying snapshot file: ", broken.Error, StringComparison.Ordinal);
+        Assert.Equal(["a.snap"], _folder.EnumerateFileSystemInfos().Select(static it => it.Name));
         Assert.Equal(bytes, await File.ReadAllBytesAsync(path));
     }
 
