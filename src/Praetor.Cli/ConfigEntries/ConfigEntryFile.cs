@@ -12,8 +12,14 @@ namespace Praetor.Cli.ConfigEntries;
 /// <param name="Kind">Its kind.</param>
 /// <param name="Name">Its name.</param>
 /// <param name="Json">What the agent is to write.</param>
-internal sealed record ConfigEntryFile(string Kind, string Name, byte[] Json)
+/// <param name="Warning">A consequence of the entry that its author may not expect; null if there is none.</param>
+internal sealed record ConfigEntryFile(string Kind, string Name, byte[] Json, string? Warning)
 {
+    private const string Permissive = "permissive";
+
+    // The keys of these maps are chosen by the user, so "namespace" is an ordinary key in them.
+    private static readonly string[] FreeFormMaps = ["Meta", "Config", "Arguments", "Add", "Set"];
+
     /// <summary>Reads an entry in HCL or JSON from a file, or from standard input for <c>-</c>.</summary>
     /// <returns>The entry, or null and the error text.</returns>
     public static async Task<(ConfigEntryFile? Entry, string Fault)> ReadAsync(
@@ -33,7 +39,8 @@ internal sealed record ConfigEntryFile(string Kind, string Name, byte[] Json)
         return (entry, $"Failed to decode config entry input: {fault}");
     }
 
-    private static (ConfigEntryFile? Entry, string Fault) Parse(string text)
+    /// <summary>Returns the entry, or null and the error text.</summary>
+    public static (ConfigEntryFile? Entry, string Fault) Parse(string text)
     {
         if (!HclTree.TryRead(text, out var tree, out var syntax))
         {
@@ -46,10 +53,54 @@ internal sealed record ConfigEntryFile(string Kind, string Name, byte[] Json)
         }
 
         var writable = ConfigEntryKinds.Of(kind);
-        return ConfigEntryText.TryRead(writable, tree, out var entry, out fault)
-            ? (new ConfigEntryFile(kind, writable.Normalize(entry).Name, Encode(entry.WriteJson)), "")
+        return ConfigEntryText.TryRead(writable, WithoutEmptyTenancy(tree), out var entry, out fault)
+            ? (new ConfigEntryFile(kind, writable.Normalize(entry).Name, Encode(entry.WriteJson), WarningOf(entry)), "")
             : (null, fault);
     }
+
+    /// <summary>Templates produce <c>Namespace = ""</c> and <c>Partition = ""</c>. Consul's command omits both, because the HTTP API rejects them.</summary>
+    private static ObjectNode WithoutEmptyTenancy(ObjectNode block) =>
+        block with
+        {
+            Entries =
+            [
+                .. from field in block.Entries
+                where
+                    !(
+                        field.Key.ToUpperInvariant() is "NAMESPACE" or "PARTITION"
+                        && field.Value is TextNode { Text: "" } or NullNode
+                    )
+                select FreeFormMaps.Contains(field.Key, StringComparer.OrdinalIgnoreCase)
+                    ? field
+                    : field with
+                    {
+                        Value = WithoutEmptyTenancyWithin(field.Value),
+                    },
+            ],
+        };
+
+    private static ValueNode WithoutEmptyTenancyWithin(ValueNode value) =>
+        value switch
+        {
+            ObjectNode block => WithoutEmptyTenancy(block),
+            ListNode list => list with { Items = [.. list.Items.Select(WithoutEmptyTenancyWithin)] },
+            _ => value,
+        };
+
+    private static string? WarningOf(ConfigEntry entry) =>
+        entry.Kind switch
+        {
+            ConfigEntryKinds.Mesh when entry.As<MeshConfig>().AllowEnablingPermissiveMutualTls =>
+                "Services may now switch to permissive mTLS, in which they accept connections without mTLS and without intentions. "
+                    + "Turn AllowEnablingPermissiveMutualTLS off when all services are in the mesh.",
+            ConfigEntryKinds.ProxyDefaults when entry.As<ProxyDefaults>().MutualTlsMode == Permissive =>
+                "With permissive mTLS as the default, services accept connections without mTLS, and intentions do not apply to those connections. "
+                    + "Set MutualTLSMode to \"strict\" when all clients are in the mesh.",
+            ConfigEntryKinds.ServiceDefaults when entry.As<ServiceDefaults>().MutualTlsMode == Permissive =>
+                "With permissive mTLS, this service accepts connections without mTLS, and intentions do not apply to those connections. "
+                    + "Set MutualTLSMode to \"strict\" when all of its clients are in the mesh.",
+            _ => null,
+        };
 
     private static byte[] Encode(Action<Utf8JsonWriter> write)
     {

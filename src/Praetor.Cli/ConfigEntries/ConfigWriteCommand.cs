@@ -54,6 +54,11 @@ internal sealed class ConfigWriteCommand : AgentAskingCommand
                 }
 
                 context.Output.WriteLine($"Config entry written: {entry.Kind}/{entry.Name}");
+                if (entry.Warning is { } warning)
+                {
+                    context.Error.WriteLine($"WARNING: {warning}");
+                }
+
                 return ExitCodes.Success;
             }
         );

@@ -123,7 +123,7 @@ public sealed partial record ExportedService
 [ShapedRecord]
 public sealed partial record ServiceConsumer
 {
-    /// <summary>Empty in the community edition.</summary>
+    /// <summary>Empty or <c>default</c>. That partition is the local cluster, so such a consumer exports nothing.</summary>
     [JsonField(OmitEmpty = true)]
     public string Partition { get; init; } = "";
 
@@ -136,8 +136,9 @@ public sealed partial record ServiceConsumer
     public string SamenessGroup { get; init; } = "";
 
     internal string? Fault() =>
-        Partition.Length > 0 ? "partitions are an enterprise-only feature"
-        : SamenessGroup.Length > 0 && Peer.Length > 0 ? "must define at most one of Peer, Partition, or SamenessGroup"
+        Partition is not ("" or ExportedServices.Default) ? "partitions are an enterprise-only feature"
+        : new[] { Partition, Peer, SamenessGroup }.Count(static it => it.Length > 0) > 1
+            ? "must define at most one of Peer, Partition, or SamenessGroup"
         : Peer == "*" ? "exporting to all peers (wildcard) is not supported"
         : null;
 }

@@ -62,6 +62,14 @@ public sealed class ConfigEntryTextTests
         "1 error(s) decoding:\n\n* 'Config' expected a map, got 'string'"
     )]
     [InlineData("""{"Kind":"exported-services","Name":"other"}""", "exported-services Name must be \"default\"")]
+    [InlineData(
+        """{"Kind":"exported-services","Name":"default","Services":[{"Name":"a","Consumers":[{"Partition":"default"},{"Partition":"p"}]}]}""",
+        "Services[0].Consumers[1]: partitions are an enterprise-only feature"
+    )]
+    [InlineData(
+        """{"Kind":"exported-services","Name":"default","Services":[{"Name":"a","Consumers":[{"Partition":"default","Peer":"p"}]}]}""",
+        "Services[0].Consumers[0]: must define at most one of Peer, Partition, or SamenessGroup"
+    )]
     public void Says_what_is_wrong_in_Consuls_words(string text, string fault) => Assert.Equal(fault, Read(text).Fault);
 
     [Theory]
