@@ -29,11 +29,10 @@ public sealed class AclApi
     /// <summary>Binding rules, by ID.</summary>
     public AclObjectApi<AclBindingRule> BindingRules => new(_transport, ("binding-rule", "binding-rules"));
 
-    /// <summary>Whether the agent has access control turned on. Needs no rights.</summary>
-    public async Task<bool> IsEnabledAsync(CancellationToken cancellationToken) =>
+    /// <summary>Whether ACLs are enabled and neither this client nor the agent has a valid token for the request. Needs no permissions.</summary>
+    public async Task<bool> LacksTokenAsync(CancellationToken cancellationToken) =>
         (await _transport.SendAsync(ApiRequest.Get("/v1/acl/token/self"), cancellationToken)).Status
-            is HttpStatusCode.OK
-                or HttpStatusCode.Forbidden;
+        is HttpStatusCode.Forbidden;
 
     /// <summary>Creates the first management token. For an empty secret the server generates one.</summary>
     public async Task<AclToken> BootstrapAsync(string secret, CancellationToken cancellationToken)

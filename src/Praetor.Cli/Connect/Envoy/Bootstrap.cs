@@ -95,6 +95,7 @@ internal static class Bootstrap
         }.WithoutAbsent();
     }
 
+    /// <summary>Without a CA certificate there is no validation context, because Envoy exits if <c>trusted_ca</c> is empty.</summary>
     private static JsonObject TlsOf(string authorities) =>
         new()
         {
@@ -102,10 +103,10 @@ internal static class Bootstrap
             ["typed_config"] = new JsonObject
             {
                 ["@type"] = TypePrefix + "extensions.transport_sockets.tls.v3.UpstreamTlsContext",
-                ["common_tls_context"] = With(
-                    "validation_context",
-                    With("trusted_ca", With("inline_string", authorities))
-                ),
+                ["common_tls_context"] =
+                    authorities.Length > 0
+                        ? With("validation_context", With("trusted_ca", With("inline_string", authorities)))
+                        : [],
             },
         };
 

@@ -23,7 +23,11 @@ internal sealed class EnvoyCommand : AgentAskingCommand
     public EnvoyCommand()
         : base(HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
     {
-        (_proxy, _gateway, _xds, _bootstrap, _envoy) = (new(Flags), new(Flags), new(Flags), new(Flags), new(Flags));
+        _proxy = new(Flags);
+        _gateway = new(Flags);
+        _xds = new(Flags) { PrefersPlainPortWithoutCA = true };
+        _bootstrap = new(Flags);
+        _envoy = new(Flags);
         _prints = Flags.AddBool("bootstrap", false, "Prints the bootstrap, which holds the token, and starts nothing.");
         _ignoresKeys = Flags.AddBool(
             "no-central-config",
@@ -106,12 +110,22 @@ internal sealed class EnvoyCommand : AgentAskingCommand
 
         var id = registered ?? await choice.FindIdAsync(client, cancellationToken);
         var agent = await _xds.FindAsync(context, client, cancellationToken);
+        if (agent.Authorities is "")
+        {
+            context.Error.WriteLine(
+                "No CA certificate was given, so Envoy will not verify the certificate of the agent's gRPC port. Pass -grpc-ca-file or -ca-file."
+            );
+        }
+
         await WarnOfMissingTokenAsync(context, client, cancellationToken);
         var service = await choice.FetchAsync(client, id, cancellationToken);
+
+        // As in Consul, only a proxy of the catalog takes its kind from the registration.
+        var kind = choice.Node.Length > 0 ? service.Kind : choice.GatewayKind;
         return new BootstrapSettings
         {
             ProxyId = id,
-            Service = service.Proxy is { DestinationServiceName: { Length: > 0 } name } ? name : service.Service,
+            Service = ServiceNameOf(service, choice),
             Node = choice.Node,
             Datacenter = await DatacenterOfAsync(service, client, cancellationToken),
             Token = client.Transport.Secret,
@@ -121,7 +135,7 @@ internal sealed class EnvoyCommand : AgentAskingCommand
             AdminLogPath = _bootstrap.AdminLogPath(context),
             // An ingress gateway has no listener on its own port, which its check connects to.
             Ready =
-                ready is null && choice.GatewayKind == ServiceKinds.IngressGateway
+                ready is null && kind == ServiceKinds.IngressGateway
                     ? _gateway.LanAddress(context).Or(HostAndPort.Loopback)
                     : ready,
             Prometheus = prometheus,
@@ -131,13 +145,27 @@ internal sealed class EnvoyCommand : AgentAskingCommand
         };
     }
 
+    /// <summary>
+    /// The name of Envoy's cluster and of the service in its metrics. As in Consul, a gateway that is chosen by <c>-gateway</c> and
+    /// <c>-proxy-id</c> alone has the name of its kind, so that existing dashboards keep working.
+    /// </summary>
+    private static string ServiceNameOf(AgentService service, ProxyChoice choice)
+    {
+        if (service.Proxy is { DestinationServiceName: { Length: > 0 } destination })
+        {
+            return destination;
+        }
+
+        return choice is { Id: not "", GatewayKind: not "", GatewayName: "" } ? choice.GatewayKind : service.Service;
+    }
+
     private static async Task WarnOfMissingTokenAsync(
         CommandContext context,
         ApiClient client,
         CancellationToken cancellationToken
     )
     {
-        if (client.Transport.Secret.Length == 0 && await client.Acl.IsEnabledAsync(cancellationToken))
+        if (client.Transport.Secret.Length == 0 && await client.Acl.LacksTokenAsync(cancellationToken))
         {
             context.Error.WriteLine(
                 "No ACL token was provided to Envoy. Because the ACL system is enabled, pass a suitable ACL token for this service to Envoy to avoid potential communication failure."

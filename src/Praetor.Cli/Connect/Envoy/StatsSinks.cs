@@ -47,10 +47,12 @@ internal sealed class StatsSinks
         // The error does not show the expanded text: the author of the key may have named a variable with a secret.
         var address = Expand(written, settings.Environment).Split("://", 2) switch
         {
-            ["udp", var rest] when HostAndPort.Of(rest) is { Host.Length: > 0 } port => AddressOf(port),
+            ["udp", var rest]
+                when HostAndPort.Of(rest) is { Host.Length: > 0 } port
+                    && !rest.Contains('$', StringComparison.Ordinal) => AddressOf(port),
             ["unix", { Length: > 0 } path] => PipeOf(path),
             _ => throw new CommandException(
-                $"Invalid {key} {GoQuote.Quote(written)}: expected udp://ip:port or unix://path"
+                $"Invalid {key} {GoQuote.Quote(written)}: expected udp://ip:port or unix://path, with no other variable than HOST_IP"
             ),
         };
         Sinks.Add(

@@ -29,6 +29,9 @@ public sealed class XdsFlags(GoFlagSet flags)
         "A folder of such files. CONSUL_GRPC_CAPATH sets it too. The default is that of -ca-path."
     );
 
+    /// <summary>Whether the plain port is chosen if the agent has both ports and no CA certificate is given. Otherwise the TLS port is chosen.</summary>
+    public bool PrefersPlainPortWithoutCA { get; init; }
+
     /// <summary>Whether there is a gRPC port: one that is given, one that the agent reports, or else the default if that takes a connection.</summary>
     public async Task<bool> HasPortAsync(CommandContext context, ApiClient client, CancellationToken cancellationToken)
     {
@@ -39,9 +42,11 @@ public sealed class XdsFlags(GoFlagSet flags)
 
         try
         {
-            if ((await client.Agent.SelfAsync(cancellationToken)).Xds?.Ports is { } ports)
+            // An agent without a gRPC port omits the whole member. Older Consul agents omit only the ports.
+            var xds = (await client.Agent.SelfAsync(cancellationToken)).Xds;
+            if (xds is not { Ports: null })
             {
-                return ports.Tls > 0 || ports.Plaintext > 0;
+                return xds?.Ports is { Tls: > 0 } or { Plaintext: > 0 };
             }
         }
         catch (ApiException)
@@ -71,9 +76,6 @@ public sealed class XdsFlags(GoFlagSet flags)
         string Text(GoFlag<string> flag, string variable) =>
             flag.Value.Length > 0 ? flag.Value : context.Environment(variable) ?? "";
 
-        var address = Text(_address, "CONSUL_GRPC_ADDR") is { Length: > 0 } given
-            ? given
-            : await DiscoverAsync(context, client, cancellationToken);
         var (file, folder) = (Text(_authorityFile, "CONSUL_GRPC_CACERT"), Text(_authorityFolder, "CONSUL_GRPC_CAPATH"));
         var hasOwnAuthorities = file.Length + folder.Length > 0;
         if (!hasOwnAuthorities)
@@ -81,6 +83,10 @@ public sealed class XdsFlags(GoFlagSet flags)
             (file, folder) = (client.Tls.AuthorityFile, client.Tls.AuthorityFolder);
         }
 
+        var prefersPlainPort = PrefersPlainPortWithoutCA && file.Length + folder.Length == 0;
+        var address = Text(_address, "CONSUL_GRPC_ADDR") is { Length: > 0 } given
+            ? given
+            : await DiscoverAsync(context, client, prefersPlainPort, cancellationToken);
         var (scheme, rest) = address.Split("://", 2) is [var before, var after]
             ? (before.ToLowerInvariant(), after)
             : ("http", address);
@@ -102,16 +108,18 @@ public sealed class XdsFlags(GoFlagSet flags)
     private static async Task<string> DiscoverAsync(
         CommandContext context,
         ApiClient client,
+        bool prefersPlainPort,
         CancellationToken cancellationToken
     )
     {
         try
         {
-            return (await client.Agent.SelfAsync(cancellationToken)).Xds?.Ports switch
+            return (await client.Agent.SelfAsync(cancellationToken)).Xds switch
             {
-                { Tls: > 0 and var port } => $"https://localhost:{port}",
-                { Plaintext: > 0 and var port } => $"localhost:{port}",
-                null => Default(context),
+                { Ports: { Plaintext: > 0 } ports } when prefersPlainPort || ports.Tls <= 0 =>
+                    $"localhost:{ports.Plaintext}",
+                { Ports.Tls: > 0 and var port } => $"https://localhost:{port}",
+                { Ports: null } => Default(context),
                 _ => throw new CommandException("The agent has no gRPC port for xDS: set ports.grpc or ports.grpc_tls"),
             };
         }

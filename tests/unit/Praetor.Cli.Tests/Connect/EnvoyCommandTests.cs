@@ -9,6 +9,7 @@ namespace Praetor.Cli.Tests.Connect;
 public sealed class EnvoyCommandTests
 {
     private const string Token = "secret-of-the-proxy";
+    private const string IngressGateway = """{"Kind":"ingress-gateway","Service":"door","Datacenter":"dc1"}""";
 
     [Fact]
     public async Task Listeners_share_one_cluster_that_leads_to_the_admin_address()
@@ -87,6 +88,7 @@ public sealed class EnvoyCommandTests
 
     [Theory]
     [InlineData("envoy_statsd_url", "$CONSUL_HTTP_TOKEN")]
+    [InlineData("envoy_statsd_url", "udp://$CONSUL_HTTP_TOKEN:1")]
     [InlineData("envoy_statsd_url", "tcp://10.0.0.1:1")]
     [InlineData("envoy_prometheus_bind_addr", "9102")]
     [InlineData("envoy_tracing_json", "{},{}")]
@@ -140,6 +142,98 @@ public sealed class EnvoyCommandTests
 
         Assert.Contains(expected, run.Error, StringComparison.Ordinal);
     }
+
+    /// <summary>Bug: Envoy exited with "DataSource cannot be empty" beside a development agent, which has both ports.</summary>
+    [Theory]
+    [InlineData(8502, false, 8502, null)]
+    [InlineData(8502, true, 8503, "validation_context")]
+    [InlineData(-1, false, 8503, "")]
+    public async Task Bootstrap_never_has_an_empty_trusted_ca(int plainPort, bool hasCA, int port, string? tlsMembers)
+    {
+        var file = Path.GetTempFileName();
+        await File.WriteAllTextAsync(file, "-----BEGIN CERTIFICATE-----\n");
+        var run = await RunWithAgentAsync(
+            hasCA ? $"-grpc-ca-file={file}" : "",
+            new(
+                "GET /v1/agent/self",
+                HttpStatusCode.OK,
+                $$"""{"xDS":{"Ports":{"Plaintext":{{plainPort}},"TLS":8503} } }"""
+            ),
+            new("GET /v1/acl/token/self", HttpStatusCode.Unauthorized, ""),
+            new("GET /v1/agent/service/p", HttpStatusCode.OK, IngressGateway)
+        );
+        File.Delete(file);
+
+        var cluster = JsonNode.Parse(run.Output)!["static_resources"]!["clusters"]![0]!;
+        var tls = cluster["transport_socket"]?["typed_config"]?["common_tls_context"]?.AsObject();
+        Assert.Contains($"\"port_value\":{port}", cluster.ToJsonString(), StringComparison.Ordinal);
+        Assert.Equal(tlsMembers, tls is null ? null : string.Concat(tls.Select(static it => it.Key)));
+        Assert.Equal(tlsMembers is "", run.Error.Contains("will not verify", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Agent_without_a_gRPC_port_is_an_error()
+    {
+        var run = await RunWithAgentAsync("", new Exchange("GET /v1/agent/self", HttpStatusCode.OK, "{}"));
+
+        Assert.Equal(1, run.Exit);
+        Assert.Contains("The agent has no gRPC port", run.Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(HttpStatusCode.Forbidden, true)]
+    [InlineData(HttpStatusCode.OK, false)]
+    public async Task Missing_token_causes_no_warning_if_the_agent_has_a_default_token(HttpStatusCode self, bool warns)
+    {
+        var run = await RunWithAgentAsync(
+            "-grpc-addr=127.0.0.1:8502",
+            new("GET /v1/acl/token/self", self, "{}"),
+            new("GET /v1/agent/service/p", HttpStatusCode.OK, IngressGateway)
+        );
+
+        Assert.Equal((0, warns), (run.Exit, run.Error.Contains("No ACL token", StringComparison.Ordinal)));
+    }
+
+    [Theory]
+    [InlineData("-gateway=ingress", "ingress-gateway")]
+    [InlineData("-gateway=ingress -service=door", "door")]
+    [InlineData("", "door")]
+    public async Task Gateway_that_is_chosen_by_kind_and_ID_has_the_name_of_its_kind(string flags, string cluster)
+    {
+        var run = await RunWithAgentAsync(
+            $"-grpc-addr=127.0.0.1:8502 -token=t {flags}",
+            new Exchange("GET /v1/agent/service/p", HttpStatusCode.OK, IngressGateway)
+        );
+
+        Assert.Equal(cluster, (string?)JsonNode.Parse(run.Output)!["node"]!["cluster"]);
+    }
+
+    [Fact]
+    public async Task Ingress_gateway_of_the_catalog_gets_a_readiness_listener()
+    {
+        const string List =
+            """{"Node":{"Datacenter":"dc1"},"Services":[{"Kind":"ingress-gateway","ID":"p","Service":"door"}]}""";
+
+        var run = await RunWithAgentAsync(
+            "-grpc-addr=127.0.0.1:8502 -token=t -node-name=n",
+            new Exchange("GET /v1/catalog/node-services/n", HttpStatusCode.OK, List)
+        );
+
+        var listeners = JsonNode.Parse(run.Output)!["static_resources"]!["listeners"];
+        Assert.Equal(["envoy_ready_listener"], Each(listeners, static it => it["name"]));
+    }
+
+    private static Task<CliRun> RunWithAgentAsync(string flags, params Exchange[] script) =>
+        CliRun.OfAsync(
+            [
+                "connect",
+                "envoy",
+                "-bootstrap",
+                "-proxy-id=p",
+                .. flags.Split(' ', StringSplitOptions.RemoveEmptyEntries),
+            ],
+            script
+        );
 
     private static List<string?> Each(JsonNode? list, Func<JsonNode, JsonNode?> member) =>
         [.. list!.AsArray().Select(it => (string?)member(it!))];
