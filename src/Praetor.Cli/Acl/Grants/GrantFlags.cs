@@ -35,7 +35,7 @@ internal sealed class GrantFlags(GoFlagSet flags, bool hasRoles, string prefix =
     public async Task<GrantSet> ReadAsync(AclCall call, CancellationToken cancellationToken) =>
         new()
         {
-            Services = [.. _services.Value.Select(ServiceOf)],
+            Services = [.. _services.Value.Select(text => ServiceOf(text, call))],
             Nodes = [.. _nodes.Value.Select(NodeOf)],
             Policies = await LinksAsync(
                 _policyNames.Value,
@@ -49,17 +49,23 @@ internal sealed class GrantFlags(GoFlagSet flags, bool hasRoles, string prefix =
             ),
         };
 
-    private static AclServiceIdentity ServiceOf(string text) =>
-        text.Split(':') switch
+    private static AclServiceIdentity ServiceOf(string text, AclCall call)
+    {
+        var parts = text.Split(':');
+        if (parts is [_, ""])
+        {
+            call.Context.Error.WriteLine(
+                $"WARNING: The service identity {GoQuote.Quote(text)} is valid in no datacenter. Remove the colon to make it valid in all datacenters."
+            );
+        }
+
+        return parts switch
         {
             [var name] => new() { ServiceName = name },
-            [var name, { Length: > 0 } datacenters] => new()
-            {
-                ServiceName = name,
-                Datacenters = datacenters.Split(','),
-            },
+            [var name, var datacenters] => new() { ServiceName = name, Datacenters = datacenters.Split(',') },
             _ => throw new CommandException($"Malformed -service-identity argument: {GoQuote.Quote(text)}"),
         };
+    }
 
     private static AclNodeIdentity NodeOf(string text) =>
         text.Split(':') is [var name, var datacenter]

@@ -28,7 +28,7 @@ internal sealed class TemplateFlags(
         flags.AddList("var", "A variable of the template, such as name:web.");
 
     public async Task<IReadOnlyList<AclTemplatedPolicy>> ReadAsync(AclCall call, CancellationToken cancellationToken) =>
-        (OnlyValueOf(_template) ?? "", OnlyValueOf(_file) ?? "") switch
+        (LastValueOf(_template, call) ?? "", LastValueOf(_file, call) ?? "") switch
         {
             ("", "") => [],
             (var name, "") =>
@@ -36,7 +36,7 @@ internal sealed class TemplateFlags(
                 new()
                 {
                     TemplateName = name,
-                    TemplateVariables = OnlyValueOf(variables) is { } text ? VariableOf(text) : null,
+                    TemplateVariables = LastValueOf(variables, call) is { } text ? VariableOf(text) : null,
                 },
             ],
             ("", var file) => TemplateFile.Parse(
@@ -45,16 +45,18 @@ internal sealed class TemplateFlags(
             _ => throw new CommandException($"Cannot combine -{_template.Name} with -{_file.Name}"),
         };
 
-    /// <summary>The flags are lists only so that a second value is noticed and does not replace the first.</summary>
-    private string? OnlyValueOf(GoFlag<IReadOnlyList<string>> flag) =>
-        flag.Value.Distinct(StringComparer.Ordinal).ToList() switch
+    /// <summary>As in Consul, the last value counts. The flags are lists only so that an earlier, different value causes a warning.</summary>
+    private string? LastValueOf(GoFlag<IReadOnlyList<string>> flag, AclCall call)
+    {
+        if (flag.Value.Distinct(StringComparer.Ordinal).Count() > 1)
         {
-            [] => null,
-            [var value] => value,
-            _ => throw new CommandException(
-                $"Cannot repeat -{flag.Name}. One -{_file.Name} can hold several templated policies."
-            ),
-        };
+            call.Context.Error.WriteLine(
+                $"WARNING: Only the last -{flag.Name} is used. To give several templated policies, use -{_file.Name}."
+            );
+        }
+
+        return flag.Value is [.., var last] ? last : null;
+    }
 
     private static AclTemplateVariables VariableOf(string text) =>
         text.Split(':') is ["name" or "Name", var name]

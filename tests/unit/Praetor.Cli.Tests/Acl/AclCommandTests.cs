@@ -57,10 +57,7 @@ public sealed class AclCommandTests
     [InlineData("token create -policy-name p -local true -expires-ttl 1h", "Should have no non-flag")]
     [InlineData("token create -policy-name p -local false", "Should have no non-flag")]
     [InlineData("token create -policy-name p -description is true", "Should have no non-flag")]
-    [InlineData("token create -templated-policy=a -templated-policy=b", "Cannot repeat -templated-policy.")]
-    [InlineData("token create -templated-policy-file=a -templated-policy-file=b", "Cannot repeat")]
-    [InlineData("token create -templated-policy=a -var=name:a -var=name:b", "Cannot repeat -var")]
-    [InlineData("token create -service-identity=web:", "Malformed -service-identity")]
+    [InlineData("token create -service-identity=web:a:b", "Malformed -service-identity")]
     [InlineData("role update -name=stored", "Cannot update a role without specifying the -id parameter")]
     [InlineData("role delete", "Must specify the -id or -name parameters")]
     [InlineData("binding-rule create -method=m -bind-type=", "Missing required '-bind-type' flag")]
@@ -70,6 +67,22 @@ public sealed class AclCommandTests
 
         Assert.Equal(1, run.Exit);
         Assert.StartsWith(error, run.Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("-templated-policy=a -templated-policy=b", "Only the last -templated-policy is", "Policies:\n   b\n")]
+    [InlineData("-templated-policy=t -var=name:a -var=name:b", "Only the last -var is", "Name: b\n")]
+    [InlineData("-service-identity=web:", "is valid in no datacenter", "web (Datacenters: )")]
+    public async Task Flags_that_are_probably_a_mistake_are_accepted_with_a_warning(
+        string flags,
+        string warning,
+        string output
+    )
+    {
+        var run = await StoreAsync("acl token create " + flags);
+
+        Assert.Contains(warning, run.Error, StringComparison.Ordinal);
+        Assert.Contains(output, run.Output, StringComparison.Ordinal);
     }
 
     [Theory]
