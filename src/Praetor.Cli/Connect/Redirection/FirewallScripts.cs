@@ -43,18 +43,16 @@ internal static partial class FirewallScripts
     private static string NftRule(NatRule rule) =>
         WordsOf(
             $"meta l4proto {rule.Protocol}",
-            rule.User switch
-            {
-                null => null,
-                [>= '0' and <= '9', ..] => $"meta skuid {rule.User}",
-                _ => $"meta skuid \"{rule.User}\"",
-            },
-            rule.Network is null ? null : $"ip daddr {rule.Network}",
-            rule.Port is null ? null : $"{rule.Protocol} dport {rule.Port.Replace(':', '-')}",
+            rule.User is null ? null : $"meta skuid {NftValue(rule.User)}",
+            rule.Network is null ? null : $"ip daddr {NftValue(rule.Network)}",
+            rule.Port is null ? null : $"{rule.Protocol} dport {NftValue(rule.Port.Replace(':', '-'))}",
             rule.LocalPort is { } port ? $"redirect to :{port}"
                 : rule.Target is { } target ? $"dnat to {target}"
                 : "return"
         );
+
+    /// <summary>A name is quoted, so that nftables does not read it as a keyword.</summary>
+    private static string NftValue(string value) => char.IsAsciiDigit(value[0]) ? value : $"\"{value}\"";
 
     private static string IptablesRule(string chain, NatRule rule) =>
         WordsOf(

@@ -12,6 +12,9 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
     private const int DefaultOutboundPort = 15001;
     private const string AddressPattern = @"[0-9]{1,3}(\.[0-9]{1,3}){3}";
 
+    // The name of a user, a host or a service. The firewall's program looks the name up.
+    private const string NamePattern = "[A-Za-z_][A-Za-z0-9_.-]*";
+
     private readonly GoFlag<string> _user = flags.AddString(
         "proxy-uid",
         "",
@@ -29,15 +32,15 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
     );
     private readonly GoFlag<IReadOnlyList<string>> _inboundPorts = flags.AddList(
         "exclude-inbound-port",
-        "A `port`, or first:last, that others reach directly. May be repeated."
+        "A `port`, first:last, or a name from /etc/services, that others reach directly. May be repeated."
     );
     private readonly GoFlag<IReadOnlyList<string>> _outboundPorts = flags.AddList(
         "exclude-outbound-port",
-        "A `port`, or first:last, that is dialed directly. May be repeated."
+        "A `port`, first:last, or a name from /etc/services, that is dialed directly. May be repeated."
     );
     private readonly GoFlag<IReadOnlyList<string>> _networks = flags.AddList(
         "exclude-outbound-cidr",
-        "An IPv4 `network` that is dialed directly. May be repeated."
+        "An IPv4 `network` or a host name that is dialed directly. May be repeated."
     );
     private readonly GoFlag<IReadOnlyList<string>> _users = flags.AddList(
         "exclude-uid",
@@ -96,13 +99,13 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
     private static CommandException Invalid(GoFlag flag, string value) =>
         new($"invalid value {GoQuote.Quote(value)} for flag -{flag.Name}");
 
-    [GeneratedRegex(@"\A([0-9]+(-[0-9]+)?|[A-Za-z_][A-Za-z0-9_.-]*)\z")]
+    [GeneratedRegex(@"\A([0-9]+(-[0-9]+)?|" + NamePattern + @")\z")]
     private static partial Regex User();
 
-    [GeneratedRegex(@"\A[0-9]+(:[0-9]+)?\z")]
+    [GeneratedRegex(@"\A([0-9]+(:[0-9]+)?|" + NamePattern + @")\z")]
     private static partial Regex Ports();
 
-    [GeneratedRegex(@"\A" + AddressPattern + @"(/[0-9]{1,2})?\z")]
+    [GeneratedRegex(@"\A(" + AddressPattern + "(/[0-9]{1,2})?|" + NamePattern + @")\z")]
     private static partial Regex Network();
 
     [GeneratedRegex(@"\A" + AddressPattern + @"\z")]

@@ -13,13 +13,13 @@ internal sealed record RedirectionPlan
     /// <summary>The users whose connections go out directly, the proxy's among them: IDs, ranges of IDs, or names.</summary>
     public required IReadOnlyList<string> ExcludedUsers { get; init; }
 
-    /// <summary>Ports, or ranges as <c>first:last</c>.</summary>
+    /// <summary>Ports, ranges as <c>first:last</c>, or names of services.</summary>
     public required IReadOnlyList<string> ExcludedInboundPorts { get; init; }
 
     /// <inheritdoc cref="ExcludedInboundPorts"/>
     public required IReadOnlyList<string> ExcludedOutboundPorts { get; init; }
 
-    /// <summary>Addresses, with or without the length of a prefix.</summary>
+    /// <summary>Host names, or addresses with or without the length of a prefix.</summary>
     public required IReadOnlyList<string> ExcludedNetworks { get; init; }
 
     /// <summary>The address of the agent's DNS; null if none was given.</summary>

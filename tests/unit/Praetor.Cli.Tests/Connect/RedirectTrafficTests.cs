@@ -1,4 +1,6 @@
+using Praetor.Cli.Connect.Redirection;
 using Praetor.Cli.Tests.Running;
+using Praetor.Foundation.Flags;
 using Xunit;
 
 namespace Praetor.Cli.Tests.Connect;
@@ -6,7 +8,27 @@ namespace Praetor.Cli.Tests.Connect;
 /// <summary>What the rules do to traffic is tested in tests/end-to-end/walkthroughs/redirect-traffic.sh.</summary>
 public sealed class RedirectTrafficTests
 {
+    [Fact]
+    public void Names_of_services_and_hosts_are_passed_to_the_firewall()
+    {
+        var set = new GoFlagSet();
+        var flags = new RedirectionFlags(set);
+        set.Parse([
+            "-proxy-uid=1",
+            "-proxy-inbound-port=2",
+            "-exclude-inbound-port=ssh",
+            "-exclude-outbound-cidr=db.example",
+        ]);
+
+        var plan = flags.PlanOf(hasProxy: false);
+
+        Assert.Contains("tcp dport \"ssh\" return", FirewallScripts.ForNftables(plan), StringComparison.Ordinal);
+        Assert.Contains("ip daddr \"db.example\" return", FirewallScripts.ForNftables(plan), StringComparison.Ordinal);
+        Assert.Contains("--dport ssh -j RETURN", FirewallScripts.ForIptables(plan, ""), StringComparison.Ordinal);
+    }
+
     [Theory]
+    [InlineData("-exclude-outbound-cidr=a\" accept", "invalid value")]
     [InlineData("-proxy-uid=", "-proxy-uid is required")]
     [InlineData("-proxy-inbound-port=0", "either -proxy-id or -proxy-inbound-port")]
     [InlineData("-proxy-id=p", "cannot be provided together")]
