@@ -59,6 +59,8 @@ public sealed class AddressTests
         "eth0 10.0.0.7 24"
     )]
     [InlineData("""{{ GetPrivateIP | printf "127.0.0.%d %s" 9 }}""", "127.0.0.9 10.0.0.7")]
+    [InlineData("""{{ GetAllInterfaces | include "rfc" "4291" | attr "address" }}""", "::1")]
+    [InlineData("""{{ GetPrivateInterfaces | exclude "rfc" "2765|4038" | attr "address" }}""", "10.0.0.7")]
     [InlineData("plain", "plain")]
     public void Templates_expand_to_the_expected_addresses(string template, string expected)
     {
