@@ -59,6 +59,13 @@ internal sealed record HttpCheckRequest(CheckType Check, string Method, Uri Url)
         return null;
     }
 
+    /// <summary>The URL of a check. As in Go, a URL with a port and no host, such as <c>http://:8080/health</c>, means the local host.</summary>
+    public static string UrlOf(CheckType check) =>
+        check.Http.Split("://", 2) is [var scheme, [':', ..] rest]
+        && !rest.Split('/')[0].Contains('@', StringComparison.Ordinal)
+            ? $"{scheme}://localhost{rest}"
+            : check.Http;
+
     /// <summary>Why a URL cannot be requested, in Go's words; null if it can.</summary>
     public static string? FaultOfUrl(string url)
     {
@@ -118,7 +125,7 @@ internal sealed record HttpCheckRequest(CheckType Check, string Method, Uri Url)
             Method = isRepeated || Method is "GET" or "HEAD" ? Method : "GET",
             HasBody = HasBody && isRepeated,
             HasHostHeader = HasHostHeader && isRelative,
-            HasCredentials = HasCredentials && IsSameOrSubdomain(url.IdnHost, new Uri(Check.Http).IdnHost),
+            HasCredentials = HasCredentials && IsSameOrSubdomain(url.IdnHost, new Uri(UrlOf(Check)).IdnHost),
         };
     }
 

@@ -29,7 +29,8 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
             return new ProbeResult(HealthStatus.Critical, $"net/http: invalid method {GoQuote.Quote(method)}");
         }
 
-        if ((HttpCheckRequest.FaultOfUrl(type.Http) ?? HttpCheckRequest.FaultOfHeaders(type)) is { } fault)
+        var url = HttpCheckRequest.UrlOf(type);
+        if ((HttpCheckRequest.FaultOfUrl(url) ?? HttpCheckRequest.FaultOfHeaders(type)) is { } fault)
         {
             return Failed(method, type.Http, fault);
         }
@@ -39,7 +40,7 @@ public sealed partial class HttpProbe(TimeProvider time, Func<AgentTls?> agent) 
             time
         );
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
-        var current = new HttpCheckRequest(type, method, new Uri(type.Http));
+        var current = new HttpCheckRequest(type, method, new Uri(url));
         try
         {
             // A new client for each run, so that no connection is reused: the check has to find out whether the service

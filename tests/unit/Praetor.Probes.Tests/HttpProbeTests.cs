@@ -27,6 +27,19 @@ public sealed class HttpProbeTests
     }
 
     [Fact]
+    public async Task URL_with_a_port_and_no_host_means_the_local_host()
+    {
+        await using var server = new LocalServer(static request =>
+            request.StartsWith("GET /from ", StringComparison.Ordinal)
+                ? "HTTP/1.1 302 Found\r\nConnection: close\r\nLocation: /to\r\nContent-Length: 0\r\n\r\n"
+                : LocalServer.Answer("200 OK", "")
+        );
+        var type = new CheckType { Http = $"http://:{new Uri($"http://{server.Address}").Port}/from" };
+
+        Assert.Equal(HealthStatus.Passing, (await Probing.RunAsync(_probe, type)).Status);
+    }
+
+    [Fact]
     public async Task Method_headers_and_body_are_sent_as_the_check_says()
     {
         await using var server = new LocalServer(static _ => LocalServer.Answer("200 OK", ""));
