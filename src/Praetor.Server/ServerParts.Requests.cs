@@ -146,7 +146,9 @@ internal sealed partial class ServerParts
     {
         new PeeringReadHandlers(_queries, _streamStatuses, _settings).AddTo(methods);
         new PeeringWriteHandlers(_store, _proposals, _settings, _seams.Ids, _seams.Time).AddTo(methods);
-        new PeeringTokenHandlers(_store, _proposals, _settings, _seams.Ids).AddTo(methods);
+        new PeeringTokenHandlers(_store, _proposals, _settings, _seams.Ids, Logger<PeeringTokenHandlers>()).AddTo(
+            methods
+        );
         new EstablishHandler(_store, _proposals, _streamStatuses, _settings, _seams).AddTo(methods);
     }
 

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Ids;
 using Praetor.Foundation.Text;
 using Praetor.Model.Operations;
@@ -11,11 +12,12 @@ using Praetor.State;
 namespace Praetor.Server.Peerings;
 
 /// <summary>The acceptor's side of establishing a peering: it makes a token, and exchanges the token's secret for that of the stream, once.</summary>
-internal sealed class PeeringTokenHandlers(
+internal sealed partial class PeeringTokenHandlers(
     StateStore store,
     Proposals proposals,
     ServerSettings settings,
-    IIdSource ids
+    IIdSource ids,
+    ILogger<PeeringTokenHandlers> logger
 )
 {
     // The same for a peering that does not exist: a caller without the secret learns nothing.
@@ -66,6 +68,11 @@ internal sealed class PeeringTokenHandlers(
                 : error;
         }
 
+        if (PeeringToken.FaultOf(request.ServerExternalAddresses ?? []) is not null)
+        {
+            LogInvalidExternalAddress(logger, request.PeerName);
+        }
+
         return PeerAddresses.ForToken(view).TryGet(out var addresses, out var unreachable)
             ? new PeeringTokenReply { PeeringToken = TokenOf(request, view, offer, addresses).Encode() }
             : unreachable;
@@ -80,7 +87,7 @@ internal sealed class PeeringTokenHandlers(
             : view.CARoots(null).ActiveRootID.Length == 0 ? WellKnownErrors.CANotInitialized
             : view.PeeringByName(null, request.PeerName).Value is { IsDialer: true }
                 ? $"cannot create peering with name: {GoQuote.Quote(request.PeerName)}; there is already an established peering"
-            : PeeringToken.FaultOf(request.ServerExternalAddresses ?? []);
+            : null;
         return PeeringRules.FaultOf(request.PeerName, request.Meta) ?? (fault is null ? null : RpcError.Invalid(fault));
     }
 
@@ -137,4 +144,11 @@ internal sealed class PeeringTokenHandlers(
             var error => error,
         };
     }
+
+    [LoggerMessage(
+        EventId = 5926,
+        Level = LogLevel.Warning,
+        Message = "The peer will reject the new peering token, because an address in ServerExternalAddresses is not of the form HOST:PORT. Generate the token again: peer={Peer}"
+    )]
+    private static partial void LogInvalidExternalAddress(ILogger logger, string peer);
 }

@@ -94,6 +94,22 @@ public sealed class PeeringSecretTests
             Assert.Equal(isAccepted, peer.Received.Exists(static it => it is not PeerStreamEnd));
         });
 
+    [Fact]
+    public void Token_with_an_invalid_external_address_is_generated_with_a_warning() =>
+        PlayedPeer.Run(async peer =>
+        {
+            var generated = await peer.Server.CallAsync(
+                PeeringMethods.GenerateToken,
+                new() { PeerName = "b", ServerExternalAddresses = ["no-port"] }
+            );
+
+            Assert.NotEmpty(generated.PeeringToken);
+            Assert.Contains(
+                peer.Log.Lines,
+                static it => it.Text.Contains("ServerExternalAddresses", StringComparison.Ordinal)
+            );
+        });
+
     private static async Task<PeeringToken> GenerateTokenAsync(PlayedPeer peer, string name)
     {
         var generated = await peer.Server.CallAsync(PeeringMethods.GenerateToken, new() { PeerName = name });
