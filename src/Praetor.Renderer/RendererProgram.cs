@@ -66,7 +66,7 @@ public sealed class RendererProgram(Stream standardOutput, Stream standardError,
 
     private RenderSetup SetUp(RendererFlags flags, RendererLog log)
     {
-        var values = SettingSources.Read(flags, Environment.GetEnvironmentVariable);
+        var values = SettingSources.Read(flags, Environment.GetEnvironmentVariable, log.LogVariableIgnored);
         log.Configure(values);
         return new RenderSetup(flags, values, standardOutput, time, log);
     }

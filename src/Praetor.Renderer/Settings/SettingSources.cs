@@ -7,10 +7,17 @@ namespace Praetor.Renderer.Settings;
 /// <summary>Reads the sources of the settings. Later ones win: environment, <c>-config</c> from left to right, <c>CT_LOCAL_CONFIG</c>, flags.</summary>
 internal static class SettingSources
 {
+    /// <param name="flags">The parsed command line.</param>
+    /// <param name="variable">Gives an environment variable, or null.</param>
+    /// <param name="ignored">Gets the name of each environment variable that is ignored because its value is invalid, and the reason.</param>
     /// <exception cref="RendererException">A source cannot be read, or is wrong.</exception>
-    public static SettingValues Read(RendererFlags flags, Func<string, string?> variable)
+    public static SettingValues Read(
+        RendererFlags flags,
+        Func<string, string?> variable,
+        Action<string, string> ignored
+    )
     {
-        var values = FromEnvironment(variable);
+        var values = FromEnvironment(variable, ignored);
         foreach (var path in flags.ConfigPaths.SelectMany(FilesOf))
         {
             var text = new ConfigFiles().Read(path, out var reason) ?? throw Wrong($"from file: {path}: {reason}");
@@ -22,7 +29,7 @@ internal static class SettingSources
         return values;
     }
 
-    private static SettingValues FromEnvironment(Func<string, string?> variable)
+    private static SettingValues FromEnvironment(Func<string, string?> variable, Action<string, string> ignored)
     {
         var values = new SettingValues(SettingTable.Global);
         foreach (var setting in SettingTable.Global)
@@ -31,9 +38,9 @@ internal static class SettingSources
                 var name in setting.Variables.Split(' ', StringSplitOptions.RemoveEmptyEntries).AsEnumerable().Reverse()
             )
             {
-                if (variable(name)?.Trim() is { Length: > 0 } text)
+                if (ValueOf(name, setting) is { } value)
                 {
-                    values.Set(setting.Key, Named(name, () => setting.Parse(text)));
+                    values.Set(setting.Key, value);
                 }
             }
         }
@@ -41,14 +48,27 @@ internal static class SettingSources
         foreach (var server in (string[])["vault", "nomad"])
         {
             var name = $"{server.ToUpperInvariant()}_SKIP_VERIFY";
-            if (variable(name) is { Length: > 0 } text)
+            if (ValueOf(name, new Setting(name, SettingKind.Boolean, Default: "", Help: "")) is bool skips)
             {
-                var skips = new Setting(name, SettingKind.Boolean, Default: "", Help: "");
-                values.Set($"{server}.ssl.verify", Named(name, () => skips.Parse(text) is false));
+                values.Set($"{server}.ssl.verify", !skips);
             }
         }
 
         return values;
+
+        object? ValueOf(string name, Setting setting)
+        {
+            try
+            {
+                return variable(name)?.Trim() is { Length: > 0 } text ? setting.Parse(text) : null;
+            }
+            catch (FormatException invalid)
+            {
+                // As in consul-template, the setting keeps its default. Certificates therefore stay verified.
+                ignored(name, invalid.Message);
+                return null;
+            }
+        }
     }
 
     private static IEnumerable<string> FilesOf(string path)

@@ -134,7 +134,11 @@ public sealed class SandboxTests : IDisposable
         var config = JsonSerializer.Serialize(new { template = new[] { new { contents, sandbox_path = sandbox } } });
         var flags = new RendererFlags();
         flags.Parse([]);
-        var values = SettingSources.Read(flags, name => name == "CT_LOCAL_CONFIG" ? config : null);
+        var values = SettingSources.Read(
+            flags,
+            name => name == "CT_LOCAL_CONFIG" ? config : null,
+            static (_, _) => { }
+        );
         var functions = new RendererFunctions(values, static _ => null, standardOutput: null, _clock);
         return new(new TemplateSettings(Assert.Single(values.Templates), values), _table, functions);
     }

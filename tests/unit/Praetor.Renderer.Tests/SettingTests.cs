@@ -46,6 +46,24 @@ public sealed class SettingTests
         Assert.Equal(usesTls, ServerSettings.OfConsul(Read(line), new ClientSettings()).UseTls);
 
     [Fact]
+    public void Variable_with_an_invalid_boolean_is_ignored_with_a_warning()
+    {
+        string[] names = ["VAULT_UNWRAP_TOKEN", "VAULT_SKIP_VERIFY"];
+        var flags = new RendererFlags();
+        flags.Parse([]);
+        var ignored = new List<string>();
+
+        var values = SettingSources.Read(
+            flags,
+            name => names.Contains(name) ? "yes" : null,
+            (name, _) => ignored.Add(name)
+        );
+
+        Assert.Equal(names, ignored);
+        Assert.Equal((false, true), (values.Truth("vault.unwrap_token"), values.Truth("vault.ssl.verify")));
+    }
+
+    [Fact]
     public void Commands_keep_their_commas_and_colons()
     {
         var values = Read(
@@ -107,6 +125,10 @@ public sealed class SettingTests
     {
         var flags = new RendererFlags();
         flags.Parse(line);
-        return SettingSources.Read(flags, name => Array.Find(variables, it => it.Name == name).Value);
+        return SettingSources.Read(
+            flags,
+            name => Array.Find(variables, it => it.Name == name).Value,
+            static (name, _) => Assert.Fail(name)
+        );
     }
 }
