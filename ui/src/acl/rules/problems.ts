@@ -58,9 +58,11 @@ function checkBody(rule: Entry, resource: string): Problem[] {
   );
 }
 
+/** The servers accept a key that is repeated with the same value. */
 function checkRepeated(siblings: Entry[], keywords: string[]): Problem[] {
   return keywords
-    .flatMap((keyword) => siblings.filter((it) => keywordOf(it) === keyword).slice(1))
+    .map((keyword) => siblings.filter((it) => keywordOf(it) === keyword))
+    .flatMap((entries) => entries.filter(({ value }) => value?.text !== entries[0]?.value?.text))
     .map(({ name }) => ({ kind: 'repeated', at: name }));
 }
 

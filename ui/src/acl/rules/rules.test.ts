@@ -36,6 +36,8 @@ test.each([
   ['key_prefix "/a" { policy = "deny" }', 'slash', '"/a"'],
 ])('%j has the problem %s', (text, kind, at) => expect(problemsOf(text)).toMatchObject([{ kind, at: { text: at } }]));
 
+test('a key may be repeated with the same value', () => expect(problemsOf('acl = "write" acl = "write"')).toEqual([]));
+
 test.each(['[', '{a=', '{a a '])('nesting of %j is bounded', (opener) =>
   expect(problemsOf(`a = ${opener.repeat(20_000)}`)).toMatchObject([{ kind: 'unexpected' }]),
 );
