@@ -11,13 +11,13 @@ internal sealed class AwsInstances(CloudApi api, AutoJoinSeams seams) : IJoinPro
     // https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/instancedata-data-retrieval.html
     private const string Metadata = "http://169.254.169.254/latest/";
 
+    public string? FaultOf(JoinQuery query) =>
+        query.Value("service") is { Length: > 0 } service and not "ec2"
+            ? $"discover-aws: this version does not support service={service}"
+            : null;
+
     public async Task<IReadOnlyList<string>> FindAsync(JoinQuery query, CancellationToken cancellationToken)
     {
-        if (query.Value("service") is { Length: > 0 } service and not "ec2")
-        {
-            throw new AutoJoinException($"discover-aws: this version does not support service={service}");
-        }
-
         var addressOf = AddressOf(query.Value("addr_type"));
         var region =
             query.Value("region") is { Length: > 0 } given ? given

@@ -31,16 +31,14 @@ public sealed class JoinProviders
     public async Task<IReadOnlyList<string>> FindAsync(string entry, CancellationToken cancellationToken)
     {
         var query = JoinQuery.Parse(entry);
-        if (!_providers.TryGetValue(query.Provider, out var provider))
+        if (FaultOf(query) is { } fault)
         {
-            throw new AutoJoinException(
-                $"discover: unknown provider {query.Provider}; this version knows {string.Join(", ", _providers.Keys)}"
-            );
+            throw new AutoJoinException(fault);
         }
 
         try
         {
-            return await provider.FindAsync(query, cancellationToken);
+            return await _providers[query.Provider].FindAsync(query, cancellationToken);
         }
         catch (Exception malformed) when (malformed is InvalidOperationException or FormatException)
         {
@@ -48,4 +46,22 @@ public sealed class JoinProviders
             throw new AutoJoinException($"discover-{query.Provider}: {malformed.Message}", malformed);
         }
     }
+
+    /// <summary>Why an entry can never find an address; null if Praetor supports it. It sends no request.</summary>
+    public string? FaultOf(string entry)
+    {
+        try
+        {
+            return FaultOf(JoinQuery.Parse(entry));
+        }
+        catch (AutoJoinException malformed)
+        {
+            return malformed.Message;
+        }
+    }
+
+    private string? FaultOf(JoinQuery query) =>
+        _providers.TryGetValue(query.Provider, out var provider)
+            ? provider.FaultOf(query)
+            : $"discover: unknown provider {query.Provider}; this version knows {string.Join(", ", _providers.Keys)}";
 }

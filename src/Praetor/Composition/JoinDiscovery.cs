@@ -13,9 +13,21 @@ internal static class JoinDiscovery
     public static async Task<IReadOnlyList<string>> FindAsync(string entry, CancellationToken cancellationToken)
     {
         using var network = Connect(TlsClient.Default);
-        var seams = new AutoJoinSeams(network, Connect, Environment.GetEnvironmentVariable, TimeProvider.System);
-        return await new JoinProviders(seams, ("mdns", new MulticastProvider())).FindAsync(entry, cancellationToken);
+        return await ProvidersOn(network).FindAsync(entry, cancellationToken);
     }
+
+    /// <inheritdoc cref="JoinProviders.FaultOf(string)"/>
+    public static string? FaultOf(string entry)
+    {
+        using var network = Connect(TlsClient.Default);
+        return ProvidersOn(network).FaultOf(entry);
+    }
+
+    private static JoinProviders ProvidersOn(HttpMessageInvoker network) =>
+        new(
+            new AutoJoinSeams(network, Connect, Environment.GetEnvironmentVariable, TimeProvider.System),
+            ("mdns", new MulticastProvider())
+        );
 
     private static HttpMessageInvoker Connect(TlsClient tls) => new(tls.Handler());
 
