@@ -67,6 +67,11 @@ public static class Commands
             new("logout", "Deletes a token that a login created", () => new LogoutCommand()),
             new("maint", "Takes a node or service out of discovery", () => new MaintCommand()),
             new("members", "Lists the members of a cluster", () => new MembersCommand()),
+            Group(
+                "migrate",
+                "Prepares a migration from Consul",
+                "Prepares the migration of a Consul cluster to Praetor."
+            ),
             new("monitor", "Shows the log of an agent", () => new MonitorCommand()),
             new("reload", "Reloads the configuration of an agent", () => new ReloadCommand()),
             new("rtt", "Estimates the round-trip time between nodes", () => new RttCommand()),

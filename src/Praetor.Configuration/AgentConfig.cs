@@ -1,3 +1,4 @@
+using Praetor.Configuration.Build;
 using Praetor.Configuration.Keys;
 using Praetor.Configuration.Schema;
 using Praetor.Foundation.Backups;
@@ -107,4 +108,7 @@ public sealed record AgentConfig
     internal RawConfig Raw { get; init; } = RawConfig.Empty;
 
     internal IReadOnlyList<RawConfig> RawChecks => Raw.Get(DefinitionKeys.Checks);
+
+    /// <summary>Those of the <see cref="Warnings"/> that name a setting which no Praetor agent obeys.</summary>
+    public IEnumerable<string> WarningsAboutIgnoredKeys() => IgnoredKeys.Warnings(Raw);
 }

@@ -8,7 +8,7 @@ namespace Praetor.Acl.Tokens;
 /// Parses and merges the rules of tokens, and keeps the results. The keys are the texts of the rules, not IDs or indexes, so an entry is
 /// never out of date, also after a snapshot is restored. From any thread.
 /// </summary>
-internal sealed class RuleSets(bool allowsByDefault)
+public sealed class RuleSets(bool allowsByDefault)
 {
     // Beyond this, rules are parsed and merged again when a token is first used or has changed.
     private const int GenerationSize = 1024;

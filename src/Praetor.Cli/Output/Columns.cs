@@ -3,7 +3,7 @@ using System.Text;
 namespace Praetor.Cli.Output;
 
 /// <summary>Lays out a table: every column as wide as its widest cell, two blanks between columns, none at a line's end.</summary>
-internal static class Columns
+public static class Columns
 {
     private const string Gap = "  ";
 

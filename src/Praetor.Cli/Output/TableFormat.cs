@@ -5,7 +5,7 @@ using Praetor.Model.Json;
 namespace Praetor.Cli.Output;
 
 /// <summary>The flag <c>-format</c> of a command that prints a table, and for which Consul has no JSON form.</summary>
-internal sealed class TableFormat
+public sealed class TableFormat
 {
     public TableFormat(GoFlagSet flags) =>
         flags.AddReader(

@@ -2,7 +2,9 @@ using Praetor.Cli.Running;
 using Praetor.Configuration.Build;
 using Praetor.Demo;
 using Praetor.Machines;
+using Praetor.Migration;
 using Praetor.Model.Machines;
+using Praetor.Platform.Files;
 using Praetor.Platform.Login;
 using Praetor.Platform.Network;
 using Praetor.Platform.ObjectStores;
@@ -29,6 +31,11 @@ internal static class CommandLine
             new CommandEntry("demo", "Runs a cluster with a shop in its mesh", () => new DemoCommand()),
             new CommandEntry("init", "Makes the first server of a secured cluster", () => new InitCommand()),
             new CommandEntry("machine join", "Sets up this machine with a join token", () => new MachineJoinCommand()),
+            new CommandEntry(
+                "migrate check",
+                "Lists what would break or change on Praetor",
+                () => new MigrateCheckCommand(new ConfigFiles(), new MachineNetwork())
+            ),
             new CommandEntry("registrator", "Registers the services of containers", () => new RegistratorCommand()),
             new CommandEntry("template", "Keeps files up to date from templates", () => new TemplateCommand()),
             new CommandEntry("validate", "Checks configuration files and folders", () => new ValidateCommand()),

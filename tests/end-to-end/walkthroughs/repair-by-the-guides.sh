@@ -12,6 +12,7 @@ eventually "a key is written" at s1 consul kv put KEY kept
 eventually "three servers vote" voters 3
 
 guide docs/howto/move-from-consul.md
+follow s1 'migrate check'
 follow s1 'snapshot inspect'
 follow c1 'for the way back'
 eventually "the moved client agent answers" kept c1

@@ -11,6 +11,7 @@ public sealed partial class PureCores
 {
     private static readonly string[] Folders =
     [
+        "src/Praetor/Migration/Findings/",
         "src/Praetor.Acl/Authorizer/",
         "src/Praetor.Acl/Rules/",
         "src/Praetor.Consensus/Core/",

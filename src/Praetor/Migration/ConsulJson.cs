@@ -1,0 +1,117 @@
+using System.Runtime.InteropServices;
+using System.Text.Json;
+using Praetor.Foundation.Hcl;
+using Praetor.Foundation.Wire;
+using Praetor.Migration.Findings;
+using Praetor.Model.Acl;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Json;
+using Praetor.Model.Proxies;
+
+namespace Praetor.Migration;
+
+/// <summary>
+/// Takes the facts out of Consul's responses. The model's records reject unknown fields, and other versions of Consul have such fields, so
+/// these methods pick the fields that the findings need. They never pick the secret ID of a token.
+/// </summary>
+internal static class ConsulJson
+{
+    private const int StatusLeft = 3;
+
+    extension(JsonElement json)
+    {
+        /// <summary>A field of an object; the undefined element if there is no such field.</summary>
+        public JsonElement Get(string name) =>
+            json.ValueKind == JsonValueKind.Object && json.TryGetProperty(name, out var value) ? value : default;
+
+        /// <summary>Empty if the element is missing or is no string.</summary>
+        public string AsText() => json.ValueKind == JsonValueKind.String ? json.GetString() ?? "" : "";
+
+        /// <summary>Consul writes some empty lists as <c>null</c>.</summary>
+        /// <exception cref="InvalidOperationException">The element is something else.</exception>
+        public List<JsonElement> AsList() =>
+            json.ValueKind is JsonValueKind.Undefined or JsonValueKind.Null ? [] : [.. json.EnumerateArray()];
+    }
+
+    public static T RecordOf<T>(JsonElement json)
+        where T : IJsonRecord<T> => GoJson.Decode<T>(JsonMarshal.GetRawUtf8Value(json));
+
+    public static List<T> RecordsOf<T>(JsonElement json)
+        where T : IJsonRecord<T> => json.AsList().ConvertAll(RecordOf<T>);
+
+    public static List<Member> MembersOf(JsonElement json) =>
+        [
+            .. from member in json.AsList()
+            where member.Get("Status").GetInt32() != StatusLeft
+            select new Member(
+                member.Get("Name").AsText(),
+                member.Get("Tags").EnumerateObject().ToDictionary(static it => it.Name, static it => it.Value.AsText())
+            ),
+        ];
+
+    public static AgentFacts AgentOf(JsonElement json)
+    {
+        var config = json.Get("DebugConfig");
+        // Consul 1.16 has the default policy in a block, and Consul 1.7 at the top.
+        var block = config.Get("ACLResolverSettings");
+        var policy = (block.ValueKind == JsonValueKind.Object ? block : config).Get("ACLDefaultPolicy").AsText();
+        if (policy.Length == 0)
+        {
+            throw new JsonException("the response has no ACLDefaultPolicy");
+        }
+
+        var ofIntentions = config.Get("DefaultIntentionPolicy").AsText();
+        return new AgentFacts(
+            json.Get("Config").Get("NodeName").AsText(),
+            AllowsByDefault: policy == "allow",
+            AllowsWithoutIntention: (ofIntentions.Length > 0 ? ofIntentions : policy) == "allow",
+            [
+                .. config
+                    .Get("RetryJoinLAN")
+                    .AsList()
+                    .Concat(config.Get("RetryJoinWAN").AsList())
+                    .Select(static it => it.AsText()),
+            ]
+        );
+    }
+
+    /// <summary>The instances in the response of <c>/v1/internal/ui/nodes</c>.</summary>
+    public static List<NodeService> ServicesOf(JsonElement json) =>
+        [
+            .. from node in json.AsList()
+            where node.Get("PeerName").AsText().Length == 0
+            from service in node.Get("Services").AsList()
+            select new NodeService
+            {
+                Kind = service.Get("Kind").AsText(),
+                Service = service.Get("Service").AsText(),
+                Proxy = service.Get("Proxy") is { ValueKind: JsonValueKind.Object } proxy
+                    ? RecordOf<ConnectProxyConfig>(proxy)
+                    : ConnectProxyConfig.Empty,
+            },
+        ];
+
+    /// <summary>Decodes a config entry as Praetor decodes the body of a write.</summary>
+    public static (ConfigEntry? Entry, UndecodableEntry? Undecodable) EntryOf(string kind, JsonElement json) =>
+        JsonTree.ReadFirst(JsonMarshal.GetRawUtf8Value(json)) is not ObjectNode text
+            ? throw new JsonException("a config entry is not an object")
+        : ConfigEntryText.TryRead(ConfigEntryKinds.Of(kind), text, out var entry, out var fault) ? (entry, null)
+        : (null, new UndecodableEntry(kind, json.Get("Name").AsText() is { Length: > 0 } name ? name : kind, fault));
+
+    /// <summary>A token that Consul has not yet given an accessor ID was also created through the legacy API.</summary>
+    public static bool IsLegacyToken(JsonElement json) =>
+        json.Get("Legacy").ValueKind == JsonValueKind.True || json.Get("AccessorID").AsText().Length == 0;
+
+    public static AclToken TokenOf(JsonElement json) =>
+        new()
+        {
+            AccessorID = json.Get("AccessorID").AsText(),
+            Description = json.Get("Description").AsText(),
+            Policies = RecordsOf<AclLink>(json.Get("Policies")),
+            Roles = RecordsOf<AclLink>(json.Get("Roles")),
+            ServiceIdentities = RecordsOf<AclServiceIdentity>(json.Get("ServiceIdentities")),
+            NodeIdentities = RecordsOf<AclNodeIdentity>(json.Get("NodeIdentities")),
+            TemplatedPolicies = RecordsOf<AclTemplatedPolicy>(json.Get("TemplatedPolicies")),
+        };
+}

@@ -1,0 +1,115 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Acl.Rules;
+using Praetor.Foundation.Text;
+using Praetor.Model.Acl;
+
+namespace Praetor.Migration.Findings;
+
+/// <summary>Finds the tokens, policies and names to which Praetor's ACLs apply differently, and what the command's own token may not see.</summary>
+internal static class AclFindings
+{
+    public static IEnumerable<Finding> Of(ClusterFacts cluster, TokenPermissions? permissions) =>
+        !cluster.HasAcls
+            ? []
+            :
+            [
+                .. OfOwnToken(permissions?.Own),
+                .. (cluster.Acls?.LegacyTokens ?? []).Select(OfLegacyToken),
+                .. (cluster.Acls?.Policies ?? []).Select(OfPolicy).OfType<Finding>(),
+                .. OfSpellings(cluster),
+            ];
+
+    /// <summary>
+    /// Consul removes from a list what the token may not read. Old versions never say so, and no version says so to a client without a token.
+    /// A list therefore counts as complete only if the token's own rules prove it.
+    /// </summary>
+    private static IEnumerable<Finding> OfOwnToken(Authorizer? own)
+    {
+        (AclResource Resource, string Area, string Subject, string Rule)[] lists =
+        [
+            (AclResource.Node, Areas.Version, "nodes and their versions", """node_prefix "" { policy = "read" }"""),
+            (
+                AclResource.Service,
+                Areas.Catalog,
+                "services and their config entries",
+                """service_prefix "" { policy = "read" }"""
+            ),
+            (AclResource.Intention, Areas.Intentions, "intentions", """service_prefix "" { policy = "read" }"""),
+            (AclResource.Mesh, Areas.ConfigEntries, "config entries of the whole mesh", "operator = \"read\""),
+        ];
+        foreach (var (resource, area, subject, rule) in lists)
+        {
+            if (own is null)
+            {
+                yield return new(
+                    Severity.NotChecked,
+                    area,
+                    subject,
+                    "Consul hides what a token may not read. The command could not read its own token's rules, so these lists may be incomplete.",
+                    "Run the command with a management token."
+                );
+            }
+            else if (!own.AllowsPrefix(resource, AclAccess.Read, []))
+            {
+                yield return new(
+                    Severity.NotChecked,
+                    area,
+                    subject,
+                    "The token may not read all of these, and Consul hides the others.",
+                    $"Run the command with a token that has the rule `{rule}` without exceptions."
+                );
+            }
+        }
+    }
+
+    private static Finding OfLegacyToken(AclToken token) =>
+        new(
+            Severity.WouldBreak,
+            Areas.Acl,
+            TokenPermissions.NameOf(token),
+            "This is a legacy token. Praetor does not keep the rules of a legacy token, so the token would lose its permissions.",
+            "Create a policy with the same rules, and run `consul acl token update -id ID -policy-name NAME -upgrade-legacy`."
+        );
+
+    private static Finding? OfPolicy(AclPolicy policy)
+    {
+        var subject = $"policy {GoQuote.Quote(policy.Name)}";
+        if (!PolicyParser.TryParse(policy.Rules, out _, out var error))
+        {
+            return new(
+                Severity.WouldBreak,
+                Areas.Acl,
+                subject,
+                $"Praetor cannot parse the rules, so every request with a token that has this policy would fail: {error}",
+                "Correct the rules."
+            );
+        }
+
+        return PolicyParser.FaultOfNew(policy.Rules) is { } fault
+            ? new(
+                Severity.BehavesDifferently,
+                Areas.Acl,
+                subject,
+                $"The stored policy keeps working, but Praetor would reject a write of the same rules: {fault}",
+                "Correct the rules, also in the tool that writes the policy."
+            )
+            : null;
+    }
+
+    private static IEnumerable<Finding> OfSpellings(ClusterFacts cluster) =>
+        from spellings in cluster
+            .Services.Select(static it => it.Service)
+            .Concat(
+                cluster.Entries.Where(static it => ConfigEntryRights.IsOfService(it.Kind)).Select(static it => it.Name)
+            )
+            .Distinct(StringComparer.Ordinal)
+            .GroupBy(NameCase.Lower, StringComparer.Ordinal)
+        where spellings.Count() > 1
+        select new Finding(
+            Severity.BehavesDifferently,
+            Areas.Acl,
+            $"services {string.Join(" and ", spellings.Select(static it => GoQuote.Quote(it)))}",
+            "The names differ only in case. Praetor also checks a token's permission for the spelling that is stored, so it can deny a request that Consul allows.",
+            "Use one spelling in all registrations and config entries, or give the tokens the same permission for each spelling."
+        );
+}

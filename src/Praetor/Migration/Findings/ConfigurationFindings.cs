@@ -1,0 +1,101 @@
+using System.Text.RegularExpressions;
+using Praetor.Foundation.Text;
+
+namespace Praetor.Migration.Findings;
+
+/// <summary>Finds the agent settings with which Praetor would not start, would not find its cluster, or would do less than Consul.</summary>
+internal static partial class ConfigurationFindings
+{
+    private const string Provider = "provider=";
+
+    public static IEnumerable<Finding> Of(AgentFacts? agent, LocalFacts? local, Func<string, string?> faultOfJoin)
+    {
+        // The running agent also has the entries from its command line. Consul may have cut a quoted value while it hid the secrets.
+        var running = (agent?.JoinEntries ?? []).Select(static entry =>
+            string.Join(
+                ' ',
+                entry
+                    .Split(' ')
+                    .Where(static it =>
+                        it.StartsWith(Provider, StringComparison.Ordinal)
+                        || it.StartsWith("service=", StringComparison.Ordinal)
+                    )
+            )
+        );
+        return
+        [
+            .. OfJoinEntries($"retry_join of agent {GoQuote.Quote(agent?.Name ?? "")}", running, faultOfJoin),
+            .. local is null ? [] : OfFiles(local, faultOfJoin),
+        ];
+    }
+
+    private static IEnumerable<Finding> OfFiles(LocalFacts local, Func<string, string?> faultOfJoin)
+    {
+        var subject = $"configuration in {local.Paths}";
+        if (local.Outcome.Config is not { } config)
+        {
+            return local.Outcome.Problems.Select(problem => new Finding(
+                Severity.WouldBreak,
+                Areas.Configuration,
+                subject,
+                $"Praetor would not start: {QuotedValue().Replace(problem.Text, "")}",
+                "Correct the files and run the command again, because an error can hide other findings. If the agent gets the setting from a flag, pass the setting with -hcl."
+            ));
+        }
+
+        return
+        [
+            .. OfTlsFiles(subject, local.TlsFault),
+            .. OfJoinEntries(
+                subject,
+                [.. config.Join.RetryJoin, .. config.Join.RetryJoinWan, .. config.Join.PrimaryGateways],
+                faultOfJoin
+            ),
+            .. config
+                .WarningsAboutIgnoredKeys()
+                .Select(warning => new Finding(
+                    Severity.BehavesDifferently,
+                    Areas.Configuration,
+                    subject,
+                    $"{warning}.",
+                    "Make sure that you do not depend on the setting. See docs/compatibility/configuration.md."
+                )),
+        ];
+    }
+
+    private static IEnumerable<Finding> OfTlsFiles(string subject, string? fault) =>
+        fault is null
+            ? []
+            :
+            [
+                new(
+                    Severity.WouldBreak,
+                    Areas.Configuration,
+                    subject,
+                    $"Praetor would not start, because it cannot use the TLS files: {fault}",
+                    "Give the agent an ECDSA or RSA key. If a file cannot be opened, run the command as the agent's user and in the agent's working directory."
+                ),
+            ];
+
+    /// <summary>The finding does not quote the entry, which can contain the credentials for the cloud.</summary>
+    private static IEnumerable<Finding> OfJoinEntries(
+        string subject,
+        IEnumerable<string> entries,
+        Func<string, string?> faultOfJoin
+    ) =>
+        from entry in entries
+        where entry.Contains(Provider, StringComparison.Ordinal)
+        let fault = faultOfJoin(entry)
+        where fault is not null
+        select new Finding(
+            Severity.WouldBreak,
+            Areas.Configuration,
+            subject,
+            $"Cloud auto-join would find no servers: {fault}",
+            "Join the servers by a DNS name or by their addresses."
+        );
+
+    /// <summary>The end of an error in which the loader quotes the file: a value of the wrong type, or a word without quotation marks.</summary>
+    [GeneratedRegex(@", value: '.*|(?<=IDENT) .*")]
+    private static partial Regex QuotedValue();
+}

@@ -1,0 +1,123 @@
+using Praetor.Foundation.Text;
+using Praetor.Mesh.Chains;
+using Praetor.Mesh.Intentions;
+using Praetor.Model.ConfigEntries.Intentions;
+using Praetor.Model.Membership;
+using Praetor.Model.Mesh;
+
+namespace Praetor.Migration.Findings;
+
+/// <summary>Finds the intentions that Praetor's proxies would enforce differently from Envoy under Consul 1.16.</summary>
+internal static class IntentionFindings
+{
+    private const string Allow = "allow";
+
+    public static IEnumerable<Finding> Of(ClusterFacts cluster)
+    {
+        // Without the default, a finding could be wrong either way. Another finding says that the agent's settings were not read.
+        var allowsByDefault = cluster.Agent?.AllowsWithoutIntention;
+        var asksAgent =
+            cluster.Members.Count > 0
+            && cluster.Members.All(static it =>
+                MemberVersion.Of(it.Tags) is { } version && version < VersionFindings.IntentionsAreEntries
+            );
+        return
+        [
+            .. allowsByDefault is { } allows && !asksAgent ? OfPrecedence(cluster.Intentions, allows) : [],
+            .. OfJwts(cluster, allowsByDefault == true),
+            .. OfPaths(cluster.Intentions),
+        ];
+    }
+
+    /// <summary>
+    /// Consul gives Envoy a rule for each source whose action is not the default. It does so for <c>eve => *</c> even if <c>* => shop</c> has
+    /// the higher precedence, and that rule then decides. Praetor follows the precedence.
+    /// </summary>
+    private static IEnumerable<Finding> OfPrecedence(IReadOnlyList<Intention> intentions, bool allowsByDefault) =>
+        from cluster in intentions.GroupBy(static it => it.SourcePeer, StringComparer.Ordinal)
+        let byDestination = cluster.ToLookup(static it => it.DestinationName, StringComparer.Ordinal)
+        let exceptions = byDestination[ServiceIntentions.Wildcard]
+            .Where(it => it.SourceName != ServiceIntentions.Wildcard && (it.Action == Allow) != allowsByDefault)
+            .ToList()
+        where exceptions.Count > 0
+        from destination in byDestination
+        where destination.Key != ServiceIntentions.Wildcard
+        // The sources of one peer decide among themselves as local sources do.
+        let decidingFor = IntentionSet.DecidingAmong(
+            IntentionSet.Ordered(destination.Concat(exceptions).Select(static it => it with { SourcePeer = "" })),
+            static it => it.SourceName
+        )
+        from exception in exceptions
+        let deciding = decidingFor(exception.SourceName) ?? exception
+        where deciding.SourceName == ServiceIntentions.Wildcard && deciding.Action != exception.Action
+        select OfIgnoredPrecedence(exception, deciding);
+
+    private static Finding OfIgnoredPrecedence(Intention exception, Intention deciding)
+    {
+        var inConsul = exception.Action == Allow ? "allows" : "denies";
+        var inPraetor = deciding.Permissions is { Count: > 0 } ? "apply HTTP permissions to" : deciding.Action;
+        return new(
+            Severity.WouldBreak,
+            Areas.Intentions,
+            $"connections {NameOf(exception with { DestinationName = deciding.DestinationName })}",
+            $"Under Consul, Envoy {inConsul} these connections because of the intention {NameOf(exception)}. Praetor would {inPraetor} them, because the destination's intention for the source \"*\" has the higher precedence.",
+            $"To keep the current behaviour, create an intention with the action {exception.Action} that names both the source and the destination."
+        );
+    }
+
+    private static IEnumerable<Finding> OfJwts(ClusterFacts cluster, bool allowsByDefault)
+    {
+        var entries = cluster.IndexEntries();
+        foreach (var intention in cluster.Intentions.Where(RequiresJwt))
+        {
+            var subject = $"intention {NameOf(intention)}";
+            if (
+                intention.DestinationName != ServiceIntentions.Wildcard
+                && !Protocols.IsHttp(Protocols.Of(entries, intention.DestinationName))
+            )
+            {
+                yield return new(
+                    Severity.WouldBreak,
+                    Areas.Intentions,
+                    subject,
+                    "The intention requires a JWT, but no config entry gives the destination an HTTP protocol. Consul ignores the requirement on TCP, and Praetor would deny all connections.",
+                    "Remove the JWT requirement, or set an HTTP protocol in the destination's service-defaults."
+                );
+            }
+            else if (allowsByDefault || intention.DestinationName == ServiceIntentions.Wildcard)
+            {
+                yield return new(
+                    Severity.BehavesDifferently,
+                    Areas.Intentions,
+                    subject,
+                    "The intention requires a JWT. Consul 1.16 does not enforce that under default allow or for a TCP service, and Praetor denies every client without a valid JWT.",
+                    "Make sure that the clients send a valid JWT, or remove the requirement."
+                );
+            }
+        }
+    }
+
+    private static bool RequiresJwt(Intention intention) =>
+        intention.Action != "deny"
+        && (intention.Permissions ?? [])
+            .Select(static it => it.Jwt)
+            .Append(intention.Jwt)
+            .Any(static it => it?.Providers is { Count: > 0 });
+
+    private static IEnumerable<Finding> OfPaths(IReadOnlyList<Intention> intentions) =>
+        from intention in intentions
+        where
+            (intention.Permissions ?? []).Any(static it =>
+                it.Http is { PathExact.Length: > 0 } or { PathPrefix.Length: > 0 } or { PathRegex.Length: > 0 }
+            )
+        select new Finding(
+            Severity.BehavesDifferently,
+            Areas.Intentions,
+            $"intention {NameOf(intention)}",
+            "The intention matches paths. Praetor normalizes a path before it evaluates intentions, and Consul 1.16 does not. For example, /public/../admin counts as /admin.",
+            "Make sure that no client depends on paths with dot segments, or on their percent-encoding."
+        );
+
+    private static string NameOf(Intention intention) =>
+        $"{GoQuote.Quote(intention.SourceName)}{(intention.SourcePeer.Length > 0 ? $" of peer {GoQuote.Quote(intention.SourcePeer)}" : "")} => {GoQuote.Quote(intention.DestinationName)}";
+}

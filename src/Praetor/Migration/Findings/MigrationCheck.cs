@@ -1,0 +1,29 @@
+namespace Praetor.Migration.Findings;
+
+/// <summary>
+/// Decides what would break or behave differently if a Consul cluster ran Praetor. Each area calls the code that makes the decision in a
+/// running agent, so that the two cannot disagree. A difference in docs/compatibility that can hurt a migration belongs either in one of the
+/// areas or in <see cref="NotCheckable"/>.
+/// </summary>
+internal static class MigrationCheck
+{
+    /// <param name="local">Null if the operator has named no configuration files.</param>
+    /// <param name="faultOfJoin">Says why Praetor does not support an entry of <c>retry_join</c> that names a provider.</param>
+    public static List<Finding> Of(ClusterFacts cluster, LocalFacts? local, Func<string, string?> faultOfJoin)
+    {
+        var permissions = TokenPermissions.Of(cluster);
+        IEnumerable<Finding> findings =
+        [
+            .. cluster.Unread,
+            .. VersionFindings.Of(cluster),
+            .. AclFindings.Of(cluster, permissions),
+            .. AuthMethodFindings.Of(cluster),
+            .. RegistrationFindings.Of(cluster, permissions),
+            .. ConfigEntryFindings.Of(cluster),
+            .. IntentionFindings.Of(cluster),
+            .. CAFindings.Of(cluster.CA, local?.Outcome.Config),
+            .. ConfigurationFindings.Of(cluster.Agent, local, faultOfJoin),
+        ];
+        return [.. findings.Distinct().OrderBy(static it => it.Severity)];
+    }
+}

@@ -1,0 +1,139 @@
+using Praetor.Cli.Output;
+using Praetor.Cli.Running;
+using Praetor.Composition;
+using Praetor.Configuration;
+using Praetor.Configuration.Sources;
+using Praetor.Foundation.Files;
+using Praetor.Foundation.Flags;
+using Praetor.Foundation.Network;
+using Praetor.Migration.Findings;
+using Praetor.Platform.Tls;
+
+namespace Praetor.Migration;
+
+/// <summary>Lists what would break or behave differently if a running Consul cluster were migrated to Praetor: <c>migrate check</c>.</summary>
+internal sealed class MigrateCheckCommand : AgentAskingCommand
+{
+    private readonly ReadableFiles _files;
+    private readonly INetworkFacts _network;
+    private readonly TableFormat _format;
+    private readonly GoFlag<IReadOnlyList<string>> _fragments;
+
+    public MigrateCheckCommand(IConfigFiles files, INetworkFacts network)
+        : base(HttpFlagKinds.Client)
+    {
+        _files = new ReadableFiles(files);
+        _network = network;
+        _format = new TableFormat(Flags);
+        _fragments = Flags.AddList(
+            "hcl",
+            "A setting in HCL that the agent gets from a flag and not from its files, such as 'data_dir = \"/opt/consul\"'. "
+                + "You can repeat this option."
+        );
+    }
+
+    protected override string Usage => "consul migrate check [options] [FILE_OR_DIRECTORY...]";
+
+    protected override string Description =>
+        """
+            Lists what would break or behave differently if this Consul cluster ran Praetor, with a remedy for each finding.
+            The command changes nothing. It reads the datacenter of a running Consul agent through the HTTP API, and
+            it reads the agent's configuration files if you name them.
+
+            With ACLs, use a management token. The command says what it could not check with a weaker token.
+
+            The exit code is 3 if something would break. Otherwise, it is 2 if something could not be checked, and 0 if the
+            check is complete. The exit code is 1 if the command could not run.
+
+                $ consul migrate check /etc/consul.d
+            """;
+
+    protected override async Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        var local = arguments.Count > 0 || _fragments.Value.Count > 0 ? LoadFiles(arguments) : null;
+        return await AskAsync(
+            context,
+            "Error reading the Consul cluster",
+            async client =>
+            {
+                var cluster = await new ClusterReader(client.Transport, context.Clock, cancellationToken).ReadAsync();
+                var report = new MigrationReport(
+                    MigrationCheck.Of(cluster, local, JoinDiscovery.FaultOf),
+                    hasFiles: arguments.Count > 0
+                );
+                if (_format.IsJson)
+                {
+                    report.WriteJson(context.Output);
+                }
+                else
+                {
+                    report.WriteText(context.Output);
+                }
+
+                return report.ExitCode;
+            }
+        );
+    }
+
+    private LocalFacts LoadFiles(IReadOnlyList<string> paths)
+    {
+        foreach (var path in paths)
+        {
+            // A flag after the first path would be taken for a path. The error must not quote it, because it can be -token.
+            if (path.StartsWith('-'))
+            {
+                throw new CommandException("Put all options before the first file or directory.");
+            }
+
+            if (_files.Examine(path, out var reason) == ConfigPathKind.Unreadable)
+            {
+                throw Unreadable(path, reason);
+            }
+        }
+
+        var outcome = AgentConfigLoader.Load(
+            new ConfigInput { Paths = paths, Fragments = _fragments.Value },
+            _files,
+            _network
+        );
+        return new LocalFacts(
+            paths.Count > 0 ? string.Join(", ", paths) : "-hcl",
+            outcome,
+            outcome.Config is { } config ? FaultOfTlsFiles(config) : null
+        );
+    }
+
+    private static string? FaultOfTlsFiles(AgentConfig config)
+    {
+        try
+        {
+            _ = TlsProfiles.Load(config.Tls);
+            return null;
+        }
+        catch (TlsFileException unusable)
+        {
+            return unusable.Message;
+        }
+    }
+
+    private static CommandException Unreadable(string path, string reason) =>
+        new(
+            $"Error reading the configuration in {path}: {reason}. Check the path, and run the command as the agent's user."
+        );
+
+    /// <summary>A file that this user cannot read stops the command. The loader would report it as a configuration that Praetor rejects.</summary>
+    private sealed class ReadableFiles(IConfigFiles files) : IConfigFiles
+    {
+        public ConfigPathKind Examine(string path, out string reason) => files.Examine(path, out reason);
+
+        public IReadOnlyList<string> List(string folder, out string reason) =>
+            files.List(folder, out reason) ?? throw Unreadable(folder, reason);
+
+        public string Read(string path, out string reason) =>
+            files.Read(path, out reason) ?? throw Unreadable(path, reason);
+    }
+}
