@@ -19,7 +19,7 @@ internal sealed record NotCheckable(string Subject, string Advice, string Page)
         ),
         new(
             "Health checks",
-            "HTTP checks ignore proxy variables and fail on invalid response headers. An agent does not start if it rejects a check.",
+            "HTTP checks ignore proxy variables and fail on invalid response headers.",
             "services-and-checks.md"
         ),
         new(
@@ -50,7 +50,7 @@ internal sealed record NotCheckable(string Subject, string Advice, string Page)
         ),
         new(
             "Generated proxy configuration",
-            "After you have migrated an agent, read the notes in its /v1/praetor/proxies.",
+            "Praetor omits exposed paths that use a neighbour's port, and some header changes of exported services. After you have migrated an agent, read the notes in its /v1/praetor/proxies.",
             "xds.md"
         ),
         new(

@@ -143,7 +143,7 @@ internal static class RegistrationFindings
                 Grant
             ),
             _ => (
-                $"Praetor requires service:write on {GoQuote.Quote(registration.Service.Proxy.DestinationServiceName)} to register a gateway with this DestinationServiceName.",
+                $"Praetor requires service:write on {GoQuote.Quote(registration.Service.Proxy.DestinationServiceName)} to register a service with this DestinationServiceName.",
                 "Remove DestinationServiceName from the registration, or give the token this permission."
             ),
         };

@@ -133,15 +133,15 @@ public sealed class AclFindingsTests : IDisposable
     }
 
     [Fact]
-    public async Task Gateway_with_a_destination_needs_permission_for_the_destination()
+    public async Task Service_of_an_unknown_kind_needs_permission_for_the_destination()
     {
         _consul
             .WithToken("edge", WritesEdge)
-            .WithServices(("ingress-gateway", "edge", """{"DestinationServiceName":"db"}"""));
+            .WithServices(("custom", "edge", """{"DestinationServiceName":"db"}"""));
 
         (await _consul.CheckAsync()).AssertOnly(
             "would-break",
-            "ingress-gateway \"edge\", if it is registered with token id-edge",
+            "custom \"edge\", if it is registered with token id-edge",
             "service:write on \"db\""
         );
     }
