@@ -14,8 +14,8 @@ internal abstract record RaftInput
     internal sealed record Received(RaftMessage Message) : RaftInput;
 
     /// <summary>
-    /// The process that led in a term has ended: no process listens at its address any more. Only that is proof; a connection can also
-    /// break while the leader lives and relies on its lease.
+    /// The process that led in a term has exited: it has closed a connection, and no process listens at its address any more. Both facts are
+    /// needed, because a firewall can reset and refuse connections while the leader is running and relies on its lease.
     /// </summary>
     internal sealed record LeaderEnded(ServerId Leader, Term Term) : RaftInput;
 

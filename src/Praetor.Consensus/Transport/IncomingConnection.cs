@@ -15,7 +15,10 @@ internal interface IRequestTarget
     /// <summary>Hands a request to the core; waits while it has too much to do.</summary>
     ValueTask ReceiveAsync(RaftMessage request, CancellationToken cancellationToken);
 
-    /// <summary>The connection has ended, and this server was the last that sent entries or heartbeats on it.</summary>
+    /// <summary>
+    /// The server that last sent entries or heartbeats on the connection has closed it. A reset does not count, because a firewall can send one
+    /// while the leader is running.
+    /// </summary>
     void LeaderDisconnected(ServerId leader, Term term);
 
     /// <summary>Reads a snapshot's bytes from the connection and hands it to the core when it is durable. Completes with the reply.</summary>
@@ -52,6 +55,10 @@ internal sealed class IncomingConnection(Stream stream, MessageCodec codec, IReq
         try
         {
             await ReadRequestsAsync(ending.Token);
+            if (_leader is { } leader && !stopping.IsCancellationRequested)
+            {
+                target.LeaderDisconnected(leader.Id, leader.Term);
+            }
         }
         catch (OperationCanceledException) when (!stopping.IsCancellationRequested)
         {
@@ -60,11 +67,6 @@ internal sealed class IncomingConnection(Stream stream, MessageCodec codec, IReq
         finally
         {
             ending.Cancel();
-            if (_leader is { } leader && !stopping.IsCancellationRequested)
-            {
-                target.LeaderDisconnected(leader.Id, leader.Term);
-            }
-
             await writing;
         }
     }

@@ -8,6 +8,10 @@ namespace Praetor.Consensus.Transport;
 /// Finds out whether the leader's process has ended, after it closed its connections to this server. If it has, this server need not
 /// wait for the election timeout. If only the connection broke, the leader may still rely on this server not voting for another.
 /// </summary>
+/// <remarks>
+/// A refused connection alone is no proof, because a firewall refuses connections too. So the probe runs only after an orderly close (a TCP FIN),
+/// which comes from the leader's host. A firewall breaks a connection with a reset.
+/// </remarks>
 internal sealed partial class LeaderProbe(
     IRaftDialer dialer,
     Action<RaftInput.LeaderEnded> report,

@@ -33,6 +33,11 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
     // Whether the log has said since the last reply that another server answers at the address.
     private bool _hasWarned;
 
+    private ulong _answeredTerm;
+
+    /// <summary>The term of the last request that the other server has answered on the open connection; zero if there is none.</summary>
+    public Term AnsweredTerm => new(Volatile.Read(ref _answeredTerm));
+
     /// <summary>Sends a request, unless too many wait already. Called by the core's loop.</summary>
     public void Send(RaftMessage request) => _waiting.Writer.TryWrite(request);
 
@@ -51,6 +56,7 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
                 await DropWaitingAsync(stopping);
             }
 
+            Volatile.Write(ref _answeredTerm, 0);
             await Task.Delay(Reconnects.After(++_failures), options.Time, stopping);
         }
     }
@@ -185,6 +191,7 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
             (_failures, _hasWarned) = (0, false);
             if (reply is not null)
             {
+                Volatile.Write(ref _answeredTerm, request.Term.Value);
                 await options.ReceiveAsync(reply, ending);
             }
             else if (error.Length > 0)

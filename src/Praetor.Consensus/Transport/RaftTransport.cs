@@ -6,7 +6,7 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Consensus.Transport;
 
 /// <summary>
-/// Carries the core's requests to the other servers of the group, and snapshots. Each server has two connections: entries must
+/// Carries the core's requests to the other servers of the group, and snapshots. Entries have their own connection, because they must
 /// not hold up heartbeats and votes. <see cref="Send"/> and <see cref="SendSnapshot"/> belong to the core's loop and never wait.
 /// Each link, snapshot and probe has a thread of its own, so that requests which fill the thread pool cannot cost the leader its lease.
 /// </summary>
@@ -169,27 +169,44 @@ internal sealed class RaftTransport(TransportOptions options)
     }
 
     /// <summary>The connections to one server.</summary>
+    /// <remarks>
+    /// A follower starts an early election only after the leader has closed a connection without a reset (<see cref="LeaderProbe"/>). When a
+    /// process is killed, the kernel resets the connections that have unread replies, which under load may be both busy ones. So a leader also
+    /// keeps an idle connection. It carries heartbeats only until the follower has answered one in the current term.
+    /// </remarks>
 #pragma warning disable CA1001 // _closed has no timer and no wait handle; it may be cancelled after the link has ended.
     private sealed class PeerLink(OutgoingOptions options)
 #pragma warning restore CA1001
     {
         private readonly OutgoingConnection _entries = new(options);
         private readonly OutgoingConnection _urgent = new(options);
+        private readonly OutgoingConnection _idle = new(options);
         private readonly CancellationTokenSource _closed = new();
 
         public string Address => options.Address;
 
-        public void Send(RaftMessage request) =>
+        public void Send(RaftMessage request)
+        {
             (request is RaftMessage.AppendEntries ? _entries : _urgent).Send(request);
+            if (request is RaftMessage.Heartbeat && _idle.AnsweredTerm != request.Term)
+            {
+                _idle.Send(request);
+            }
+        }
 
         public void Close() => _closed.Cancel();
 
         public async Task RunAsync(CancellationToken stopping)
         {
             using var ending = CancellationTokenSource.CreateLinkedTokenSource(stopping, _closed.Token);
-            Task[] connections = [_entries.RunAsync(ending.Token), _urgent.RunAsync(ending.Token)];
+            Task[] connections =
+            [
+                _entries.RunAsync(ending.Token),
+                _urgent.RunAsync(ending.Token),
+                _idle.RunAsync(ending.Token),
+            ];
             await Task.WhenAny(connections);
-            ending.Cancel(); // Both end by it only, unless one fails.
+            ending.Cancel(); // They exit only when cancelled, unless one fails.
             await Task.WhenAll(connections);
         }
     }

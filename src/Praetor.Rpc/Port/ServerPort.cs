@@ -18,7 +18,7 @@ namespace Praetor.Rpc.Port;
 public sealed partial class ServerPort(ServerPortOptions options, TimeProvider time, ILogger<ServerPort> logger)
     : IDisposable
 {
-    // Each other voter opens two connections, and one for a snapshot. Further ones are served on the pool: refused, they could lock the leader out.
+    // Each other voter opens up to three connections, and one for a snapshot. Further ones are served on the pool: refused, they could lock the leader out.
     private const int RaftThreadsMax = 24;
 
     private readonly PortListener _listener = new([options.Address], "RPC", options.Descriptors, time, logger)

@@ -1,8 +1,11 @@
+using System.Buffers;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Consensus.Core;
 using Praetor.Consensus.Driver;
 using Praetor.Consensus.Snapshots;
 using Praetor.Consensus.Transport;
+using Praetor.Consensus.Transport.Messages;
+using Praetor.Foundation.Loops;
 using Praetor.Foundation.Storage;
 using Praetor.TestKit.Simulation;
 using Xunit;
@@ -80,6 +83,36 @@ public sealed class RaftTransportTests
         );
     }
 
+    /// <summary>The kernel of a killed leader closes an idle connection without a reset, which lets the follower start an early election.</summary>
+    [Fact]
+    public void Leader_keeps_an_idle_connection_that_carries_one_heartbeat_in_each_term()
+    {
+        var group = new ServerConfiguration([Server("b")]);
+        var follower = new AcknowledgingFollower();
+        var transport = NewTransport(follower, new MemoryDisk());
+        _world.Run(
+            async () =>
+            {
+                using var stop = new CancellationTokenSource();
+                var running = transport.RunAsync(stop.Token);
+                foreach (var term in new ulong[] { 1, 1, 1, 2, 2 })
+                {
+                    transport.Send(
+                        new RaftMessage.Heartbeat(Me, new ServerId("b"), new Term(term)) { Round = 1 },
+                        group
+                    );
+                    await Task.Delay(TimeSpan.FromMilliseconds(500), _world);
+                }
+
+                stop.Cancel();
+                await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+            },
+            TimeSpan.FromMinutes(1)
+        );
+
+        Assert.Equal([2, 5], follower.Connections.Select(static it => it.Heartbeats).Order());
+    }
+
     [Fact]
     public async Task Snapshot_folder_that_cannot_be_read_costs_the_transfer_only()
     {
@@ -131,6 +164,50 @@ public sealed class RaftTransportTests
         {
             Count++;
             throw new IOException("unreachable");
+        }
+    }
+
+    private sealed class AcknowledgingFollower : IRaftDialer
+    {
+        public List<AcknowledgingStream> Connections { get; } = [];
+
+        public ValueTask<Stream> DialAsync(string address, CancellationToken cancellationToken)
+        {
+            Connections.Add(new AcknowledgingStream());
+            return ValueTask.FromResult<Stream>(Connections[^1]);
+        }
+    }
+
+    /// <summary>Takes each write for one heartbeat, and acknowledges it.</summary>
+    private sealed class AcknowledgingStream : MemoryStream
+    {
+        private TaskCompletionSource<bool> _written = new();
+
+        public int Heartbeats { get; private set; }
+
+        public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
+        {
+            Heartbeats++;
+            _written.SetResult(true);
+            return ValueTask.CompletedTask;
+        }
+
+        public override async ValueTask<int> ReadAsync(
+            Memory<byte> buffer,
+            CancellationToken cancellationToken = default
+        )
+        {
+            await CancellableWait.WaitAsync(_written, cancellationToken);
+            _written = new();
+            var reply = new RaftMessage.HeartbeatReply(new ServerId("b"), Me, new Term(1))
+            {
+                IsSuccess = true,
+                Round = 1,
+            };
+            var bytes = new ArrayBufferWriter<byte>();
+            new MessageCodec(reply.From, "b:8300").WriteReply(RaftRpc.AppendEntries, reply, bytes);
+            bytes.WrittenMemory.CopyTo(buffer);
+            return bytes.WrittenCount;
         }
     }
 
