@@ -17,7 +17,15 @@ public sealed partial class RemoteServerLink
     private static readonly TimeSpan LeaderSearchMax = TimeSpan.FromSeconds(1);
 
     // Long enough for every subscription to notice and move, which takes a second.
-    private static readonly TimeSpan LeaderlessAvoided = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan AvoidedFor = TimeSpan.FromSeconds(30);
+
+    // Ten heartbeats at the default settings, and the time after which a server logs that its disk has stalled.
+    private static readonly TimeSpan BehindMax = TimeSpan.FromSeconds(5);
+
+    private static readonly RpcError Behind = new(
+        RpcErrorKind.Unavailable,
+        "the server has fallen behind its leader; check its disk and its log"
+    );
 
     private readonly WakeSignal _wake = new(time);
 
@@ -25,19 +33,16 @@ public sealed partial class RemoteServerLink
     private volatile ServerAddress? _slow;
 
     // Guarded by _gate.
-    private (ServerAddress Server, long Since)? _leaderless;
+    private (ServerAddress Server, long Since)? _avoided;
 
-    /// <summary><see cref="Servers"/> without one that was just found to have no leader while another has: its state no longer changes.</summary>
+    /// <summary><see cref="Servers"/> without one that was just found to be behind, or to have no leader while another has: its state no longer changes.</summary>
     public IReadOnlyList<ServerAddress> ServersForSubscriptions
     {
         get
         {
             lock (_gate)
             {
-                return
-                    _leaderless is var (server, since)
-                    && time.GetElapsedTime(since) < LeaderlessAvoided
-                    && _choice.Count > 1
+                return _avoided is var (server, since) && time.GetElapsedTime(since) < AvoidedFor && _choice.Count > 1
                     ? [.. _choice.Order.Where(it => it != server)]
                     : _choice.Order;
             }
@@ -99,6 +104,30 @@ public sealed partial class RemoteServerLink
         }
     }
 
+    /// <summary>
+    /// A follower with a full disk responds at once and knows its leader. Only the age of its stale responses shows the fault. The age of a
+    /// response from another datacenter says nothing about the server that forwarded it.
+    /// </summary>
+    private void LeaveIfBehind<TRequest, TReply>(ServerAddress server, TRequest request, TReply reply)
+    {
+        if (
+            reply is not QueryMeta { KnownLeader: true } meta
+            || meta.LastContact.ToTimeSpan() <= BehindMax
+            || (request is IServerRequest { Datacenter: { Length: > 0 } asked } && asked != server.Datacenter)
+        )
+        {
+            return;
+        }
+
+        lock (_gate)
+        {
+            _choice.Failed(server);
+            _avoided = (server, time.GetTimestamp());
+        }
+
+        Report(server, Behind);
+    }
+
     /// <summary>Asks the other servers for their leader, and takes the first that has one.</summary>
     private async ValueTask<bool> TryChooseServerWithLeaderAsync(
         ServerAddress leaderless,
@@ -114,7 +143,7 @@ public sealed partial class RemoteServerLink
                 {
                     _choice.Failed(leaderless);
                     _choice.Choose(server);
-                    _leaderless = (leaderless, time.GetTimestamp());
+                    _avoided = (leaderless, time.GetTimestamp());
                 }
 
                 Report(leaderless, fault);

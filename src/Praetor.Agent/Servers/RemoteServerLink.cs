@@ -41,7 +41,7 @@ public sealed partial class RemoteServerLink(
     private readonly Jitter _jitter = new(new Random(random.Next()));
     private volatile TokenBucket _rate = new(double.PositiveInfinity, 0, time);
 
-    // Guards _choice, _leaderless and random.
+    // Guards _choice, _avoided and random.
     private readonly Lock _gate = new();
     private readonly ServerChoice _choice = new(random);
     private readonly RateLimitedLog _failures = new(time, FailureLogInterval);
@@ -203,6 +203,7 @@ public sealed partial class RemoteServerLink(
 
         if (result.Error is not { } error)
         {
+            LeaveIfBehind(server, request, result.Value);
             return (result, Fault: null);
         }
 

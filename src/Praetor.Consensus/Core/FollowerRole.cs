@@ -11,6 +11,9 @@ internal sealed class FollowerRole : RoleState
     private TimeSpan? _heardAt;
     private TimeSpan _campaignAt;
 
+    // When the log last matched the entries or the probe of a leader.
+    private TimeSpan _matchedAt;
+
     /// <param name="isStart">
     /// The process has just started, and was in a group before. It may have answered a leader just before, whose lease relies on this server giving no
     /// vote for an election timeout, and has forgotten it. So it acts as if it had heard from a leader now, unless its
@@ -20,6 +23,7 @@ internal sealed class FollowerRole : RoleState
     {
         _core = core;
         _leader = leader;
+        _matchedAt = core.Now;
         _heardAt = isStart || leader is not null ? core.Now : null;
         _search = isStart && !core.IsOnlyVoter && core.Configuration.IsVoter(core.Self) ? new LeaderSearch(core) : null;
 
@@ -37,6 +41,21 @@ internal sealed class FollowerRole : RoleState
 
     /// <summary>When the leader was last heard; null if never.</summary>
     public TimeSpan? HeardAt => _leader is null ? null : _heardAt;
+
+    /// <summary>When this server was last known to keep up with its leader; null if it knows no leader.</summary>
+    /// <remarks>
+    /// Heartbeats have no commit index, so they do not show that entries are missing. A leader sends no more entries to a follower whose disk does
+    /// not complete a write, or that needs a snapshot. All other followers get at least a probe in each idle interval.
+    /// </remarks>
+    public TimeSpan? KeptUpAt
+    {
+        get
+        {
+            var probeOverdueAt = _matchedAt + 2 * _core.Options.IdleProbeInterval;
+            var behindSince = _core.WritingSince < probeOverdueAt ? _core.WritingSince : probeOverdueAt;
+            return behindSince < HeardAt ? behindSince : HeardAt;
+        }
+    }
 
     public bool HeardWithin(TimeSpan span) => _heardAt is { } heardAt && _core.Now - heardAt < span;
 
@@ -198,6 +217,7 @@ internal sealed class FollowerRole : RoleState
             _core.CommitTo(proven);
         }
 
+        _matchedAt = _core.Now;
         _core.SendWhenDurable(
             new RaftMessage.AppendReply(_core.Self, append.From, _core.Term)
             {

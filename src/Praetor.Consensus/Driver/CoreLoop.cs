@@ -47,6 +47,7 @@ internal sealed partial class CoreLoop
     private volatile RaftView _view;
     private TimeSpan? _tickedAt;
     private long _heardAtTicks = -1;
+    private long _keptUpAtTicks = -1;
     private long _batchBegan;
     private Leadership _published;
     private bool _isDiskStalled;
@@ -79,6 +80,9 @@ internal sealed partial class CoreLoop
 
     /// <summary>When the last message of the leader arrived, on the clock of <c>started</c>; null if never.</summary>
     public TimeSpan? HeardAt => Volatile.Read(ref _heardAtTicks) is >= 0 and var ticks ? new TimeSpan(ticks) : null;
+
+    /// <summary>The last value of <see cref="FollowerRole.KeptUpAt"/>, on the same clock; null if there never was one.</summary>
+    public TimeSpan? KeptUpAt => Volatile.Read(ref _keptUpAtTicks) is >= 0 and var ticks ? new TimeSpan(ticks) : null;
 
     public ChannelReader<Leadership> Leaderships => _leaderships.Reader;
 
@@ -323,7 +327,9 @@ internal sealed partial class CoreLoop
         var heardAt = before.IsLeader ? _core.Now : (_core.Role as FollowerRole)?.HeardAt;
         if (heardAt is { } at)
         {
+            var keptUpAt = (_core.Role as FollowerRole)?.KeptUpAt ?? at;
             Volatile.Write(ref _heardAtTicks, at.Ticks);
+            Volatile.Write(ref _keptUpAtTicks, keptUpAt.Ticks);
         }
     }
 

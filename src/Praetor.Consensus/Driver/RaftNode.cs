@@ -78,6 +78,15 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
         }
     }
 
+    /// <summary>
+    /// How old this server's state may be: the time since it last heard from the leader, or since it fell behind if that is longer. Zero on the
+    /// leader, and before the first contact with a leader. Allocates nothing.
+    /// </summary>
+    public TimeSpan StateAge =>
+        Started(_core) is { View.IsLeader: false, KeptUpAt: { } at }
+            ? seams.Time.GetElapsedTime(_started) - at
+            : TimeSpan.Zero;
+
     /// <summary>The current term. Allocates nothing.</summary>
     public Term Term => Started(_core).View.Term;
 

@@ -210,10 +210,7 @@ internal sealed partial class BlockingQuery(
                 ResultsFilteredByAcls = reply.ResultsFilteredByAcls && !rights.IsAnonymous,
                 // A leader has confirmed a consistent read, also if an election has begun since.
                 KnownLeader = options.RequireConsistent || raft.KnowsLeader,
-                LastContact =
-                    options.AllowStale && raft.View.LastContact is { } contact
-                        ? GoDuration.From(contact)
-                        : GoDuration.Zero,
+                LastContact = options.AllowStale ? GoDuration.From(raft.StateAge) : GoDuration.Zero,
                 ConsistencyLevel = options.ConsistencyLevel,
             }
         );

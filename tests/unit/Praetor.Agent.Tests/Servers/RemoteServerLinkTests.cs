@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Agent.Servers;
+using Praetor.Foundation.Text;
 using Praetor.Links;
 using Praetor.Model.Kv;
 using Praetor.Model.Membership;
@@ -149,6 +150,49 @@ public sealed class RemoteServerLinkTests
         });
     }
 
+    /// <summary>Bug: an agent kept its calls and subscriptions at a follower with a full disk.</summary>
+    [Theory]
+    [InlineData(6, true, "", true)]
+    [InlineData(6, true, "dc1", true)]
+    [InlineData(4, true, "", false)]
+    [InlineData(6, true, "dc2", false)]
+    // During an election all servers are equally old.
+    [InlineData(6, false, "", false)]
+    public void Agent_leaves_a_server_that_has_fallen_behind_its_leader(
+        int ageSeconds,
+        bool knowsLeader,
+        string datacenter,
+        bool leaves
+    ) =>
+        new PoolWorld(seed: 7).Run(async pools =>
+        {
+            var members = await pools.StartPoolAsync(
+                3,
+                options => options with { Member = options.Member with { Tags = Tags() } }
+            );
+            var reply = new IndexedDirEntries
+            {
+                LastContact = GoDuration.FromSeconds(ageSeconds),
+                KnownLeader = knowsLeader,
+            };
+            using var link = new RemoteServerLink(
+                members[0].Pool,
+                new RespondingServers(reply),
+                TimeSpan.FromSeconds(7),
+                new Random(1),
+                pools.World,
+                meters: null,
+                NullLogger<RemoteServerLink>.Instance
+            );
+            link.MembersChanged();
+            var first = link.Servers[0];
+
+            var read = new KeyRequest { AllowStale = true, Datacenter = datacenter };
+            await link.CallAsync(KvMethods.Get, read, CancellationToken.None);
+
+            Assert.Equal((leaves, leaves), (link.Current() != first, !link.ServersForSubscriptions.Contains(first)));
+        });
+
     internal static SortedList<string, string> Tags() =>
         new(StringComparer.Ordinal)
         {
@@ -157,6 +201,16 @@ public sealed class RemoteServerLinkTests
             ["port"] = "8300",
             ["id"] = "0d9a5a5c-0000-0000-0000-000000000001",
         };
+
+    private sealed class RespondingServers(object reply) : IRemoteServers
+    {
+        public ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
+            ServerAddress server,
+            RpcMethod<TRequest, TReply> method,
+            TRequest request,
+            CancellationToken cancellationToken
+        ) => ValueTask.FromResult(RpcResult.Of((TReply)reply));
+    }
 
     private sealed class RefusingServers(RpcError error) : IRemoteServers
     {
