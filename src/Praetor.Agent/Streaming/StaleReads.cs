@@ -12,8 +12,10 @@ namespace Praetor.Agent.Streaming;
 /// Answers frequent stale reads of a service's health, such as those of DNS, from its <see cref="ServiceView"/>. From any thread.
 /// </summary>
 /// <remarks>
-/// A silent subscription may be idle or dead. So a view answers only while a server has recently confirmed it: once a second, one call for
+/// A silent subscription may be idle or dead. So a view responds only after a server has confirmed it: once a second, one call for
 /// each token gets the versions of all its services. That call also checks the token, and tells how far the server is behind its leader.
+/// While confirmations fail, the view keeps responding and reports its growing age. Sending its reads to a server that is already
+/// too slow to confirm would keep that server overloaded.
 /// </remarks>
 /// <param name="inner">Answers everything else, and confirms.</param>
 /// <param name="views">Has the subscriptions.</param>
@@ -39,8 +41,8 @@ public sealed class StaleReads(
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    // A round may take a second before reads go to the servers again.
-    private static readonly TimeSpan ConfirmedFor = 2 * Interval;
+    // After this time the next round tries again, perhaps at another server.
+    private static readonly TimeSpan ConfirmationTimeout = 2 * Interval;
 
     // A server of Consul logs each call of a method that it lacks.
     private static readonly TimeSpan UnsupportedPause = TimeSpan.FromMinutes(10);
@@ -162,7 +164,7 @@ public sealed class StaleReads(
 
         var elapsed = time.GetElapsedTime(confirmation.AskedAt);
         var age = GoDuration.From(elapsed + confirmation.Reply.LastContact.ToTimeSpan());
-        if (elapsed > ConfirmedFor || (read.MaxStaleDuration > GoDuration.Zero && age > read.MaxStaleDuration))
+        if (read.MaxStaleDuration > GoDuration.Zero && age > read.MaxStaleDuration)
         {
             return null;
         }
@@ -252,7 +254,7 @@ public sealed class StaleReads(
         var askedAt = time.GetTimestamp();
         var result = await CallDeadline.RunAsync(
             ended => inner.CallAsync(HealthMethods.ServiceVersions, request, ended),
-            ConfirmedFor,
+            ConfirmationTimeout,
             time,
             stopping
         );

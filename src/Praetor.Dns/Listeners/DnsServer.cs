@@ -100,7 +100,13 @@ public sealed class DnsServer : IAsyncDisposable
         Run(background, $"dns-tcp-{bound}", new TcpListener(sockets.Tcp, _responders, _seams).RunAsync);
         foreach (var (i, udp) in sockets.Udp.Index())
         {
-            var answering = new UdpListener(udp, _responders, _later, _seams.Loggers.CreateLogger<UdpListener>());
+            var answering = new UdpListener(
+                udp,
+                _responders,
+                _later,
+                _seams.Time,
+                _seams.Loggers.CreateLogger<UdpListener>()
+            );
             Run(
                 background,
                 $"dns-udp-{bound}-{i}",

@@ -16,15 +16,22 @@ internal sealed partial class UdpListener(
     Socket socket,
     ResponderSource responders,
     LaterAnswers later,
+    TimeProvider time,
     ILogger<UdpListener> logger
 )
 {
     /// <summary>The largest length that a UDP header can state, in bytes.</summary>
     public const int PacketMax = 65535;
 
+    // UDP does not show that a client has given up. Resolvers do so after 2 to 10 s, so a longer lookup only adds to the load of the servers.
+    private static readonly TimeSpan LookupTimeMax = TimeSpan.FromSeconds(10);
+
     // The thread's own.
     private readonly WildcardSocket? _wildcard = WildcardSocket.Of(socket);
     private Responder _responder = responders.Create();
+
+    // Cancels the next lookup. A query that has to wait takes it along, so queries that are answered at once allocate none.
+    private CancellationTokenSource? _nextLookup;
 
     // Guards _laterAnswer, _laterWildcard and _laterResponder, which answers share that waited.
     private readonly Lock _laterGate = new();
@@ -80,15 +87,20 @@ internal sealed partial class UdpListener(
         var began = responders.Now;
         var span = QuerySpan.Begin();
         _responder = responders.Renew(_responder);
-        var beginning = _responder.Begin(packet, Transport.Udp, client, answer, stopping);
+        var lookup = _nextLookup ??= CancellationTokenSource.CreateLinkedTokenSource(stopping);
+        var beginning = _responder.Begin(packet, Transport.Udp, client, answer, lookup.Token);
         if (!beginning.IsAnswered)
         {
+            _nextLookup = null;
+            var settings = _responder.Zones.Settings;
+            var timeout = LookupTimeMax + settings.RecursorTimeout * settings.Recursors.Count;
             var pending = new PendingPacket(packet.ToArray(), Copy(client), asked, beginning.Finding, began, span);
-            if (later.TryRun(() => AnswerLaterAsync(pending)))
+            if (later.TryRun(() => AnswerLaterAsync(pending, lookup, timeout)))
             {
                 return;
             }
 
+            End(lookup);
             pending.Span?.Dispose();
 
             // Too many queries wait already. The client retries, or queries another server.
@@ -108,9 +120,18 @@ internal sealed partial class UdpListener(
         }
     }
 
-    private async Task AnswerLaterAsync(PendingPacket pending)
+    private async Task AnswerLaterAsync(PendingPacket pending, CancellationTokenSource lookup, TimeSpan timeout)
     {
-        var found = await pending.Finding;
+        Found found;
+        try
+        {
+            found = await pending.Finding.AsTask().WaitAsync(timeout, time, CancellationToken.None);
+        }
+        finally
+        {
+            End(lookup);
+        }
+
         lock (_laterGate)
         {
             _laterResponder = responders.Renew(_laterResponder);
@@ -122,6 +143,12 @@ internal sealed partial class UdpListener(
                 QuerySpan.End(span, pending.Packet, _laterAnswer.AsSpan(0, length));
             }
         }
+    }
+
+    private static void End(CancellationTokenSource lookup)
+    {
+        lookup.Cancel();
+        lookup.Dispose();
     }
 
     private void Send(WildcardSocket? wildcard, ReadOnlySpan<byte> answer, SocketAddress client, AskedAddress asked)

@@ -5,6 +5,7 @@ using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Links;
+using Praetor.Model.Catalog;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Rpc.Port;
@@ -27,6 +28,9 @@ public sealed partial class ServerConnections(
 {
     /// <summary>To one server. The last takes no blocking queries: anyone can send those, and writes and the resolution of tokens must go on.</summary>
     internal const int ConnectionsMax = 16;
+
+    /// <summary>With this many calls that do not block, a connection has a backlog. So few replies of a usual size delay no other call.</summary>
+    internal const int BacklogMin = 8;
 
     private static readonly TimeSpan IdleMax = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan CleaningInterval = TimeSpan.FromSeconds(10);
@@ -120,7 +124,7 @@ public sealed partial class ServerConnections(
             return await SendByGrpcAsync(server, method, request, cancellationToken);
         }
 
-        using var call = BeginCall(server, waits: request is QueryOptions { MinQueryIndex: > 0 });
+        using var call = BeginCall(server, request);
         if (call.Connection is not { } connection)
         {
             return new RpcError(RpcErrorKind.RateLimited, WellKnownErrors.RateLimited);
@@ -196,19 +200,25 @@ public sealed partial class ServerConnections(
         return GoDuration.From(CallTimeout + WaitSettings.WithJitter(wait, share: 1)).ToTimeout();
     }
 
-    private Call BeginCall(ServerAddress server, bool waits)
+    /// <summary>
+    /// Takes the first connection that has room. The confirmation of an agent's views skips a connection with a backlog: the reads in that
+    /// backlog stop coming only after a confirmation has got through.
+    /// </summary>
+    private Call BeginCall<TRequest>(ServerAddress server, TRequest request)
     {
+        var waits = request is QueryOptions { MinQueryIndex: > 0 };
+        var backlogMax = request is ServiceVersionsRequest ? BacklogMin : int.MaxValue;
         lock (_gate)
         {
             ObjectDisposedException.ThrowIf(_isDisposed, this);
             for (var number = 0; number < (waits ? ConnectionsMax - 1 : ConnectionsMax); number++)
             {
                 var entry = ConnectionLocked(server, number);
-                if (entry.Calls < CallsPerConnectionMax)
+                if (entry.Calls < CallsPerConnectionMax && entry.Backlog < backlogMax)
                 {
                     entry.UsedAt = time.GetTimestamp();
-                    entry.CountCalls(1);
-                    return new Call(entry);
+                    entry.CountCalls(1, waits);
+                    return new Call(entry, waits);
                 }
             }
 
@@ -270,12 +280,12 @@ public sealed partial class ServerConnections(
     private static partial void LogCallFailed(ILogger logger, string method, string server, string error);
 
     /// <summary>Counts as a call of its connection until it is disposed.</summary>
-    private readonly struct Call(Entry? connection) : IDisposable
+    private readonly struct Call(Entry? connection, bool waits) : IDisposable
     {
         /// <summary>Null if all connections are full.</summary>
         public Entry? Connection => connection;
 
-        public void Dispose() => connection?.CountCalls(-1);
+        public void Dispose() => connection?.CountCalls(-1, waits);
     }
 
     /// <summary>A connection that exists or is being made.</summary>
@@ -283,8 +293,12 @@ public sealed partial class ServerConnections(
     private sealed class Entry(Task<ServerSession> session)
     {
         private int _calls;
+        private int _backlog;
 
         public int Calls => Volatile.Read(ref _calls);
+
+        /// <summary>The calls that are no blocking queries.</summary>
+        public int Backlog => Volatile.Read(ref _backlog);
 
         public Task<ServerSession> Session => session;
 
@@ -294,7 +308,11 @@ public sealed partial class ServerConnections(
 
         public bool IsIdle => session.IsCompleted && Calls == 0;
 
-        public void CountCalls(int change) => Interlocked.Add(ref _calls, change);
+        public void CountCalls(int change, bool waits)
+        {
+            Interlocked.Add(ref _calls, change);
+            Interlocked.Add(ref _backlog, waits ? 0 : change);
+        }
     }
 #pragma warning restore VSTHRD002
 }

@@ -11,7 +11,8 @@ namespace Praetor.Simulation.Servers;
 
 /// <summary>
 /// Reads through a client agent that shares them, by seed. Under the faults of <see cref="ServerFaults"/>, consistent reads are linearizable,
-/// also those that block. Afterwards, with streams that fall silent and an agent that is cut off, no stale answer is older than it says or than two seconds.
+/// also those that block. Afterwards, with streams that fall silent and an agent that is cut off, no stale answer is older than it says.
+/// While the agent reaches a server, none is older than two seconds.
 /// </summary>
 public sealed class AgentScenario : ICallTarget
 {
@@ -152,7 +153,7 @@ public sealed class AgentScenario : ICallTarget
                 await ReadServiceAsync() is { Backend: StreamedHealth.Streaming, Nodes: [var instance] } reply
                 && instance.Service?.Port != _port
                 && _world.Time.Now - changed - FollowerLagMax is var age
-                && (age > AgeMax || age > reply.LastContact.ToTimeSpan())
+                && ((age > AgeMax && !isCutOff) || age > reply.LastContact.ToTimeSpan())
             )
             {
                 throw new SafetyException($"An answer from a dead stream is {age} old, and says {reply.LastContact}");

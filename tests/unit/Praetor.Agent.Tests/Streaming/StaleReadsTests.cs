@@ -44,7 +44,6 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
     [InlineData(4, 1, null)]
     [InlineData(5, 2, null)]
     [InlineData(5, 1, "ACL not found")]
-    [InlineData(5, 1, WellKnownErrors.NoServers)]
     public void View_that_is_not_confirmed_does_not_answer(ulong index, int instances, string? error) =>
         Run(async link =>
         {
@@ -55,6 +54,22 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
             );
             await PassAsync(2.01);
             Assert.Equal(0, (await ReadAsync(link, Web)).Backend);
+        });
+
+    /// <summary>Bug: after a stall of the server, all reads went to that server, and kept it too busy to confirm the view again.</summary>
+    [Fact]
+    public void View_keeps_responding_with_its_true_age_while_confirmations_fail() =>
+        Run(async link =>
+        {
+            await ReadOftenAsync(link, Web);
+            _refusal = new RpcError(RpcErrorKind.Unavailable, "did not answer in time");
+
+            // The server was 3 s behind its leader, and the reads take 4.5 s.
+            var reply = await ReadOftenAsync(link, Web);
+
+            Assert.Equal(StreamedHealth.Streaming, reply.Backend);
+            Assert.InRange(reply.LastContact.ToTimeSpan().TotalSeconds, 7.5, 8.6);
+            Assert.Equal(0, (await ReadAsync(link, Web with { MaxStaleDuration = GoDuration.FromSeconds(7) })).Backend);
         });
 
     [Fact]

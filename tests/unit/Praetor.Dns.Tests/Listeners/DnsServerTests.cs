@@ -6,7 +6,10 @@ using Praetor.Dns.Listeners;
 using Praetor.Dns.Messages;
 using Praetor.Dns.Tests.Fakes;
 using Praetor.Foundation.Loops;
+using Praetor.Links;
 using Praetor.Model.Catalog;
+using Praetor.Model.Rpc;
+using Praetor.TestKit.Clocks;
 using Xunit;
 
 namespace Praetor.Dns.Tests.Listeners;
@@ -47,6 +50,35 @@ public sealed class DnsServerTests : IAsyncDisposable
             Assert.Equal(id, answer.Id);
             Assert.Equal(["web.service.consul. 0 A 10.1.0.1"], answer.Answers);
         }
+    }
+
+    /// <summary>Bug: the RPC of a UDP query stayed queued at a slow server for a minute, long after the resolver had given up.</summary>
+    [Fact]
+    public async Task RPC_of_a_UDP_query_is_cancelled_when_the_client_has_given_up()
+    {
+        var (clock, link) = (new TimerClock(), new SilentLink());
+        await using var server = new DnsServer(
+            [new IPEndPoint(IPAddress.Loopback, 0)],
+            Client.Settings,
+            link,
+            Client.Seams with
+            {
+                Time = clock,
+            }
+        );
+        server.Start(_background);
+        using var client = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
+        await client.SendToAsync(Client.Query("web.service.consul", RecordType.A), server.BoundAddresses[0]);
+        var call = await link.Called.Task;
+
+        // The test cannot see when the listener sets its timer, so it moves the clock until the call ends.
+        for (var round = 0; round < 6000 && !call.IsCompleted; round++)
+        {
+            clock.Advance(TimeSpan.FromSeconds(10));
+            await Task.WhenAny(call, Task.Delay(10));
+        }
+
+        Assert.True(call.IsCanceled);
     }
 
     /// <summary>Bug: the kernel chose the source, and a connected client, as resolvers are, dropped the answer.</summary>
@@ -247,4 +279,23 @@ public sealed class DnsServerTests : IAsyncDisposable
     }
 
     private static byte[] Prefixed(byte[] message) => [(byte)(message.Length >> 8), (byte)message.Length, .. message];
+
+    /// <summary>A server that never responds.</summary>
+    private sealed class SilentLink : IServerLink
+    {
+        /// <summary>Gets the task of the first call.</summary>
+        public TaskCompletionSource<Task> Called { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
+            RpcMethod<TRequest, TReply> method,
+            TRequest request,
+            CancellationToken cancellationToken
+        )
+        {
+            var call = Task.Delay(Timeout.InfiniteTimeSpan, cancellationToken);
+            Called.TrySetResult(call);
+            await call;
+            return RpcError.NoLeader;
+        }
+    }
 }

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Foundation.Text;
 using Praetor.Links;
+using Praetor.Model.Catalog;
 using Praetor.Model.Kv;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
@@ -82,6 +83,56 @@ public sealed class ServerConnectionsTests
             )
                 .Error
                 ?.Kind;
+    }
+
+    /// <summary>Bug: the confirmation of an agent's views waited behind the reads that only those views could have ended.</summary>
+    [Theory]
+    [InlineData(ServerConnections.BacklogMin, 0, 2)]
+    [InlineData(ServerConnections.BacklogMin - 1, 0, 1)]
+    [InlineData(ServerConnections.BacklogMin, 1, 1)]
+    public async Task Confirmation_of_views_gets_its_own_connection_only_behind_a_backlog_of_reads(
+        int reads,
+        ulong index,
+        int expectedConnections
+    )
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        var server = new ServerAddress("s1", "dc1", $"{listener.LocalEndpoint}", UsesTls: false);
+        var dials = 0;
+        var dialer = new ServerDialer(
+            () =>
+            {
+                Interlocked.Increment(ref dials);
+                return new PortTls();
+            },
+            TimeProvider.System
+        );
+        using var stop = new CancellationTokenSource();
+        await using (
+            var connections = new ServerConnections(
+                dialer,
+                new NoGrpc(),
+                TimeSpan.FromHours(1),
+                TimeProvider.System,
+                NullLogger<ServerConnections>.Instance
+            )
+        )
+        {
+            // The server never responds, so all calls stay open.
+            var read = new KeyRequest { MinQueryIndex = index };
+            List<Task> calls =
+            [
+                .. Enumerable
+                    .Range(0, reads)
+                    .Select(_ => connections.CallAsync(server, KvMethods.Get, read, stop.Token).AsTask()),
+                connections.CallAsync(server, HealthMethods.ServiceVersions, new(), stop.Token).AsTask(),
+            ];
+            await stop.CancelAsync();
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Task.WhenAll(calls));
+        }
+
+        Assert.Equal(expectedConnections, dials);
     }
 
     /// <summary>Bug: <c>?index=1&amp;wait=1200h</c> ended with an ArgumentOutOfRangeException, and status 500.</summary>
