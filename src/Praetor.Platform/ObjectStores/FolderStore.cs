@@ -1,23 +1,39 @@
 using Praetor.Foundation.Backups;
 using Praetor.Foundation.Storage;
+using Praetor.Platform.Loops;
 using Praetor.Platform.Storage;
 
 namespace Praetor.Platform.ObjectStores;
 
 /// <summary>Keeps backups in a folder of this machine, which only their owner can read.</summary>
+/// <remarks>
+/// A call to the file system cannot be cancelled, and on a network mount it can block forever. So each operation runs on its own thread, and
+/// the caller abandons an operation that hangs. The next operation waits for the abandoned one, so that such threads do not add up.
+/// </remarks>
 internal sealed class FolderStore(string folder) : IBackupStore
 {
     private const string Unfinished = ".unfinished";
 
+    // A cancelled write gets this time to delete its unfinished file. It can delay the shutdown of a server.
+    private static readonly TimeSpan CleanupTimeMax = TimeSpan.FromSeconds(2);
+
+    // Completes when the thread of the last operation is done. It never fails.
+    private Task _lastOperation = Task.CompletedTask;
+
+    /// <summary>The timeout for listing, opening and deleting. The transfer of a file's content may take as long as the caller allows.</summary>
+    internal TimeSpan ResponseTimeMax { get; init; } = TimeSpan.FromSeconds(30);
+
     public Task<IReadOnlyList<StoredFile>> ListAsync(CancellationToken cancellationToken) =>
-        WithFilesAsync(() =>
-            // To .NET a file does not exist if its name is no UTF-8.
-            Task.FromResult<IReadOnlyList<StoredFile>>([
-                .. new DirectoryInfo(folder)
-                    .EnumerateFiles()
-                    .Where(static it => it.Exists)
-                    .Select(static it => new StoredFile(it.Name, it.Length)),
-            ])
+        WithFilesAsync(
+            (_, _) =>
+                // To .NET a file does not exist if its name is no UTF-8.
+                Task.FromResult<IReadOnlyList<StoredFile>>([
+                    .. new DirectoryInfo(folder)
+                        .EnumerateFiles()
+                        .Where(static it => it.Exists)
+                        .Select(static it => new StoredFile(it.Name, it.Length)),
+                ]),
+            cancellationToken
         );
 
     public Task WriteAsync(
@@ -25,47 +41,60 @@ internal sealed class FolderStore(string folder) : IBackupStore
         Func<Stream, CancellationToken, Task> write,
         CancellationToken cancellationToken
     ) =>
-        WithFilesAsync(async () =>
-        {
-            var disk = new FileDisk(folder);
-            disk.CreateDirectory("");
-            try
+        WithFilesAsync(
+            async (opened, abandoned) =>
             {
-                await using (var file = CreatePrivately(name + Unfinished))
+                var disk = new FileDisk(folder);
+                disk.CreateDirectory("");
+                try
                 {
-                    await write(file, cancellationToken);
-                    await file.FlushAsync(cancellationToken);
-                    // The stream's own sync does not report a failure.
-                    DurableWrites.SyncFile(file.SafeFileHandle);
-                }
+                    await using (var file = CreatePrivately(name + Unfinished))
+                    {
+                        opened();
+                        await write(file, abandoned);
+                        await file.FlushAsync(abandoned);
+                        // The stream's own sync does not report a failure.
+                        DurableWrites.SyncFile(file.SafeFileHandle);
+                    }
 
-                disk.Rename(name + Unfinished, name);
-                disk.SyncDirectory("");
-                return name;
-            }
-            finally
-            {
-                disk.Delete(name + Unfinished);
-            }
-        });
+                    disk.Rename(name + Unfinished, name);
+                    disk.SyncDirectory("");
+                    return name;
+                }
+                finally
+                {
+                    disk.Delete(name + Unfinished);
+                }
+            },
+            cancellationToken
+        );
 
     public Task<T> ReadAsync<T>(string name, Func<Stream, Task<T>> read, CancellationToken cancellationToken) =>
-        WithFilesAsync(async () =>
-        {
-            await using var file = File.OpenRead(Path.Combine(folder, name));
-            return await read(file);
-        });
+        WithFilesAsync(
+            async (opened, abandoned) =>
+            {
+                await using var file = File.OpenRead(Path.Combine(folder, name));
+                opened();
+                abandoned.ThrowIfCancellationRequested();
+                return await read(file);
+            },
+            cancellationToken
+        );
 
     public Task DeleteAsync(string name, CancellationToken cancellationToken) =>
-        WithFilesAsync(() =>
-        {
-            new FileDisk(folder).Delete(name);
-            return Task.FromResult(name);
-        });
+        WithFilesAsync(
+            (_, _) =>
+            {
+                new FileDisk(folder).Delete(name);
+                return Task.FromResult(name);
+            },
+            cancellationToken
+        );
 
     public async Task DeleteUnfinishedAsync(DateTimeOffset begunBefore, CancellationToken cancellationToken)
     {
-        foreach (var (name, _) in Directory.Exists(folder) ? await ListAsync(cancellationToken) : [])
+        var exists = await WithFilesAsync((_, _) => Task.FromResult(Directory.Exists(folder)), cancellationToken);
+        foreach (var (name, _) in exists ? await ListAsync(cancellationToken) : [])
         {
             if (
                 name.EndsWith(Unfinished, StringComparison.Ordinal)
@@ -84,12 +113,40 @@ internal sealed class FolderStore(string folder) : IBackupStore
         return new FileStream(Path.Combine(folder, name), options.WithMode(FileModes.Private));
     }
 
-    /// <summary>Gives every failure of the file system the type that the seam promises.</summary>
-    private static async Task<T> WithFilesAsync<T>(Func<Task<T>> work)
+    /// <summary>Runs an operation on its own thread, and gives every failure of the file system the type that the seam promises.</summary>
+    /// <param name="work">Calls its first argument when it has opened a file, which ends the timeout.</param>
+    /// <param name="cancellationToken">Abandons the operation.</param>
+    private async Task<T> WithFilesAsync<T>(
+        Func<Action, CancellationToken, Task<T>> work,
+        CancellationToken cancellationToken
+    )
     {
+        using var abandoned = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var opened = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        T? result = default;
         try
         {
-            return await work();
+            await _lastOperation.WaitAsync(ResponseTimeMax, cancellationToken);
+            var running = new DedicatedThreads().RunAsync(
+                "backup",
+                async token => result = await work(opened.SetResult, token),
+                abandoned.Token
+            );
+            _lastOperation = Task.WhenAny(running);
+            await Task.WhenAny(opened.Task, running).WaitAsync(ResponseTimeMax, cancellationToken);
+            await running.WaitAsync(cancellationToken);
+            return result!; // The operation has set it.
+        }
+        catch (TimeoutException late)
+        {
+            abandoned.Cancel();
+            throw new IOException("the directory does not respond; check its disk or its network mount", late);
+        }
+        catch (OperationCanceledException)
+        {
+            abandoned.Cancel();
+            await Task.WhenAny(_lastOperation, Task.Delay(CleanupTimeMax, CancellationToken.None));
+            throw;
         }
         catch (Exception failure) when (failure is StorageException or UnauthorizedAccessException)
         {
