@@ -25,9 +25,6 @@ public sealed class QueryFollower(Backoff retries, Jitter? jitter, TimeProvider 
     /// <summary>Limits how often it asks when the answer changes all the time; read before each query. By default there is no limit.</summary>
     public Func<QueryRate> Rate { get; init; } = static () => default;
 
-    /// <summary>Whether the query after an error is answered at once, instead of waiting for a change since the last answer.</summary>
-    public bool RestartsAfterError { get; init; }
-
     /// <summary>
     /// Read after an error: a task that completes when its cause may be gone, or null. It ends the pause, but not within its
     /// first second.
@@ -60,7 +57,8 @@ public sealed class QueryFollower(Backoff retries, Jitter? jitter, TimeProvider 
             {
                 failures++;
                 await BackOffAsync(failures, cancellationToken);
-                (index, pause) = (RestartsAfterError ? 0 : index, TimeSpan.Zero);
+                // The servers may have been rebuilt during the outage. Their indexes are lower then, and a query for the old one would block.
+                (index, pause) = (0, TimeSpan.Zero);
             }
 
             cancellationToken.ThrowIfCancellationRequested();

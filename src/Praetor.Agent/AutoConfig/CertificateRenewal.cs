@@ -41,10 +41,7 @@ internal sealed partial class CertificateRenewal(
 
     /// <summary>Runs until stopping. The enrollment must have a certificate.</summary>
     public Task RunAsync(CancellationToken stopping) =>
-        new QueryFollower(Retries, seams.Jitter, seams.Time) { RestartsAfterError = true }.RunAsync(
-            RoundAsync,
-            stopping
-        );
+        new QueryFollower(Retries, seams.Jitter, seams.Time).RunAsync(RoundAsync, stopping);
 
     private async ValueTask<RpcResult<ulong>> RoundAsync(ulong index, CancellationToken stopping)
     {

@@ -55,7 +55,7 @@ public sealed partial class LeafCache
     )
     {
         (_source, _tokens, _time, _logger) = (source, tokens, time, logger);
-        _follower = new QueryFollower(Retries, jitter, time) { RestartsAfterError = true };
+        _follower = new QueryFollower(Retries, jitter, time);
         _following = new ChildTasks(logger);
         _clockWarnings = new RateLimitedLog(time, TimeSpan.FromMinutes(5));
     }

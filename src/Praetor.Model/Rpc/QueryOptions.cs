@@ -1,4 +1,5 @@
 using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Rpc;
 
@@ -46,4 +47,11 @@ public abstract record QueryOptions : IServerRequest
 
     /// <summary>Whether an answer without content will do if nothing changed.</summary>
     public bool AllowNotModifiedResponse { get; init; }
+
+    /// <summary>
+    /// Asks the leader not to wait if the result's index is below <see cref="MinQueryIndex"/>, as it is after the servers were rebuilt. Consul
+    /// lacks this field and ignores it.
+    /// </summary>
+    [WireField(OmitEmpty = true)]
+    public bool ReturnIfIndexIsLower { get; init; }
 }

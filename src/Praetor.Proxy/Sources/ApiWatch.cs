@@ -37,12 +37,7 @@ internal sealed class ApiWatch<T>(string subject, Func<ReadOptions, Cancellation
     )
     {
         var isPolled = false;
-        // A restarted agent counts its indexes anew.
-        var follower = new QueryFollower(retries, jitter: null, time)
-        {
-            Rate = () => isPolled ? Polling : Blocking,
-            RestartsAfterError = true,
-        };
+        var follower = new QueryFollower(retries, jitter: null, time) { Rate = () => isPolled ? Polling : Blocking };
         await follower.RunAsync(AskAsync, stopping);
 
         async ValueTask<RpcResult<ulong>> AskAsync(ulong index, CancellationToken ended)

@@ -73,10 +73,7 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
         try
         {
             // No jitter: the operator configures the pauses, and the log announces them. An agent that returns may have lower indexes.
-            await new QueryFollower(backoff, jitter: null, servers.Time) { RestartsAfterError = true }.RunAsync(
-                AskAsync,
-                stopping
-            );
+            await new QueryFollower(backoff, jitter: null, servers.Time).RunAsync(AskAsync, stopping);
         }
         catch (Exception last) when (last is ApiException or RendererException)
         {

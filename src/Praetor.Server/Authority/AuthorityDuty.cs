@@ -45,7 +45,7 @@ internal sealed partial class AuthorityDuty(
             tasks.AddRounds(term => FirstRoundAsync(first, term), reset: () => _hasHadRound = false);
         }
 
-        var follower = new QueryFollower(Retries, jitter, time) { RestartsAfterError = true };
+        var follower = new QueryFollower(Retries, jitter, time);
         tasks.Add("ca", term => follower.RunAsync((index, ended) => RunOnceAsync(first, index, ended), term));
     }
 

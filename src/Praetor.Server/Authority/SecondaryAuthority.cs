@@ -30,6 +30,7 @@ internal sealed class SecondaryAuthority(
             Datacenter = settings.PrimaryDatacenter,
             MinQueryIndex = index,
             MaxQueryTime = ReplicationLoop.WaitMax,
+            ReturnIfIndexIsLower = true,
         };
         return ValueOf(await primary.CallAsync(CAMethods.Roots, request, cancellationToken));
     }

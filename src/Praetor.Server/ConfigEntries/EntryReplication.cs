@@ -72,6 +72,7 @@ internal sealed partial class EntryReplication(
             AllowStale = true,
             MinQueryIndex = index,
             MaxQueryTime = ReplicationLoop.WaitMax,
+            ReturnIfIndexIsLower = true,
         };
         var result = await forwarding.ToDatacenterAsync(
             settings.PrimaryDatacenter,

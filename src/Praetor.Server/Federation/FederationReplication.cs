@@ -61,6 +61,7 @@ internal sealed partial class FederationReplication(
             AllowStale = true,
             MinQueryIndex = index,
             MaxQueryTime = ReplicationLoop.WaitMax,
+            ReturnIfIndexIsLower = true,
         };
         if (!(await primary.CallAsync(FederationMethods.List, request, term)).TryGet(out var reply, out var error))
         {

@@ -43,8 +43,7 @@ internal sealed class ReplicationLoop(
 
     public async Task RunAsync(CancellationToken term)
     {
-        // The round after an error does not wait for a change, so the status shows at once that the error is over.
-        var follower = new QueryFollower(Retries, jitter, time) { Rate = static () => Rate, RestartsAfterError = true };
+        var follower = new QueryFollower(Retries, jitter, time) { Rate = static () => Rate };
         try
         {
             await follower.RunAsync(RoundAsync, term);

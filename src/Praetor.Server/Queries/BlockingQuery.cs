@@ -97,7 +97,7 @@ internal sealed partial class BlockingQuery(
                     return wokenBy.Length == 0 ? result : End(QueryEnd.Changed, result);
                 }
 
-                var isOutdated = reply.Index < options.MinQueryIndex && options.MinQueryIndex < store.ReplacedAt;
+                var isOutdated = reply.Index < options.MinQueryIndex && IsFromEarlierState(options);
                 using var sooner = isOutdated ? new CancellationTokenSource(OutdatedWaitMax, time) : null;
                 using var shortened = sooner?.Token.Register(deadline.Cancel);
                 if (!await watch.WaitAsync(ended.Token))
@@ -138,6 +138,13 @@ internal sealed partial class BlockingQuery(
             return result;
         }
     }
+
+    /// <summary>
+    /// Whether an index that is above the result's comes from a state that was replaced. A follower cannot take the client's word for that,
+    /// because it may only lag behind the server that gave the index.
+    /// </summary>
+    private bool IsFromEarlierState(QueryOptions options) =>
+        options.MinQueryIndex < store.ReplacedAt || (options.ReturnIfIndexIsLower && raft.ServesNewest);
 
     private ValueTask<RpcResult<TReply>> ServeAsync<TReply>(
         QueryOptions options,

@@ -52,7 +52,6 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
             : null;
         var follower = new QueryFollower(Retries, jitter, time)
         {
-            RestartsAfterError = true,
             RetryDue = () => askers.NextAsker,
             Rate = () => new QueryRate(Math.Min(AnswersPerSecondMax, WakesPerSecond / Math.Max(woken, 1)), BurstMax),
         };

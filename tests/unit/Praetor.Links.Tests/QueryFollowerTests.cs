@@ -61,14 +61,10 @@ public sealed class QueryFollowerTests
         Assert.NotEqual(first[1].At - first[0].At, second[1].At - second[0].At, tolerance: 0.01);
     }
 
-    [Theory]
-    [InlineData(false, 5UL)]
-    [InlineData(true, 0UL)]
-    public void Error_keeps_the_index_unless_the_follower_restarts(bool restarts, ulong index) =>
-        Assert.Equal(
-            index,
-            Follow(new(Retries, _jitter, _world) { RestartsAfterError = restarts }, [5, null])[2].Index
-        );
+    /// <summary>Bug: after the servers were rebuilt with lower indexes, the agent's cache waited for the old index until its query timed out.</summary>
+    [Fact]
+    public void Error_is_followed_by_a_query_that_does_not_wait() =>
+        Assert.Equal(0UL, Follow(new(Retries, _jitter, _world), [5, null])[2].Index);
 
     [Fact]
     public void Answer_that_changes_all_the_time_is_asked_for_at_the_rate()

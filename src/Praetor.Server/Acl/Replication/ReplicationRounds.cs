@@ -212,6 +212,7 @@ internal sealed partial class ReplicationRounds(
                 Datacenter = settings.PrimaryDatacenter,
                 Token = tokens[AgentTokenKind.Replication],
                 MaxQueryTime = ReplicationLoop.WaitMax,
+                ReturnIfIndexIsLower = true,
             },
             cancellationToken
         );

@@ -1,8 +1,10 @@
+using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
 using Praetor.Model.Kv;
 using Praetor.Model.Snapshots;
 using Praetor.Server.Tests.Running;
 using Praetor.TestKit.Logging;
+using Praetor.TestKit.Simulation;
 using Xunit;
 
 namespace Praetor.Server.Tests.Queries;
@@ -47,6 +49,39 @@ public sealed class BlockingQueryTests
         Assert.Equal(first.Index, second.Index);
         Assert.Single(second.Entries!);
         Assert.Contains(log.Lines, line => line.Text.Contains("reason=TimedOut", StringComparison.Ordinal));
+    }
+
+    /// <summary>Bug: after the primary datacenter was rebuilt, ACL replication waited for the old index until its query timed out.</summary>
+    [Theory]
+    [InlineData(true, 1, 1.1)]
+    [InlineData(false, 60, 64)]
+    public void Query_with_an_index_of_rebuilt_servers_returns_after_a_second_if_it_asks_for_that(
+        bool returnIfIndexIsLower,
+        double secondsMin,
+        double secondsMax
+    )
+    {
+        var world = new SimWorld(seed: 1);
+        world.Run(
+            async () =>
+            {
+                await using var server = await RunningServer.StartAsync(world, new MemoryDisk());
+                await PutAsync(server, "a");
+                var request = new KeyRequest
+                {
+                    Key = "a",
+                    MinQueryIndex = 5000,
+                    MaxQueryTime = GoDuration.FromSeconds(60),
+                    ReturnIfIndexIsLower = returnIfIndexIsLower,
+                };
+                var began = world.Now;
+
+                await server.CallAsync(KvMethods.Get, request);
+
+                Assert.InRange((world.Now - began).TotalSeconds, secondsMin, secondsMax);
+            },
+            TimeSpan.FromHours(1)
+        );
     }
 
     /// <summary>Bug: the restored state has a lower index, so the query went on waiting until its time was over.</summary>
