@@ -15,7 +15,7 @@ internal sealed record Leaf
 
     public required DateTimeOffset Fetched { get; init; }
 
-    /// <summary>When it is replaced because of its age.</summary>
+    /// <summary>When it is replaced because of its age, or because it is not valid yet.</summary>
     public required DateTimeOffset RenewAt { get; init; }
 
     /// <summary>How long after a rotation it is replaced for a caller that waits, so that not all agents ask at once.</summary>

@@ -122,6 +122,12 @@ internal sealed class LeafSource(
         var (start, now) = (certificate.ValidAfter.ToDateTimeOffset(), time.GetUtcNow());
         // Between 60 % and 90 % of its life.
         var renewal = start + jitter.TakeFrom((certificate.ValidBefore.ToDateTimeOffset() - start) * 0.9);
+        if (start > now + Spread)
+        {
+            // The leader's clock is ahead, and peers reject this leaf. That clock may be right again at the next attempt.
+            renewal = now;
+        }
+
         return new Leaf
         {
             Certificate = certificate,
@@ -130,7 +136,7 @@ internal sealed class LeafSource(
             Fetched = now,
             RenewAt = renewal,
             RotationDelay = jitter.Within(Spread),
-            // If this agent's clock is far ahead, each new leaf is due at once.
+            // If the clocks of this agent and of the leader differ much, each new leaf is due at once.
             KeptUntil = renewal > now ? default : now + Spread,
         };
     }

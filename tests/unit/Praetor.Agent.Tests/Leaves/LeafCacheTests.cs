@@ -164,6 +164,19 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
             Assert.Contains(_log.Lines, static line => line.Text.Contains("clock", StringComparison.Ordinal));
         });
 
+    /// <summary>Bug: a leaf that was signed while the leader's clock was an hour ahead was served until its renewal.</summary>
+    [Fact]
+    public void Leaf_that_is_not_valid_yet_is_replaced_after_30_seconds() =>
+        Run(async () =>
+        {
+            _leaderAhead = TimeSpan.FromHours(1);
+            var early = await IndexAsync();
+            _leaderAhead = TimeSpan.Zero;
+
+            Assert.Equal(2UL, await IndexAsync(early));
+            Assert.InRange(_world.Now.TotalSeconds, 30, 31);
+        });
+
     public void Dispose() => _log.Dispose();
 
     public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
