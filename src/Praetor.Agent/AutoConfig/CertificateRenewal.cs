@@ -86,7 +86,7 @@ internal sealed partial class CertificateRenewal(
         }
 
         LogNotRenewed(_logger, Leaf.Certificate.ValidBefore, fault.Text);
-        _leaf = _source.AfterFailure(Leaf, fault);
+        _leaf = _source.AfterFailure(Leaf, roots, fault);
         return fault;
     }
 
@@ -135,7 +135,11 @@ internal sealed partial class CertificateRenewal(
             ValidAfter = GoTime.From(facts.Terms.NotBefore),
             ValidBefore = GoTime.From(facts.Terms.NotAfter),
         };
-        return _source.LeafOf(certificate, new KnownRoots(0, "", facts.AuthorityKeyId, default));
+        var roots = new KnownRoots(0, "", facts.AuthorityKeyId, default)
+        {
+            ActiveRootId = enrollment.Answer.CARoots?.ActiveRootID ?? "",
+        };
+        return _source.LeafOf(certificate, roots);
     }
 
     [LoggerMessage(

@@ -36,12 +36,16 @@ internal sealed record Leaf
     public bool IsEarlyAt(DateTimeOffset now) =>
         HasArrivedValid && now < Certificate.ValidAfter.ToDateTimeOffset() && now >= KeptUntil;
 
+    /// <summary>Whether peers no longer trust the root certificate of this leaf, for example after the restore of an older snapshot.</summary>
+    public bool HasLostRoot(KnownRoots roots) => !roots.RootIds.Split(' ').Contains(Roots.ActiveRootId);
+
     /// <summary>When it is to be replaced, for a caller that waits for the next leaf or one that wants a leaf now.</summary>
     public DateTimeOffset DueAt(KnownRoots roots, bool isWaiting)
     {
         // Not only by the index: a restored snapshot may have other roots under the same one.
         var isRotated = roots != Roots && roots.SigningKeyId != AuthorityKeyId;
-        var rotation = !isRotated ? DateTimeOffset.MaxValue : roots.Since + (isWaiting ? RotationDelay : TimeSpan.Zero);
+        var delay = isWaiting && !HasLostRoot(roots) ? RotationDelay : TimeSpan.Zero;
+        var rotation = isRotated ? roots.Since + delay : DateTimeOffset.MaxValue;
         var due = Later(Earlier(RenewAt, rotation), KeptUntil);
         // One that arrives expired would be replaced without a pause, at the cost of every other agent's share of the signing.
         return Fetched < Expires ? Earlier(due, Expires) : due;
@@ -59,10 +63,21 @@ internal sealed record Leaf
 /// <param name="Since">When the agent learned of this key.</param>
 internal sealed record KnownRoots(ulong Index, string TrustDomain, string SigningKeyId, DateTimeOffset Since)
 {
+    public string ActiveRootId { get; init; } = "";
+
+    /// <summary>The IDs of all trusted root certificates, separated by spaces. A list would not be compared by value.</summary>
+    public string RootIds { get; init; } = "";
+
     /// <summary>What a reply adds to what was known before. It has an active root.</summary>
     public static KnownRoots Of(IndexedCARoots reply, KnownRoots? before, DateTimeOffset now)
     {
-        var key = (reply.Roots ?? []).First(static root => root.Active).SigningKeyID;
-        return new(reply.Index, reply.TrustDomain, key, before?.SigningKeyId == key ? before.Since : now);
+        var roots = reply.Roots ?? [];
+        var active = roots.First(static root => root.Active);
+        var key = active.SigningKeyID;
+        return new(reply.Index, reply.TrustDomain, key, before?.SigningKeyId == key ? before.Since : now)
+        {
+            ActiveRootId = active.ID,
+            RootIds = string.Join(' ', roots.Select(static root => root.ID)),
+        };
     }
 }

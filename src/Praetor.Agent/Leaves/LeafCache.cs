@@ -195,7 +195,7 @@ public sealed partial class LeafCache
                 }
 
                 LogNotRenewed(_logger, query.Service, old.Certificate.ValidBefore, error.Text);
-                leaf = _source.AfterFailure(old, error);
+                leaf = _source.AfterFailure(old, roots, error);
             }
             else if (!leaf.HasArrivedValid && _clockWarnings.IsDue(out _))
             {

@@ -25,6 +25,9 @@ internal sealed class LeafSource(
 
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(2), TimeSpan.FromMinutes(1));
 
+    // For a leaf that peers no longer accept. With these pauses the agents keep a leader at its signing limit busy.
+    private static readonly Backoff UrgentRetries = new(TimeSpan.FromMilliseconds(500), TimeSpan.FromSeconds(4));
+
     /// <summary>The roots with an active one, once their index has passed the given one or after a time. They are public, so no token is sent.</summary>
     public async ValueTask<RpcResult<IndexedCARoots>> RootsAsync(
         ulong index,
@@ -106,13 +109,14 @@ internal sealed class LeafSource(
     }
 
     /// <summary>The leaf that stays in use after a failed renewal, with the time of the next attempt.</summary>
-    public Leaf AfterFailure(Leaf leaf, RpcError error)
+    public Leaf AfterFailure(Leaf leaf, KnownRoots roots, RpcError error)
     {
         var failures = leaf.Failures + 1;
         // A leader at its limit is helped only if the agents come back at times that differ much.
-        var pause =
-            Retries.After(failures, jitter)
-            + (error.Kind == RpcErrorKind.RateLimited ? jitter.Within(Spread) : TimeSpan.Zero);
+        var spread = error.Kind == RpcErrorKind.RateLimited ? jitter.Within(Spread) : TimeSpan.Zero;
+        var pause = leaf.HasLostRoot(roots)
+            ? UrgentRetries.After(failures, jitter)
+            : Retries.After(failures, jitter) + spread;
         return leaf with { Failures = failures, KeptUntil = time.GetUtcNow() + pause };
     }
 

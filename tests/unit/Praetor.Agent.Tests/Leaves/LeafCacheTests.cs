@@ -24,6 +24,7 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
     private readonly LeafCache _cache;
     private TimeSpan _leaderAhead;
     private string _signingKey;
+    private string[] _rootIds = ["first"];
     private ulong _rootsIndex = 1;
     private ulong _signed;
     private int _refused;
@@ -95,6 +96,40 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
             (_signingKey, _rootsIndex) = (_issuer.NewKey("ec", 256), 2);
             Assert.Equal(2UL, await waiting);
             Assert.InRange(_world.Now.TotalSeconds, 0, 32);
+        });
+
+    /// <summary>Bug: after the restore of a snapshot from before two rotations, sidecars kept leaves that no peer trusted for up to 30 s.</summary>
+    [Theory]
+    [InlineData("restored", true)]
+    [InlineData("second first", false)]
+    public void Leaves_are_replaced_at_once_only_if_their_root_is_gone(string rootIds, bool isAtOnce) =>
+        Run(async () =>
+        {
+            string[] services = ["a", "b", "c", "d", "e"];
+            var waiting = new List<Task<ulong>>();
+            foreach (var service in services)
+            {
+                waiting.Add(IndexAsync(await IndexAsync(service: service), service));
+            }
+
+            (_signingKey, _rootIds) = (_issuer.NewKey("ec", 256), rootIds.Split(' '));
+            await Task.WhenAll(waiting);
+            Assert.Equal(isAtOnce, _world.Now < TimeSpan.FromSeconds(2));
+        });
+
+    [Fact]
+    public void Leaf_whose_root_is_gone_is_requested_again_within_seconds_at_the_signing_limit() =>
+        Run(async () =>
+        {
+            var waiting = IndexAsync(await IndexAsync());
+            (_signingKey, _rootIds) = (_issuer.NewKey("ec", 256), ["restored"]);
+            _refusal = new RpcError(RpcErrorKind.RateLimited, WellKnownErrors.RateLimited);
+            await Task.Delay(TimeSpan.FromSeconds(60), _world);
+            _refusal = null;
+
+            Assert.Equal(2UL, await waiting);
+            Assert.InRange(_world.Now.TotalSeconds, 60, 65);
+            Assert.InRange(_refused, 15, 30);
         });
 
     [Fact]
@@ -192,14 +227,19 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
             return _refusal ?? RpcResult.Of((TReply)(object)Sign(_issuer.RequestOf(sign.CSR)));
         }
 
-        var root = new CARoot { Active = true, SigningKeyID = _issuer.PublicKeyOf(_signingKey).Encoded };
+        var root = new CARoot
+        {
+            ID = _rootIds[0],
+            Active = true,
+            SigningKeyID = _issuer.PublicKeyOf(_signingKey).Encoded,
+        };
         return (TReply)
             (object)
                 new IndexedCARoots
                 {
                     Index = _rootsIndex,
                     TrustDomain = "a.consul",
-                    Roots = [root],
+                    Roots = [root, .. _rootIds.Skip(1).Select(static id => new CARoot { ID = id })],
                 };
     }
 
@@ -219,11 +259,11 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
         };
     }
 
-    private async Task<ulong> IndexAsync(ulong known = 0) => (
+    private async Task<ulong> IndexAsync(ulong known = 0, string service = "web") => (
             await _cache.ReadAsync(
                 new LeafQuery
                 {
-                    Service = "web",
+                    Service = service,
                     Token = "",
                     Index = known,
                 },
