@@ -126,7 +126,7 @@ internal sealed partial class ServerParts
     private void AddClusterMethods(MethodTable methods)
     {
         new StatusHandlers(Raft, _local).AddTo(methods);
-        new AgentReportHandler(_store, _settings, _seams).AddTo(methods);
+        new AgentReportHandler(_store, Raft, _settings, _seams).AddTo(methods);
         new EventHandlers(_seams.Lan, Raft).AddTo(methods);
         new KeyringHandlers(_seams.Lan, _seams.Wan, _directory, _forwarding, _settings).AddTo(methods);
         new OperatorHandlers(Raft, _store, _proposals, _directory, _progress, _autopilot).AddTo(methods);

@@ -24,6 +24,7 @@ internal static class ClusterFindings
         List<Reported> reports = [.. from it in agents where it.Report is not null select new Reported(it, it.Report!)]; // Not null: filtered.
         IEnumerable<Finding?> all =
         [
+            .. OfSplitBrain(reports),
             OfQuorum(status, agents),
             .. agents.Where(static it => it.Server).Select(OfServer),
             isOwnTokenUnknown ? OfUnknownToken() : null,
@@ -37,6 +38,24 @@ internal static class ClusterFindings
             .. OfSettings(reports),
         ];
         return [.. all.OfType<Finding>().OrderBy(static it => it.Severity != HealthStatus.Critical)];
+    }
+
+    /// <summary>These come first, because the remedies of the findings that accompany them would destroy one of the histories.</summary>
+    private static IEnumerable<Finding> OfSplitBrain(List<Reported> reports)
+    {
+        const string Remedy =
+            "Do not restart or remove any server yet. Follow \"The cluster has two histories\" in docs/howto/recover-a-cluster.md";
+        var contradictions =
+            from it in reports
+            let index = it.Report.ContradictedIndex
+            where index > 0
+            select Invariant(
+                $"The cluster has two histories: {it.Agent.Node} and its leader have different Raft log entries at index {index}"
+            );
+        var copies =
+            from copy in reports.SelectMany(static it => it.Report.CopiedServers ?? []).DistinctBy(static it => it.Node)
+            select $"Two servers run as {copy.Node}, at {copy.Addresses}, so the cluster may have two histories";
+        return contradictions.Concat(copies).Select(static problem => Critical("split-brain", problem, Remedy));
     }
 
     private static Finding? OfQuorum(ClusterStatus status, IReadOnlyList<AgentStatus> agents)

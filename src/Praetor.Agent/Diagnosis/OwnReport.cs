@@ -23,6 +23,9 @@ public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, Ti
 
     private int _running;
 
+    /// <summary>The WAN pool of a server; null if this agent has none.</summary>
+    public GossipPool? Wan { get; init; }
+
     /// <summary>Tries the ports of the living servers, and those of the member that asks.</summary>
     public async ValueTask<RpcResult<AgentReport>> MakeAsync(string asker, CancellationToken cancellationToken)
     {
@@ -40,12 +43,15 @@ public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, Ti
                 .DistinctBy(static it => it.Name)
                 .Where(it => it.Name != pool.Name && (it.Status == MemberStatus.Alive || it.Name == asker))
                 .SelectMany(it => TrialsOf(it, cancellationToken));
-            var closed = await Task.WhenAll(trials);
+            var closed = Task.WhenAll(trials);
+            var copied = Task.WhenAll(Servers().Select(it => FindCopyAsync(it.Server, cancellationToken)));
+            await Task.WhenAll(closed, copied);
             return readMachine() with
             {
                 Began = GoTime.From(began),
                 Ended = GoTime.From(time.GetUtcNow()),
-                ClosedPorts = [.. closed.OfType<ClosedPort>()],
+                ClosedPorts = [.. (await closed).OfType<ClosedPort>()],
+                CopiedServers = [.. (await copied).OfType<CopiedServer>()],
             };
         }
         finally
@@ -64,6 +70,48 @@ public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, Ti
             orderby member.Status
             select (member, server)
         ).Take(ServersMax);
+
+    /// <summary>After a split brain, the two sides may have removed each other from the LAN pool, and meet only in the WAN pool.</summary>
+    private async Task<CopiedServer?> FindCopyAsync(ServerMember server, CancellationToken cancellationToken)
+    {
+        var addresses = await BothAddressesAsync(pool, server.Name, cancellationToken);
+        if (addresses is null && Wan is not null)
+        {
+            addresses = await BothAddressesAsync(Wan, $"{server.Name}.{server.Address.Datacenter}", cancellationToken);
+        }
+
+        return addresses is null ? null : new CopiedServer { Node = server.Name, Addresses = addresses };
+    }
+
+    /// <summary>The two addresses at which agents with this name are running; null if there is at most one.</summary>
+    /// <remarks>
+    /// Gossip also sees two addresses for a server that has moved, so both must accept a connection. A ping would make the copy believe that
+    /// the pool has accepted it.
+    /// </remarks>
+    private static async Task<string?> BothAddressesAsync(
+        GossipPool gossip,
+        string name,
+        CancellationToken cancellationToken
+    )
+    {
+        var view = gossip.View;
+        if (
+            !view.SecondAddresses.TryGetValue(name, out var second)
+            || view.Find(name) is not { } first
+            || view.Members.Any(it =>
+                it.Status == MemberStatus.Alive && it.Address.Equals(second.Address) && it.Port == second.Port
+            )
+        )
+        {
+            return null;
+        }
+
+        IPEndPoint[] addresses = [new(first.Address, first.Port), second.ToEndPoint()];
+        var areOpen = await Task.WhenAll(addresses.Select(it => gossip.Trials.ConnectsAsync(it, cancellationToken)));
+        return areOpen is [true, true]
+            ? string.Join(" and ", addresses.Select(static it => $"{it}").Order(StringComparer.Ordinal))
+            : null;
+    }
 
     private IEnumerable<Task<ClosedPort?>> TrialsOf(SerfMember member, CancellationToken cancellationToken)
     {

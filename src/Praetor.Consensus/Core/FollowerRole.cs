@@ -57,6 +57,9 @@ internal sealed class FollowerRole : RoleState
         }
     }
 
+    /// <summary>The committed entry that the leader's log contradicts, as it does after a split brain; zero if there is none.</summary>
+    public LogIndex ContradictedIndex { get; private set; }
+
     public bool HeardWithin(TimeSpan span) => _heardAt is { } heardAt && _core.Now - heardAt < span;
 
     public void PostponeElection() => _campaignAt = _core.Now + _core.RandomElectionTimeout();
@@ -218,6 +221,11 @@ internal sealed class FollowerRole : RoleState
         }
 
         _matchedAt = _core.Now;
+        if (append.Last >= ContradictedIndex)
+        {
+            ContradictedIndex = default;
+        }
+
         _core.SendWhenDurable(
             new RaftMessage.AppendReply(_core.Self, append.From, _core.Term)
             {
@@ -260,11 +268,13 @@ internal sealed class FollowerRole : RoleState
             return;
         }
 
+        ContradictedIndex = index;
         MessageCheck.Refuse(
             _core,
             append,
-            $"its entry {index} contradicts what is committed here up to {_core.Commit}. If it is the leader, one of the two servers has "
-                + "lost data: stop that server, and start it with an empty data directory"
+            $"its entry {index} contradicts what is committed here up to {_core.Commit}. If it is the leader, the cluster has two histories "
+                + "(split brain), for example because a copy of a server was started. Do not restart any server yet. See \"The cluster has two "
+                + "histories\" in docs/howto/recover-a-cluster.md"
         );
     }
 }

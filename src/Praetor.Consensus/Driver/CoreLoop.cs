@@ -400,6 +400,7 @@ internal sealed partial class CoreLoop
             LastContact = null,
             Configuration = _core.Configuration,
             ConfigurationIndex = _core.Configurations.LatestIndex,
+            ContradictedIndex = (_core.Role as FollowerRole)?.ContradictedIndex ?? default,
         };
     }
 

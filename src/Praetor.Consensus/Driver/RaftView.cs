@@ -50,6 +50,9 @@ public sealed record RaftView
 
     public required LogIndex ConfigurationIndex { get; init; }
 
+    /// <summary>The committed entry that the leader's log contradicts, as it does after a split brain; zero if there is none.</summary>
+    public LogIndex ContradictedIndex { get; init; }
+
     public bool IsLeader => Role == RaftRole.Leader;
 }
 

@@ -141,7 +141,8 @@ internal sealed partial class PoolLoop
     [LoggerMessage(
         EventId = 3010,
         Level = LogLevel.Error,
-        Message = "memberlist: {Pool}: two members use the name {Member} ({Detail}); change the node_name of one of them"
+        Message = "memberlist: {Pool}: two members use the name {Member} ({Detail}); change the node_name of one of them. "
+            + "If one is a copy of a server, see \"The cluster has two histories\" in docs/howto/recover-a-cluster.md instead"
     )]
     private static partial void LogNameConflict(ILogger logger, string pool, string member, string detail);
 

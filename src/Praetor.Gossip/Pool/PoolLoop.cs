@@ -336,6 +336,7 @@ internal sealed partial class PoolLoop
             Places = _core.Places,
             Suspects = _core.Swim.Claims.SuspectNames,
             IsNameTaken = _core.Swim.IsNameTaken,
+            SecondAddresses = _core.Swim.Claims.SecondAddresses,
             Numbers = new PoolNumbers
             {
                 IsEncrypted = _options.Layers is { Keyring: not null, VerifiesOutgoing: true },

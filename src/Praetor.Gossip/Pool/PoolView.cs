@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Praetor.Gossip.Coordinates;
 using Praetor.Gossip.Serf;
+using Praetor.Gossip.Wire;
 
 namespace Praetor.Gossip.Pool;
 
@@ -25,6 +26,9 @@ public sealed record PoolView
 
     /// <summary>Whether the pool seems to know this member's name at another address: that of a second machine, or its own before a restart.</summary>
     public required bool IsNameTaken { get; init; }
+
+    /// <summary>For each living member whose name was claimed by a second address, the last such address. Its agent may have exited since.</summary>
+    public required ImmutableSortedDictionary<string, GossipAddress> SecondAddresses { get; init; }
 
     /// <summary>Numbers about the pool.</summary>
     public required PoolNumbers Numbers { get; init; }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Praetor.Gossip.Wire;
 
 namespace Praetor.Gossip.Swim;
@@ -188,6 +189,10 @@ internal sealed class MemberClaims(SwimCore core)
     /// <summary>The names of the members that are suspected now, sorted.</summary>
     public IReadOnlyCollection<string> SuspectNames => _suspects.Names;
 
+    /// <summary>For each living member whose name was claimed by a second address, the last such address.</summary>
+    public ImmutableSortedDictionary<string, GossipAddress> SecondAddresses { get; private set; } =
+        ImmutableSortedDictionary.Create<string, GossipAddress>(StringComparer.Ordinal);
+
     /// <summary>Lets no suspicion time out before a time.</summary>
     public void HoldSuspicionsUntil(TimeSpan time) => _suspects.HeldUntil = time;
 
@@ -264,6 +269,10 @@ internal sealed class MemberClaims(SwimCore core)
                 new SwimNotice(SwimNoticeKind.NameConflict, node.Name, $"{node.Address} and {claimed.Address}")
             );
             core.Application.Conflicted(known, claimed);
+            if (!node.IsGone)
+            {
+                SecondAddresses = SecondAddresses.SetItem(node.Name, claimed.Address);
+            }
         }
     }
 
@@ -329,6 +338,7 @@ internal sealed class MemberClaims(SwimCore core)
     private Broadcast MarkDead(SwimNode node, SwimMessage.Dead claim)
     {
         _suspects.Remove(node.Name);
+        SecondAddresses = SecondAddresses.Remove(node.Name);
         var broadcast = Enqueue(node.Name, claim);
         var state = claim.From == claim.Node ? NodeState.Left : NodeState.Dead;
         var dead = node.In(state, claim.Incarnation, core.Now);

@@ -45,6 +45,12 @@ public sealed partial record AgentReport
 
     /// <summary>How often backups are due; zero if none are planned.</summary>
     public GoDuration BackupInterval { get; init; }
+
+    /// <summary>The servers that are running at two addresses at once.</summary>
+    public IReadOnlyList<CopiedServer>? CopiedServers { get; init; }
+
+    /// <summary>The index of a committed Raft log entry of this server that its leader's log contradicts; 0 if there is none.</summary>
+    public ulong ContradictedIndex { get; init; }
 }
 
 /// <summary>When a certificate expires, judged by the clock of the agent that uses it.</summary>
@@ -58,6 +64,17 @@ public sealed partial record CertificateEnd
 
     /// <summary><c>passing</c>; <c>warning</c> near its end; <c>critical</c> if it has expired or is not yet valid.</summary>
     public string Status { get; init; } = "";
+}
+
+/// <summary>The name of a server that two running agents use.</summary>
+[WireRecord]
+[JsonRecord(IgnoresUnknown = true)]
+public sealed partial record CopiedServer
+{
+    public string Node { get; init; } = "";
+
+    /// <summary>The gossip addresses of both agents, sorted, such as <c>10.0.0.2:8301 and 10.0.0.4:8301</c>.</summary>
+    public string Addresses { get; init; } = "";
 }
 
 /// <summary>A port of another member that did not answer.</summary>

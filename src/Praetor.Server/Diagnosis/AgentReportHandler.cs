@@ -1,4 +1,5 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Consensus.Driver;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Diagnosis;
@@ -11,7 +12,7 @@ using Praetor.State;
 namespace Praetor.Server.Diagnosis;
 
 /// <summary><c>Praetor.AgentReport</c>: this server's part of <c>praetor status</c>. It needs no leader.</summary>
-internal sealed class AgentReportHandler(StateStore store, ServerSettings settings, ServerSeams seams)
+internal sealed class AgentReportHandler(StateStore store, RaftNode raft, ServerSettings settings, ServerSeams seams)
 {
     public void AddTo(MethodTable table) => table.Add(StatusMethods.AgentReport, AnsweredBy.AnyServer, ReportAsync);
 
@@ -43,6 +44,7 @@ internal sealed class AgentReportHandler(StateStore store, ServerSettings settin
                     Nanoseconds = 0,
                 },
             BackupInterval = GoDuration.From(settings.Backups?.Interval ?? backup?.Interval ?? TimeSpan.Zero),
+            ContradictedIndex = raft.View.ContradictedIndex.Value,
         };
     }
 }

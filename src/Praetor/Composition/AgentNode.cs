@@ -321,7 +321,10 @@ internal sealed partial class AgentNode : IAsyncDisposable
             pools.Lan,
             () => MachineFacts.Read(_agent?.Config ?? _config, certificates.Current, IsGossipEncrypted),
             TimeProvider.System
-        );
+        )
+        {
+            Wan = pools.Wan,
+        };
 
     private ProcessView View(LocalAgent agent, IAgentRole role, OwnReport report) =>
         new(

@@ -65,6 +65,37 @@ public sealed class ClusterFindingsTests
         );
 
     [Fact]
+    public void Two_histories_are_reported_before_the_findings_that_they_cause()
+    {
+        var status = Cluster(
+            3,
+            static (it, place) =>
+                it with
+                {
+                    Leader = false,
+                    Report = new() { ContradictedIndex = place == 1 ? 22UL : 0 },
+                }
+        );
+
+        Assert.Equal("critical split-brain, critical no-leader", KindsOf(status));
+    }
+
+    [Fact]
+    public void Copy_of_a_server_is_reported_once_although_all_servers_see_it()
+    {
+        var status = Cluster(
+            3,
+            static (it, _) =>
+                it with
+                {
+                    Report = new() { CopiedServers = [new() { Node = "s1", Addresses = "a and b" }] },
+                }
+        );
+
+        Assert.Equal("critical split-brain", KindsOf(status));
+    }
+
+    [Fact]
     public void Asking_agent_is_named_if_all_other_clocks_agree()
     {
         var status = Cluster(
