@@ -126,9 +126,11 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
             throw new IOException("too many connections of agents without a certificate at once");
         }
 
+        var overdue = "its TLS handshake did not finish within limits.rpc_handshake_timeout";
         try
         {
             await using var secured = await AcceptAsync(accept, isVerified: false, socket, client, stopping);
+            overdue = "its request did not arrive within limits.rpc_handshake_timeout";
             using var deadline = HandshakeDeadline(stopping);
             var calls = new CallServer(
                 options.LinkFor(client),
@@ -137,9 +139,18 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
                 _metrics.Answered
             )
             {
-                FirstCallArrived = () => deadline.Restart(CallLimits.FirstAnswerTimeMax),
+                FirstCallArrived = () =>
+                {
+                    overdue = "the agent disconnected or the request timed out before the response was ready";
+                    deadline.Restart(CallLimits.FirstAnswerTimeMax);
+                },
             };
             await calls.ServeAsync(secured, deadline.Token);
+        }
+        catch (OperationCanceledException) when (!stopping.IsCancellationRequested)
+        {
+            // The client only sees a closed connection, so the reason must be in this server's log.
+            throw new IOException($"closed the connection of an agent without a certificate: {overdue}");
         }
         finally
         {

@@ -1,6 +1,7 @@
 using System.Net;
 using Praetor.Cli.Running;
 using Praetor.Configuration;
+using Praetor.Foundation.Loops;
 using Praetor.Model.Machines;
 using Praetor.Model.Rpc;
 
@@ -9,6 +10,10 @@ namespace Praetor.Machines;
 /// <summary>Makes this machine an agent of the cluster that a join token names: <c>machine join</c>, for which <c>join TOKEN</c> is short.</summary>
 internal sealed class MachineJoinCommand : SetUpCommand
 {
+    // `init` prints the join tokens before its agent has started and has elected itself.
+    private static readonly TimeSpan RetryTimeMax = TimeSpan.FromMinutes(1);
+    private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(4));
+
     protected override string Usage => "consul machine join [options] TOKEN [ADDRESS...]";
 
     protected override string Description =>
@@ -38,29 +43,72 @@ internal sealed class MachineJoinCommand : SetUpCommand
             .Select(it => AddressOf(it, present.Ports.Server))
             .ToList();
         await files.RehearseAsync(token, present.Node.Domain);
-        foreach (var address in servers)
-        {
-            if (
-                (await new PinnedServer(token, address).JoinAsync(files.Node, cancellationToken)).TryGet(
-                    out var answer,
-                    out var error
-                )
-            )
+        var (admission, authorities) = await AskServersAsync(
+            servers,
+            address => new PinnedServer(token, address).JoinAsync(files.Node, cancellationToken),
+            line =>
             {
-                await files.WriteAsync(answer.Admission, answer.Authorities);
-                context.Output.WriteLine(
-                    $"{files.Node} is a {MachineTokens.RoleOf(token.IsForServers)} of {token.Datacenter}. Its configuration is in {files.ConfigFolder}."
-                );
-                return;
+                context.Error.WriteLine(line);
+                context.Error.Flush();
+            },
+            context.Clock,
+            cancellationToken
+        );
+        await files.WriteAsync(admission, authorities);
+        context.Output.WriteLine(
+            $"{files.Node} is a {MachineTokens.RoleOf(token.IsForServers)} of {token.Datacenter}. Its configuration is in {files.ConfigFolder}."
+        );
+    }
+
+    /// <summary>Asks the servers in turn until one admits this node. Repeats that while every server is unreachable or has no leader.</summary>
+    /// <param name="servers">Their addresses.</param>
+    /// <param name="ask">Asks one server.</param>
+    /// <param name="report">Gets each different line for the user once.</param>
+    /// <param name="time">The clock.</param>
+    /// <param name="cancellationToken">Ends the pause between two attempts.</param>
+    /// <exception cref="CommandException">No server has admitted this node.</exception>
+    internal static async Task<T> AskServersAsync<T>(
+        IReadOnlyList<IPEndPoint> servers,
+        Func<IPEndPoint, Task<RpcResult<T>>> ask,
+        Action<string> report,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
+    {
+        var began = time.GetTimestamp();
+        var reported = new HashSet<string>(StringComparer.Ordinal);
+        for (var failures = 1; ; failures++)
+        {
+            var isRejected = false;
+            foreach (var address in servers)
+            {
+                if ((await ask(address)).TryGet(out var answer, out var error))
+                {
+                    return answer;
+                }
+
+                isRejected |= error.Kind is not (RpcErrorKind.Unavailable or RpcErrorKind.NoLeader);
+                // The text may be an attacker's, and must not control the terminal.
+                var reason = string.Concat(error.Text.Where(static letter => !char.IsControl(letter)));
+                ReportOnce(error.Kind == RpcErrorKind.Unavailable ? reason : $"{address}: {reason}");
             }
 
-            // The text may be a stranger's, and must not control the terminal.
-            var reason = string.Concat(error.Text.Where(static letter => !char.IsControl(letter)));
-            context.Error.WriteLine(error.Kind == RpcErrorKind.Unavailable ? reason : $"{address}: {reason}");
-            context.Error.Flush();
+            if (isRejected || time.GetElapsedTime(began) >= RetryTimeMax)
+            {
+                throw new CommandException("No server has admitted this machine.");
+            }
+
+            ReportOnce("No server is ready. Retrying for up to a minute.");
+            await Task.Delay(Retries.After(failures), time, cancellationToken);
         }
 
-        throw new CommandException("No server has admitted this machine.");
+        void ReportOnce(string line)
+        {
+            if (reported.Add(line))
+            {
+                report(line);
+            }
+        }
     }
 
     private static IPEndPoint AddressOf(string text, int port) =>

@@ -15,6 +15,9 @@ namespace Praetor.Machines;
 /// <summary>Asks one server to admit this machine. The token's secret is sent only to a server of the authorities that the token pins.</summary>
 internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
 {
+    // Why this side has rejected the server in a TLS handshake. The link reports that as an unreachable server, which the caller would retry.
+    private RpcError? _rejection;
+
     public async Task<RpcResult<(Admission Admission, string Authorities)>> JoinAsync(
         string node,
         CancellationToken cancellationToken
@@ -39,7 +42,9 @@ internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
             IsServer = token.IsForServers,
         };
         var answer = await LinkWith(trust).CallAsync(MachineMethods.Join, request, cancellationToken);
-        return answer.TryGet(out var admission, out error) ? RpcResult.Of((admission, offered.Pem)) : error;
+        return answer.TryGet(out var admission, out error)
+            ? RpcResult.Of((admission, offered.Pem))
+            : _rejection ?? error;
     }
 
     private FirstCallLink LinkWith(CertificateTrust? trust)
@@ -57,7 +62,7 @@ internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
         );
     }
 
-    private static async ValueTask<SslStream> ConnectAsync(
+    private async ValueTask<SslStream> ConnectAsync(
         Stream connection,
         SslClientAuthenticationOptions options,
         CancellationToken cancellationToken
@@ -72,7 +77,8 @@ internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
         catch (AuthenticationException refused)
         {
             await tls.DisposeAsync();
-            throw new IOException($"TLS handshake failed: {refused.Message}", refused);
+            _rejection = RpcError.Invalid($"TLS handshake failed: {refused.Message}");
+            throw new IOException(_rejection.Text, refused);
         }
     }
 }

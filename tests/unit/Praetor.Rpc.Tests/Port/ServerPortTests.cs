@@ -35,26 +35,29 @@ public sealed class ServerPortTests : IServerLink
             Raft = static (_, _) => Task.CompletedTask,
             Tls = () => new PortTls { AcceptInsecure = AcceptAsync },
         };
-        using var port = new ServerPort(options, clock, NullLogger<ServerPort>.Instance);
+        using var log = new LogRecorder();
+        using var port = new ServerPort(options, clock, log.CreateLogger<ServerPort>());
         using var stop = new CancellationTokenSource();
         port.Bind();
         var running = port.RunAsync(stop.Token);
         await using var client = await ConnectAsync(options.Address, certificate);
         await accepted.Task;
 
-        // The test cannot see when the server sets its timer, so it moves the clock until the read ends.
+        // The test cannot see when the server sets its timer, so it moves the clock until the read ends and the reason is logged.
         using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(30));
         var reading = client.ReadAsync(new byte[1], timeout.Token).AsTask();
-        while (!reading.IsCompleted)
+        while (!(reading.IsCompleted && log.Lines.Count > 0) && !timeout.IsCancellationRequested)
         {
             clock.Advance(options.HandshakeTimeout);
-            await Task.WhenAny(reading, Task.Delay(10));
+            await Task.Delay(10);
         }
 
         await stop.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
         Assert.False(reading.IsCanceled, "The server did not close the connection.");
         Assert.Equal(0, await reading);
+        // Bug: `join` failed with "the server closed the connection", and the server's log had no reason.
+        Assert.Contains("limits.rpc_handshake_timeout", Assert.Single(log.Lines).Text, StringComparison.Ordinal);
 
         async ValueTask<SslStream> AcceptAsync(Stream connection, CancellationToken cancellationToken)
         {

@@ -110,6 +110,8 @@ public sealed class PinnedServerTests : IDisposable
         // The only request is the one for the CA bundle, which has neither the secret nor the node name.
         Assert.Equal([("", "")], server.Requests);
         Assert.Contains(reason, result.Error?.Text, StringComparison.Ordinal);
+        // `join` does not retry an error of this kind.
+        Assert.Equal(RpcErrorKind.Invalid, result.Error?.Kind);
     }
 
     private async Task<RpcResult<(Admission Admission, string Authorities)>> JoinAsync(RecordingServer server)
