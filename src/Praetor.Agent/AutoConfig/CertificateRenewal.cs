@@ -41,10 +41,7 @@ internal sealed partial class CertificateRenewal(
 
     /// <summary>Runs until stopping. The enrollment must have a certificate.</summary>
     public Task RunAsync(CancellationToken stopping) =>
-        new QueryFollower(Retries, seams.Jitter, seams.Time) { RestartsAfterError = true }.RunAsync(
-            RoundAsync,
-            stopping
-        );
+        new QueryFollower(Retries, seams.Jitter, seams.Time).RunAsync(RoundAsync, stopping);
 
     private async ValueTask<RpcResult<ulong>> RoundAsync(ulong index, CancellationToken stopping)
     {
@@ -89,7 +86,7 @@ internal sealed partial class CertificateRenewal(
         }
 
         LogNotRenewed(_logger, Leaf.Certificate.ValidBefore, fault.Text);
-        _leaf = _source.AfterFailure(Leaf, fault);
+        _leaf = _source.AfterFailure(Leaf, roots, fault);
         return fault;
     }
 
@@ -138,7 +135,11 @@ internal sealed partial class CertificateRenewal(
             ValidAfter = GoTime.From(facts.Terms.NotBefore),
             ValidBefore = GoTime.From(facts.Terms.NotAfter),
         };
-        return _source.LeafOf(certificate, new KnownRoots(0, "", facts.AuthorityKeyId, default));
+        var roots = new KnownRoots(0, "", facts.AuthorityKeyId, default)
+        {
+            ActiveRootId = enrollment.Answer.CARoots?.ActiveRootID ?? "",
+        };
+        return _source.LeafOf(certificate, roots);
     }
 
     [LoggerMessage(
