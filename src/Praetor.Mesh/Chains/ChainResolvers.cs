@@ -1,5 +1,6 @@
 using Praetor.Foundation.Text;
 using Praetor.Model.Chains;
+using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
 
 namespace Praetor.Mesh.Chains;
@@ -158,6 +159,12 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
             {
                 // The target is left out, but its ID was made. Resolve counts those of the others.
                 compilation.Count(own.Length);
+            }
+            else if (other.Peer.Length > 0 && other.Service != name.Service)
+            {
+                // The local config entries with that name describe an unrelated service.
+                compilation.Count(other.Id.Length);
+                ids.Add(targets.Add(other, ServiceResolver.Empty, ServiceDefaults.Empty).ID);
             }
             else
             {

@@ -18,17 +18,21 @@ internal sealed class ChainTargets(Compilation compilation, string trustDomain)
     public ChainOverrides Applied { get; private set; } = ChainOverrides.Empty;
 
     /// <summary>Adds a target that no redirect or default subset changes any more, unless the chain has it.</summary>
-    public ChainTarget Add(TargetName name, ServiceResolver resolver)
+    public ChainTarget Add(TargetName name, ServiceResolver resolver) =>
+        Add(name, resolver, compilation.Entries.DefaultsOf(name.Service) ?? ServiceDefaults.Empty);
+
+    /// <summary>Adds a target with the given <c>service-defaults</c> instead of the stored ones.</summary>
+    public ChainTarget Add(TargetName name, ServiceResolver resolver, ServiceDefaults service)
     {
         if (!All.TryGetValue(name.Id, out var target))
         {
-            All[name.Id] = target = compilation.Counted(Describe(name, resolver));
+            All[name.Id] = target = compilation.Counted(Describe(name, resolver, service));
         }
 
         return target;
     }
 
-    private ChainTarget Describe(TargetName name, ServiceResolver resolver)
+    private ChainTarget Describe(TargetName name, ServiceResolver resolver, ServiceDefaults service)
     {
         var sni = name.SniIn(trustDomain);
         var target = new ChainTarget
@@ -46,7 +50,6 @@ internal sealed class ChainTargets(Compilation compilation, string trustDomain)
             Name = sni,
             PrioritizeByLocality = resolver.PrioritizeByLocality ?? compilation.Entries.Proxies.PrioritizeByLocality,
         };
-        var service = compilation.Entries.DefaultsOf(name.Service) ?? ServiceDefaults.Empty;
         if (service.ExternalSni.Length > 0)
         {
             CheckExternal(name.Service, resolver);

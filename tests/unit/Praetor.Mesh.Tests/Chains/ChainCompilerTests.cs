@@ -1,4 +1,5 @@
 using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
 using Praetor.Mesh.Chains;
 using Praetor.Model.Chains;
 using Praetor.Model.ConfigEntries;
@@ -40,6 +41,31 @@ public sealed class ChainCompilerTests
         );
         Assert.DoesNotContain("splitter:s1.default.default", chain.Nodes?.Keys ?? []);
     }
+
+    [Theory]
+    [InlineData("service-resolver", "'Redirect':{'Service':'attic'}")]
+    [InlineData("service-resolver", "'DefaultSubset':'a','Subsets':{'a':{'OnlyPassing':true}},'ConnectTimeout':'9s'")]
+    [InlineData("service-defaults", "'MeshGateway':{'Mode':'local'}")]
+    [InlineData("service-defaults", "'ExternalSNI':'archive.example'")]
+    public void Failover_to_another_service_at_a_peer_ignores_local_entries_with_that_name(string kind, string fields)
+    {
+        var resolver = Entry(
+            "service-resolver",
+            "s0",
+            "'Failover':{'*':{'Targets':[{'Service':'archive','Peer':'east'}]}}"
+        );
+
+        var chain = Compile(Request, resolver, Entry(kind, "archive", fields));
+
+        Assert.Equal(WireRecords.Encode(Compile(Request, resolver)), WireRecords.Encode(chain));
+    }
+
+    [Fact]
+    public void Chain_for_a_proxy_keeps_the_requested_spelling_behind_a_router() =>
+        Assert.Equal(
+            ["s0.default.default.dc1"],
+            Compile(Request, AllHttp, Entry("service-router", "S0")).Targets?.Keys
+        );
 
     [Fact]
     public void Failover_follows_redirects_and_default_subsets_but_no_further_failover()
