@@ -17,9 +17,11 @@ public sealed class ChainCompiler
     private readonly ChainTargets _targets;
     private readonly ChainResolvers _resolvers;
     private readonly ChainSplitters _splitters;
+    private readonly bool _isCheck;
 
-    private ChainCompiler(EntrySet entries, DiscoveryChainRequest request, string trustDomain)
+    private ChainCompiler(EntrySet entries, DiscoveryChainRequest request, string trustDomain, bool isCheck)
     {
+        _isCheck = isCheck;
         _compilation = new Compilation(entries, request);
         _targets = new ChainTargets(_compilation, trustDomain);
         _resolvers = new ChainResolvers(_compilation, _targets);
@@ -46,7 +48,7 @@ public sealed class ChainCompiler
         [NotNullWhen(false)] out string? fault
     )
     {
-        (chain, var compilation) = Run(entries, request, trustDomain);
+        (chain, var compilation) = Run(entries, request, trustDomain, isCheck: false);
         fault = compilation.Fault;
         return chain is not null;
     }
@@ -55,10 +57,11 @@ public sealed class ChainCompiler
     internal static (DiscoveryChain? Chain, Compilation Compilation) Run(
         EntrySet entries,
         DiscoveryChainRequest request,
-        string trustDomain
+        string trustDomain,
+        bool isCheck
     )
     {
-        var compiler = new ChainCompiler(entries, request, trustDomain);
+        var compiler = new ChainCompiler(entries, request, trustDomain, isCheck);
         return (compiler.Compile(), compiler._compilation);
     }
 
@@ -102,12 +105,16 @@ public sealed class ChainCompiler
     private ChainNode NodeOf(ServiceRouter router)
     {
         _compilation.Meet(Own.Service);
+
+        // Consul's checks continue with the router's spelling of the name, which decides whether they see a proposed config entry.
+        // A chain for a proxy keeps the requested spelling, because the proxy compares that name with the certificate of the upstream.
+        var own = _isCheck ? Own with { Service = router.Name } : Own;
         var last = new ServiceRoute
         {
             Match = new() { Http = new() { PathPrefix = "/" } },
             Destination = new()
             {
-                Service = Own.Service,
+                Service = own.Service,
                 Namespace = Own.Namespace,
                 Partition = Own.Partition,
             },
@@ -116,11 +123,17 @@ public sealed class ChainCompiler
         {
             Type = "router",
             Name = $"{Own.Service}.{Own.Namespace}.{Own.Partition}",
-            Routes = [.. (router.Routes ?? []).Append(last).TakeWhile(_ => !_compilation.HasFailed).Select(Follow)],
+            Routes =
+            [
+                .. (router.Routes ?? [])
+                    .Append(last)
+                    .TakeWhile(_ => !_compilation.HasFailed)
+                    .Select(route => Follow(route, own)),
+            ],
         };
     }
 
-    private ChainRoute Follow(ServiceRoute route)
+    private ChainRoute Follow(ServiceRoute route, TargetName own)
     {
         var destination = route.Destination ?? ServiceRouteDestination.Empty;
         var change = new FailoverTarget
@@ -131,7 +144,7 @@ public sealed class ChainCompiler
             Partition = destination.Partition,
         };
         return _compilation.Counted(
-            new ChainRoute { Definition = route, NextNode = _splitters.Add(Own.With(change, Own.Datacenter)) }
+            new ChainRoute { Definition = route, NextNode = _splitters.Add(own.With(change, own.Datacenter)) }
         );
     }
 

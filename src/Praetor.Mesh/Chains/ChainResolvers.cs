@@ -19,7 +19,7 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
     public string Add(TargetName asked)
     {
         var (name, resolver, group) = Resolve(asked, group: "");
-        var key = $"resolver:{name.Id}";
+        var key = KeyOf(name);
         if (!compilation.Nodes.ContainsKey(key))
         {
             var target = targets.Add(name, resolver);
@@ -45,6 +45,8 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
         return key;
     }
 
+    private static string KeyOf(TargetName name) => $"resolver:{name.Id}";
+
     /// <summary>Applies the entry of the target's service until the target stays the same. Returns the last target and its entry.</summary>
     /// <param name="name">The first target.</param>
     /// <param name="group">
@@ -65,6 +67,13 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
 
             path.Add(name.Id);
             compilation.Count(StepBytes + path[^1].Length);
+
+            // The ID of a target at a peer has no subset. As in Consul, an existing node is used again whether or not the subset exists.
+            if (name.Peer.Length > 0 && compilation.Nodes.ContainsKey(KeyOf(name)))
+            {
+                return (name, resolver, group);
+            }
+
             if (!seen.Add(name))
             {
                 compilation.Fail($"detected circular resolver redirect: [{string.Join(" -> ", path)}]");

@@ -16,11 +16,7 @@ public static class Protocols
     /// </summary>
     public static string Of(EntrySet entries, string service)
     {
-        var protocol = entries.DefaultsOf(service)?.Protocol ?? OfAllProxies(entries);
+        var protocol = entries.DefaultsOf(service)?.Protocol ?? entries.Proxies.Protocol;
         return protocol.Length > 0 ? NameCase.Lower(protocol) : Tcp;
     }
-
-    /// <summary>An entry from the snapshot of an older Consul has the protocol in its free configuration only.</summary>
-    private static string OfAllProxies(EntrySet entries) =>
-        entries.Proxies is { Protocol.Length: > 0 } proxies ? proxies.Protocol : entries.Proxies.Normalize().Protocol;
 }

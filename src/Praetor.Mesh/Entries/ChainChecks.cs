@@ -13,11 +13,20 @@ namespace Praetor.Mesh.Entries;
 /// <param name="before">The entries without the change.</param>
 /// <param name="changed">The entry that is written or deleted.</param>
 /// <param name="isDeleted">Which of the two.</param>
-internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isDeleted)
+/// <param name="limits">
+/// The default while the log is applied. The checks then see the change only under its exact name, as Consul's checks do. A leader that checks
+/// limits before it proposes the change sees it under every spelling, so that another spelling cannot be used to break a chain.
+/// </param>
+internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isDeleted, ChainLimits limits)
 {
     private const string Wildcard = "*";
 
-    private readonly EntrySet _after = before.With(changed.Kind, changed.Name, isDeleted ? null : changed);
+    private readonly EntrySet _after = before.With(
+        changed.Kind,
+        changed.Name,
+        isDeleted ? null : changed,
+        needsExactName: limits == default
+    );
 
     // Of the chains that were compiled, what gateways and intentions depend on.
     private readonly Dictionary<string, (string Protocol, bool IsRouted)> _compiled = new(StringComparer.Ordinal);

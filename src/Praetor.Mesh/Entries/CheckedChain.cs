@@ -96,7 +96,12 @@ internal sealed class CheckedChain
     }
 
     public static (DiscoveryChain? Chain, Compilation Compilation) Compile(EntrySet entries, string service) =>
-        ChainCompiler.Run(entries, new() { Name = service, EvaluateInDatacenter = Datacenter }, trustDomain: "");
+        ChainCompiler.Run(
+            entries,
+            new() { Name = service, EvaluateInDatacenter = Datacenter },
+            trustDomain: "",
+            isCheck: true
+        );
 
     /// <summary>Whether the compiler has looked for the entry of this kind and name.</summary>
     public bool DependsOn(ConfigEntry entry) =>

@@ -17,7 +17,7 @@ public static class EntryChecks
             FaultOfKind(entries, entry)
             ?? SamenessChecks.FaultOfWrite(entries, entry)
             ?? limits.FaultOf(entries, entry, isDeleted: false)
-            ?? new ChainChecks(entries, entry, isDeleted: false).Fault()
+            ?? new ChainChecks(entries, entry, isDeleted: false, limits).Fault()
         );
 
     /// <summary>Why a stored entry cannot be deleted from a set, in Consul's words; null if it can.</summary>
@@ -30,7 +30,7 @@ public static class EntryChecks
                     : null
             )
             ?? limits.FaultOf(entries, stored, isDeleted: true)
-            ?? new ChainChecks(entries, stored, isDeleted: true).Fault()
+            ?? new ChainChecks(entries, stored, isDeleted: true, limits).Fault()
         );
 
     /// <summary>The services whose chains stop a server of Consul 1.16 that compiles them.</summary>

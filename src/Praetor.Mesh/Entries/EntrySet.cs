@@ -43,9 +43,16 @@ public sealed class EntrySet(Func<string, string, ConfigEntry?> find, Func<strin
     public SamenessGroup? GroupOf(string name) => find(ConfigEntryKinds.SamenessGroup, name)?.As<SamenessGroup>();
 
     /// <summary>The set in which an entry is written, or deleted if it is null. This set stays as it is.</summary>
-    internal EntrySet With(string changedKind, string changedName, ConfigEntry? written) =>
+    /// <param name="changedKind">The kind of the config entry that changes.</param>
+    /// <param name="changedName">The name of that config entry.</param>
+    /// <param name="written">The new config entry, or null for a deletion.</param>
+    /// <param name="needsExactName">Whether a lookup with another spelling of the name misses the change, and finds the stored config entry.</param>
+    internal EntrySet With(string changedKind, string changedName, ConfigEntry? written, bool needsExactName = false) =>
         new(
-            (kind, name) => kind == changedKind && NameCase.Same(name, changedName) ? written : find(kind, name),
+            (kind, name) =>
+                kind == changedKind && (needsExactName ? name == changedName : NameCase.Same(name, changedName))
+                    ? written
+                    : find(kind, name),
             kind =>
                 kind == changedKind
                     ? list(kind)

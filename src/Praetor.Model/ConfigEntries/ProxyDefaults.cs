@@ -58,7 +58,7 @@ public sealed partial record ProxyDefaults : ConfigEntryRecord, IConfigEntryReco
         {
             Kind = ConfigEntryKinds.ProxyDefaults,
             Name = Name.Length == 0 ? Global : Name,
-            Protocol = Config?.GetValueOrDefault("protocol") as string ?? "",
+            Protocol = ProxyProtocol.TextOf(ProxySettings.Find(Config, "protocol")),
         };
 
     /// <inheritdoc/>

@@ -1,10 +1,17 @@
+using System.Text;
 using Praetor.Model.Proxies;
 
 namespace Praetor.Model.ConfigEntries;
 
-/// <summary>Writes typed fields into the free-form settings of a proxy, under the names that its generator knows. Empty ones are left out.</summary>
+/// <summary>Reads the free-form settings of a proxy, and writes typed fields into them. Empty fields are not written.</summary>
 public static class ProxySettings
 {
+    /// <summary>The value of a key, or null. As in Consul, the key may be written in any case, and the exact spelling takes precedence.</summary>
+    public static object? Find(IReadOnlyDictionary<string, object?>? config, string key) =>
+        config is null || config.ContainsKey(key)
+            ? config?[key]
+            : config.FirstOrDefault(it => Ascii.EqualsIgnoreCase(it.Key, key)).Value;
+
     extension(SortedList<string, object?> config)
     {
         public void SetAny(string name, string value)

@@ -150,7 +150,8 @@ internal sealed class ConfigEntryHandlers(
         }
 
         // No other field of the caller reaches the log: Consul's servers might not be able to decode it.
-        var named = ConfigEntry.ForDeletion(request.Entry.Kind, request.Entry.Name, request.Entry.ModifyIndex);
+        // The name has its stored spelling, because the checks between config entries would miss the deletion under another spelling.
+        var named = ConfigEntry.ForDeletion(request.Entry.Kind, stored.Name, request.Entry.ModifyIndex);
         var op = request.Op == ConfigEntryOp.DeleteCas ? ConfigEntryOp.DeleteCas : ConfigEntryOp.Delete;
         var result = await ProposeAsync(request with { Entry = named, Op = op });
         return result.TryGet(out var held, out var error) ? new ConfigEntryDeleteResponse { Deleted = held } : error;

@@ -25,7 +25,7 @@ internal static class EntryDifference
         }
 
         var present = local.ToDictionary(KeyOf);
-        foreach (var entry in primary.Where(entry => kinds.Contains(entry.Kind)))
+        foreach (var entry in primary.Where(entry => kinds.Contains(entry.Kind)).Select(ProxyProtocol.Filled))
         {
             if (!present.TryGetValue(KeyOf(entry), out var known) || HashOf(known) != HashOf(entry))
             {

@@ -23,12 +23,13 @@ public sealed partial class StateTransaction
             );
         }
 
+        var logged = entry;
         if (entry.Kind == ConfigEntryKinds.ProxyDefaults && !ProxyProtocol.TryCopy(entry, out entry, out var fault))
         {
             return WriteOutcome.Refused(fault);
         }
 
-        if (EntryChecks.FaultOfWrite(Entries, entry) is { } conflict)
+        if (EntryChecks.FaultOfWrite(Entries, ProxyProtocol.AsChecked(logged)) is { } conflict)
         {
             return WriteOutcome.Refused(conflict);
         }
@@ -57,7 +58,9 @@ public sealed partial class StateTransaction
             return WriteOutcome.Done;
         }
 
-        if (EntryChecks.FaultOfDeletion(Entries, stored) is { } conflict)
+        // The checks depend on the spelling in the log, as they do for a write.
+        var named = ConfigEntry.ForDeletion(kind, name, stored.ModifyIndex);
+        if (EntryChecks.FaultOfDeletion(Entries, named) is { } conflict)
         {
             return WriteOutcome.Refused(conflict);
         }

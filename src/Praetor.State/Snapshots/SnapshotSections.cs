@@ -58,7 +58,7 @@ internal static class SnapshotSections
             MessageType.ConfigEntry,
             Schema.ConfigEntries,
             static (entry, output) => WireRecords.Encode(new ConfigEntryRequest(entry), output),
-            static value => WireRecords.Decode<ConfigEntryRequest>(value).Entry
+            static value => ProxyProtocol.Filled(WireRecords.Decode<ConfigEntryRequest>(value).Entry)
         ),
         new TableSection<StoredRecord<FederationState>>(
             MessageType.FederationState,

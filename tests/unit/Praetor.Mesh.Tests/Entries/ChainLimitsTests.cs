@@ -15,6 +15,23 @@ public sealed class ChainLimitsTests
         $"'LoadBalancer':{{'Policy':'maglev','HashPolicies':[{{'Field':'header','FieldValue':'{new string('x', 400_000)}'}}]}}"
     );
 
+    [Fact]
+    public void Leader_with_limits_sees_a_proposed_entry_under_every_spelling()
+    {
+        var stored = SetOf(
+            AllHttp,
+            Entry("service-defaults", "db", "'Protocol':'tcp'"),
+            Entry("service-router", "Web")
+        );
+        var splitter = Entry("service-splitter", "web", "'Splits':[{'Weight':100,'Service':'db'}]");
+
+        Assert.Contains(
+            "inconsistent protocols",
+            EntryChecks.FaultOfWrite(stored, splitter, Bounded),
+            StringComparison.Ordinal
+        );
+    }
+
     /// <summary>Bug: only the result of a merge counted, so 50 KB of entries took every server seconds at each write.</summary>
     [Fact]
     public void Headers_that_a_merge_drops_count_for_the_size_of_a_chain()

@@ -21,7 +21,7 @@ public sealed class EntryChecksTests
         Assert.Null(EntryChecks.FaultOfWrite(entries, Entry("service-defaults", "back", "'Protocol':'grpc'")));
         Assert.Equal(
             "discovery chain \"mid\" uses a protocol \"tcp\" that does not permit advanced routing or splitting behavior",
-            EntryChecks.FaultOfWrite(entries, Entry("service-defaults", "BACK", "'Protocol':'tcp'"))
+            EntryChecks.FaultOfWrite(entries, Entry("service-defaults", "back", "'Protocol':'tcp'"))
         );
         Assert.NotNull(EntryChecks.FaultOfDeletion(entries, AllHttp));
     }

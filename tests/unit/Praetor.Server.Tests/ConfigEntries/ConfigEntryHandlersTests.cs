@@ -113,6 +113,20 @@ public sealed class ConfigEntryHandlersTests
     }
 
     [Fact]
+    public async Task Deletion_under_another_spelling_is_checked_against_other_entries()
+    {
+        await using var server = await RunningServer.StartAsync();
+        await server.WriteAsync("service-defaults", "web", "'Protocol':'http'");
+        await server.WriteAsync("service-defaults", "db", "'Protocol':'http'");
+        await server.WriteAsync("service-router", "web", "'Routes':[{'Destination':{'Service':'db'}}]");
+
+        var deletion = Write("""{"Kind":"service-defaults","Name":"DB"}""", ConfigEntryOp.Delete);
+        var result = await server.TryAsync(ConfigEntryMethods.Delete, deletion);
+
+        Assert.Contains("inconsistent protocols", result.Error?.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Protocol_given_as_a_map_is_refused()
     {
         await using var server = await RunningServer.StartAsync();

@@ -43,6 +43,21 @@ public sealed class EntryDifferenceTests
         );
     }
 
+    /// <summary>Consul 1.16 servers in this datacenter would otherwise check the config entry as if its protocol were TCP.</summary>
+    [Fact]
+    public void Proxy_defaults_of_an_older_primary_datacenter_are_logged_with_the_protocol_field()
+    {
+        var config = EncodedRecord.Empty.With("protocol"u8, "http");
+        var entry = new ConfigEntry(
+            ConfigEntryKinds.ProxyDefaults,
+            EncodedRecord.Empty.With("Name"u8, "global").WithEncoded("Config"u8, config.Encoded)
+        );
+
+        var change = Assert.Single(EntryDifference.Between([], [entry], [entry.Kind]));
+
+        Assert.Equal("http", change.Entry.Content.Text("Protocol"u8));
+    }
+
     private static ConfigEntry Entry(string name, ulong hash) =>
         new(Kind, EncodedRecord.Empty.With("Name"u8, name).With("Hash"u8, hash).WithIndexes(0, 0));
 }

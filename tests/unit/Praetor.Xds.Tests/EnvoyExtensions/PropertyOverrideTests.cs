@@ -108,7 +108,10 @@ public sealed class PropertyOverrideTests
     {
         var proxy = With(
             [Patch(Outbound + ",'Services':[{'Name':'a'}]", "/respect_dns_ttl", "true")],
-            ConfigEntry.Of(ConfigEntryKinds.ProxyDefaults, Json<ProxyDefaults>($"{{'Name':'global',{Http}}}")),
+            ConfigEntry.Of(
+                ConfigEntryKinds.ProxyDefaults,
+                Json<ProxyDefaults>($"{{'Name':'global',{Http}}}").Normalize()
+            ),
             ConfigEntry.Of(
                 ConfigEntryKinds.ServiceSplitter,
                 Json<ServiceSplitter>("{'Name':'a','Splits':[{'Service':'b','Weight':50},{'Service':'c','Weight':50}]}")

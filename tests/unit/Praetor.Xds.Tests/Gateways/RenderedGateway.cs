@@ -35,7 +35,9 @@ internal sealed class RenderedGateway(FactState state)
 
     /// <summary>Makes all services speak HTTP.</summary>
     public static ConfigEntry AllHttp { get; } =
-        Entry<ProxyDefaults>(ConfigEntryKinds.ProxyDefaults, "{'Name':'global','Config':{'protocol':'http'}}");
+        ProxyProtocol.Filled(
+            Entry<ProxyDefaults>(ConfigEntryKinds.ProxyDefaults, "{'Name':'global','Config':{'protocol':'http'}}")
+        );
 
     public string Notes => string.Join('\n', state.Notes);
 

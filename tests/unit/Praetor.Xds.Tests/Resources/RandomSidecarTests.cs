@@ -60,7 +60,7 @@ public sealed class RandomSidecarTests
                 ConfigEntry.Of(ConfigEntryKinds.ServiceResolver, Choose<ServiceResolver>(Resolver, random)),
                 ConfigEntry.Of(
                     ConfigEntryKinds.ProxyDefaults,
-                    Choose<ProxyDefaults>("{'Name':'global','Config':{'protocol':'http'}}", random)
+                    Choose<ProxyDefaults>("{'Name':'global','Config':{'protocol':'http'}}", random).Normalize()
                 ),
             ];
             var proxy = new ProxyResources(new ProxyRegistration(Choose<NodeService>(Registration, random)));

@@ -132,7 +132,7 @@ public sealed class ProxyRoomTests
             .. _entries,
             ConfigEntry.Of(
                 ConfigEntryKinds.ProxyDefaults,
-                Json<ProxyDefaults>("{'Name':'global','Config':{'protocol':'http'}}")
+                Json<ProxyDefaults>("{'Name':'global','Config':{'protocol':'http'}}").Normalize()
             ),
             ConfigEntry.Of(
                 ConfigEntryKinds.IngressGateway,
