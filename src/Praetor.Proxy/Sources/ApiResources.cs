@@ -10,6 +10,7 @@ using Envoy.Type.Matcher.V3;
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
 using Praetor.Mesh.Spiffe;
+using Praetor.Model.ConfigEntries;
 using Praetor.Model.Services;
 using Praetor.Proxy.Reporting;
 using Filter = Envoy.Config.Listener.V3.Filter;
@@ -270,7 +271,7 @@ internal sealed class ApiResources
             .ToDuration();
 
     private static string? Setting(IReadOnlyDictionary<string, object?>? settings, string key) =>
-        Convert.ToString(settings?.GetValueOrDefault(key), CultureInfo.InvariantCulture) is { Length: > 0 } text
+        Convert.ToString(ProxySettings.Find(settings, key), CultureInfo.InvariantCulture) is { Length: > 0 } text
             ? text
             : null;
 }

@@ -2,12 +2,13 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Praetor.Cli.Running;
+using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
 
 namespace Praetor.Cli.Connect.Proxies;
 
 /// <summary>
-/// The free-form <c>Config</c> of a proxy. Keys are compared exactly, so that no other spelling gets past the rights that some of them need. Every
+/// The free-form <c>Config</c> of a proxy. Keys may be written in any case, because <see cref="ProxyCode"/> requires permissions for every spelling. Every
 /// method throws a <see cref="CommandException"/> that names the key if the value has another form.
 /// </summary>
 internal sealed class ProxyKeys(IReadOnlyDictionary<string, object?>? config)
@@ -16,11 +17,11 @@ internal sealed class ProxyKeys(IReadOnlyDictionary<string, object?>? config)
     public const string StatsAddress = "envoy_stats_bind_addr";
 
     /// <summary>A text, or a number as text; empty if the key is not set.</summary>
-    public string Text(string key) => TextOf(key, config?.GetValueOrDefault(key));
+    public string Text(string key) => TextOf(key, ProxySettings.Find(config, key));
 
     /// <summary>A list of texts; one text counts as a list of one.</summary>
     public IReadOnlyList<string> Texts(string key) =>
-        config?.GetValueOrDefault(key) switch
+        ProxySettings.Find(config, key) switch
         {
             null or "" => [],
             IReadOnlyList<object?> items => [.. items.Select(item => TextOf(key, item))],

@@ -65,8 +65,8 @@ public sealed class EnvoyCommandTests
     }
 
     [Fact]
-    public async Task Key_in_another_case_has_no_effect() =>
-        Assert.Null((await BootstrapAsync("""{"Envoy_Tracing_JSON":"{}"}"""))["tracing"]);
+    public async Task Key_may_be_written_in_any_case() =>
+        Assert.NotNull((await BootstrapAsync("""{"Envoy_Tracing_JSON":"{}"}"""))["tracing"]);
 
     [Fact]
     public async Task Template_gets_the_parts_that_the_keys_make()
