@@ -23,10 +23,10 @@ public sealed partial class StateTransaction
     private IEnumerable<ConfigEntry> GatewaysListing(string service) =>
         EntriesOf(ConfigEntryKinds.TerminatingGateway).Where(gateway => StateView.NamesOf(gateway).Contains(service));
 
+    /// <summary>The instances that have the gateway's name. As in Consul, they may be of any kind.</summary>
     private List<(string Node, NodeService Service)> InstancesOf(ConfigEntry gateway) =>
         [
             .. from instance in StateView.ListOf(Schema.Instances.Prefix(_store, Keys.Of("", gateway.Name)))
-            where instance.Service?.Kind == ServiceKinds.TerminatingGateway
             select (instance.Node!.Name, instance.Service!), // Not null: joined from the tables.
         ];
 
@@ -49,7 +49,7 @@ public sealed partial class StateTransaction
             // As recorded: tags and metadata that were nil become empty.
             EnsureService(
                 node,
-                WithoutGatewayAddresses(service) with
+                WithGatewayAddresses(WithoutGatewayAddresses(service), listed) with
                 {
                     Tags = service.Tags ?? [],
                     Meta = service.Meta ?? WireMap<string>.Empty,
@@ -57,9 +57,10 @@ public sealed partial class StateTransaction
             );
         }
 
+        var isServed = instances.Exists(static it => it.Service.Kind == ServiceKinds.TerminatingGateway);
         foreach (var name in NamesListedBy(before).Except(listed, StringComparer.Ordinal))
         {
-            if (instances.Count == 0 && !IsInMesh("", name))
+            if (!isServed && !IsInMesh("", name))
             {
                 ReleaseVirtualIP("", name);
             }

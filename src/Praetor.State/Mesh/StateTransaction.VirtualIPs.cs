@@ -69,20 +69,32 @@ public sealed partial class StateTransaction
             return service;
         }
 
-        var addresses = new SortedDictionary<string, ServiceAddress>(StringComparer.Ordinal);
         if (new ServiceRecord(node, service).ProxiedName is { Length: > 0 } name)
         {
-            Add(VirtualAddressTag, name, service.Port);
+            return WithAddressesOf(service, [(VirtualAddressTag, name)], service.Port);
         }
-        else if (service.Kind == ServiceKinds.TerminatingGateway && IsFact(ServerFacts.GatewayVirtualIPs))
+
+        if (service.Kind != ServiceKinds.TerminatingGateway || !IsFact(ServerFacts.GatewayVirtualIPs))
         {
-            var gateway = Schema.ConfigEntries.Find(
-                _store,
-                Keys.Of(ConfigEntryKinds.TerminatingGateway, service.Service)
-            );
-            foreach (var behind in NamesListedBy(gateway))
+            return service;
+        }
+
+        var gateway = Schema.ConfigEntries.Find(_store, Keys.Of(ConfigEntryKinds.TerminatingGateway, service.Service));
+        return WithGatewayAddresses(service, NamesListedBy(gateway));
+    }
+
+    private NodeService WithGatewayAddresses(NodeService instance, List<string> listed) =>
+        WithAddressesOf(instance, listed.ConvertAll(static name => ($"{VirtualAddressTag}:{name}", name)), port: 0);
+
+    /// <summary>Sets each tagged address to the virtual address of its owner, which is the name of a service.</summary>
+    private NodeService WithAddressesOf(NodeService service, List<(string Tag, string Owner)> owners, int port)
+    {
+        var addresses = new SortedDictionary<string, ServiceAddress>(StringComparer.Ordinal);
+        foreach (var (tag, owner) in owners)
+        {
+            if (EnsureVirtualIP(service.PeerName, owner) is { } address)
             {
-                Add($"{VirtualAddressTag}:{behind}", behind, port: 0);
+                addresses[tag] = new ServiceAddress { Address = address, Port = port };
             }
         }
 
@@ -96,14 +108,6 @@ public sealed partial class StateTransaction
                         .Concat(addresses)
                 ),
             };
-
-        void Add(string tag, string owner, int port)
-        {
-            if (EnsureVirtualIP(service.PeerName, owner) is { } address)
-            {
-                addresses[tag] = new ServiceAddress { Address = address, Port = port };
-            }
-        }
     }
 
     /// <summary>An instance of a terminating gateway without the addresses of the services that its entry listed.</summary>

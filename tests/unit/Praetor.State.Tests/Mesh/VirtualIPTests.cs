@@ -79,6 +79,27 @@ public sealed class VirtualIPTests
     }
 
     [Theory]
+    [InlineData(ServiceKinds.IngressGateway)]
+    [InlineData(ServiceKinds.Typical)]
+    public void Terminating_gateway_entry_gives_its_addresses_to_instances_of_any_kind(string kind)
+    {
+        Register(
+            new()
+            {
+                ID = "edge",
+                Service = "edge",
+                Kind = kind,
+            }
+        );
+
+        SetGateway("edge", "a");
+        Assert.Equal(["consul-virtual:a"], _state.Now.FindService("n", "edge")?.TaggedAddresses?.Keys);
+
+        SetGateway("edge", "b");
+        Assert.Equal(["consul-virtual:b"], _state.Now.FindService("n", "edge")?.TaggedAddresses?.Keys);
+    }
+
+    [Theory]
     [InlineData(ConfigEntryKinds.ServiceDefaults)]
     [InlineData(ConfigEntryKinds.ServiceResolver)]
     [InlineData(ConfigEntryKinds.ServiceRouter)]
