@@ -40,6 +40,13 @@ public static class NameCase
         return true;
     }
 
+    /// <summary>
+    /// Whether two spellings of one name are also equal under Unicode's simple case folding. Only the capital I with a dot (U+0130) makes a
+    /// difference: its lower case is <c>i</c>, but it folds to no other letter.
+    /// </summary>
+    public static bool SameWhenFolded(string left, string right) =>
+        Same(left, right) && left.Zip(right).All(static it => (it.First == '\u0130') == (it.Second == '\u0130'));
+
     // Both cases of a letter have the same length in UTF-16.
     private static void WriteLower(Span<char> lower, string name)
     {

@@ -109,7 +109,8 @@ public sealed partial class StateTransaction
     private static bool IsUnchanged(Node present, Node node) =>
         present.Name == node.Name
             ? present.SameContent(node)
-            : NameCase.Same(present.Name, node.Name) && present.SameContent(node with { Name = present.Name });
+            : NameCase.SameWhenFolded(present.Name, node.Name)
+                && present.SameContent(node with { Name = present.Name });
 
     /// <summary>
     /// The living node that has the name already, if it is another. A node counts as living while its serf check says

@@ -36,6 +36,26 @@ public sealed class NodeTests
         Assert.Equal(6UL, _state.Now.NodeServices(null, "none").Index);
     }
 
+    /// <summary>As in Consul. The capital I with a dot has the key of <c>i</c>, but does not fold to it, unlike the Kelvin sign and <c>k</c>.</summary>
+    [Theory]
+    [InlineData("\u0130", "i", "i")]
+    [InlineData("i", "\u0130", "\u0130")]
+    [InlineData("I", "i", "I")]
+    [InlineData("\u212a", "k", "\u212a")]
+    public void Another_spelling_of_a_node_is_a_change_unless_it_folds_to_the_stored_one(
+        string first,
+        string second,
+        string stored
+    )
+    {
+        foreach (var name in (string[])[first, second])
+        {
+            _state.Apply(it => it.EnsureRegistration(new RegisterRequest { Node = name, Address = "10.0.0.1" }));
+        }
+
+        Assert.Equal(stored, _state.Now.Node(null, first).Value?.Name);
+    }
+
     [Fact]
     public void A_known_ID_under_another_name_renames_the_node_and_drops_what_the_old_name_had()
     {
