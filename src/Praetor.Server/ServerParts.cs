@@ -64,7 +64,10 @@ internal sealed partial class ServerParts
     public ServerParts(ServerSettings settings, RaftOptions raftOptions, ServerSeams seams, CancellationToken leaving)
     {
         (_settings, _seams, _local, _leaving) = (settings, seams, raftOptions.LocalId, leaving);
-        _directory = new ServerDirectory(seams.Lan, seams.Wan, settings.Datacenter, settings.FederatesThroughGateways);
+        _directory = new ServerDirectory(seams.Lan, seams.Wan, settings.Datacenter, settings.FederatesThroughGateways)
+        {
+            RaftPeers = RaftPeers,
+        };
         _lockDelays = new LockDelays(seams.Time);
         _catalogLimits = new CatalogLimits(_store, settings.MemoryBytes);
         _invalidations = new InvalidationLog(seams.Time, Logger<InvalidationLog>());
@@ -125,6 +128,8 @@ internal sealed partial class ServerParts
 
     public string MeshRoots() =>
         string.Join('\n', _store.View().StoredCARoots().Roots.Select(static it => it.Value.RootCert));
+
+    private ServerConfiguration RaftPeers() => Raft.View.Configuration;
 
     private RaftNode CreateRaft(RaftOptions options) =>
         new(

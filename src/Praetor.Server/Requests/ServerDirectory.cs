@@ -19,6 +19,9 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
     // Read from the members once for each list that the pool publishes: Raft asks with every message.
     private volatile OwnServers _own = new(default, []);
 
+    /// <summary>Returns the latest Raft configuration. It is a function because Raft is created after this directory.</summary>
+    public Func<ServerConfiguration> RaftPeers { get; init; } = static () => ServerConfiguration.Empty;
+
     /// <summary>The servers of this datacenter, including failed servers that were not reaped yet: those after the ones that are alive.</summary>
     public IReadOnlyList<KnownServer> Own()
     {
@@ -39,11 +42,11 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
     /// before 1.9, stop at their log entries.
     /// </summary>
     public bool HasServerWithoutFacts() =>
-        Own().Any(static known => known.Server.Version is { } version && version < ServerFacts.KnownSince);
+        LogReaders().Any(static known => known.Server.Version is { } version && version < ServerFacts.KnownSince);
 
     /// <summary>The name of a server of Consul in this datacenter, or with the flag in any; null if all are Praetor's.</summary>
     public string? ConsulServer(bool inAnyDatacenter) =>
-        Own()
+        LogReaders()
             .Concat(inAnyDatacenter ? Others() : [])
             .FirstOrDefault(static known => !known.Server.IsPraetor)
             ?.Server.Name;
@@ -103,11 +106,22 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
         return first;
     }
 
+    /// <summary>
+    /// The servers that can receive a log entry which is proposed now. A server that has left the gossip pool still runs for a while, and the
+    /// leader replicates to it until the leader has removed it from the Raft configuration.
+    /// </summary>
+    private IEnumerable<KnownServer> LogReaders()
+    {
+        var peers = RaftPeers();
+        return Own()
+            .Concat(Of(lan, hasLeft: true).Where(known => peers.Find(new ServerId(known.Server.Id)) is not null));
+    }
+
     private IEnumerable<KnownServer> Others() => wan is null ? [] : Of(wan);
 
-    private static IEnumerable<KnownServer> Of(GossipPool pool) =>
+    private static IEnumerable<KnownServer> Of(GossipPool pool, bool hasLeft = false) =>
         from member in pool.View.Members
-        where member.Status != MemberStatus.Left
+        where (member.Status == MemberStatus.Left) == hasLeft
         let server = ServerMember.Of(member.Name, member.Address, member.Tags)
         where server is not null
         select new KnownServer(server, member.Status == MemberStatus.Alive);

@@ -87,6 +87,27 @@ public sealed class ServerDirectoryTests
             Assert.Empty(directory.ServersOf("dc2"));
         });
 
+    /// <summary>Bug: the leader converted legacy intentions while it still replicated to a leaving Consul 1.7.3 server, which then panicked.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Old_server_that_has_left_the_gossip_pool_counts_while_it_is_a_Raft_peer(bool isPeer) =>
+        new PoolWorld().Run(async pools =>
+        {
+            var own = pools.Start(3, static options => AsServer(options, Release.BuildTag));
+            var old = pools.Start(1, static options => AsServer(options, "1.7.3:8b4a3d95"));
+            await old.JoinAsync(own);
+            await pools.UntilAsync("the old server has joined", () => own.Alive == 2);
+            var peers = isPeer ? new ServerConfiguration([ServerAt(old)]) : ServerConfiguration.Empty;
+            await old.Pool.LeaveAsync(CancellationToken.None);
+            await pools.UntilAsync("the old server has left", () => own.StatusOf(old) == MemberStatus.Left);
+
+            var directory = new ServerDirectory(own.Pool, wan: null, "dc1") { RaftPeers = () => peers };
+
+            Assert.Equal(isPeer, directory.HasServerWithoutFacts());
+            Assert.Equal(isPeer ? old.Name : null, directory.ConsulServer(inAnyDatacenter: false));
+        });
+
     private static RaftServer ServerAt(PoolMember member) =>
         new(new ServerId(Id), $"{member.Pool.View.Find(member.Name)?.Address}:8300", Suffrage.Voter);
 
