@@ -29,7 +29,7 @@ performance { raft_multiplier = 2, leave_drain_time = "1s" }
 autopilot { server_stabilization_time = "2s", last_contact_threshold = "10s", cleanup_dead_servers = false }
 END
 
-# run BINARY HOST
+# run BINARY HOST [FLAG...]
 run() {
   local host=$2 certificate=dc1-client role=(-retry-join=10.77.9.11 -retry-join=10.77.9.12)
   case $host in
@@ -37,7 +37,7 @@ run() {
     far) certificate=dc2-server role=(-server -bootstrap -datacenter=dc2) ;;
   esac
   ln -sfn "$1" "$work/bin/agent-$host"
-  on "$host" "agent-$host" agent "${role[@]}" -data-dir="$host" -bind="${address[$host]}" -config-file=common.hcl \
+  on "$host" "agent-$host" agent "${role[@]}" -data-dir="$host" -bind="${address[$host]}" -config-file=common.hcl "${@:3}" \
     -hcl="cert_file = \"$certificate-consul-0.pem\" key_file = \"$certificate-consul-0-key.pem\"" >>"$host.log" 2>&1 &
   started+=($!)
   echo $! >"$host.pid"
@@ -94,9 +94,10 @@ api c1 config -X PUT -d '{"Kind": "service-defaults", "Name": "web", "Protocol":
 api c1 catalog/register -X PUT -d '{"Node": "external", "Address": "10.0.0.1", "Service": {"Service": "db"}}' >/dev/null
 
 stop c2 TERM
-run "$binary" c2
+# Only the moved agent writes this node metadata. A Consul leader can write consul-version itself, before the agent has synced its service.
+run "$binary" c2 -node-meta=moved:yes
 eventually "a client agent moves with its data directory" output '"web"' api c2 agent/services
-eventually "it has written its node" output 'consul-version' api c1 catalog/node/c2
+eventually "it has synced its node and its service" output '"moved"' api c1 catalog/service/web
 stored >before.json
 everything_works "one client agent of Praetor"
 
