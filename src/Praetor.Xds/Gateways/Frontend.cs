@@ -49,7 +49,8 @@ internal sealed class Frontend(Snapshot snapshot, ProxyRegistration proxy, Func<
             return backend;
         }
 
-        var chain = new ChainQuery(service) { GatewayMode = proxy.Service.Proxy.MeshGateway.Mode };
+        // As in Consul, the gateway's own mesh gateway mode does not override the mode of the service.
+        var chain = new ChainQuery(service);
         var target = new UpstreamTarget(service)
         {
             Chain = chain,

@@ -12,7 +12,12 @@ using Praetor.Xds.Snapshots;
 namespace Praetor.Xds.Gateways;
 
 /// <summary>Puts together the resources of an ingress gateway from its entry. A service that it cannot reach is left out.</summary>
-internal sealed class IngressProxy(Snapshot snapshot, Frontend frontend, IngressGateway entry)
+internal sealed class IngressProxy(
+    Snapshot snapshot,
+    Frontend frontend,
+    IngressGateway entry,
+    ILookup<string, IngressService> listings
+)
 {
     private const string Wildcard = "*";
 
@@ -32,7 +37,7 @@ internal sealed class IngressProxy(Snapshot snapshot, Frontend frontend, Ingress
         );
         if (entry is not null)
         {
-            var ingress = new IngressProxy(snapshot, frontend, entry);
+            var ingress = new IngressProxy(snapshot, frontend, entry, listed);
             foreach (var listener in entry.Listeners ?? [])
             {
                 frontend.Listen(
@@ -166,8 +171,10 @@ internal sealed class IngressProxy(Snapshot snapshot, Frontend frontend, Ingress
     }
 
     /// <summary>The service's limits and health check win over the gateway's defaults, field by field.</summary>
-    private Backend? Reach(IngressService service)
+    private Backend? Reach(IngressService reached)
     {
+        // All listeners share the clusters of a service. A listing by name therefore takes precedence over the wildcard of any listener.
+        var service = listings[reached.Name].FirstOrDefault(reached);
         var defaults = entry.Defaults ?? IngressLimits.Empty;
         var limits = new UpstreamLimits
         {

@@ -44,6 +44,42 @@ public sealed class IngressProxyTests
     }
 
     [Fact]
+    public void Mesh_gateway_mode_of_the_gateway_does_not_customize_the_chain_of_a_service()
+    {
+        var gateway = new RenderedGateway(Kind, new([AllHttp, Ingress]), meshGatewayMode: "local");
+
+        Assert.Equal(
+            ["a.default.dc1.internal.td.consul", "b.default.dc1.internal.td.consul"],
+            gateway.Clusters.Select(static it => it.Name)
+        );
+    }
+
+    [Fact]
+    public void Service_keeps_its_own_limits_when_an_earlier_listener_reaches_it_through_a_wildcard()
+    {
+        var entry = Entry<IngressGateway>(
+            Kind,
+            """
+            {'Name':'gw','Defaults':{'MaxConnections':5},'Listeners':[
+             {'Port':80,'Protocol':'http','Services':[{'Name':'*'}]},
+             {'Port':81,'Protocol':'http','Services':[{'Name':'a','MaxConnections':7}]}]}
+            """
+        );
+        var link = new GatewayService
+        {
+            Service = new() { Name = "a" },
+            Port = 80,
+            Protocol = "http",
+            FromWildcard = true,
+        };
+
+        var gateway = new RenderedGateway(Kind, new([AllHttp, entry]) { Links = [link] });
+
+        Assert.Equal(2, gateway.Listeners.Count);
+        Assert.Equal(7u, Assert.Single(gateway.Clusters).CircuitBreakers.Thresholds[0].MaxConnections);
+    }
+
+    [Fact]
     public void No_domain_is_in_two_virtual_hosts()
     {
         var hosts = new RenderedGateway(Kind, new([AllHttp, Ingress])).Routes[0].VirtualHosts;

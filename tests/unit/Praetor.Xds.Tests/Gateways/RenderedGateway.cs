@@ -16,7 +16,7 @@ namespace Praetor.Xds.Tests.Gateways;
 /// <summary>The decoded resources and the notes of the gateway <c>gw</c>.</summary>
 internal sealed class RenderedGateway(FactState state)
 {
-    public RenderedGateway(string kind, GivenFacts facts)
+    public RenderedGateway(string kind, GivenFacts facts, string meshGatewayMode = "")
         : this(
             facts.StateOf(
                 new ProxyResources(
@@ -27,6 +27,7 @@ internal sealed class RenderedGateway(FactState state)
                             ID = "gw",
                             Service = "gw",
                             Port = 8443,
+                            Proxy = new() { MeshGateway = new() { Mode = meshGatewayMode } },
                         }
                     )
                 )
