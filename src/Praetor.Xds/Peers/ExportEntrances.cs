@@ -72,7 +72,7 @@ internal sealed class ExportEntrances(Snapshot snapshot, Gateway gateway, Resour
         // Only the peers to which this service is exported: any peer can send the SNI of another.
         _peers ??= TrustedPeers.Of(snapshot, new CallerBundlesQuery(gateway.Name, IsOfMeshGateway: true));
         var peers = new TrustedPeers([.. exports.Select(it => _peers.Find(it.Peer)).OfType<PeerBundle>()]);
-        chain.TransportSocket = identity.Incoming(Protocols.Tcp, peers);
+        chain.TransportSocket = identity.Incoming(backend.Chain.Protocol, peers);
         chain.Filters.Add(RouterOf(service, backend, statPrefix));
         snapshot.Budget.Charge(chain.CalculateSize());
         return chain;

@@ -62,6 +62,22 @@ public sealed class UntrustedPeerTests
         );
     }
 
+    [Theory]
+    [InlineData("http", "http/1.1")]
+    [InlineData("grpc", "h2 http/1.1")]
+    public void Gateway_offers_the_protocol_of_an_exported_service_by_ALPN(string protocol, string offered)
+    {
+        var gateway = MeshGateway(
+            it => it is ExportsQuery ? (PeerService[])[new("a", "east")] : null,
+            RenderedGateway.Entry<ServiceDefaults>(
+                ConfigEntryKinds.ServiceDefaults,
+                $"{{'Name':'a','Protocol':'{protocol}'}}"
+            )
+        );
+
+        Assert.Equal(offered.Split(' '), RenderedGateway.TlsOf(gateway.Listeners[0].FilterChains[0]).AlpnProtocols);
+    }
+
     [Fact]
     public void Gateway_without_its_leaf_leaves_out_only_the_exported_HTTP_services()
     {
