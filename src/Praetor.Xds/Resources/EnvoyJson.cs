@@ -111,6 +111,8 @@ internal static class EnvoyJson
             Extensions.Clusters.Aggregate.V3.ClusterReflection.Descriptor,
             Extensions.Filters.Listener.OriginalDst.V3.OriginalDstReflection.Descriptor,
             Extensions.Filters.Listener.TlsInspector.V3.TlsInspectorReflection.Descriptor,
+            // Envoy does not unwrap a TypedStruct in request_id_extension, so this type must be known.
+            Extensions.RequestId.Uuid.V3.UuidReflection.Descriptor,
             Extensions.TransportSockets.Tls.V3.TlsReflection.Descriptor,
             Extensions.TransportSockets.Tls.V3.TlsSpiffeValidatorConfigReflection.Descriptor,
             Extensions.Upstreams.Http.V3.HttpProtocolOptionsReflection.Descriptor,

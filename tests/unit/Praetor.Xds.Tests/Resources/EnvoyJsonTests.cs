@@ -1,4 +1,5 @@
 using Envoy.Config.Listener.V3;
+using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Praetor.TestKit.Fuzzing;
 using Praetor.Xds.Resources;
 using Praetor.Xds.Snapshots;
@@ -20,6 +21,20 @@ public sealed class EnvoyJsonTests
         var filter = EnvoyJson.Parse<Listener>(Sample).FilterChains[0].Filters[0];
 
         Assert.EndsWith(".TypedStruct", filter.TypedConfig.TypeUrl, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Request_ID_extension_keeps_its_type()
+    {
+        const string Manager = """
+            {"@type":"type.googleapis.com/envoy.extensions.filters.network.http_connection_manager.v3.HttpConnectionManager",
+             "statPrefix":"in","routeConfig":{},"requestIdExtension":{"typedConfig":
+              {"@type":"type.googleapis.com/envoy.extensions.request_id.uuid.v3.UuidRequestIdConfig","packTraceReason":false}}}
+            """;
+
+        var extension = EnvoyJson.Parse<HttpConnectionManager>(Manager).RequestIdExtension;
+
+        Assert.EndsWith(".UuidRequestIdConfig", extension.TypedConfig.TypeUrl, StringComparison.Ordinal);
     }
 
     [Fact]
