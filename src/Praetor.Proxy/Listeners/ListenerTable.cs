@@ -1,5 +1,6 @@
 using System.Net;
 using Envoy.Config.Listener.V3;
+using Envoy.Extensions.Filters.Listener.HttpInspector.V3;
 using Envoy.Extensions.Filters.Listener.OriginalDst.V3;
 using Envoy.Extensions.Filters.Listener.TlsInspector.V3;
 using Praetor.Proxy.Reporting;
@@ -28,7 +29,9 @@ internal sealed class ListenerTable
             : throw new RefusedResourceException("a listener's address is no IP address");
         SocketMode = listener.Address.Pipe is { Mode: > 0 and var mode } ? Convert.ToString(mode, 8) : "";
         var filters = listener.ListenerFilters.Select(static it => ResourceReader.Unpack(it.TypedConfig)).ToList();
-        if (filters.Find(static it => it is not (OriginalDst or TlsInspector)) is { } foreign)
+
+        // Consul adds the HTTP inspector for HTTP destinations. Only a match on application_protocols uses its result, and that field is rejected.
+        if (filters.Find(static it => it is not (OriginalDst or TlsInspector or HttpInspector)) is { } foreign)
         {
             throw RefusedResourceException.Unsupported($"{foreign.Descriptor.Name} as a listener filter");
         }

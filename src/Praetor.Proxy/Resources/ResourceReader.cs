@@ -27,6 +27,7 @@ internal sealed class ResourceReader(Action<string> ignored)
             Extensions.AccessLoggers.File.V3.FileAccessLog.Descriptor,
             Extensions.AccessLoggers.Stream.V3.StdoutAccessLog.Descriptor,
             Extensions.Clusters.Aggregate.V3.ClusterConfig.Descriptor,
+            Extensions.Filters.Listener.HttpInspector.V3.HttpInspector.Descriptor,
             Extensions.Filters.Listener.OriginalDst.V3.OriginalDst.Descriptor,
             Extensions.Filters.Listener.TlsInspector.V3.TlsInspector.Descriptor,
             Extensions.TransportSockets.Tls.V3.SPIFFECertValidatorConfig.Descriptor,

@@ -18,6 +18,7 @@ internal static class SupportedFields
         listener.FilterChain name filter_chain_match filters transport_socket
         listener.FilterChainMatch destination_port prefix_ranges server_names transport_protocol source_prefix_ranges
         listener.Filter name typed_config
+        filters.listener.http_inspector.HttpInspector
         filters.listener.original_dst.OriginalDst
         filters.listener.tls_inspector.TlsInspector
         filters.network.connection_limit.ConnectionLimit stat_prefix max_connections

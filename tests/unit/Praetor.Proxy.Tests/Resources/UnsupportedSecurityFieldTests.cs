@@ -15,9 +15,19 @@ public sealed class UnsupportedSecurityFieldTests
     private const string ExternalAuthorization =
         "{'@type':'type.googleapis.com/envoy.extensions.filters.http.ext_authz.v3.ExtAuthz'}";
 
+    private const string HttpInspector =
+        "{'@type':'type.googleapis.com/envoy.extensions.filters.listener.http_inspector.v3.HttpInspector'}";
+
     [Theory]
     // The proxy ignores this field, because the field does not decide which traffic passes.
     [InlineData("Listener", "'perConnectionBufferLimitBytes':1024", null)]
+    // Consul adds this filter for HTTP destinations. The proxy ignores the filter, but rejects a match that would need it.
+    [InlineData("Listener", "'listenerFilters':[{'typedConfig':" + HttpInspector + "}]", null)]
+    [InlineData(
+        "Listener",
+        "'defaultFilterChain':{'filterChainMatch':{'applicationProtocols':['h2c']}}",
+        "application_protocols"
+    )]
     [InlineData("validationContext", "'crl':{'inlineString':'a'}", "crl")]
     [InlineData("validationContext", "'verifyCertificateHash':['00']", "verify_certificate_hash")]
     [InlineData("validationContext", "'matchSubjectAltNames':[{'exact':'a'}]", "names")]
