@@ -39,7 +39,7 @@ public static partial class EnvoyExtensionRules
             Wasm => Decoded<WasmArguments>(text),
             OtelAccessLogging => Decoded<OtelLogArguments>(text),
             FaultInjection => Decoded<FaultInjectionArguments>(text),
-            Lambda => (null, "Praetor does not have this extension: its proxies cannot invoke functions of AWS Lambda"),
+            Lambda => Decoded<LambdaArguments>(text),
             _ => (null, $"name {GoQuote.Quote(extension.Name)} is not a built-in extension"),
         };
         return fault is null ? arguments : null;

@@ -93,6 +93,10 @@ internal static class ExtensionPass
             case PropertyOverrideArguments overrides:
                 PropertyOverride.Apply(snapshot, draft, overrides.Patches ?? []);
                 break;
+            case LambdaArguments:
+                throw new RenderException(
+                    "Praetor cannot configure a proxy to invoke AWS Lambda functions. Remove the extension."
+                );
             default:
                 throw new RenderException(decoded.Fault);
         }

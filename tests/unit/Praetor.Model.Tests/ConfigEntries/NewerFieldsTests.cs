@@ -85,7 +85,7 @@ public sealed class NewerFieldsTests
     [InlineData(
         "service-defaults",
         "'EnvoyExtensions':[{'Name':'builtin/aws/lambda','EnvoyVersion':'>= 1.25, < 1.27.0-rc1','Arguments':{}}]",
-        "cannot invoke functions of AWS Lambda"
+        "ARN is required"
     )]
     [InlineData(
         "mesh",

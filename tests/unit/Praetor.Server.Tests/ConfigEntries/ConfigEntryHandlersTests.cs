@@ -139,6 +139,16 @@ public sealed class ConfigEntryHandlersTests
     }
 
     [Fact]
+    public async Task Entry_with_the_Lambda_extension_is_stored()
+    {
+        await using var server = await RunningServer.StartAsync();
+        var write = Write(
+            """{"Kind":"service-defaults","Name":"f","EnvoyExtensions":[{"Name":"builtin/aws/lambda","Arguments":{"arn":"arn:aws:lambda:x"}}]}"""
+        );
+        Assert.True(await server.CallAsync(ConfigEntryMethods.Apply, write));
+    }
+
+    [Fact]
     public async Task Lua_needs_no_proxy_type_and_takes_arguments_in_any_case()
     {
         await using var server = await RunningServer.StartAsync();

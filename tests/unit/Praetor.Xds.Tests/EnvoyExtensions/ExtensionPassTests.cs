@@ -60,6 +60,19 @@ public sealed class ExtensionPassTests
     }
 
     [Fact]
+    public void Lambda_extension_fails_like_any_extension_that_cannot_be_applied()
+    {
+        const string Lambda = "'Name':'builtin/aws/lambda','Arguments':{'ARN':'arn:aws:lambda:x'}";
+
+        var optional = With($"{{{Lambda}}}");
+        var required = With($"{{{Lambda},'Required':true}}");
+
+        Assert.Equal(Plain, optional.FiltersOf(Public));
+        Assert.Contains("AWS Lambda", Assert.Single(optional.State.Notes), StringComparison.Ordinal);
+        Assert.Contains("AWS Lambda", required.Resources.Refusal, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Two_local_services_get_a_cluster_each()
     {
         var proxy = With(
