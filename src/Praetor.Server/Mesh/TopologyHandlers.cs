@@ -47,22 +47,25 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
             request,
             caller,
             _ => FaultOfName(request),
-            (view, watch, rights) =>
-            {
-                var (index, names) = new Topology(
-                    view,
-                    watch,
-                    request.ServiceName,
-                    settings.Acl.AllowsWithoutIntention
-                ).AllowedUpstreams(areDestinations);
-                var readable = rights.Readable(names, static (it, name) => it.CanReadService(name));
-                return new IndexedServiceList
+            UnchangedReplies.Skip<IndexedServiceList>(
+                request,
+                (view, watch, rights) =>
                 {
-                    Index = index,
-                    Services = [.. readable.Select(static name => new ServiceName { Name = name })],
-                    ResultsFilteredByAcls = readable.Count < names.Count,
-                };
-            },
+                    var (index, names) = new Topology(
+                        view,
+                        watch,
+                        request.ServiceName,
+                        settings.Acl.AllowsWithoutIntention
+                    ).AllowedUpstreams(areDestinations);
+                    var readable = rights.Readable(names, static (it, name) => it.CanReadService(name));
+                    return new IndexedServiceList
+                    {
+                        Index = index,
+                        Services = [.. readable.Select(static name => new ServiceName { Name = name })],
+                        ResultsFilteredByAcls = readable.Count < names.Count,
+                    };
+                }
+            ),
             cancellationToken
         );
 

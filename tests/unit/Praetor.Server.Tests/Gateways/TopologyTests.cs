@@ -1,3 +1,4 @@
+using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Mesh;
@@ -56,6 +57,30 @@ public sealed class TopologyTests : IAsyncLifetime
         Assert.Equal("other partly far", await UpstreamsAsync(TopologyMethods.IntentionUpstreams, "web"));
         Assert.Equal("far", await UpstreamsAsync(TopologyMethods.IntentionDestinations, "web"));
         Assert.Equal("", await UpstreamsAsync(TopologyMethods.IntentionUpstreams, "other"));
+    }
+
+    [Fact]
+    public async Task Blocking_query_for_upstreams_keeps_waiting_after_an_unrelated_intention()
+    {
+        var request = new ServiceSpecificRequest { ServiceName = "web", MaxQueryTime = GoDuration.FromSeconds(600) };
+        await _server.AddAsync(new() { Service = "db" });
+        var first = await _server.CallAsync(TopologyMethods.IntentionUpstreams, request);
+
+        var waiting = _server.CallAsync(
+            TopologyMethods.IntentionUpstreams,
+            request with
+            {
+                MinQueryIndex = first.Index,
+            }
+        );
+        foreach (var unrelated in (string[])["a", "b", "c"])
+        {
+            await _server.WriteAsync("service-intentions", unrelated, "'Sources':[{'Name':'other','Action':'allow'}]");
+        }
+
+        await _server.WriteAsync("service-intentions", "db", "'Sources':[{'Name':'web','Action':'allow'}]");
+
+        Assert.Equal("db", Assert.Single((await waiting).Services ?? []).Name);
     }
 
     [Fact]
