@@ -142,7 +142,11 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
             },
             cancellationToken
         );
-        return services.Error is null && services.Value.ServiceNodes is [var service, ..]
+
+        // The reply also has the instances with such a tagged address, which a reverse lookup ignores.
+        return
+            services.Error is null
+            && services.Value.ServiceNodes?.FirstOrDefault(it => it.ServiceAddress == request.Address) is { } service
             ? new Found(ResponseCode.NoError, ServiceName: service.ServiceName)
             : new Found(ResponseCode.NameError);
     }

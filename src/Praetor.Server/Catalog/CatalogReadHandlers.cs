@@ -173,7 +173,7 @@ internal sealed class CatalogReadHandlers(
             {
                 var found =
                     request.ServiceAddress.Length > 0
-                        ? view.ServiceNodesAt(watch, request.ServiceAddress, request.PeerName)
+                        ? view.ServiceNodesAt(watch, request.ServiceAddress, request.PeerName, includesTagged: true)
                     : request.Connect ? view.ConnectServiceNodes(watch, request.ServiceName, request.PeerName)
                     : view.ServiceNodes(watch, request.ServiceName, request.PeerName);
                 // The proxies of a service have other names than the service.

@@ -91,13 +91,25 @@ public sealed partial class StateView
     /// <param name="watch">Notes what the answer depends on.</param>
     /// <param name="address">The address, as registered.</param>
     /// <param name="peer">The peer they were imported from; empty for our own.</param>
-    public Indexed<IReadOnlyList<ServiceNode>> ServiceNodesAt(WatchSet? watch, string address, string peer = "")
+    /// <param name="includesTagged">Whether tagged addresses count too. They have no index, so the query then reads all services.</param>
+    public Indexed<IReadOnlyList<ServiceNode>> ServiceNodesAt(
+        WatchSet? watch,
+        string address,
+        string peer = "",
+        bool includesTagged = false
+    )
     {
         WatchIndex(watch, IndexTable.Scoped(peer, IndexTable.Services));
         var instances = new SortedList<string, ServiceNode>(StringComparer.Ordinal);
-        foreach (var record in Schema.ServicesByAddress.Prefix(_view, Schema.AddressKey(peer, address)))
+        var candidates = includesTagged
+            ? Schema.Services.Prefix(_view, Keys.Of(peer))
+            : Schema.ServicesByAddress.Prefix(_view, Schema.AddressKey(peer, address));
+        foreach (var record in candidates)
         {
-            if (record.Service.Address == address)
+            if (
+                record.Service.Address == address
+                || (includesTagged && record.Service.TaggedAddresses?.Values.Any(it => it.Address == address) == true)
+            )
             {
                 var key = Keys.Of(peer, record.Service.Service, record.Node, record.Service.ID);
                 // Not null: every service has its instance.

@@ -488,6 +488,16 @@ public sealed class ResponderTests
     }
 
     [Fact]
+    public void Reverse_lookup_ignores_the_tagged_addresses_that_a_Consul_server_finds()
+    {
+        _catalog.IsConsul = true;
+        var tagged = new SortedList<string, ServiceAddress> { ["wan"] = new() { Address = "10.9.0.2" } };
+        _catalog.Add(_catalog.AddNode("b", "10.1.0.2"), new NodeService { Service = "web", TaggedAddresses = tagged });
+
+        Assert.Empty(Ask("2.0.9.10.in-addr.arpa", RecordType.Ptr).Answers);
+    }
+
+    [Fact]
     public void Domain_is_answered_in_lower_case()
     {
         _catalog.AddNode("foo", "10.1.0.1");

@@ -136,7 +136,13 @@ public sealed class FakeCatalog : IServerLink
             ServiceNodes =
             [
                 .. _instances
-                    .Where(instance => instance.Service!.Address == address)
+                    .Where(instance =>
+                        instance.Service!.Address == address
+                        || (
+                            IsConsul
+                            && instance.Service.TaggedAddresses?.Values.Any(it => it.Address == address) == true
+                        )
+                    )
                     .Select(instance => new ServiceNode
                     {
                         ServiceName = instance.Service!.Service,
