@@ -48,7 +48,7 @@ internal sealed partial class AuthorityChanges(
                 var provider = providers.Of(state, stored);
                 if (!await provider.IsInUseAsync(state, cancellationToken) || !secondary.IsCurrent(state, roots))
                 {
-                    await secondary.RenewAsync(state, provider, stored, roots, cancellationToken);
+                    await secondary.RenewAsync(state, provider, stored, roots, isRenewal: true, cancellationToken);
                 }
             },
             cancellationToken
@@ -119,7 +119,7 @@ internal sealed partial class AuthorityChanges(
         else
         {
             var roots = await secondary.PrimaryRootsAsync(0, cancellationToken);
-            await secondary.RenewAsync(state, provider, wanted, roots, cancellationToken);
+            await secondary.RenewAsync(state, provider, wanted, roots, isRenewal: false, cancellationToken);
         }
 
         if (stored.Provider == ProviderSettings.Vault && state.Active is not null)

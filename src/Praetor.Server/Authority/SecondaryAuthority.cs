@@ -44,6 +44,7 @@ internal sealed class SecondaryAuthority(
         IAuthorityProvider provider,
         CAConfiguration wanted,
         IndexedCARoots roots,
+        bool isRenewal,
         CancellationToken cancellationToken
     )
     {
@@ -59,8 +60,15 @@ internal sealed class SecondaryAuthority(
             CSR = pending.Request,
         };
         var pem = ValueOf(await primary.CallAsync(CAMethods.SignIntermediate, request, cancellationToken));
+
+        // As in Consul, a renewal appends the intermediate certificate, and a change of the configuration replaces the earlier ones.
         var before =
-            state.Active?.ID == root.ID ? root with { IntermediateCerts = state.Active.IntermediateCerts } : root;
+            isRenewal && state.Active?.ID == root.ID
+                ? root with
+                {
+                    IntermediateCerts = state.Active.IntermediateCerts,
+                }
+                : root;
         var active = await _intermediates.InstallAsync(pending, pem, before, names.Uris[0]);
         await store.SetAsync(
             state,

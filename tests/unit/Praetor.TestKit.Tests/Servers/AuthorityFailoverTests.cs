@@ -123,5 +123,26 @@ public sealed class AuthorityFailoverTests
             Assert.Equal(3, signers.Count(static seconds => seconds is > 0 and < 150));
         });
 
+    [Fact]
+    public void New_key_in_a_secondary_datacenter_replaces_its_intermediate_certificate() =>
+        _world.Run(async () =>
+        {
+            foreach (var slot in _world.Slots)
+            {
+                await slot.StartAsync();
+            }
+
+            await Mesh.AgreedRootAsync();
+            var before = Assert.IsType<CARoot>(await Mesh.SigningRootAsync("dc2"));
+
+            Assert.True(await Mesh.TryConfigureAsync("dc2", BuiltIn(384)));
+
+            var after = Assert.IsType<CARoot>(await Mesh.SigningRootAsync("dc2"));
+            Assert.NotEqual(
+                Assert.Single(before.IntermediateCerts ?? []),
+                Assert.Single(after.IntermediateCerts ?? [])
+            );
+        });
+
     private IReadOnlyList<double> Gauges(string name) => _world.Measurements?.Gauges(name) ?? [];
 }
