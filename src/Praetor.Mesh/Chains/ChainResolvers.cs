@@ -1,5 +1,6 @@
 using Praetor.Foundation.Text;
 using Praetor.Model.Chains;
+using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
 
 namespace Praetor.Mesh.Chains;
@@ -18,7 +19,7 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
     public string Add(TargetName asked)
     {
         var (name, resolver, group) = Resolve(asked, group: "");
-        var key = $"resolver:{name.Id}";
+        var key = KeyOf(name);
         if (!compilation.Nodes.ContainsKey(key))
         {
             var target = targets.Add(name, resolver);
@@ -44,6 +45,8 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
         return key;
     }
 
+    private static string KeyOf(TargetName name) => $"resolver:{name.Id}";
+
     /// <summary>Applies the entry of the target's service until the target stays the same. Returns the last target and its entry.</summary>
     /// <param name="name">The first target.</param>
     /// <param name="group">
@@ -64,6 +67,13 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
 
             path.Add(name.Id);
             compilation.Count(StepBytes + path[^1].Length);
+
+            // The ID of a target at a peer has no subset. As in Consul, an existing node is used again whether or not the subset exists.
+            if (name.Peer.Length > 0 && compilation.Nodes.ContainsKey(KeyOf(name)))
+            {
+                return (name, resolver, group);
+            }
+
             if (!seen.Add(name))
             {
                 compilation.Fail($"detected circular resolver redirect: [{string.Join(" -> ", path)}]");
@@ -158,6 +168,12 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
             {
                 // The target is left out, but its ID was made. Resolve counts those of the others.
                 compilation.Count(own.Length);
+            }
+            else if (other.Peer.Length > 0 && other.Service != name.Service)
+            {
+                // The local config entries with that name describe an unrelated service.
+                compilation.Count(other.Id.Length);
+                ids.Add(targets.Add(other, ServiceResolver.Empty, ServiceDefaults.Empty).ID);
             }
             else
             {
