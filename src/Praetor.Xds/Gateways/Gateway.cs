@@ -1,6 +1,7 @@
 using Envoy.Config.Cluster.V3;
 using Envoy.Config.Endpoint.V3;
 using Praetor.Foundation.Text;
+using Praetor.Mesh.Chains;
 using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Xds.Resources;
 using Praetor.Xds.Snapshots;
@@ -18,6 +19,9 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
     /// <summary>Whether <c>envoy_dns_discovery_type</c> has it use all addresses of a host name, not the first.</summary>
     public bool IsStrictDns { get; init; }
 
+    /// <summary>Whether the gateway's own setting <c>protocol</c>, which usually comes from <c>proxy-defaults</c>, is an HTTP protocol.</summary>
+    public bool HasHttpProtocol { get; init; }
+
     /// <summary>Decides which instances of an upstream are near.</summary>
     public Place Place { get; init; } = Place.Unknown;
 
@@ -28,6 +32,7 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
         {
             ConnectTimeout = settings.Milliseconds("connect_timeout_ms") ?? default,
             IsStrictDns = NameCase.Lower(settings.Text("envoy_dns_discovery_type")) == "strict_dns",
+            HasHttpProtocol = Protocols.IsHttp(NameCase.Lower(settings.Text("protocol"))),
             Place = proxy.Place,
         };
     }

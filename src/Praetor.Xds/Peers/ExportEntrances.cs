@@ -72,7 +72,12 @@ internal sealed class ExportEntrances(Snapshot snapshot, Gateway gateway, Resour
         // Only the peers to which this service is exported: any peer can send the SNI of another.
         _peers ??= TrustedPeers.Of(snapshot, new CallerBundlesQuery(gateway.Name, IsOfMeshGateway: true));
         var peers = new TrustedPeers([.. exports.Select(it => _peers.Find(it.Peer)).OfType<PeerBundle>()]);
-        chain.TransportSocket = identity.Incoming(backend.Chain.Protocol, peers);
+
+        // In the recording, where only service-defaults set the protocol, Consul offers no protocol by ALPN.
+        chain.TransportSocket = identity.Incoming(
+            gateway.HasHttpProtocol ? backend.Chain.Protocol : Protocols.Tcp,
+            peers
+        );
         chain.Filters.Add(RouterOf(service, backend, statPrefix));
         snapshot.Budget.Charge(chain.CalculateSize());
         return chain;

@@ -99,19 +99,34 @@ public sealed class UntrustedPeerTests
     }
 
     [Theory]
-    [InlineData("http", "http/1.1")]
-    [InlineData("grpc", "h2 http/1.1")]
-    public void Gateway_offers_the_protocol_of_an_exported_service_by_ALPN(string protocol, string offered)
+    [InlineData("http", "http", "http/1.1")]
+    [InlineData("http", "grpc", "h2 http/1.1")]
+    [InlineData("", "http", "")]
+    public void Gateway_with_an_HTTP_protocol_offers_that_of_an_exported_service_by_ALPN(
+        string own,
+        string protocol,
+        string offered
+    )
     {
-        var gateway = MeshGateway(
-            it => it is ExportsQuery ? (PeerService[])[new("a", "east")] : null,
-            RenderedGateway.Entry<ServiceDefaults>(
-                ConfigEntryKinds.ServiceDefaults,
-                $"{{'Name':'a','Protocol':'{protocol}'}}"
-            )
+        var defaults = RenderedGateway.Entry<ServiceDefaults>(
+            ConfigEntryKinds.ServiceDefaults,
+            $"{{'Name':'a','Protocol':'{protocol}'}}"
+        );
+        var facts = new GivenFacts([defaults])
+        {
+            Peers = it => it is ExportsQuery ? (PeerService[])[new("a", "east")] : null,
+        };
+        var service = RenderedSidecar.Json<NodeService>(
+            $$"""{'Kind':'mesh-gateway','ID':'gw','Service':'gw','Port':8443,'Proxy':{'Config':{'protocol':'{{own}}'} } }"""
+        );
+        var gateway = new RenderedGateway(
+            facts.StateOf(new Xds.Resources.ProxyResources(new ProxyRegistration(service)))
         );
 
-        Assert.Equal(offered.Split(' '), RenderedGateway.TlsOf(gateway.Listeners[0].FilterChains[0]).AlpnProtocols);
+        Assert.Equal(
+            offered,
+            string.Join(' ', RenderedGateway.TlsOf(gateway.Listeners[0].FilterChains[0]).AlpnProtocols)
+        );
     }
 
     [Fact]
