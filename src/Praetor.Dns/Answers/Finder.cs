@@ -139,11 +139,12 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
                 Datacenter = request.Datacenter,
                 AllowStale = request.AllowStale,
                 ServiceAddress = request.Address,
+                IgnoreTaggedAddresses = true,
             },
             cancellationToken
         );
 
-        // The reply also has the instances with such a tagged address, which a reverse lookup ignores.
+        // A reply from a Consul server also has the instances with such a tagged address, which a reverse lookup ignores.
         return
             services.Error is null
             && services.Value.ServiceNodes?.FirstOrDefault(it => it.ServiceAddress == request.Address) is { } service

@@ -173,7 +173,12 @@ internal sealed class CatalogReadHandlers(
             {
                 var found =
                     request.ServiceAddress.Length > 0
-                        ? view.ServiceNodesAt(watch, request.ServiceAddress, request.PeerName, includesTagged: true)
+                        ? view.ServiceNodesAt(
+                            watch,
+                            request.ServiceAddress,
+                            request.PeerName,
+                            includesTagged: !request.IgnoreTaggedAddresses
+                        )
                     : request.Connect ? view.ConnectServiceNodes(watch, request.ServiceName, request.PeerName)
                     : view.ServiceNodes(watch, request.ServiceName, request.PeerName);
                 // The proxies of a service have other names than the service.
