@@ -44,7 +44,7 @@ internal sealed record ClusterFacts
     /// <summary>Indexes <see cref="Entries"/>. Call it once for many lookups.</summary>
     public EntrySet IndexEntries()
     {
-        var byName = Entries.ToLookup(static it => (it.Kind, NameCase.Lower(it.Name)));
+        var byName = Entries.Select(ProxyProtocol.Filled).ToLookup(static it => (it.Kind, NameCase.Lower(it.Name)));
         return new EntrySet(
             (kind, name) => byName[(kind, NameCase.Lower(name))].FirstOrDefault(),
             kind => Entries.Where(it => it.Kind == kind)

@@ -28,8 +28,9 @@ internal static class ConfigEntryFindings
     {
         foreach (var extension in extensions ?? [])
         {
-            if (EnvoyExtensionRules.ArgumentsOf(extension, out var fault) is null)
+            if (EnvoyExtensionRules.ArgumentsOf(extension, out var fault) is null or LambdaArguments)
             {
+                fault ??= "its proxies cannot invoke AWS Lambda functions";
                 yield return new(
                     Severity.WouldBreak,
                     area,
