@@ -17,12 +17,10 @@ public sealed class ChainCompiler
     private readonly ChainTargets _targets;
     private readonly ChainResolvers _resolvers;
     private readonly ChainSplitters _splitters;
-    private readonly bool _isCheck;
 
     private ChainCompiler(EntrySet entries, DiscoveryChainRequest request, string trustDomain, bool isCheck)
     {
-        _isCheck = isCheck;
-        _compilation = new Compilation(entries, request);
+        _compilation = new Compilation(entries, request, isCheck);
         _targets = new ChainTargets(_compilation, trustDomain);
         _resolvers = new ChainResolvers(_compilation, _targets);
         _splitters = new ChainSplitters(_compilation, _resolvers);
@@ -108,7 +106,7 @@ public sealed class ChainCompiler
 
         // Consul's checks continue with the router's spelling of the name, which decides whether they see a proposed config entry.
         // A chain for a proxy keeps the requested spelling, because the proxy compares that name with the certificate of the upstream.
-        var own = _isCheck ? Own with { Service = router.Name } : Own;
+        var own = _compilation.IsCheck ? Own with { Service = router.Name } : Own;
         var last = new ServiceRoute
         {
             Match = new() { Http = new() { PathPrefix = "/" } },

@@ -45,7 +45,7 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
         return key;
     }
 
-    private static string KeyOf(TargetName name) => $"resolver:{name.Id}";
+    private string KeyOf(TargetName name) => $"resolver:{compilation.IdOf(name)}";
 
     /// <summary>Applies the entry of the target's service until the target stays the same. Returns the last target and its entry.</summary>
     /// <param name="name">The first target.</param>

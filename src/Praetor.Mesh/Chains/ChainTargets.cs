@@ -24,9 +24,10 @@ internal sealed class ChainTargets(Compilation compilation, string trustDomain)
     /// <summary>Adds a target with the given <c>service-defaults</c> instead of the stored ones.</summary>
     public ChainTarget Add(TargetName name, ServiceResolver resolver, ServiceDefaults service)
     {
-        if (!All.TryGetValue(name.Id, out var target))
+        var id = compilation.IdOf(name);
+        if (!All.TryGetValue(id, out var target))
         {
-            All[name.Id] = target = compilation.Counted(Describe(name, resolver, service));
+            All[id] = target = compilation.Counted(Describe(name, resolver, service));
         }
 
         return target;
@@ -38,7 +39,7 @@ internal sealed class ChainTargets(Compilation compilation, string trustDomain)
         var target = new ChainTarget
         {
             ConnectTimeout = ConnectTimeoutOf(resolver),
-            ID = name.Id,
+            ID = compilation.IdOf(name),
             Service = name.Service,
             ServiceSubset = name.Subset,
             Namespace = name.Namespace,

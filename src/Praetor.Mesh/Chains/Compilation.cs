@@ -6,7 +6,7 @@ using Praetor.Model.Chains;
 namespace Praetor.Mesh.Chains;
 
 /// <summary>What the parts of the compiler share while they compile one chain: the inputs, the nodes, the protocol, the size so far and the first fault.</summary>
-internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest request)
+internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest request, bool isCheck)
 {
     /// <summary>
     /// The most bytes of a chain and of the steps that lead to it. A router with a thousand routes to different services needs 1 MiB. Nested
@@ -14,7 +14,13 @@ internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest reques
     /// </summary>
     public const int BytesMax = 8 * 1024 * 1024;
 
+    // For each target ID, the first service that has used it.
+    private readonly Dictionary<string, string> _owners = new(StringComparer.Ordinal);
+
     public EntrySet Entries => entries;
+
+    /// <summary>Whether the chain decides about a write of a config entry. It must then be compiled exactly as Consul compiles it.</summary>
+    public bool IsCheck => isCheck;
 
     public DiscoveryChainRequest Request => request;
 
@@ -37,6 +43,16 @@ internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest reques
     public bool StopsConsul { get; set; }
 
     public bool HasFailed => Fault is not null;
+
+    /// <summary>
+    /// The ID of a target in this chain. Consul's ID of the subset <c>api</c> of <c>shop</c> is also that of the service <c>api.shop</c>, so one
+    /// would receive the other's traffic. In a chain for a proxy, the later of the two gets a suffix.
+    /// </summary>
+    public string IdOf(TargetName name)
+    {
+        var id = name.Id;
+        return isCheck || _owners.TryAdd(id, name.Service) || _owners[id] == name.Service ? id : $"{id}~{name.Service}";
+    }
 
     public void Fail(string fault) => Fault ??= fault;
 

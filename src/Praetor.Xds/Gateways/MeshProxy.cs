@@ -136,6 +136,14 @@ internal static class MeshProxy
         protected override ResourceSet? Render(Snapshot snapshot)
         {
             var resources = new ResourceSet(snapshot.Budget);
+            if (Service.Contains(ChainNames.ExportedPrefix, StringComparison.Ordinal))
+            {
+                snapshot.Note(
+                    $"{Subject} is left out, because its name could be that of an exported service's cluster"
+                );
+                return resources;
+            }
+
             var all = new MeshInstancesQuery(Service, "", "");
             if (
                 snapshot.Read(new InstanceSurvey(new LoadAssignment(Service, all))) is not { HasAny: true }

@@ -17,7 +17,7 @@ internal static class ChainNames
     public const char Separator = '\0';
 
     /// <summary>How the names of the clusters begin by which a mesh gateway serves peers.</summary>
-    private const string ExportedPrefix = "exported~";
+    public const string ExportedPrefix = "exported~";
 
     /// <summary>A chain in which each target has the name of its cluster. Servers name none at a peer: the name ends with the peer's trust domain.</summary>
     /// <param name="snapshot">The facts.</param>
@@ -29,7 +29,7 @@ internal static class ChainNames
         var renamed = upstream.RenamedServices.Split(Separator, StringSplitOptions.RemoveEmptyEntries);
         return
             chain?.Targets is { } targets
-            && (isExported || renamed.Length > 0 || targets.Values.Any(static it => it.Peer.Length > 0))
+            && (isExported || targets.Values.Any(it => it.Peer.Length > 0 || SuffixOf(it.Service).Length > 0))
             ? chain with
             {
                 Targets = targets.ToDictionary(
@@ -42,7 +42,9 @@ internal static class ChainNames
 
         // Other names end with a trust domain. Two services whose names collide differ in length.
         string SuffixOf(string service) =>
-            renamed.Contains(service) ? string.Create(CultureInfo.InvariantCulture, $"~{service.Length}") : "";
+            renamed.Contains(service) || LooksGenerated(service)
+                ? string.Create(CultureInfo.InvariantCulture, $"~{service.Length}")
+                : "";
 
         string NameOf(ChainTarget target) =>
             isExported ? ExportedPrefix + (target.Peer.Length > 0 ? target.ID : target.Name)
@@ -51,6 +53,10 @@ internal static class ChainNames
                 ImportedService.BundleOf(snapshot, target.Peer)?.TrustDomain ?? "unknown"
             );
     }
+
+    /// <summary>Whether a service's cluster could have the name of a cluster with a generated prefix, such as <c>passthrough~</c>.</summary>
+    private static bool LooksGenerated(string service) =>
+        service.Contains('~', StringComparison.Ordinal) || service.StartsWith("destination.", StringComparison.Ordinal);
 
     /// <exception cref="RenderException">A server has sent a chain without the node.</exception>
     public static ChainNode NodeOf(this DiscoveryChain chain, string key) =>

@@ -105,6 +105,10 @@ internal sealed class ResourceSet(RenderBudget budget)
         }
 
         _assignments.AddRange(part?._assignments ?? []);
+        if (part?.Displaced is { } displaced)
+        {
+            (Displaced ??= new(StringComparer.Ordinal)).UnionWith(displaced);
+        }
     }
 
     /// <summary>The set with its load assignments rendered. The other resources are shared, not copied.</summary>
@@ -138,6 +142,7 @@ internal sealed class ResourceSet(RenderBudget budget)
 
     public bool IsSameAs(ResourceSet other) =>
         Refusal == other.Refusal
+        && (Displaced ?? Enumerable.Empty<string>()).SequenceEqual(other.Displaced ?? Enumerable.Empty<string>())
         && _assignments.SequenceEqual(other._assignments)
         && ResourceTypes.All.All(type => this[type].Values.SequenceEqual(other[type].Values));
 

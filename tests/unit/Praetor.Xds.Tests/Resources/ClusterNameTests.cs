@@ -24,7 +24,6 @@ public sealed class ClusterNameTests
     [Theory]
     [InlineData("shop", "api.shop")]
     [InlineData("api.shop", "shop")]
-    [InlineData("failover-target~0~api.shop", "shop")]
     public void Each_upstream_of_a_sidecar_reaches_its_own_service(string first, string second)
     {
         var service = RenderedSidecar.Json<NodeService>(
@@ -62,6 +61,54 @@ public sealed class ClusterNameTests
         // Only the clusters of shop have its resolver's timeout of 7 s.
         Assert.Equal(5, gateway.Clusters.Single(it => it.Name == Contested).ConnectTimeout.Seconds);
         Assert.Contains("\"shop\" is not served as", gateway.Notes, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("shop", "api.shop")]
+    [InlineData("api.shop", "shop")]
+    public void Each_route_of_one_chain_reaches_its_own_service(string first, string second)
+    {
+        ConfigEntry[] entries =
+        [
+            RenderedGateway.AllHttp,
+            RenderedGateway.Entry<ServiceResolver>(
+                ConfigEntryKinds.ServiceResolver,
+                "{'Name':'shop','DefaultSubset':'api','Subsets':{'api':{}}}"
+            ),
+            RenderedGateway.Entry<ServiceRouter>(
+                ConfigEntryKinds.ServiceRouter,
+                $$"""{'Name':'a','Routes':[{'Destination':{'Service':'{{first}}'} },{'Destination':{'Service':'{{second}}'} }]}"""
+            ),
+        ];
+        var proxy = new RenderedGateway(new RenderedSidecar("'Mode':''", entries).State);
+
+        Assert.Equal(
+            [first, second],
+            proxy
+                .Routes.Single()
+                .VirtualHosts[0]
+                .Routes.Take(2)
+                .Select(route =>
+                    ExpectedIdentity(proxy.Clusters.Single(it => it.Name == route.Route_.Cluster)).Split('/')[^1]
+                )
+        );
+    }
+
+    [Theory]
+    [InlineData("passthrough~db")]
+    [InlineData("failover-target~0~db")]
+    [InlineData("destination.example-com.db")]
+    public void Service_cannot_take_the_name_of_a_generated_cluster(string service)
+    {
+        var redirect = RenderedGateway.Entry<ServiceResolver>(
+            ConfigEntryKinds.ServiceResolver,
+            $"{{'Name':'b','Redirect':{{'Service':'{service}'}} }}"
+        );
+
+        Assert.Equal(
+            $"{service}.default.dc1.internal.td.consul~{service.Length}",
+            new RenderedSidecar("'Mode':''", redirect).ClusterOf(service).Name
+        );
     }
 
     private static Cluster ClusterBehind(RenderedGateway proxy, string upstream)
