@@ -34,7 +34,7 @@ internal static class ConfigWarnings
 
         if (config.Acl is { Enabled: false, Settings.DefaultPolicy: "deny" })
         {
-            yield return "acl.default_policy = \"deny\" applies only to connections in the service mesh, because acl.enabled is not set. Every request to the API is allowed";
+            yield return "acl.default_policy = \"deny\" applies only to proxies that use xDS, because acl.enabled is not set. Every request to the API is allowed";
         }
 
         if (config.DevMode && config.Node.DataDirectory.Length > 0)

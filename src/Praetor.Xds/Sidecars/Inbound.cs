@@ -94,7 +94,7 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : R
         if (Proxy.WithheldPaths.Contains(path))
         {
             throw new RenderException(
-                "a config entry may not use a port of the agent or of another service's proxy. Choose other ports, or put the path into the proxy's registration"
+                "a config entry may not use a port that could belong to the agent or to another service's proxy. Put the path into the proxy's registration"
             );
         }
 

@@ -27,9 +27,16 @@ internal static class NeighbourPorts
         }
 
         var identity = ProxyRegistration.IdentityOf(entry.Service);
-        var taken = view
+        var neighbours = view
             .LiveServices.Select(static it => it.Service)
             .Where(it => it.Kind != ServiceKinds.Typical && ProxyRegistration.IdentityOf(it) != identity)
+            .ToList();
+
+        // The ports of these gateways are in config entries, which the service's token may be unable to read. So any port could be theirs.
+        var hasGateway = neighbours.Exists(static it =>
+            it.Kind is ServiceKinds.IngressGateway or ServiceKinds.ApiGateway
+        );
+        var taken = neighbours
             .SelectMany(PortsOf)
             .Concat(view.Exposed.Values.Where(it => it.ProxyId != entry.Service.ID).Select(it => it.Path.ListenerPort))
             .Concat([agent.Dns, agent.Http, agent.Https, agent.Grpc, agent.GrpcTls])
@@ -40,7 +47,7 @@ internal static class NeighbourPorts
         [
             .. paths.Where(it =>
                 taken.Contains(it.ListenerPort)
-                || (it.LocalPathPort != proxy.LocalServicePort && taken.Contains(it.LocalPathPort))
+                || (it.LocalPathPort != proxy.LocalServicePort && (hasGateway || taken.Contains(it.LocalPathPort)))
             ),
         ];
     }

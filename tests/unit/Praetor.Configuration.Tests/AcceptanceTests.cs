@@ -85,7 +85,7 @@ public sealed class AcceptanceTests
     [InlineData(
         "a.hcl",
         "acl { default_policy = \"deny\" }",
-        "acl.default_policy = \"deny\" applies only to connections in the service mesh, because acl.enabled is not set. Every request to the API is allowed"
+        "acl.default_policy = \"deny\" applies only to proxies that use xDS, because acl.enabled is not set. Every request to the API is allowed"
     )]
     [InlineData(
         "a.hcl",

@@ -37,11 +37,30 @@ public sealed class NeighbourPortsTests
         Assert.Equal(!isExposed, notes.Contains("another service's proxy", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData(ServiceKinds.IngressGateway, 8080, false)]
+    [InlineData(ServiceKinds.ApiGateway, 8080, false)]
+    [InlineData(ServiceKinds.IngressGateway, 80, true)]
+    public void Beside_a_gateway_a_config_entry_exposes_only_the_applications_port(
+        string kind,
+        int local,
+        bool isExposed
+    ) =>
+        Assert.Equal(
+            isExposed,
+            Render(30000, local, isFromEntry: true, kind).Listeners.Contains("exposed_path", StringComparison.Ordinal)
+        );
+
     [Fact]
     public void Registration_can_expose_any_port() =>
         Assert.Contains("exposed_path", Render(30000, 5432, isFromEntry: false).Listeners, StringComparison.Ordinal);
 
-    private static (string Listeners, string Notes) Render(int listener, int local, bool isFromEntry)
+    private static (string Listeners, string Notes) Render(
+        int listener,
+        int local,
+        bool isFromEntry,
+        string neighbourKind = ServiceKinds.ConnectProxy
+    )
     {
         var service = RenderedSidecar.Json<NodeService>(
             $$"""
@@ -55,7 +74,9 @@ public sealed class NeighbourPortsTests
             RegisteredProxy = isFromEntry ? service.Proxy with { Expose = ExposeConfig.Empty } : service.Proxy,
         };
         var services = new LocalServices(
-            LocalView.Empty.With(Neighbour).With(own),
+            LocalView
+                .Empty.With(Neighbour with { Service = Neighbour.Service with { Kind = neighbourKind } })
+                .With(own),
             static _ => "",
             new Locality(),
             PortsConfig.Default
