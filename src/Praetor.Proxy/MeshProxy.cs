@@ -104,7 +104,7 @@ internal sealed class MeshProxy : IDisposable
         foreach (var (address, listener) in listeners.Where(it => !_isDraining && !_ports.ContainsKey(it.Key)))
         {
             var port = new ListeningPort(
-                Id,
+                _source.Owner,
                 address,
                 listener.SocketMode,
                 socket => Connections.Begin(socket, address, _handler.ServeAsync),

@@ -57,8 +57,7 @@ public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider ti
                 ended.Cancel();
             }
         );
-        var ids = string.Join(',', plan.Sources.Select(static it => it.Id));
-        var log = new ProxyLog(ids, _logger, time);
+        var log = new ProxyLog(string.Join(',', plan.Sources.Select(static it => it.Id)), _logger, time);
         var services = new ProxyServices(time, _logger, new SocketWebClient(time), new AccessLogWriter(log));
         var descriptors = new DescriptorLimit(OpenFileLimit.Current, time, loggers.CreateLogger<DescriptorLimit>());
         using var servers = new HttpServers(log, time);
@@ -89,7 +88,7 @@ public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider ti
             if (address is not null)
             {
                 var port = new ListeningPort(
-                    ids,
+                    string.Join(',', plan.Sources.Select(static it => it.Owner)),
                     address,
                     "",
                     socket => visitors.Begin(socket, address, it => servers.ServeAsync(it, AdminHeadersKiB, page)),

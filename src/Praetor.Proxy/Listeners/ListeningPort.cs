@@ -10,7 +10,7 @@ namespace Praetor.Proxy.Listeners;
 /// Binds one address, again and again while that fails, and accepts its connections. On Linux, a later process of the same proxy can bind
 /// the address too. Every other proxy finds the address in use.
 /// </summary>
-/// <param name="proxy">The ID of the proxy.</param>
+/// <param name="proxy">The <see cref="Sources.ProxySource.Owner"/> of the proxy.</param>
 /// <param name="mode">The permission bits of a Unix socket, octal; empty for the default.</param>
 /// <param name="accepted">Takes each socket, and does not wait.</param>
 internal sealed class ListeningPort(

@@ -7,7 +7,7 @@ using System.Text;
 namespace Praetor.Proxy.Listeners;
 
 /// <summary>
-/// Tells other processes that the proxy with a certain ID listens on an address, so that only its successor shares that address. Linux only.
+/// Tells other processes that a certain proxy listens on an address, so that only its successor shares that address. Linux only.
 /// </summary>
 /// <remarks>
 /// A claim is a listening Unix socket with an abstract name (see unix(7)). Like a port, it belongs to a network namespace and ends with its process.
@@ -43,7 +43,7 @@ internal static class PortClaim
         return null;
     }
 
-    /// <summary>Whether a process of this user claims the address for the proxy with this ID.</summary>
+    /// <summary>Whether a process of this user claims the address for this proxy.</summary>
     public static bool Exists(string proxy, EndPoint address) => NamesOf(proxy, address).Any(IsHeldByThisUser);
 
     private static bool IsHeldByThisUser(UnixDomainSocketEndPoint name)

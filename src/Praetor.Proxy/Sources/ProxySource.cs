@@ -15,6 +15,9 @@ public abstract class ProxySource
     /// <summary>The name of the sidecar's service, or of the gateway.</summary>
     public string Service { get; }
 
+    /// <summary>What a process must have in common with this proxy to share its ports. The ID is not enough, because any service can choose any free ID.</summary>
+    internal string Owner => $"{Uri.EscapeDataString(Service)}/{Uri.EscapeDataString(Id)}";
+
     /// <summary>Null for a source that cannot report traffic.</summary>
     internal virtual CallCounts? Calls => null;
 

@@ -2,6 +2,8 @@ using System.Net;
 using System.Net.Sockets;
 using Praetor.Proxy.Listeners;
 using Praetor.Proxy.Reporting;
+using Praetor.Proxy.Resources;
+using Praetor.Proxy.Sources;
 using Praetor.Proxy.Tests.Loopback;
 using Praetor.TestKit.Logging;
 using Xunit;
@@ -28,6 +30,10 @@ public sealed class ListeningPortTests : IAsyncDisposable
         Assert.False(Start("blog", address).IsOpen);
         Assert.Equal(OperatingSystem.IsLinux(), Start("billing", address).IsOpen);
     }
+
+    [Fact]
+    public void Proxy_of_another_service_is_no_successor_even_with_the_same_ID() =>
+        Assert.NotEqual(new Source("billing-proxy", "billing").Owner, new Source("billing-proxy", "blog").Owner);
 
     [Fact]
     public void Wildcard_address_does_not_take_the_port_of_another_proxy()
@@ -91,5 +97,15 @@ public sealed class ListeningPortTests : IAsyncDisposable
         }
 
         return address;
+    }
+
+    private sealed class Source(string id, string service) : ProxySource(id, service)
+    {
+        internal override Task RunAsync(
+            ProxyTables tables,
+            ProxyLog log,
+            TimeProvider time,
+            CancellationToken stopping
+        ) => Task.CompletedTask;
     }
 }
