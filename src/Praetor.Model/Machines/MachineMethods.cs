@@ -31,7 +31,7 @@ public sealed partial record MachineRequest : WriteRequest
 
     public bool IsServer { get; init; }
 
-    /// <summary>The IP address of the new machine, for the log. The server that accepts the machine's connection sets it.</summary>
+    /// <summary>For the log. Each server that receives the request appends the sender's IP address after a comma.</summary>
     public string Source { get; init; } = "";
 }
 

@@ -5,9 +5,12 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Rpc.Port;
 
-/// <summary>Writes the client's address into a request to join. The leader logs that address, and may get the request through another server.</summary>
+/// <summary>Appends the client's address to <see cref="MachineRequest.Source"/>, so that the leader can log where a request to join came from.</summary>
 internal sealed class JoinSourceLink(IServerLink inner, IPAddress client) : IServerLink
 {
+    // Room for the IPv6 addresses of the node and of several servers. Older text is dropped.
+    private const int LengthMax = 200;
+
     public ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
@@ -15,9 +18,13 @@ internal sealed class JoinSourceLink(IServerLink inner, IPAddress client) : ISer
     ) =>
         inner.CallAsync(
             method,
-            request is MachineRequest join && join with { Source = $"{client}" } is TRequest stamped
-                ? stamped
-                : request,
+            request is MachineRequest join && WithSource(join, client) is TRequest stamped ? stamped : request,
             cancellationToken
         );
+
+    internal static MachineRequest WithSource(MachineRequest join, IPAddress client)
+    {
+        var earlier = join.Source[Math.Max(0, join.Source.Length - LengthMax)..];
+        return join with { Source = earlier.Length > 0 ? $"{earlier},{client}" : $"{client}" };
+    }
 }

@@ -179,7 +179,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
 
     private Task ServeCallsAsync(Stream stream, IPAddress client, CancellationToken stopping) =>
         new CallServer(
-            new WaitAdmission(options.LinkFor(client), options.Shares, client),
+            new WaitAdmission(new JoinSourceLink(options.LinkFor(client), client), options.Shares, client),
             static _ => true,
             AdmissionOf(client),
             _metrics.Answered
