@@ -100,11 +100,11 @@ internal sealed class CatalogServicesCommand : AgentAskingCommand
         {
             if (_tags.Value)
             {
-                text.Append(name.PadRight(width)).Append(TextOf(tags));
+                text.Append(Columns.Printable(name.PadRight(width) + TextOf(tags)));
             }
             else
             {
-                text.Append(name);
+                text.Append(Columns.Printable(name));
             }
 
             text.Append('\n');

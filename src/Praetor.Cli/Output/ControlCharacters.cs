@@ -5,7 +5,7 @@ namespace Praetor.Cli.Output;
 /// <summary>Makes the control characters of ECMA-48 visible, so that a terminal does not obey them.</summary>
 internal static class ControlCharacters
 {
-    /// <summary>Replaces each control character with an escape such as <c>\x1b</c>. Tabs and line ends stay.</summary>
+    /// <summary>Replaces each control character with an escape such as <c>\u001b</c>, which keeps JSON valid. Tabs and line ends stay.</summary>
     /// <param name="text">UTF-8, or any other bytes.</param>
     public static byte[] Escape(ReadOnlySpan<byte> text)
     {
@@ -15,7 +15,7 @@ internal static class ControlCharacters
             Rune.DecodeFromUtf8(text, out var rune, out var length);
             if (Rune.IsControl(rune) && text is not ([(byte)'\t' or (byte)'\n', ..] or [(byte)'\r', (byte)'\n', ..]))
             {
-                escaped.AddRange(Encoding.ASCII.GetBytes($@"\x{Convert.ToHexStringLower([(byte)rune.Value])}"));
+                escaped.AddRange(Encoding.ASCII.GetBytes($@"\u00{Convert.ToHexStringLower([(byte)rune.Value])}"));
             }
             else
             {

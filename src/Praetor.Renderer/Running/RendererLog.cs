@@ -68,7 +68,7 @@ internal sealed class RendererLog(Stream standardError, TimeProvider time) : ILo
     )
     {
         var (name, severity) = Levels[Math.Min((int)logLevel, Levels.Length - 1)];
-        var message = formatter(state, exception) + (exception is null ? "" : $"\n{exception}");
+        var message = Escaped(formatter(state, exception) + (exception is null ? "" : $"\n{exception}"));
         var line = string.Create(
             CultureInfo.InvariantCulture,
             $"{time.GetUtcNow():yyyy-MM-dd'T'HH:mm:ss.fff'Z'} [{name}] {message}\n"
@@ -80,6 +80,19 @@ internal sealed class RendererLog(Stream standardError, TimeProvider time) : ILo
             Attempt(() => _syslog?.Send(severity, message));
         }
     }
+
+    /// <summary>Names and tags in a message come from other users. They must not pass for a line of the log, or control a terminal.</summary>
+    internal static string Escaped(string message) =>
+        string.Concat(
+            message.Select(static it =>
+                it switch
+                {
+                    '\n' => "\n  ",
+                    not '\t' when char.IsControl(it) => string.Create(CultureInfo.InvariantCulture, $@"\u{(int)it:x4}"),
+                    _ => $"{it}",
+                }
+            )
+        );
 
     public void Dispose()
     {

@@ -8,9 +8,9 @@ namespace Praetor.Cli.Tests.Output;
 public sealed class CommandOutputTests
 {
     [Theory]
-    [InlineData("a\e]52;c;eA==\a", @"a\x1b]52;c;eA==\x07")]
-    [InlineData("a\u009b2J\u007f", @"a\x9b2J\x7f")]
-    [InlineData("critical\rpassing", @"critical\x0dpassing")]
+    [InlineData("a\e]52;c;eA==\a", @"a\u001b]52;c;eA==\u0007")]
+    [InlineData("a\u009b2J\u007f", @"a\u009b2J\u007f")]
+    [InlineData("critical\rpassing", @"critical\u000dpassing")]
     [InlineData("größe\t€\r\n\n", "größe\t€\r\n\n")]
     public void Control_characters_are_escaped_only_for_a_terminal(string text, string onTerminal)
     {
@@ -20,7 +20,7 @@ public sealed class CommandOutputTests
 
     [Fact]
     public void Error_keeps_its_own_colour() =>
-        Assert.Equal("\e[31ma\\x1b[2J\e[0m\n", Written(isTerminal: true, it => it.WriteFailure("a\e[2J")));
+        Assert.Equal("\e[31ma\\u001b[2J\e[0m\n", Written(isTerminal: true, it => it.WriteFailure("a\e[2J")));
 
     private static string Written(bool isTerminal, Action<CommandOutput> write)
     {
