@@ -358,6 +358,13 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
     {
         var writes = _pending.ToList();
         _pending.Clear();
+
+        // The power may fail during the write, so what it truncates is no longer on the disk for certain.
+        foreach (var truncation in writes.SelectMany(write => write.Operations).OfType<LogOperation.TruncateFrom>())
+        {
+            Mirror(truncation);
+        }
+
         SimCluster.Finished(_open!.Log.WriteAsync(writes).AsTask());
         foreach (var operation in writes.SelectMany(write => write.Operations))
         {

@@ -35,6 +35,14 @@ public sealed class RaftSimulationTests
         Assert.True(reports.Sum(report => report.LossesRefused) > 50);
     }
 
+    /// <summary>
+    /// Raft seed 848. The power failed while a follower was truncating entries that were not committed, and a later leader committed them from
+    /// its own log. The simulator still counted the entries as being on the follower's disk, and reported their loss.
+    /// </summary>
+    [Fact]
+    public void Power_failure_during_a_truncation_is_not_a_loss() =>
+        Assert.True(RaftScenario.Raft(848).Acknowledged > 0);
+
     [Fact]
     public void A_run_is_a_function_of_its_seed() => Assert.Equal(RaftScenario.Raft(3), RaftScenario.Raft(3));
 }
