@@ -1,6 +1,5 @@
 using System.Text;
 using Praetor.Foundation.Hcl;
-using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Mesh.Chains;
 using Praetor.Model.ConfigEntries;
