@@ -109,6 +109,7 @@ internal sealed partial class CertificateRenewal(
             return error;
         }
 
+        leaf = _source.SoonerValid(Leaf, leaf);
         var answer = enrollment.Answer.Clone();
         (answer.Certificate, answer.CARoots) = (AutoConfigForms.Of(leaf.Certificate), AutoConfigForms.Of(reply));
         try

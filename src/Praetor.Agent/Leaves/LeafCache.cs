@@ -202,6 +202,7 @@ public sealed partial class LeafCache
                 LogClocksDiffer(_logger, query.Service, leaf.Certificate.ValidAfter, leaf.Certificate.ValidBefore);
             }
 
+            leaf = error is null ? _source.SoonerValid(old, leaf) : leaf;
             lock (_gate)
             {
                 entry.Leaf = leaf;

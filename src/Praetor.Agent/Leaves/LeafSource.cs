@@ -120,6 +120,23 @@ internal sealed class LeafSource(
         return leaf with { Failures = failures, KeptUntil = time.GetUtcNow() + pause };
     }
 
+    /// <summary>
+    /// Chooses between a leaf that was not valid yet and its replacement. While the leader's clock stays ahead, each replacement becomes valid
+    /// even later, so the agent would never have a valid leaf if it took them.
+    /// </summary>
+    public Leaf SoonerValid(Leaf? held, Leaf fresh)
+    {
+        var start = held?.Certificate.ValidAfter.ToDateTimeOffset();
+        return
+            held is not null
+            && held.RenewAt < start
+            && held.AuthorityKeyId == fresh.AuthorityKeyId
+            && !fresh.HasArrivedValid
+            && start <= fresh.Certificate.ValidAfter.ToDateTimeOffset()
+            ? LeafOf(held.Certificate, fresh.Roots)
+            : fresh;
+    }
+
     /// <summary>A certificate with its random times.</summary>
     public Leaf LeafOf(IssuedCert certificate, KnownRoots roots)
     {

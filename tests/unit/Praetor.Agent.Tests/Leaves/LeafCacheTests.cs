@@ -199,6 +199,19 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
             Assert.Contains(_log.Lines, static line => line.Text.Contains("clock", StringComparison.Ordinal));
         });
 
+    [Fact]
+    public void Leaf_is_kept_until_it_becomes_valid_while_the_leaders_clock_stays_ahead() =>
+        Run(async () =>
+        {
+            _leaderAhead = TimeSpan.FromMinutes(5);
+            var first = await IndexAsync();
+            for (var read = 0; read < 60; read++)
+            {
+                await Task.Delay(TimeSpan.FromSeconds(7), _world);
+                Assert.Equal(first, await IndexAsync());
+            }
+        });
+
     /// <summary>Bug: a leaf that was signed while the leader's clock was an hour ahead was served until its renewal.</summary>
     [Fact]
     public void Leaf_that_is_not_valid_yet_is_replaced_after_30_seconds() =>
