@@ -45,5 +45,6 @@ public sealed record AclSettings
     public bool ProxiesAllowWithoutIntention =>
         DefaultIntentionPolicy.Length > 0 ? DefaultIntentionPolicy == "allow" : AllowsByDefault;
 
-    internal bool ExtendsCache => DownPolicy is "extend-cache" or "async-cache";
+    /// <summary>Whether a cached token stays in use after <see cref="TokenTtl"/> while no server responds.</summary>
+    public bool ExtendsCache => DownPolicy is "extend-cache" or "async-cache";
 }

@@ -1,3 +1,4 @@
+using Praetor.Acl.Tokens;
 using Praetor.Agent.Loops;
 using Praetor.Agent.Servers;
 using Praetor.Foundation.Text;
@@ -53,6 +54,20 @@ public sealed class StaleReads(
     private readonly Lock _gate = new();
     private readonly Dictionary<ViewKey, Service> _services = [];
     private long _writtenAt = long.MinValue;
+
+    /// <summary>How long a view may respond after a server has last checked its token. After that, its reads go to the servers.</summary>
+    public TimeSpan TokenCheckAgeMax { get; init; } = TimeSpan.MaxValue;
+
+    /// <summary>The limit for <see cref="TokenCheckAgeMax"/> that <c>acl.token_ttl</c> and <c>acl.down_policy</c> set.</summary>
+    public static TimeSpan TokenCheckAgeMaxOf(AclSettings acl)
+    {
+        if (!acl.Enabled || acl.ExtendsCache)
+        {
+            return TimeSpan.MaxValue;
+        }
+
+        return acl.TokenTtl > ConfirmationTimeout ? acl.TokenTtl : ConfirmationTimeout;
+    }
 
     public ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
@@ -164,7 +179,7 @@ public sealed class StaleReads(
 
         var elapsed = time.GetElapsedTime(confirmation.AskedAt);
         var age = GoDuration.From(elapsed + confirmation.Reply.LastContact.ToTimeSpan());
-        if (read.MaxStaleDuration > GoDuration.Zero && age > read.MaxStaleDuration)
+        if (elapsed > TokenCheckAgeMax || (read.MaxStaleDuration > GoDuration.Zero && age > read.MaxStaleDuration))
         {
             return null;
         }

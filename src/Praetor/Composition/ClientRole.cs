@@ -72,6 +72,9 @@ internal sealed class ClientRole : IAgentRole
         );
         _stale = config.Performance is { SharesReads: true, UsesStreams: true }
             ? new StaleReads(calls, _views, config.Node.Datacenter, _sharing, TimeProvider.System)
+            {
+                TokenCheckAgeMax = StaleReads.TokenCheckAgeMaxOf(config.Acl.Settings),
+            }
             : null;
         Link = config.Performance.UsesStreams ? new StreamedHealth(_stale ?? calls, _views.WaitAsync) : calls;
         Snapshots = new RemoteSnapshots(

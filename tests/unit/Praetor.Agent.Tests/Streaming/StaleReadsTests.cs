@@ -56,6 +56,31 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
             Assert.Equal(0, (await ReadAsync(link, Web)).Backend);
         });
 
+    [Theory]
+    [InlineData("deny", 1, false)]
+    [InlineData("deny", 30, true)]
+    [InlineData("extend-cache", 1, true)]
+    public void View_outlives_the_token_TTL_only_if_the_down_policy_extends_the_cache(
+        string policy,
+        int ttl,
+        bool responds
+    ) =>
+        Run(
+            async link =>
+            {
+                await ReadOftenAsync(link, Web);
+                _refusal = new RpcError(RpcErrorKind.Unavailable, "did not answer in time");
+
+                Assert.Equal(responds, (await ReadOftenAsync(link, Web)).Backend == StreamedHealth.Streaming);
+            },
+            new()
+            {
+                Enabled = true,
+                DownPolicy = policy,
+                TokenTtl = TimeSpan.FromSeconds(ttl),
+            }
+        );
+
     /// <summary>Bug: after a stall of the server, all reads went to that server, and kept it too busy to confirm the view again.</summary>
     [Fact]
     public void View_keeps_responding_with_its_true_age_while_confirmations_fail() =>
@@ -148,7 +173,7 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
         await Task.Delay(Timeout.InfiniteTimeSpan, _world, cancellationToken);
     }
 
-    private void Run(Func<StaleReads, Task> test) =>
+    private void Run(Func<StaleReads, Task> test, Praetor.Acl.Tokens.AclSettings? acl = null) =>
         _world.Run(
             async () =>
             {
@@ -162,7 +187,10 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
                     _world,
                     NullLogger<ServiceViews>.Instance
                 );
-                var link = new StaleReads(this, views, "dc1", metrics, _world);
+                var link = new StaleReads(this, views, "dc1", metrics, _world)
+                {
+                    TokenCheckAgeMax = StaleReads.TokenCheckAgeMaxOf(acl ?? new()),
+                };
                 Task[] loops = [views.RunAsync(CancellationToken.None), link.RunAsync(CancellationToken.None)];
                 await test(link);
                 Assert.DoesNotContain(loops, static it => it.IsCompleted);
