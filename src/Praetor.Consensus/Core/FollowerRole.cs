@@ -11,8 +11,11 @@ internal sealed class FollowerRole : RoleState
     private TimeSpan? _heardAt;
     private TimeSpan _campaignAt;
 
-    // When the log last matched the entries or the probe of a leader.
+    // The log has every entry that the leader had committed at this time.
     private TimeSpan _matchedAt;
+
+    // While the log is catching up: a commit index of the leader that it lacks, and when that index was received.
+    private (LogIndex Commit, TimeSpan At)? _goal;
 
     /// <param name="isStart">
     /// The process has just started, and was in a group before. It may have answered a leader just before, whose lease relies on this server giving no
@@ -220,7 +223,7 @@ internal sealed class FollowerRole : RoleState
             _core.CommitTo(proven);
         }
 
-        _matchedAt = _core.Now;
+        NoteProgress(append);
         if (append.Last >= ContradictedIndex)
         {
             ContradictedIndex = default;
@@ -235,6 +238,20 @@ internal sealed class FollowerRole : RoleState
                 ReplyTo = append.ReplyTo,
             }
         );
+    }
+
+    private void NoteProgress(RaftMessage.AppendEntries append)
+    {
+        if (append.Last >= append.LeaderCommit)
+        {
+            _matchedAt = _core.Now;
+            _goal = null;
+        }
+        else if (_goal is null || append.Last >= _goal.Value.Commit)
+        {
+            _matchedAt = _goal?.At ?? _matchedAt;
+            _goal = (append.LeaderCommit, _core.Now);
+        }
     }
 
     /// <summary>Terms never fall along a log, so the message's last entry that the snapshot covers decides.</summary>

@@ -42,6 +42,17 @@ public sealed class FollowerAgeTests
         Assert.Equal(5, KeptUpAt);
     }
 
+    [Fact]
+    public void Follower_that_gets_entries_too_slowly_is_as_old_as_the_last_commit_index_that_it_has_reached()
+    {
+        _bench.Tick(1).Receive(Entries("b", term: 1, previous: 1, previousTerm: 1, commit: 3, 1)).Persist();
+        ReceiveForFiveSeconds(Entries("b", term: 1, previous: 2, previousTerm: 1, commit: 50));
+        Assert.Equal(2, KeptUpAt);
+
+        _bench.Receive(Entries("b", term: 1, previous: 2, previousTerm: 1, commit: 100, 1)).Persist();
+        Assert.Equal(3, KeptUpAt);
+    }
+
     private void ReceiveForFiveSeconds(RaftMessage message)
     {
         for (var step = 0; step < 10; step++)
