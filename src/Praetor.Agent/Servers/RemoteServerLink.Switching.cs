@@ -19,8 +19,8 @@ public sealed partial class RemoteServerLink
     // Long enough for every subscription to notice and move, which takes a second.
     private static readonly TimeSpan AvoidedFor = TimeSpan.FromSeconds(30);
 
-    // Ten heartbeats at the default settings, and the time after which a server logs that its disk has stalled.
-    private static readonly TimeSpan BehindMax = TimeSpan.FromSeconds(5);
+    // The longest election timeout, with raft_multiplier = 10. For that long, a healthy follower still names a leader that has frozen.
+    private static readonly TimeSpan BehindMax = TimeSpan.FromSeconds(20);
 
     private static readonly RpcError Behind = new(
         RpcErrorKind.Unavailable,

@@ -152,12 +152,13 @@ public sealed class RemoteServerLinkTests
 
     /// <summary>Bug: an agent kept its calls and subscriptions at a follower with a full disk.</summary>
     [Theory]
-    [InlineData(6, true, "", true)]
-    [InlineData(6, true, "dc1", true)]
-    [InlineData(4, true, "", false)]
-    [InlineData(6, true, "dc2", false)]
+    [InlineData(21, true, "", true)]
+    [InlineData(21, true, "dc1", true)]
+    // The leader may have frozen.
+    [InlineData(19, true, "", false)]
+    [InlineData(21, true, "dc2", false)]
     // During an election all servers are equally old.
-    [InlineData(6, false, "", false)]
+    [InlineData(21, false, "", false)]
     public void Agent_leaves_a_server_that_has_fallen_behind_its_leader(
         int ageSeconds,
         bool knowsLeader,
