@@ -81,8 +81,8 @@ public sealed class CheckRunnerTests : IDisposable
 
         Assert.Equal(
             [
-                (LogLevel.Warning, "Check is now critical: check=c output=\"HTTP GET http://h/health 503\""),
-                (LogLevel.Warning, "Check is now warning: check=c output=\"slow\""),
+                (LogLevel.Warning, "Check is now critical: check=c output=HTTP GET http://h/health 503"),
+                (LogLevel.Warning, "Check is now warning: check=c output=slow"),
                 (LogLevel.Information, "Check is now passing: check=c"),
             ],
             _log.Lines.Select(static line => (line.Level, line.Text))

@@ -263,8 +263,8 @@ public sealed class RegistrarTests
 
             Assert.Equal(
                 [
-                    "Node entered maintenance mode: reason=\"disk\"",
-                    "Service entered maintenance mode: service=web reason=\"deploy\"",
+                    "Node entered maintenance mode: reason=disk",
+                    "Service entered maintenance mode: service=web reason=deploy",
                     "Node left maintenance mode",
                     "Service left maintenance mode: service=web",
                 ],

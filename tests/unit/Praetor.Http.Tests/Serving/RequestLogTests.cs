@@ -19,7 +19,7 @@ public sealed class RequestLogTests
 
         Assert.Equal([LogLevel.Error, LogLevel.Debug], lines.Select(static line => line.Level));
         Assert.StartsWith(
-            "Request error: method=GET url=/v1/kv/a?dc=dc2&stale from=127.0.0.1 error=\"No cluster leader\"",
+            "Request error: method=GET url=/v1/kv/a?dc=dc2&stale from=127.0.0.1 error=No cluster leader",
             lines[0].Text,
             StringComparison.Ordinal
         );
@@ -74,7 +74,7 @@ public sealed class RequestLogTests
 
         Assert.Contains(
             log.Lines,
-            static line => line.Text.Contains("error=\"no progress\"", StringComparison.Ordinal)
+            static line => line.Text.Contains("error=no progress", StringComparison.Ordinal)
         );
 
         static ValueTask AbortAsync(ApiExchange exchange)

@@ -181,7 +181,7 @@ public sealed class LoginHandlersTests : IAsyncLifetime
         Assert.StartsWith("Permission denied: no binding rule", denial?.Text, StringComparison.Ordinal);
 
         Assert.Null(await BindAsync("service", "web", method: "sso"));
-        var expected = $"OIDC login: method=sso subject=\"ada\" accessorID={(await SignInAsync()).Value.AccessorID}";
+        var expected = $"OIDC login: method=sso subject=ada accessorID={(await SignInAsync()).Value.AccessorID}";
         Assert.Contains(_log.Lines, line => line.Text == expected);
 
         async Task<RpcResult<AclToken>> SignInAsync()
