@@ -133,10 +133,10 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
             );
             foreach (var (feed, its) in concerned)
             {
-                // An instance can leave as a gateway and come as a proxy in one log entry.
+                // In one log entry, an instance can leave and come again under the same ID: as a proxy with a new name, or first as a gateway.
                 feed.Append(
                     new FeedEntry(_weight, index, version),
-                    linked == 0 ? its : [.. its.OrderByDescending(static it => it.IsGone)]
+                    feed.Subject.IsConnect && its.Count > 1 ? [.. its.OrderByDescending(static it => it.IsGone)] : its
                 );
                 if (feed.Snapshot is { } snapshot && !IsRecent(snapshot))
                 {

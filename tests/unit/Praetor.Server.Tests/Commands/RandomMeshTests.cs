@@ -66,6 +66,10 @@ public sealed class RandomMeshTests
         }
     }
 
+    /// <summary>Bug: subscribers lost a proxy that was registered again with the same ID under another name, because its removal came last.</summary>
+    [Fact]
+    public Task Renamed_proxy_stays_among_the_instances_of_its_destination() => RunAsync(seed: 8);
+
     private static async Task RunAsync(int seed)
     {
         var (random, store, feeds, index) = (
