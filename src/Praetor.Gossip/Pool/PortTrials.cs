@@ -60,7 +60,8 @@ public sealed class PortTrials
             {
                 cancellationToken.ThrowIfCancellationRequested();
                 _seams.Transport.TrySend(packet, address);
-                await Task.WhenAny(acknowledged.Task, Task.Delay(PingInterval, _seams.Time, cancellationToken));
+                var pause = Task.Delay(PingInterval, _seams.Time, cancellationToken);
+                await Task.WhenAny(InContextAsync(acknowledged.Task), InContextAsync(pause));
             }
 
             return acknowledged.Task.IsCompleted;
@@ -73,6 +74,9 @@ public sealed class PortTrials
             }
         }
     }
+
+    /// <summary>Given the task itself, <c>Task.WhenAny</c> would continue on the thread pool, which the simulator does not control.</summary>
+    private static async Task InContextAsync(Task task) => await task;
 
     /// <summary>Looks for the acks of trials among the messages of a packet.</summary>
     internal void Observe(IReadOnlyList<SwimMessage> messages)
