@@ -80,8 +80,8 @@ run_in_background() {
 }
 
 for stage in "${stages[@]}"; do
-  # These two stages keep all cores busy, so they run alone.
-  if [ "${#stages[@]}" -eq 1 ] || [ "$stage" = quick ] || [ "$stage" = native ]; then
+  # These stages keep all cores busy, so they run alone. Beside `end-to-end`, agents of `field` have missed deadlines of 8 seconds.
+  if [ "${#stages[@]}" -eq 1 ] || [[ $stage =~ ^(quick|native|end-to-end|field)$ ]]; then
     wait
     echo "== $stage"
     run "$stage"
