@@ -53,8 +53,16 @@ internal sealed class MemberChecker(GossipNetwork network)
     }
 
     /// <summary>A copy has begun to join.</summary>
-    public void WatchCopy(GossipMember copy, GossipMember original, GossipMember through) =>
+    public void WatchCopy(GossipMember copy, GossipMember original, GossipMember through)
+    {
         _copies.Add((copy, original, through));
+
+        // Seed 1595: a second copy with the original's ID rejects the original, so it cannot tell this copy that the name is taken.
+        if (copy.Name == original.Name && through.Name != original.Name && IdOf(through) == IdOf(original))
+        {
+            _steady.Remove(original);
+        }
+    }
 
     /// <summary>A member is about to stall.</summary>
     public void WatchStall(GossipMember member, TimeSpan time)
