@@ -15,6 +15,9 @@ public sealed class SlowClientTests
     private const int ClientCount = 300;
     private const int BytesPerClientMax = 400 * 1024;
 
+    // While the kernel's buffers fill, garbage adds up to about 600 KB for each client. A whole response has 27 MB.
+    private const int PeakBytesPerClientMax = 2 * 1024 * 1024;
+
     [Fact]
     public async Task Clients_that_do_not_read_hold_little_memory()
     {
@@ -38,8 +41,13 @@ public sealed class SlowClientTests
 
         Assert.Equal("x", (await agent.Http.GetStringAsync("/v1/kv/large/1?raw"))[..1]);
         var perClient = (Resident(agent) - before) / ClientCount;
+        Assert.True(perClient < PeakBytesPerClientMax, $"{perClient} bytes for each client");
+        await Eventually.HoldsAsync(
+            "the agent holds little memory for each client",
+            () => Task.FromResult((Resident(agent) - before) / ClientCount),
+            static held => held < BytesPerClientMax
+        );
         clients.ForEach(client => client.Dispose());
-        Assert.True(perClient < BytesPerClientMax, $"{perClient} bytes for each client");
     }
 
     private static Socket Ask(int port)
