@@ -72,10 +72,7 @@ public sealed class RequestLogTests
             await Assert.ThrowsAsync<HttpRequestException>(() => server.Client.GetAsync("/v1/snapshot"));
         }
 
-        Assert.Contains(
-            log.Lines,
-            static line => line.Text.Contains("error=no progress", StringComparison.Ordinal)
-        );
+        Assert.Contains(log.Lines, static line => line.Text.Contains("error=no progress", StringComparison.Ordinal));
 
         static ValueTask AbortAsync(ApiExchange exchange)
         {

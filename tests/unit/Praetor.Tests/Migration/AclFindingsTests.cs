@@ -135,9 +135,7 @@ public sealed class AclFindingsTests : IDisposable
     [Fact]
     public async Task Service_of_an_unknown_kind_needs_permission_for_the_destination()
     {
-        _consul
-            .WithToken("edge", WritesEdge)
-            .WithServices(("custom", "edge", """{"DestinationServiceName":"db"}"""));
+        _consul.WithToken("edge", WritesEdge).WithServices(("custom", "edge", """{"DestinationServiceName":"db"}"""));
 
         (await _consul.CheckAsync()).AssertOnly(
             "would-break",
