@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net.Sockets;
+using System.Text.RegularExpressions;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
@@ -10,7 +11,7 @@ using Praetor.Renderer.Settings;
 namespace Praetor.Renderer.Running;
 
 /// <summary>Writes lines in consul-template's format to standard error, and to the file and syslog of the settings. From any thread.</summary>
-internal sealed class RendererLog(Stream standardError, TimeProvider time) : ILogger<Background>, IDisposable
+internal sealed partial class RendererLog(Stream standardError, TimeProvider time) : ILogger<Background>, IDisposable
 {
     // In the order of LogLevel.
     private static readonly (string Name, SyslogSeverity Severity)[] Levels =
@@ -82,17 +83,16 @@ internal sealed class RendererLog(Stream standardError, TimeProvider time) : ILo
     }
 
     /// <summary>Names and tags in a message come from other users. They must not pass for a line of the log, or control a terminal.</summary>
+    /// <remarks>Errors have several lines, as in consul-template. Only a line that begins like a timestamp is indented.</remarks>
     internal static string Escaped(string message) =>
-        string.Concat(
-            message.Select(static it =>
-                it switch
-                {
-                    '\n' => "\n  ",
-                    not '\t' when char.IsControl(it) => string.Create(CultureInfo.InvariantCulture, $@"\u{(int)it:x4}"),
-                    _ => $"{it}",
-                }
-            )
+        Forgery.Replace(
+            message,
+            static it =>
+                it.Value == "\n" ? "\n  " : string.Create(CultureInfo.InvariantCulture, $@"\u{(int)it.Value[0]:x4}")
         );
+
+    [GeneratedRegex(@"\n(?=\d{4}-)|[\p{Cc}-[\n\t]]", RegexOptions.CultureInvariant)]
+    private static partial Regex Forgery { get; }
 
     public void Dispose()
     {
