@@ -54,7 +54,7 @@ public sealed record LimitsConfig
     /// <summary>Most bytes in a transaction.</summary>
     public required ulong TxnMaxRequestLength { get; init; }
 
-    /// <summary>The quota of a server's state; 0 for the default.</summary>
+    /// <summary>The quota of a server's state in bytes; 0 for the default, and negative for no quota.</summary>
     public required long StateBytesMax { get; init; }
 
     /// <summary>Least TTL of a session.</summary>
@@ -82,7 +82,7 @@ public sealed record LimitsConfig
             RpcMaxBurst = read.Get(LimitKeys.RpcMaxBurst),
             KvMaxValueSize = read.Get(LimitKeys.KvMaxValueSize),
             TxnMaxRequestLength = read.Get(LimitKeys.TxnMaxRequestLength),
-            StateBytesMax = (long)int.CreateSaturating(read.Get(LimitKeys.StateSizeMax)) << 20,
+            StateBytesMax = (long)read.Get(LimitKeys.StateSizeMax) << 20,
             Cache = new CacheSettings(
                 read.Get(LimitKeys.CacheEntryFetchRate),
                 read.Get(LimitKeys.CacheEntryFetchMaxBurst)

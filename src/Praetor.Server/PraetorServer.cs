@@ -89,6 +89,9 @@ public sealed partial class PraetorServer : IAsyncDisposable
     /// <summary>Replaces the limits of how many requests this server takes. From any thread.</summary>
     public void LimitRequests(RequestLimits limits) => _limits.Apply(limits);
 
+    /// <summary>Replaces <see cref="ServerSettings.StateBytesMax"/>. From any thread.</summary>
+    public void LimitState(long bytesMax) => _parts.Quota.ConfiguredBytes = bytesMax;
+
     /// <summary>Replaces the policy for snapshots of a server that has started. From any thread.</summary>
     public void ScheduleSnapshots(SnapshotPolicy policy) => _raft.Apply(policy);
 

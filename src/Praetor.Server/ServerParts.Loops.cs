@@ -40,7 +40,7 @@ internal sealed partial class ServerParts
     /// <summary>Creates the server's gauges. Call it only after Raft has started, because a metrics sink can read a gauge as soon as it exists.</summary>
     public void CreateGauges()
     {
-        Metrics.Observe(_store, _quota, Raft, _seams.Lan, _autopilot, _authority);
+        Metrics.Observe(_store, Quota, Raft, _seams.Lan, _autopilot, _authority);
         if (_settings.IsPeeringEnabled)
         {
             Metrics.Observe(Streams, Raft);

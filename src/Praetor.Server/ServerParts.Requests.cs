@@ -74,7 +74,7 @@ internal sealed partial class ServerParts
             methods
         );
 
-        var entryTurns = new EntryTurns(_store, _proposals, _directory, _seams.Time);
+        var entryTurns = new EntryTurns(_store, _proposals, _directory);
         new ConfigEntryHandlers(_proposals, _queries, _store, _forwarding, _intentions, entryTurns, _settings).AddTo(
             methods
         );
@@ -125,8 +125,8 @@ internal sealed partial class ServerParts
 
     private void AddClusterMethods(MethodTable methods)
     {
-        new StatusHandlers(Raft, _local).AddTo(methods);
-        new AgentReportHandler(_store, Raft, _settings, _seams).AddTo(methods);
+        new StatusHandlers(Raft, _local, Quota).AddTo(methods);
+        new AgentReportHandler(_store, Quota, Raft, _settings, _seams).AddTo(methods);
         new EventHandlers(_seams.Lan, Raft).AddTo(methods);
         new KeyringHandlers(_seams.Lan, _seams.Wan, _directory, _forwarding, _settings).AddTo(methods);
         new OperatorHandlers(Raft, _store, _proposals, _directory, _progress, _autopilot).AddTo(methods);
@@ -205,7 +205,7 @@ internal sealed partial class ServerParts
             _seams.Time
         );
         var notes = new JournalNotes(_proposals, _settings);
-        return new SnapshotHandlers(Raft, Tokens, remote, notes, _settings, _seams.Time, RestoredAsync);
+        return new SnapshotHandlers(Raft, Tokens, remote, notes, Quota, _settings, _seams.Time, RestoredAsync);
 
         Task RestoredAsync()
         {

@@ -44,7 +44,6 @@ internal sealed partial class ServerParts
     private readonly InvalidationLog _invalidations;
     private readonly PendingCoordinates _coordinates;
     private readonly JournalRecorder _journal;
-    private readonly StateQuota _quota;
     private readonly Proposals _proposals;
     private readonly RequestForwarding _forwarding;
     private readonly IntentionMigration _intentions;
@@ -76,8 +75,8 @@ internal sealed partial class ServerParts
         Metrics = new ServerMetrics(seams.Meters, settings.Datacenter, seams.Time);
         _journal = new JournalRecorder(settings.Journal, new JournalFile(seams.Disk, Logger<JournalFile>()));
         Raft = CreateRaft(raftOptions);
-        _quota = new StateQuota(_store, _lockDelays, settings.StateBytesMax, seams.Time, Logger<StateQuota>());
-        _proposals = new Proposals(Raft, _quota);
+        Quota = new StateQuota(_store, _lockDelays, settings, seams.Time, Logger<StateQuota>());
+        _proposals = new Proposals(Raft, Quota);
         _forwarding = CreateForwarding();
         _intentions = new IntentionMigration(_store, _proposals, _directory, _forwarding, settings);
         FollowerReads = CreateFollowerReads();
@@ -85,8 +84,7 @@ internal sealed partial class ServerParts
         Tokens = CreateTokenResolver();
         _turns = new CallTurns(Environment.ProcessorCount, seams.Time, Tokens.StillHasAsync);
         _recordLocks = new RecordLocks(settings.Acl.Enabled, Tokens.StillHasAsync);
-        var pace = new WritePace(seams.Time, _store, Tokens.StillHasAsync);
-        _callers = new CallerRights(Tokens, _store, _turns, pace, namesAuthors: settings.Journal.IsOn);
+        _callers = new CallerRights(Tokens, _store, _turns, namesAuthors: settings.Journal.IsOn);
         _queries = CreateQueries();
         _jitter = new Jitter(NewRandom());
         _acl = new AclObjects(_proposals, _store, settings, seams);
@@ -101,7 +99,7 @@ internal sealed partial class ServerParts
         IntroTokens = settings.AutoConfig is { } own
             ? AutoConfig.IntroTokens.Of(own, login)
             : default(RpcResult<IntroTokens>?);
-        _progress = new ProgressReader(Raft, _local, _directory, seams.Remote, settings, seams.Time);
+        _progress = new ProgressReader(Raft, _local, _directory, seams.Remote, Quota, settings, seams.Time);
         _autopilot = CreateAutopilot();
         Gateways = CreateGatewayLocator();
         LeaderTasks = new LeaderTasks(seams.Threads, seams.Time);
@@ -110,6 +108,8 @@ internal sealed partial class ServerParts
     public ServerMetrics Metrics { get; }
 
     public RaftNode Raft { get; }
+
+    public StateQuota Quota { get; }
 
     public StateView State => _store.View();
 

@@ -88,12 +88,11 @@ public sealed record ServerSettings
     /// <summary>The memory that the process may use. What one service may store is a share of it.</summary>
     public long MemoryBytes { get; init; } = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
 
-    /// <summary>The quota of the state; 0 sets a quarter of the memory. Requests get a third, and a restore holds two states.</summary>
-    public long StateBytesMax
-    {
-        get => field > 0 ? field : MemoryBytes / 4;
-        init;
-    }
+    /// <summary>The quota of the state in bytes; 0 for <see cref="DefaultQuotaFor"/>, and negative for no quota.</summary>
+    public long StateBytesMax { get; init; }
+
+    /// <summary>40% of the heap limit. A server holds two states while it restores a snapshot.</summary>
+    public static long DefaultQuotaFor(long heapBytes) => heapBytes / 5 * 2;
 
     /// <summary>How long a request waits for a leader before it is refused.</summary>
     public TimeSpan RpcHoldTimeout { get; init; } = TimeSpan.FromSeconds(7);

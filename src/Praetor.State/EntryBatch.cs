@@ -26,9 +26,6 @@ internal sealed class EntryBatch(VersionedStore versions)
 
     public WatchRegistry Watches => versions.Watches;
 
-    /// <summary>The size of the state with these entries.</summary>
-    public long Bytes => _writes?.Bytes ?? versions.Current.Bytes;
-
     /// <summary>Begins an entry, which sees the writes of the entries before it.</summary>
     public StoreTransaction BeginEntry()
     {

@@ -19,9 +19,6 @@ public sealed class StateStore
     /// <summary>About how much memory the records and their indexes take. From any thread.</summary>
     public long Bytes => _versions.Current.Bytes;
 
-    /// <summary><see cref="Bytes"/> with the transactions that are staged. From the loop that applies.</summary>
-    public long StagedBytes => _batch.Bytes;
-
     /// <summary>How many watches are registered: one for each thing that each waiting query looked at.</summary>
     public int WatchCount => _versions.Watches.Count;
 

@@ -14,6 +14,9 @@ internal static class ClusterFindings
     private const long DiskBytesCritical = 256L << 20;
     private const long DiskBytesPlenty = 10L << 30;
 
+    // A full state stays just below its quota, because the write that would exceed the quota is rejected.
+    private const double QuotaFullShare = 0.99;
+
     // More names would hide the other findings.
     private const int NamesMax = 8;
 
@@ -30,6 +33,7 @@ internal static class ClusterFindings
             isOwnTokenUnknown ? OfUnknownToken() : null,
             .. OfPorts(reports),
             .. reports.Select(OfDisk),
+            .. reports.Where(static it => it.Agent.Leader).Select(static it => OfQuota(it.Report)),
             .. reports.SelectMany(OfCertificates),
             .. OfClocks(reports),
             OfFailedClients(agents),
@@ -151,6 +155,26 @@ internal static class ClusterFindings
             : free < DiskBytesCritical ? Critical("disk", problem, Remedy)
             : free < Math.Min(total / 10, DiskBytesPlenty) ? Warning("disk", problem, Remedy)
             : null;
+    }
+
+    private static Finding? OfQuota(AgentReport leader)
+    {
+        const string Remedy =
+            "Delete KV entries or services, give the servers more memory, or raise limits.state_max_size_mb";
+        if (leader.StateQuotaBytes == 0)
+        {
+            return null;
+        }
+
+        var size = Invariant(
+            $"The state takes {leader.StateBytes >> 20} MiB of its quota of {leader.StateQuotaBytes >> 20} MiB"
+        );
+        return ((double)leader.StateBytes / leader.StateQuotaBytes) switch
+        {
+            >= QuotaFullShare => Critical("state-quota", $"{size}, so writes that enlarge it fail", Remedy),
+            >= AgentReport.QuotaWarningShare => Warning("state-quota", size, Remedy),
+            _ => null,
+        };
     }
 
     private static IEnumerable<Finding> OfCertificates(Reported it) =>

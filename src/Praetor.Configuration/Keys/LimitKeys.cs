@@ -107,11 +107,12 @@ internal static class LimitKeys
         )
         .HasEffect();
 
-    public static readonly ConfigKey<ulong> StateSizeMax = Keys.Unsigned(
+    public static readonly ConfigKey<int> StateSizeMax = Keys.Integer(
             "limits.state_max_size_mb",
             0,
-            "The memory up to which tokens with limited rights can enlarge the state; 0 for a quarter of the server's. Consul does not have this key."
+            "The quota of the replicated state, in MiB. The leader rejects writes that would exceed it. With 0, the quota is 40% of the heap limit of the voter with the least memory. -1 switches the quota off. Consul does not have this setting."
         )
+        .Reloads(ReloadPart.RequestLimits)
         .ServerOnly()
         .HasEffect();
 

@@ -20,6 +20,9 @@ public sealed partial record AgentReportRequest : QueryOptions, IServerRequest
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record AgentReport
 {
+    /// <summary>The log and the status warn when the state takes this share of its quota.</summary>
+    public const double QuotaWarningShare = 0.8;
+
     /// <summary>The agent's clock when it began the report.</summary>
     public GoTime Began { get; init; }
 
@@ -51,6 +54,12 @@ public sealed partial record AgentReport
 
     /// <summary>The index of a committed Raft log entry of this server that its leader's log contradicts; 0 if there is none.</summary>
     public ulong ContradictedIndex { get; init; }
+
+    /// <summary>The estimated memory of the replicated state, in bytes; 0 for a client agent.</summary>
+    public long StateBytes { get; init; }
+
+    /// <summary>The quota of the state, in bytes; 0 if the quota is switched off. The leader's quota is in effect.</summary>
+    public long StateQuotaBytes { get; init; }
 }
 
 /// <summary>When a certificate expires, judged by the clock of the agent that uses it.</summary>

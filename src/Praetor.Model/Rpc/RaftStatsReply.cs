@@ -18,4 +18,8 @@ public sealed partial record RaftStatsReply
     /// <summary>The node ID of the server that answers. Only Praetor sends it; empty from Consul, which ignores it.</summary>
     [WireField(OmitEmpty = true)]
     public string ID { get; init; } = "";
+
+    /// <summary>The quota of the state by this server's setting and memory; 0 if it has none. Only Praetor sends it.</summary>
+    [WireField(OmitEmpty = true)]
+    public long StateQuotaBytes { get; init; }
 }

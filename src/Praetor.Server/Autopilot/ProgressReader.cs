@@ -5,6 +5,7 @@ using Praetor.Links;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
+using Praetor.Server.Commands;
 using Praetor.Server.Requests;
 
 namespace Praetor.Server.Autopilot;
@@ -15,6 +16,7 @@ internal sealed class ProgressReader(
     ServerId local,
     ServerDirectory directory,
     IRemoteServers remote,
+    StateQuota quota,
     ServerSettings settings,
     TimeProvider time
 )
@@ -44,8 +46,17 @@ internal sealed class ProgressReader(
             }
         }
 
+        UpdateQuota([.. answers.Where((_, i) => others[i].Suffrage == Suffrage.Voter)]);
         return found;
     }
+
+    /// <summary>The quota does not rise while a voter is silent, because that voter may be the one with the least memory.</summary>
+    private void UpdateQuota(IReadOnlyList<RaftProgress?> voters) =>
+        quota.VotersBytesMax = voters
+            .Select(it => it?.StateQuotaBytes ?? quota.VotersBytesMax)
+            .Where(static bytes => bytes > 0)
+            .DefaultIfEmpty(long.MaxValue)
+            .Min();
 
     private async Task<RaftProgress?> AskAsync(RaftServer server, CancellationToken cancellationToken)
     {

@@ -10,7 +10,12 @@ namespace Praetor.Server.Autopilot;
 /// <param name="LastContact">The time since its last contact with the leader; zero on the leader, null before the first.</param>
 /// <param name="LastTerm">The term of its last entry.</param>
 /// <param name="LastIndex">The index of its last entry.</param>
-internal readonly record struct RaftProgress(GoDuration? LastContact, ulong LastTerm, ulong LastIndex)
+internal readonly record struct RaftProgress(
+    GoDuration? LastContact,
+    ulong LastTerm,
+    ulong LastIndex,
+    long StateQuotaBytes = 0
+)
 {
     public static RaftProgress Of(RaftStatsReply reply) =>
         new(
@@ -19,7 +24,8 @@ internal readonly record struct RaftProgress(GoDuration? LastContact, ulong Last
                 ? contact
                 : null,
             reply.LastTerm,
-            reply.LastIndex
+            reply.LastIndex,
+            reply.StateQuotaBytes
         );
 }
 

@@ -220,7 +220,7 @@ internal sealed partial class MemberReconciler(
         CancellationToken cancellationToken
     )
         where TCommand : IWireRecord<TCommand> =>
-        (await proposals.ProposeAsync(type, command, cancellationToken)).Error;
+        (await proposals.ProposeWithoutQuotaAsync(type, command, cancellationToken)).Error;
 
     /// <summary>Members that gossip has forgotten since the last comparison.</summary>
     private IEnumerable<string> Reaped(ImmutableArray<SerfMember> members)

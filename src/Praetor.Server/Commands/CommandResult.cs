@@ -30,9 +30,6 @@ internal abstract record CommandResult : ApplyResult
         : outcome.IsDone ? Done
         : NotDone;
 
-    /// <summary>Another answer, to an entry that took longer than <see cref="Requests.WritePace.CheapMax"/>, or changed the size of the state.</summary>
-    internal sealed record Costly(CommandResult Answer, TimeSpan Took, long AddedBytes) : CommandResult;
-
     internal sealed record Applied : CommandResult;
 
     internal sealed record ConditionFailed : CommandResult;

@@ -7,7 +7,6 @@ using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Model.Transactions;
-using Praetor.Server.Requests;
 
 namespace Praetor.Server.Commands;
 
@@ -34,6 +33,15 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
     )
         where TCommand : IWireRecord<TCommand> =>
         ProposeAsync(type, Command.Encode(type, command), NothingOf, cancellationToken);
+
+    /// <summary>Proposes a command regardless of the state's quota. For what gossip reports about members.</summary>
+    public async ValueTask<RpcResult<EmptyReply>> ProposeWithoutQuotaAsync<TCommand>(
+        MessageType type,
+        TCommand command,
+        CancellationToken cancellationToken
+    )
+        where TCommand : IWireRecord<TCommand> =>
+        ResultOf(await AppendAsync(Command.Encode(type, command), cancellationToken), NothingOf);
 
     /// <summary>Proposes a command that is a list of records.</summary>
     public ValueTask<RpcResult<EmptyReply>> ProposeListAsync<TRecord>(
@@ -143,30 +151,27 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
             return RpcError.Invalid(fault);
         }
 
-        if (quota.Admit(command.Span) is not { } admission)
+        if (quota.Reserve(command.Span) is not { } reservation)
         {
             return StateQuota.Exceeded;
         }
 
-        var addedBytes = 0L;
         try
         {
-            command = CommandAuthor.AddTo(command);
-
-            // A caller must not escape the cost of its write by disconnecting.
-            var ended = admission != default || WritePace.IsCharging ? CancellationToken.None : cancellationToken;
-            var outcome =
-                command.Length <= CommandChunks.BytesMax
-                    ? await raft.ProposeAsync(command, LogEntryType.Command, ended)
-                    : await ProposeChunksAsync(command);
-            addedBytes = (outcome.Response as CommandResult.Costly)?.AddedBytes ?? 0;
-            return ResultOf(Charged(outcome), replyOf);
+            // A large write keeps its reservation and its memory until it is applied, even if its client disconnects.
+            var ended = reservation.IsMeasured ? CancellationToken.None : cancellationToken;
+            return ResultOf(await AppendAsync(CommandAuthor.AddTo(command), ended), replyOf);
         }
         finally
         {
-            quota.Settle(admission, addedBytes);
+            quota.Release(reservation);
         }
     }
+
+    private ValueTask<ProposeOutcome> AppendAsync(ReadOnlyMemory<byte> command, CancellationToken cancellationToken) =>
+        command.Length <= CommandChunks.BytesMax
+            ? raft.ProposeAsync(command, LogEntryType.Command, cancellationToken)
+            : ProposeChunksAsync(command);
 
     private static RpcResult<TReply> ResultOf<TReply>(ProposeOutcome outcome, Func<ApplyResult?, TReply> replyOf) =>
         outcome.Status switch
@@ -195,11 +200,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
         );
         foreach (var outcome in await Task.WhenAll(proposals))
         {
-            if (
-                !outcome.IsApplied
-                || outcome.Response
-                    is not (CommandResult.PartStored or CommandResult.Costly { Answer: CommandResult.PartStored })
-            )
+            if (!outcome.IsApplied || outcome.Response is not CommandResult.PartStored)
             {
                 return outcome;
             }
@@ -207,18 +208,6 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
 
         // The parts came into different terms and were discarded.
         return new ProposeOutcome(ProposeStatus.LeadershipLost, default, null);
-    }
-
-    /// <summary>Charges the caller for a costly entry, and returns the outcome with the answer itself.</summary>
-    private static ProposeOutcome Charged(ProposeOutcome outcome)
-    {
-        if (outcome.Response is not CommandResult.Costly costly)
-        {
-            return outcome;
-        }
-
-        WritePace.ChargeIfCostly(costly.Took);
-        return outcome with { Response = costly.Answer };
     }
 
     private static RpcError NoLeader(string text) => new(RpcErrorKind.NoLeader, text);

@@ -34,19 +34,7 @@ internal sealed partial class ServerStateMachine(
     /// <summary>How the extensions of a checkpoint of Consul's log verifier begin; a range and its checksum follow. No chunk begins so.</summary>
     private static ReadOnlySpan<byte> VerifierMark => [0x03, 0xa5, 0x92, 0x03, 0xd6, 0xf9, 0xd1, 0xaf];
 
-    /// <summary>What an entry adds to this counts for the quota of its writer.</summary>
-    private long ChargedBytes => store.StagedBytes + lockDelays.ArmedBytes;
-
-    ApplyResult IStateMachine.Apply(LogEntry entry)
-    {
-        var began = metrics.Time.GetTimestamp();
-        var bytesBefore = ChargedBytes;
-        var answer = Apply(entry);
-        var (took, addedBytes) = (metrics.Time.GetElapsedTime(began), ChargedBytes - bytesBefore);
-        return took > WritePace.CheapMax || addedBytes != 0
-            ? new CommandResult.Costly(answer, took, addedBytes)
-            : answer;
-    }
+    ApplyResult IStateMachine.Apply(LogEntry entry) => Apply(entry);
 
     public CommandResult Apply(LogEntry entry)
     {

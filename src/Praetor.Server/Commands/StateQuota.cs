@@ -1,66 +1,66 @@
 using System.Diagnostics.Metrics;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Limits;
+using Praetor.Model.Diagnosis;
 using Praetor.Model.Rpc;
-using Praetor.Server.Requests;
 using Praetor.Server.Sessions;
 using Praetor.State;
 
 namespace Praetor.Server.Commands;
 
-/// <summary>
-/// Keeps tokens with limited rights from filling the memory of the servers. The leader asks before it proposes, so the log is still applied as
-/// Consul applies it. From any thread.
-/// </summary>
+/// <summary>Keeps the replicated state from outgrowing the memory of the servers. Thread-safe.</summary>
 /// <remarks>
-/// Below the quota every write passes. Above it is a reserve, of which each writer gets a share: so the writer that filled the state is refused,
-/// and the others go on. A write that enlarges no record always passes. See docs/decisions/0010-a-quota-for-the-state.md.
+/// The leader checks the quota before it proposes a command, so the log is still applied as Consul applies it. A command
+/// that enlarges no record always passes. See docs/decisions/0010-a-quota-for-the-state.md.
 /// </remarks>
-/// <param name="store">The leader's state.</param>
-/// <param name="lockDelays">Count as state: they outlast the keys that a session deletes.</param>
-/// <param name="quotaBytes">As <see cref="StateStore.Bytes"/> counts them.</param>
-/// <param name="time">For the cost of trials, and the rate of warnings.</param>
-/// <param name="logger">Names the writers that are refused.</param>
+/// <param name="lockDelays">Lock delays count as state, because they outlast the keys that a session deletes.</param>
 internal sealed partial class StateQuota(
     StateStore store,
     LockDelays lockDelays,
-    long quotaBytes,
+    ServerSettings settings,
     TimeProvider time,
     ILogger<StateQuota> logger
 )
 {
-    // For each byte of a command, at most: a tag of one letter that eight checks repeat counts for 150 times its length.
+    // The most that one byte of a command can add. A tag of one letter that eight checks repeat adds 150 bytes.
     private const int GrowthFactorMax = 256;
 
-    // For a command whose condition does not hold in the trial, but may when it is applied. An ordinary record grows less.
+    // For a command whose condition fails in the trial, but may hold when it is applied. An ordinary record grows less.
     private const int GrowthFactorUsual = 4;
 
-    // Proposals are made deep within the methods, which would otherwise all have to pass their caller on.
-    private static readonly AsyncLocal<Writer?> Running = new();
+    // Commands without a trial reserve far more than they need, so together they may reserve only this part of the quota.
+    private const int UnmeasuredDivisor = 8;
+
     private static readonly StateCommands Trials = new(metrics: null);
 
     private readonly TokenBucket _warnings = new(perSecond: 1.0 / 60, burst: 1, time);
 
-    // Guards the fields below. A writer is listed while it holds a part of the reserve.
-    private readonly Lock _gate = new();
-    private readonly Dictionary<int, long> _held = [];
-    private long _unapplied;
+    // What the commands that are admitted but not yet applied may add.
+    private long _reserved;
 
     public static RpcError Exceeded { get; } =
         RpcError.Invalid(
-            "The servers' state has reached its quota: delete keys or services, or raise limits.state_max_size_mb"
+            "The cluster's state has reached its quota. Delete KV entries or services, give the servers more memory, or raise limits.state_max_size_mb"
         );
 
-    private long Bytes => store.Bytes + lockDelays.Bytes;
+    /// <inheritdoc cref="ServerSettings.StateBytesMax"/>
+    public long ConfiguredBytes { get; set; } = settings.StateBytesMax;
 
-    private long ReserveBytes => quotaBytes / 4;
+    /// <summary>The smallest <see cref="OwnBytesMax"/> of the other voters. Only a leader learns it.</summary>
+    public long VotersBytesMax { get; set; } = long.MaxValue;
 
-    private long ShareBytes => ReserveBytes / 8;
+    /// <summary>The quota by this server's setting and memory; 0 if it is switched off.</summary>
+    public long OwnBytesMax =>
+        ConfiguredBytes == 0 ? ServerSettings.DefaultQuotaFor(settings.MemoryBytes) : Math.Max(0, ConfiguredBytes);
 
-    /// <summary>Puts all that the calling async method proposes from here on under the quota.</summary>
-    /// <param name="name">For the log: an accessor, an auth method or a peer.</param>
-    /// <param name="account">Equal for writers with equal rights, since a login gives a service any number of tokens.</param>
-    public static void Limit(string name, int account) => Running.Value = new Writer(name, account);
+    /// <summary>The quota in effect; 0 if it is switched off.</summary>
+    public long BytesMax => ConfiguredBytes == 0 ? Math.Min(OwnBytesMax, VotersBytesMax) : OwnBytesMax;
+
+    /// <summary>The quota with the further tenth that essential writes may use.</summary>
+    public long BytesMaxWithReserve => BytesMax is > 0 and var quota ? quota + (quota / 10) : long.MaxValue;
+
+    /// <summary>The estimated memory of the state.</summary>
+    public long Bytes => store.Bytes + lockDelays.Bytes;
 
     public void Observe(Meter meter)
     {
@@ -68,110 +68,78 @@ internal sealed partial class StateQuota(
             "praetor.server.state.size",
             () => Bytes,
             "By",
-            "About how much memory the state takes"
+            "The estimated memory of the replicated state"
         );
         meter.CreateObservableGauge(
             "praetor.server.state.quota",
-            () => quotaBytes,
+            () => BytesMax,
             "By",
-            "Up to which size limited tokens can enlarge the state"
+            "The size at which the leader rejects writes that enlarge the state; 0 if the quota is switched off"
         );
     }
 
-    /// <summary>Null if there is no room for the command. Otherwise the caller proposes it, and then calls <see cref="Settle"/>.</summary>
-    public Admission? Admit(ReadOnlySpan<byte> command)
+    /// <summary>Reserves room for a command. The caller proposes the command, and then calls <see cref="Release"/>.</summary>
+    /// <returns>Null if the quota has no room.</returns>
+    public Reservation? Reserve(ReadOnlySpan<byte> command)
     {
-        if (Running.Value is not { } writer)
+        var quota = BytesMax;
+        if (quota == 0 || !QuotaRules.Covers(command))
         {
-            return default(Admission);
+            return default(Reservation);
         }
 
-        var admission = TryAdmitUnmeasured(command.Length) ?? TryAdmit(writer, GrowthOf(command));
-        if (admission is not { Account: null } && _warnings.TryTake())
+        var size = Bytes;
+        if (size >= quota * AgentReport.QuotaWarningShare && _warnings.TryTake())
         {
-            LogExceeded(logger, Bytes >> 20, quotaBytes >> 20, writer.Name, refused: admission is null);
+            LogNearlyFull(logger, size >> 20, quota >> 20);
         }
 
-        return admission;
+        // A trial doubles the work of a write, so a command that fits in the worst case gets none.
+        var worstCase = (long)command.Length * GrowthFactorMax;
+        if (TryReserve(worstCase, Math.Min(quota - size, quota / UnmeasuredDivisor)))
+        {
+            return new Reservation(worstCase, IsMeasured: false);
+        }
+
+        var growth = GrowthOf(command);
+        if (
+            growth == 0
+            || TryReserve(growth, quota - Bytes)
+            || (QuotaRules.IsEssential(command, store.View()) && TryReserve(growth, BytesMaxWithReserve - Bytes))
+        )
+        {
+            return new Reservation(growth, IsMeasured: true);
+        }
+
+        Rejections.Count(RejectionReason.StateQuota);
+        return null;
     }
 
-    /// <summary>Replaces what a command was expected to add by what it has added, which is negative if it has freed memory.</summary>
-    public void Settle(Admission admission, long addedBytes)
-    {
-        if (admission == default)
-        {
-            return;
-        }
+    public void Release(Reservation reservation) => Interlocked.Add(ref _reserved, -reservation.Bytes);
 
-        lock (_gate)
+    private bool TryReserve(long bytes, long room)
+    {
+        for (var seen = Volatile.Read(ref _reserved); seen + bytes <= room; seen = Volatile.Read(ref _reserved))
         {
-            _unapplied -= admission.Bytes;
-            if (admission.Account is { } account)
+            if (Interlocked.CompareExchange(ref _reserved, seen + bytes, seen) == seen)
             {
-                HoldLocked(account, addedBytes - admission.Bytes);
+                return true;
             }
         }
-    }
 
-    /// <summary>A trial doubles the work of a write, so there is none far below the quota.</summary>
-    private Admission? TryAdmitUnmeasured(long commandBytes)
-    {
-        var bytes = commandBytes * GrowthFactorMax;
-        var delayBytes = lockDelays.Bytes;
-        lock (_gate)
-        {
-            return store.Bytes + delayBytes + _unapplied + bytes <= quotaBytes / 2
-                ? AdmitBelowQuotaLocked(bytes)
-                : null;
-        }
-    }
-
-    private Admission? TryAdmit(Writer writer, long bytes)
-    {
-        var delayBytes = lockDelays.Bytes;
-        lock (_gate)
-        {
-            var excess = store.Bytes + delayBytes + _unapplied + bytes - quotaBytes;
-            if (excess <= 0)
-            {
-                return AdmitBelowQuotaLocked(bytes);
-            }
-
-            if (bytes > 0 && (excess > ReserveBytes || _held.GetValueOrDefault(writer.Account) + bytes > ShareBytes))
-            {
-                return null;
-            }
-
-            _unapplied += bytes;
-            HoldLocked(writer.Account, bytes);
-            return new Admission(bytes, writer.Account);
-        }
-    }
-
-    private Admission AdmitBelowQuotaLocked(long bytes)
-    {
-        _held.Clear();
-        _unapplied += bytes;
-        return new Admission(bytes, Account: null);
-    }
-
-    private void HoldLocked(int account, long bytes)
-    {
-        _held.Remove(account, out var held);
-        if (held + bytes > 0)
-        {
-            _held[account] = held + bytes;
-        }
+        return false;
     }
 
     /// <summary>Applies the command to a copy of the state, so that no kind of command needs an estimate of its own.</summary>
     private long GrowthOf(ReadOnlySpan<byte> command)
     {
-        var began = time.GetTimestamp();
+        if (QuotaRules.IsDeletion(command))
+        {
+            return 0;
+        }
+
         using var trial = store.BeginTrial();
-        var answer = Trials.Apply(trial, command);
-        WritePace.ChargeIfCostly(time.GetElapsedTime(began));
-        return answer is CommandResult.ConditionFailed or { IsRefused: true }
+        return Trials.Apply(trial, command) is CommandResult.ConditionFailed or { IsRefused: true }
             ? (long)command.Length * GrowthFactorUsual
             : trial.EnlargedBytes;
     }
@@ -179,14 +147,12 @@ internal sealed partial class StateQuota(
     [LoggerMessage(
         EventId = 5003,
         Level = LogLevel.Warning,
-        Message = "The state has reached its quota, and tokens with limited rights can add little more. Delete keys or services, or raise limits.state_max_size_mb: size_mb={SizeMb} quota_mb={QuotaMb} writer={Writer} refused={Refused}"
+        Message = "The state uses more than 80% of its quota, and the leader rejects writes that would exceed the quota. Delete KV entries or services, give the servers more memory, or raise limits.state_max_size_mb: size_mb={SizeMb} quota_mb={QuotaMb}"
     )]
-    private static partial void LogExceeded(ILogger logger, long sizeMb, long quotaMb, string writer, bool refused);
+    private static partial void LogNearlyFull(ILogger logger, long sizeMb, long quotaMb);
 
     /// <summary>Room for a command that is not applied yet.</summary>
-    /// <param name="Bytes">How much it may add.</param>
-    /// <param name="Account">The writer whose share of the reserve that is; null below the quota.</param>
-    public readonly record struct Admission(long Bytes, int? Account);
-
-    private sealed record Writer(string Name, int Account);
+    /// <param name="Bytes">How much the command may add.</param>
+    /// <param name="IsMeasured">Whether the command needed a trial, because it is large or the state is nearly full.</param>
+    public readonly record struct Reservation(long Bytes, bool IsMeasured);
 }

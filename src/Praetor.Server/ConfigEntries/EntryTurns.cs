@@ -11,11 +11,11 @@ namespace Praetor.Server.ConfigEntries;
 /// Lets clients change entries and intentions one at a time. So the leader checks <see cref="EntryLimits"/> on the state to which the change
 /// will be applied: concurrent changes could each keep a limit, and exceed it together.
 /// </summary>
-internal sealed class EntryTurns(StateStore store, Proposals proposals, ServerDirectory servers, TimeProvider time)
+internal sealed class EntryTurns(StateStore store, Proposals proposals, ServerDirectory servers)
 {
     private readonly AsyncSlots _turn = new(1);
 
-    /// <summary>Runs a change in its turn. The time of its checks is charged like that of applying it.</summary>
+    /// <summary>Runs a change in its turn. </summary>
     /// <param name="rights">Those of the caller.</param>
     /// <param name="change">Decides on the view and proposes. It must wait until the proposal is applied, also if the caller disconnects.</param>
     /// <param name="cancellationToken">Ends the wait for the turn.</param>
@@ -33,12 +33,10 @@ internal sealed class EntryTurns(StateStore store, Proposals proposals, ServerDi
                 return RpcError.NoLeader;
             }
 
-            var (began, view) = (time.GetTimestamp(), store.View());
+            var view = store.View();
 
             // Entries are replicated, so the servers of all datacenters count.
-            var proposed = change(view, new EntryLimits(view, rights, servers.ConsulServer(inAnyDatacenter: true)));
-            WritePace.Charge(time.GetElapsedTime(began));
-            return await proposed;
+            return await change(view, new EntryLimits(view, rights, servers.ConsulServer(inAnyDatacenter: true)));
         }
         finally
         {

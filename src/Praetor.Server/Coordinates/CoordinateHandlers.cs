@@ -77,7 +77,7 @@ internal sealed class CoordinateHandlers(
             return RpcError.Invalid($"A node has at most {SegmentsMax} segments of {SegmentLengthMax} characters");
         }
 
-        // A batch is written outside of the state's quota, so the caller itself proposes a coordinate that enlarges the state.
+        // This coordinate is proposed alone, so that the state's quota cannot reject a whole batch because of it.
         return await proposals.ProposeListAsync(MessageType.CoordinateBatchUpdate, [coordinate], cancellationToken);
     }
 

@@ -6,13 +6,20 @@ using Praetor.Model.Diagnosis;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Backups;
+using Praetor.Server.Commands;
 using Praetor.Server.Requests;
 using Praetor.State;
 
 namespace Praetor.Server.Diagnosis;
 
 /// <summary><c>Praetor.AgentReport</c>: this server's part of <c>praetor status</c>. It needs no leader.</summary>
-internal sealed class AgentReportHandler(StateStore store, RaftNode raft, ServerSettings settings, ServerSeams seams)
+internal sealed class AgentReportHandler(
+    StateStore store,
+    StateQuota quota,
+    RaftNode raft,
+    ServerSettings settings,
+    ServerSeams seams
+)
 {
     public void AddTo(MethodTable table) => table.Add(StatusMethods.AgentReport, AnsweredBy.AnyServer, ReportAsync);
 
@@ -44,6 +51,8 @@ internal sealed class AgentReportHandler(StateStore store, RaftNode raft, Server
                     Nanoseconds = 0,
                 },
             BackupInterval = GoDuration.From(settings.Backups?.Interval ?? backup?.Interval ?? TimeSpan.Zero),
+            StateBytes = quota.Bytes,
+            StateQuotaBytes = quota.BytesMax,
             ContradictedIndex = raft.View.ContradictedIndex.Value,
         };
     }

@@ -3,12 +3,13 @@ using Praetor.Consensus.Driver;
 using Praetor.Foundation.Text;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
+using Praetor.Server.Commands;
 using Praetor.Server.Requests;
 
 namespace Praetor.Server.Group;
 
 /// <summary>The leader and the servers of the group: <c>Status.*</c>. Needs no rights.</summary>
-internal sealed class StatusHandlers(RaftNode raft, ServerId local)
+internal sealed class StatusHandlers(RaftNode raft, ServerId local, StateQuota quota)
 {
     public void AddTo(MethodTable table)
     {
@@ -44,6 +45,7 @@ internal sealed class StatusHandlers(RaftNode raft, ServerId local)
             LastTerm = view.LastLogTerm.Value,
             LastIndex = view.LastLog.Value,
             ID = local.Value,
+            StateQuotaBytes = quota.OwnBytesMax,
         };
     }
 }

@@ -32,7 +32,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
     // A record takes two to three times its encoding, so one peer leaves most of the state's quota to this cluster.
     private readonly ImportQuota _quota = new(
         peering.Name,
-        Math.Min(PeerLimits.StoredBytesMax, parts.Settings.StateBytesMax / 8)
+        Math.Min(PeerLimits.StoredBytesMax, parts.Settings.MemoryBytes / 32)
     );
 
     /// <summary>
@@ -109,7 +109,6 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
 
     private async ValueTask<RpcError?> ProposeAsync(ImportPlan plan, CancellationToken cancellationToken)
     {
-        StateQuota.Limit(peering.Name, peering.Id.GetHashCode(StringComparison.Ordinal));
         foreach (var batch in plan.Entries.Chunk(BatchMax))
         {
             await PaceAsync(batch.Length, cancellationToken);

@@ -11,13 +11,7 @@ namespace Praetor.Server.Requests;
 /// A query that waits is ended when its token gets other rules, expires or is deleted, and its answer is dropped if that happened just before
 /// it. The whole method then runs again without waiting, so no method has to repeat its own checks.
 /// </remarks>
-internal sealed class CallerRights(
-    TokenResolver tokens,
-    StateStore store,
-    CallTurns turns,
-    WritePace pace,
-    bool namesAuthors
-)
+internal sealed class CallerRights(TokenResolver tokens, StateStore store, CallTurns turns, bool namesAuthors)
 {
     public ValueTask<RpcResult<TReply>> RunAsync<TRequest, TReply>(
         MethodEntry<TRequest, TReply> method,
@@ -71,12 +65,6 @@ internal sealed class CallerRights(
             CommandAuthor.Set(rights.AccessorId);
         }
 
-        if (method is { Method.IsRead: false, AnsweredBy: AnsweredBy.Leader } && !rights.AllowsEverything)
-        {
-            StateQuota.Limit(rights.AccessorId, rights.RulesHash);
-            return await RunPacedAsync(method, request, caller, cancellationToken);
-        }
-
         if (request is not QueryOptions { MinQueryIndex: > 0 } query)
         {
             return await RunInTurnAsync(method, request, caller, cancellationToken);
@@ -90,20 +78,6 @@ internal sealed class CallerRights(
                 cancellationToken
             );
     }
-
-    private ValueTask<RpcResult<TReply>> RunPacedAsync<TRequest, TReply>(
-        MethodEntry<TRequest, TReply> method,
-        TRequest request,
-        Caller caller,
-        CancellationToken cancellationToken
-    ) =>
-        pace.RunAsync(
-            method.Method,
-            request,
-            caller,
-            () => RunInTurnAsync(method, request, caller, cancellationToken),
-            cancellationToken
-        );
 
     private ValueTask<RpcResult<TReply>> RunInTurnAsync<TRequest, TReply>(
         MethodEntry<TRequest, TReply> method,

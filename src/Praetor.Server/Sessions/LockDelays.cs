@@ -43,9 +43,6 @@ internal sealed class LockDelays(TimeProvider time)
         }
     }
 
-    /// <summary>The memory of all delays that were ever armed. Only for the apply loop, which learns from it what an entry has added.</summary>
-    public long ArmedBytes { get; private set; }
-
     /// <summary>Forbids locking the key for a while from now, unless the invalidation is long past: a start applies the log again.</summary>
     /// <param name="key">The key whose holder was invalidated.</param>
     /// <param name="delay">The session's lock delay.</param>
@@ -60,7 +57,6 @@ internal sealed class LockDelays(TimeProvider time)
         var now = time.GetTimestamp();
         var length = delay < DelayMax ? delay : DelayMax;
         var hash = HashOf(key);
-        ArmedBytes += DelayBytes;
         lock (_gate)
         {
             RemovePastLocked(now);

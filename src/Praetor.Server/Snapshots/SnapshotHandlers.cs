@@ -3,11 +3,13 @@ using Praetor.Acl.Tokens;
 using Praetor.Consensus.Driver;
 using Praetor.Consensus.Snapshots;
 using Praetor.Foundation.Archives;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Wire;
 using Praetor.Links.Snapshots;
 using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
+using Praetor.Server.Commands;
 using Praetor.Server.Journal;
 
 namespace Praetor.Server.Snapshots;
@@ -20,6 +22,7 @@ internal sealed class SnapshotHandlers(
     TokenResolver tokens,
     ISnapshotLink others,
     JournalNotes notes,
+    StateQuota quota,
     ServerSettings settings,
     TimeProvider time,
     Func<Task> restored
@@ -109,7 +112,14 @@ internal sealed class SnapshotHandlers(
             var meta = SnapshotMeta.FromArchive(
                 await SnapshotArchive.ReadAsync(archive, upload.State, StateBytesMax, cancellationToken)
             );
-            CheckReadable(upload);
+            if (!FitsQuota(upload))
+            {
+                Rejections.Count(RejectionReason.StateQuota);
+                return RpcError.Invalid(
+                    $"The snapshot was not restored, because its state exceeds the quota of {quota.BytesMax >> 20} MiB. "
+                        + "Give the servers more memory, or raise limits.state_max_size_mb and reload the servers"
+                );
+            }
 
             // From here on it is finished whether the client waits or not.
             return await FinishAsync(await raft.RestoreAsync(upload, meta.Index), meta, rights);
@@ -189,10 +199,10 @@ internal sealed class SnapshotHandlers(
     }
 
     /// <summary>Reads the whole state into a store of its own: a record that cannot be read would end every server that restores it.</summary>
-    private static void CheckReadable(StateUpload upload)
+    private bool FitsQuota(StateUpload upload)
     {
         using var state = upload.OpenWritten();
-        StateArchive.Restore(new State.StateStore(), state);
+        return StateArchive.Restore(new State.StateStore(), state, quota.BytesMaxWithReserve);
     }
 
     private async ValueTask<RpcError?> FinishAsync(GroupStatus status, SnapshotMeta meta, Authorizer author)

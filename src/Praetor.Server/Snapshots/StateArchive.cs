@@ -9,9 +9,10 @@ internal static class StateArchive
     // Above the largest command the log takes, so that every record that was ever applied can be read back.
     private const int RecordLengthMax = 128 * 1024 * 1024;
 
+    /// <returns>False if the records take more memory than <paramref name="bytesMax"/>. The store is then unchanged.</returns>
     /// <exception cref="InvalidDataException">The bytes end inside a record, or a record is beyond all bounds.</exception>
     /// <exception cref="Foundation.Wire.WireFormatException">The bytes are no snapshot.</exception>
-    public static void Restore(StateStore store, Stream state)
+    public static bool Restore(StateStore store, Stream state, long bytesMax = long.MaxValue)
     {
         var restore = store.BeginRestore();
         var buffer = ArrayPool<byte>.Shared.Rent(256 * 1024);
@@ -25,6 +26,11 @@ internal static class StateArchive
                 var taken = restore.Read(buffer.AsSpan(0, held));
                 buffer.AsSpan(taken, held - taken).CopyTo(buffer);
                 held -= taken;
+                if (restore.Bytes > bytesMax)
+                {
+                    return false;
+                }
+
                 if (read == 0)
                 {
                     break;
@@ -47,6 +53,7 @@ internal static class StateArchive
         }
 
         restore.Commit();
+        return true;
     }
 
     private static byte[] Grow(byte[] buffer)

@@ -31,6 +31,9 @@ public sealed class StateRestore
     /// <summary>The index of the last entry in the snapshot; 0 before the header was read.</summary>
     public ulong LastIndex { get; private set; }
 
+    /// <summary>The estimated memory of the records that were read so far.</summary>
+    public long Bytes => _content.Bytes;
+
     /// <summary>How many records were taken in.</summary>
     public long RecordCount { get; private set; }
 

@@ -183,6 +183,7 @@ internal sealed class ServerRole : IAgentRole
         _outgoing.Connections.CallTimeout = config.Limits.RpcClientTimeout.ToTimeout();
         _port.ConnectionsPerClientMax = config.Limits.RpcMaxConnectionsPerClient;
         _server.LimitRequests(RequestLimitsOf(config.Limits));
+        _server.LimitState(config.Limits.StateBytesMax);
         _server.BootstrapEntries(config.BootstrapEntries);
         _server.UseRaftTimes(RaftOptionsOf(config, _id));
         _server.ScheduleSnapshots(SnapshotPolicyOf(config.Raft));

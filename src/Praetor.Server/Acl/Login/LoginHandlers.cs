@@ -148,9 +148,6 @@ internal sealed partial class LoginHandlers(
             Local = method.TokenLocality != "global",
             ExpirationTtl = method.MaxTokenTtl,
         };
-        var account = default(HashCode);
-        account.AddBytes(WireRecords.Encode(rights));
-        StateQuota.Limit(method.Name, account.ToHashCode());
         return await writer.CreateAsync(token, isFromLogin: true, cancellationToken);
     }
 

@@ -1,4 +1,5 @@
 using Praetor.Acl.Tokens;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
@@ -44,7 +45,6 @@ public sealed class StateQuotaTests : IAsyncLifetime
                 },
                 RpcHoldTimeout = TimeSpan.FromMinutes(1),
                 StateBytesMax = QuotaBytes,
-                MemoryBytes = 4 * QuotaBytes,
             }
         );
         _token = await TokenForAsync("a");
@@ -63,13 +63,12 @@ public sealed class StateQuotaTests : IAsyncLifetime
     [InlineData("session")]
     [InlineData("query")]
     [InlineData("entry")]
-    public async Task Concurrent_writes_stop_at_the_quota_and_other_tokens_go_on(string kind)
+    public async Task Concurrent_writes_stop_at_the_quota(string kind)
     {
         var errors = await Task.WhenAll(Enumerable.Range(0, 2 * QuotaRecords).Select(i => WriteAsync(kind, $"a{i}")));
 
         Assert.Equal([StateQuota.Exceeded], errors.OfType<RpcError>().Distinct());
-        Assert.InRange(errors.Count(static it => it is null), QuotaRecords / 4, QuotaRecords + 4);
-        Assert.Null(await PutAsync("b", await TokenForAsync("b")));
+        Assert.InRange(errors.Count(static it => it is null), QuotaRecords / 4, QuotaRecords * 11 / 10);
     }
 
     [Fact]
@@ -92,24 +91,64 @@ public sealed class StateQuotaTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Token_with_the_same_rules_gets_no_new_share()
+    public async Task Quota_applies_to_a_management_token_and_can_be_switched_off()
     {
-        await FillAsync("a", _token);
+        var rejected = Rejections.TotalOf(RejectionReason.StateQuota);
+        await FillAsync("a", Management);
 
-        Assert.Equal(StateQuota.Exceeded, await PutAsync("a-new", await TokenForAsync("a")));
+        Assert.Equal(StateQuota.Exceeded, await PutAsync("a-new", Management));
+        Assert.True(Rejections.TotalOf(RejectionReason.StateQuota) > rejected);
+        _server.LimitState(-1);
+        Assert.Null(await PutAsync("a-new", Management));
     }
 
     [Fact]
-    public async Task Many_writers_use_up_the_reserve_and_a_management_token_still_writes()
+    public async Task Sessions_locks_tokens_and_check_results_use_the_reserve()
     {
-        var written = 0;
-        for (var prefix = 'a'; prefix <= 'z'; prefix++)
-        {
-            written += await FillAsync($"{prefix}", await TokenForAsync($"{prefix}"));
-        }
+        var check = new HealthCheck { CheckID = "c", Status = HealthStatus.Passing };
+        Assert.Null(await RegisterAsync(OnNode with { Check = check }));
+        await FillAsync("a", _token);
 
-        Assert.InRange(written, QuotaRecords, QuotaRecords * 5 / 4);
-        Assert.Null(await PutAsync("management", Management));
+        Assert.Null(await RegisterAsync(OnNode with { Check = check with { Output = Text + Text } }));
+        var session = await _server.CallAsync(
+            SessionMethods.Apply,
+            new SessionRequest
+            {
+                Token = await TokenForAsync("a"),
+                Op = SessionOp.Create,
+                Session = new Session { Node = "a" },
+            }
+        );
+        Assert.True(
+            await _server.CallAsync(
+                KvMethods.Apply,
+                new KvsRequest
+                {
+                    Token = _token,
+                    Op = KvOp.Lock,
+                    Entry = EntryOf("a-lock") with { Session = session },
+                }
+            )
+        );
+        Assert.Equal(StateQuota.Exceeded, await RegisterAsync(OnNode with { Check = check with { CheckID = "new" } }));
+    }
+
+    [Fact]
+    public async Task Deletion_whose_condition_fails_gets_its_usual_response()
+    {
+        await OverfillAsync();
+
+        Assert.False(
+            await _server.CallAsync(
+                KvMethods.Apply,
+                new KvsRequest
+                {
+                    Token = _token,
+                    Op = KvOp.DeleteCas,
+                    Entry = new DirEntry { Key = "a0", ModifyIndex = 1 },
+                }
+            )
+        );
     }
 
     /// <summary>Many such transactions at once would each be credited with the same deletion.</summary>
@@ -141,7 +180,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
     {
         var check = new HealthCheck { CheckID = "c", Status = HealthStatus.Passing };
         Assert.Null(await RegisterAsync(OnNode with { Check = check }));
-        await Task.WhenAll(Enumerable.Range(0, 2 * QuotaRecords).Select(i => PutAsync($"m{i}", Management)));
+        await OverfillAsync();
 
         Assert.Null(
             await RegisterAsync(OnNode with { Check = check with { Status = HealthStatus.Critical, Output = Text } })
@@ -164,7 +203,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
     )
     {
         Assert.Null(await RegisterAsync(ProxyOf("a1", "a-d1")));
-        await Task.WhenAll(Enumerable.Range(0, 2 * QuotaRecords).Select(i => PutAsync($"m{i}", Management)));
+        await OverfillAsync();
 
         Assert.Null(await RegisterAsync(ProxyOf("a1", "a-d1")));
         Assert.Equal(StateQuota.Exceeded, await RegisterAsync(ProxyOf(name, destination)));
@@ -188,7 +227,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
     [Fact]
     public async Task Full_state_takes_not_one_byte_more()
     {
-        await Task.WhenAll(Enumerable.Range(0, 2 * QuotaRecords).Select(i => PutAsync($"a{i}", Management)));
+        await OverfillAsync();
         var longer = EntryOf("a0") with { Value = new byte[RecordBytes + 1] };
 
         Assert.Equal(
@@ -202,35 +241,12 @@ public sealed class StateQuotaTests : IAsyncLifetime
         );
     }
 
-    [Fact]
-    public async Task Output_beyond_the_quota_of_its_service_is_refused_unless_the_health_changes()
-    {
-        var check = new HealthCheck
-        {
-            CheckID = "c",
-            ServiceID = "a",
-            Status = HealthStatus.Passing,
-        };
-        Assert.Null(
-            await RegisterAsync(
-                OnNode with
-                {
-                    Service = new() { Service = "a" },
-                    Check = check,
-                }
-            )
-        );
-        check = check with { Output = new string('o', QuotaBytes / 8) };
-
-        Assert.NotNull(await RegisterAsync(OnNode with { Check = check }));
-        Assert.Null(await RegisterAsync(OnNode with { Check = check with { Status = HealthStatus.Critical } }));
-    }
-
     /// <summary>Bug: the delays of deleted keys counted for nothing, and each kept its whole key.</summary>
     [Fact]
-    public async Task Lock_delays_use_up_the_share_of_their_writer_only()
+    public async Task Lock_delays_count_for_the_quota()
     {
         await FillAsync("a", _token);
+        _server.LimitState(QuotaBytes + (4 * RecordBytes));
         var (token, rounds) = (await TokenForAsync(""), 0);
 
         while (await LeaveLockDelaysAsync($"k{rounds}/", token) is null)
@@ -239,7 +255,6 @@ public sealed class StateQuotaTests : IAsyncLifetime
         }
 
         Assert.NotEqual(0, rounds);
-        Assert.Null(await PutAsync("b", await TokenForAsync("b")));
     }
 
     /// <summary>Bug: the leader wrote all coordinates in its own name, so they had no quota.</summary>
@@ -253,7 +268,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
             Coord = new() { Vec = new double[8] },
         };
         Assert.Null(await ErrorOfAsync(CoordinateMethods.Update, request));
-        await Task.WhenAll(Enumerable.Range(0, 2 * QuotaRecords).Select(i => PutAsync($"m{i}", Management)));
+        await OverfillAsync();
 
         Assert.Null(await ErrorOfAsync(CoordinateMethods.Update, request));
         Assert.Equal(StateQuota.Exceeded, await ErrorOfAsync(CoordinateMethods.Update, request with { Segment = "s" }));
@@ -373,6 +388,13 @@ public sealed class StateQuotaTests : IAsyncLifetime
             }
         );
         return error;
+    }
+
+    /// <summary>Leaves a state that exceeds the quota and its reserve.</summary>
+    private async Task OverfillAsync()
+    {
+        await FillAsync("a", _token);
+        _server.LimitState(QuotaBytes / 2);
     }
 
     /// <returns>How many keys were written.</returns>

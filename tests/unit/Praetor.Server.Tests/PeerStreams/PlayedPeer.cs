@@ -50,7 +50,7 @@ internal sealed class PlayedPeer(SimWorld world) : IPeerDialer
         Func<PlayedPeer, Task> test,
         string datacenter = "dc1",
         string cluster = "",
-        long stateBytesMax = 0
+        long memoryBytes = 1L << 34
     )
     {
         var world = new SimWorld(seed: 1);
@@ -58,7 +58,7 @@ internal sealed class PlayedPeer(SimWorld world) : IPeerDialer
         {
             Datacenter = datacenter,
             HasGrpcTls = true,
-            StateBytesMax = stateBytesMax,
+            MemoryBytes = memoryBytes,
             Authority = new() { Provider = "consul", ClusterID = cluster },
         };
         world.Run(

@@ -64,6 +64,7 @@ public sealed class UntrustedPeerTests
             async peer =>
             {
                 await peer.ConnectAsync();
+                peer.Server.LimitState(-1);
                 await peer.Server.CallAsync(
                     KvMethods.Apply,
                     new()
@@ -72,6 +73,7 @@ public sealed class UntrustedPeerTests
                         Entry = new() { Key = "k", Value = new byte[storedBytes] },
                     }
                 );
+                peer.Server.LimitState(1024 * 1024);
                 var tagged = Web with { Service = Service with { Tags = [new string('t', tagLength)] }, Checks = [] };
 
                 Assert.Contains(
@@ -81,7 +83,7 @@ public sealed class UntrustedPeerTests
                 );
                 Assert.Empty(await peer.InstancesAsync("web"));
             },
-            stateBytesMax: 1024 * 1024
+            memoryBytes: 4 * 1024 * 1024
         );
 
     /// <summary>Bug: such a list made each answer about the peering 47 MB long.</summary>

@@ -207,6 +207,8 @@ internal sealed class RunningServer : IAsyncDisposable
     /// <summary>Replaces the limits of requests.</summary>
     public void LimitRequests(RequestLimits limits) => _server.LimitRequests(limits);
 
+    public void LimitState(long bytesMax) => _server.LimitState(bytesMax);
+
     public void MemberChanged(SerfEvent.Member change) => _server.MemberChanged(change);
 
     /// <summary>What a server of a datacenter says of itself.</summary>
