@@ -11,7 +11,6 @@ using Praetor.Model.Catalog;
 using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Delta;
-using Praetor.Xds.Resources;
 using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds;
@@ -21,9 +20,6 @@ public sealed record XdsSeams
 {
     /// <summary>How many proxies and gateways the catalog has; null in a client agent, which serves only its own.</summary>
     public required Func<int>? CountProxies { get; init; }
-
-    /// <summary>The memory of the machine or container. The configuration of proxies may take half of it.</summary>
-    public required long MemoryBytes { get; init; }
 
     /// <summary>Whether the kernel has IPv6; Envoy refuses such addresses otherwise.</summary>
     public required bool HasIPv6 { get; init; }
@@ -42,15 +38,11 @@ public sealed record XdsSeams
 /// </summary>
 public sealed class XdsServer
 {
-    /// <summary>What a stream may make the agent keep before it names its proxy.</summary>
-    internal const int UnclaimedBytesMax = 32 * 1024;
-
     // A proxy with a hundred upstreams takes less, so a change for all ordinary proxies keeps all processors.
     private static readonly TimeSpan CheapRenderingMax = TimeSpan.FromMilliseconds(20);
 
     private readonly LocalAgent _agent;
     private readonly ProxyReporter _reporter;
-    private readonly ReserveKeeper _reserve;
 
     // Guards the field below.
     private readonly Lock _gate = new();
@@ -63,10 +55,8 @@ public sealed class XdsServer
     {
         (_agent, Time) = (agent, seams.Time);
         var logger = seams.Loggers.CreateLogger<XdsServer>();
-        var reads = new ReadTurns(new AgentQueries(agent, Time).AskAsync);
-        var queries = new QueryRunner(reads.AskAsync, Time, new Jitter(seams.Random), logger);
-        Facts = new FactGraph(SiteOf(agent, seams), queries.FollowAsync, seams.MemoryBytes / 2, logger);
-        _reserve = new ReserveKeeper(Facts, Time, logger);
+        var queries = new QueryRunner(new AgentQueries(agent, Time).AskAsync, Time, new Jitter(seams.Random), logger);
+        Facts = new FactGraph(SiteOf(agent, seams), queries.FollowAsync, logger);
         Log = new ProxyLog(Time, logger);
         _reporter = new ProxyReporter(agent, this, Time, logger);
         Kept = new KeptProxies(Time);
@@ -111,7 +101,6 @@ public sealed class XdsServer
     public void Run(Background background, CancellationToken stopping)
     {
         background.Run("xds-queries", Facts.RunAsync, stopping);
-        background.Run("xds-reserve", _reserve.RunAsync, stopping);
         background.Run("proxy-reports", _reporter.RunAsync, stopping);
         if (Sessions is { } sessions)
         {
@@ -122,6 +111,9 @@ public sealed class XdsServer
     /// <summary>Sets how many updates a second all proxies together get from now on; 0 or less is no limit.</summary>
     public void LimitUpdates(double perSecond) =>
         _updates = perSecond > 0 ? new TokenBucket(perSecond, burst: 1, Time) : null;
+
+    /// <summary>Releases the configuration that is kept for disconnected proxies. Connected proxies are not affected.</summary>
+    public void DropCaches() => Kept.Clear();
 
     /// <summary>A row for each stream, and for each proxy of this agent that has none; by node and ID. The caller applies the rights.</summary>
     public IReadOnlyList<ProxyStatus> Proxies()
@@ -209,11 +201,6 @@ public sealed class XdsServer
         )
         {
             Domains = Array.FindAll(domains, static it => it.Length > 0),
-
-            // Less than the quarter at which the streams of a token are ended.
-            ListBytesMax = seams.MemoryBytes / 6,
-            CostScale = Math.Min(1, seams.MemoryBytes / 6.0 / ProxyResources.CostMax),
-            InstanceWeight = Math.Min(1, ProxyResources.CostMax * 6.0 / seams.MemoryBytes),
         };
     }
 }

@@ -61,7 +61,7 @@ internal sealed class DeltaSession
         Hold(resources);
     }
 
-    /// <summary>Lets go of the resources while the proxy waits or is not registered: no lease counts them then.</summary>
+    /// <summary>Releases the resources while the proxy waits or is not registered.</summary>
     public void Withdraw() => Hold(null);
 
     /// <summary>The next response, which then counts as sent; null if none is due.</summary>

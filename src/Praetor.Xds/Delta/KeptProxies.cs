@@ -13,20 +13,30 @@ internal sealed class KeptProxies(TimeProvider time)
 
     // Guards the field below.
     private readonly Lock _gate = new();
-    private readonly Dictionary<string, (FactLease Lease, ITimer Timer, CancellationTokenRegistration Overrun)> _kept =
-        new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (FactLease Lease, ITimer Timer)> _kept = new(StringComparer.Ordinal);
 
     /// <summary>Takes the lease, instead of an earlier one of the proxy.</summary>
     public void Keep(string id, FactLease lease)
     {
         var timer = time.CreateTimer(_ => Replace(id, null, lease), null, KeepTime, Timeout.InfiniteTimeSpan);
-        var overrun = lease.Overrun.Register(() => Replace(id, null, lease));
-        Replace(id, (lease, timer, overrun), expected: null);
+        Replace(id, (lease, timer), expected: null);
     }
 
-    private void Replace(string id, (FactLease, ITimer, CancellationTokenRegistration)? next, FactLease? expected)
+    /// <summary>Releases all leases.</summary>
+    public void Clear()
     {
-        (FactLease? Lease, ITimer? Timer, CancellationTokenRegistration Overrun) old;
+        List<(string Id, FactLease Lease)> all;
+        lock (_gate)
+        {
+            all = [.. _kept.Select(static it => (it.Key, it.Value.Lease))];
+        }
+
+        all.ForEach(it => Replace(it.Id, null, it.Lease));
+    }
+
+    private void Replace(string id, (FactLease, ITimer)? next, FactLease? expected)
+    {
+        (FactLease? Lease, ITimer? Timer) old;
         lock (_gate)
         {
             old = _kept.GetValueOrDefault(id);
@@ -40,7 +50,6 @@ internal sealed class KeptProxies(TimeProvider time)
             }
         }
 
-        old.Overrun.Unregister();
         old.Timer?.Dispose();
         old.Lease?.Dispose();
     }

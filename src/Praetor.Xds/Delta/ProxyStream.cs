@@ -14,6 +14,12 @@ namespace Praetor.Xds.Delta;
 /// <param name="secret">The token of the call.</param>
 internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
 {
+    // The memory for the resource names of a stream that has not named its proxy yet. Envoy may send one request before it does.
+    private const int UnnamedBytesMax = 32 * 1024;
+
+    // The same after it has named its proxy. The largest configuration needs about a third of this.
+    private const int NameBytesMax = 64 * 1024 * 1024;
+
     // A proxy usually has its configuration within milliseconds. One that waits longer is logged.
     private static readonly TimeSpan QuietWaitMax = TimeSpan.FromSeconds(3);
 
@@ -133,6 +139,11 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
         {
             _session.Receive(request);
         }
+
+        if (_session.Bytes > (_proxy is null ? UnnamedBytesMax : NameBytesMax))
+        {
+            throw StreamEnds.TooManyNames;
+        }
     }
 
     private ValueTask ServeInTurnAsync(IServerStreamWriter<DeltaResponse> responses, CancellationToken aborted) =>
@@ -150,16 +161,10 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
     {
         if (_proxy is not { } proxy)
         {
-            // Without a node there is no share of memory to count in. One request of Envoy may come before the node.
-            if (_session.Bytes > XdsServer.UnclaimedBytesMax)
-            {
-                throw StreamEnds.TooLarge;
-            }
-
             return;
         }
 
-        var offer = await proxy.UpdateAsync(_session.Bytes, Waited, aborted);
+        var offer = await proxy.UpdateAsync(Waited, aborted);
         if (offer is var (resources, isPartial))
         {
             _session.Offer(resources, isPartial);
@@ -198,13 +203,9 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
         {
             for (var response = first; response is not null; response = _session.Next())
             {
-                proxy.CountGrowth(_session.Bytes);
-                if (
-                    ReferenceEquals(response, first)
-                    && server.PaceAsync(_deadline.Token) is { IsCompletedSuccessfully: false } pause
-                )
+                if (ReferenceEquals(response, first))
                 {
-                    await _deadline.WatchAsync(pause, Timeout.InfiniteTimeSpan, [aborted, .. proxy.Overruns]);
+                    await server.PaceAsync(aborted);
                 }
 
                 await proxy.CheckRightsAsync(aborted);
@@ -213,20 +214,14 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
                 // The port times only the replies in its budget, and these are outside of it.
                 if (responses.WriteAsync(response, _deadline.Token) is { IsCompletedSuccessfully: false } write)
                 {
-                    await _deadline.WatchAsync(
-                        write,
-                        CallLimits.TakingTimeMax(response.CalculateSize()),
-                        proxy.Overruns
-                    );
+                    await _deadline.WatchAsync(write, CallLimits.TakingTimeMax(response.CalculateSize()));
                 }
             }
         }
         catch (OperationCanceledException) when (_deadline.Token.IsCancellationRequested)
         {
             aborted.ThrowIfCancellationRequested();
-            throw Array.Exists(proxy.Overruns, static it => it.IsCancellationRequested)
-                ? StreamEnds.TooLarge
-                : StreamEnds.Stalled;
+            throw StreamEnds.Stalled;
         }
     }
 

@@ -4,7 +4,7 @@ namespace Praetor.Xds.Delta;
 
 /// <summary>
 /// A proxy that reconnects names all its resources of a type in one request. If that is too long, the proxy gets nothing until it is restarted.
-/// Other services choose the names, so these limits keep the outdated ones and those of the next configuration within one request.
+/// Other services choose the names, so both the outdated names and the names of one configuration are limited.
 /// </summary>
 internal static class ReconnectRequest
 {
@@ -17,6 +17,6 @@ internal static class ReconnectRequest
     /// <summary>What a name adds: it is in the subscriptions, and with a hash in the initial versions.</summary>
     public static long LengthOf(string name) => (2L * Encoding.UTF8.GetByteCount(name)) + 80;
 
-    /// <summary>What a resource takes at least of its proxy's room of 64 MiB, so that the names of one configuration take about a third of a request.</summary>
+    /// <summary>The least that a resource takes of its proxy's size limit, so that the names of one configuration fill at most two thirds of a request.</summary>
     public static long ChargeFor(string name) => 24 * LengthOf(name);
 }

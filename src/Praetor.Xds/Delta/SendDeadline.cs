@@ -1,8 +1,8 @@
 namespace Praetor.Xds.Delta;
 
 /// <summary>
-/// Cancels a send that takes too long, or whose token holds too much memory. A stream checks nothing else while it sends, and holds the resources
-/// of that moment. For the stream's loop alone.
+/// Cancels a send that takes too long. While a stream sends, it checks nothing else and holds the resources of that moment.
+/// Only the stream's loop uses it.
 /// </summary>
 internal sealed class SendDeadline(TimeProvider time) : IDisposable
 {
@@ -11,11 +11,9 @@ internal sealed class SendDeadline(TimeProvider time) : IDisposable
     /// <summary>For all sends of the stream, so that one which completes at once sets no timer.</summary>
     public CancellationToken Token => _over.Token;
 
-    /// <summary>Awaits work that was begun with <see cref="Token"/>, and cancels it after the time or with one of the ends.</summary>
-    public async Task WatchAsync(Task work, TimeSpan timeMax, CancellationToken[] ends)
+    /// <summary>Awaits work that was begun with <see cref="Token"/>, and cancels it after the time.</summary>
+    public async Task WatchAsync(Task work, TimeSpan timeMax)
     {
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(ends);
-        await using var ending = ended.Token.Register(_over.Cancel);
         _over.CancelAfter(timeMax);
         await work;
         _over.CancelAfter(Timeout.InfiniteTimeSpan);

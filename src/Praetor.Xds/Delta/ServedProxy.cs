@@ -42,7 +42,6 @@ internal sealed class ServedProxy : IDisposable
     private SessionLimit.Session? _session;
     private IReadOnlyList<CallCount>? _traffic;
     private (string Service, string Kind) _described = ("", "");
-    private long _streamBytes;
     private bool _wasComplete;
     private bool _isRegistered;
     private (IssuedCert Leaf, string SigningKeyId) _acknowledged = (IssuedCert.Empty, "");
@@ -91,18 +90,13 @@ internal sealed class ServedProxy : IDisposable
     /// <summary>Whether an answer that it needs is still to come, as of the last update.</summary>
     public bool IsWaiting { get; private set; }
 
-    /// <summary>The <see cref="FactLease.Overrun"/> of the stream's token, and that of the registration's.</summary>
-    public CancellationToken[] Overruns => [_registrations.Overrun, _resources?.Overrun ?? CancellationToken.None];
-
     public static bool MayServeAny(Authorizer rights) => rights.AllowsAny(AclResource.Service, AclAccess.Write);
 
     /// <summary>What the proxy should have now; null while it waits.</summary>
-    /// <param name="streamBytes">What its stream holds.</param>
     /// <param name="waited">For how long it has been waiting.</param>
     /// <param name="aborted">The call has ended.</param>
     /// <exception cref="RpcException">The stream must end.</exception>
     public async ValueTask<(ResourceSet Resources, bool IsPartial)?> UpdateAsync(
-        long streamBytes,
         TimeSpan waited,
         CancellationToken aborted
     )
@@ -135,21 +129,10 @@ internal sealed class ServedProxy : IDisposable
         _wasComplete |= !IsWaiting;
         state =
             ReadOverdue(IsWaiting && _isRegistered && waited >= (_wasComplete ? ChangeWaitMax : FirstWaitMax)) ?? state;
-        CheckShare(streamBytes);
         Notes = state?.Notes ?? Notes;
         return state is not { IsWaiting: false, Value: ResourceSet resources } ? null
             : resources.Refusal is { } refusal ? throw StreamEnds.Refused(refusal)
             : (resources, state.IsPartial);
-    }
-
-    /// <summary>Counts the names of a response before it is sent: a proxy that does not answer causes no further update.</summary>
-    /// <exception cref="RpcException">The token takes more than its share.</exception>
-    public void CountGrowth(long streamBytes)
-    {
-        if (streamBytes > _streamBytes)
-        {
-            CheckShare(streamBytes);
-        }
     }
 
     /// <summary>Called before each response: the watch of a token is a moment late.</summary>
@@ -202,9 +185,6 @@ internal sealed class ServedProxy : IDisposable
         if (_isRegistered && _node.Length == 0 && _reader is { } reader && _registration is { } registration)
         {
             var kept = _server.Facts.Follow(ResourcesOf(registration), reader.Secret, reader.Rights, static () => { });
-
-            // Its fact contains the registration.
-            kept.Held = _registrations.Held;
             _server.Kept.Keep(Id, kept);
         }
 
@@ -219,19 +199,6 @@ internal sealed class ServedProxy : IDisposable
         _resources?.Dispose();
         _reader?.Dispose();
         (_registration, _overdue, _resources, _reader) = (null, null, null, null);
-    }
-
-    private void CheckShare(long streamBytes)
-    {
-        _streamBytes = streamBytes;
-        if (
-            _registrations.IsBeyondShare(streamBytes + (2 * (_traffic ?? []).Sum(static it => it.Size())))
-            || _resources?.IsBeyondShare(0) == true
-        )
-        {
-            _isRegistered = false;
-            throw StreamEnds.TooLarge;
-        }
     }
 
     private async ValueTask<bool> TryFollowAsync(ProxyRegistration registration, CancellationToken aborted)
@@ -310,9 +277,7 @@ internal sealed class ServedProxy : IDisposable
         }
         else if (_node.Length > 0 && _server.Sessions is { } sessions)
         {
-            _session ??=
-                sessions.TryOpen(NameCase.Lower($"{_node}/{Id}"), _caller.Rights.RulesHash, _wake)
-                ?? throw StreamEnds.TooManyStreams;
+            _session ??= sessions.TryOpen(NameCase.Lower($"{_node}/{Id}"), _wake) ?? throw StreamEnds.TooManyStreams;
         }
     }
 }

@@ -7,10 +7,6 @@ namespace Praetor.Xds.Delta;
 /// Spreads the proxies of the catalog over the servers: each takes its share and a tenth more, and slowly ends the streams beyond that, whose
 /// proxies then connect to another server. From any thread.
 /// </summary>
-/// <remarks>
-/// An owner can connect all of its proxies to every server, and so take more places than they add to the limit. Therefore the streams of the
-/// largest other owner count against an owner as if they were spread evenly. Equal shares would instead keep out proxies of a large service.
-/// </remarks>
 /// <param name="count">How many proxies and gateways the catalog has, and how many servers are alive. It reads all names of services.</param>
 /// <param name="metrics">Counts the streams that are ended.</param>
 /// <param name="time">The clock.</param>
@@ -32,8 +28,6 @@ internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMe
     // Guards the fields below.
     private readonly Lock _gate = new();
     private readonly Dictionary<string, List<Session>> _byProxy = new(StringComparer.Ordinal);
-    private readonly Dictionary<int, int> _byOwner = [];
-    private int _servers = 1;
     private int _open;
     private int _proxies;
     private int _limit;
@@ -43,27 +37,25 @@ internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMe
 
     /// <summary>Counts a stream, unless the server has its share.</summary>
     /// <param name="proxy">Names the proxy. One without a stream takes the place of another proxy's second stream.</param>
-    /// <param name="owner">The hash of the rules of its token: logins give one workload any number of tokens.</param>
     /// <param name="wake">Called when the session is drained.</param>
-    public Session? TryOpen(string proxy, int owner, Action wake)
+    public Session? TryOpen(string proxy, Action wake)
     {
         if (Volatile.Read(ref _open) >= Limit && _counts.TryTake())
         {
             Count();
         }
 
-        var session = new Session(this, proxy, owner, wake);
+        var session = new Session(this, proxy, wake);
         Session? displaced = null;
         lock (_gate)
         {
-            if (_open >= _limit && LoadLocked(owner) >= _limit && (displaced = DisplaceLocked(session)) is null)
+            if (_open >= _limit && (displaced = DisplaceLocked(session)) is null)
             {
                 return null;
             }
 
             _byProxy.TryAdd(proxy, []);
             _byProxy[proxy].Add(session);
-            _byOwner[owner] = _byOwner.GetValueOrDefault(owner) + 1;
             _open++;
         }
 
@@ -92,8 +84,7 @@ internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMe
         var (proxies, servers) = count();
         lock (_gate)
         {
-            _servers = Math.Max(servers, 1);
-            (_proxies, _limit) = (proxies, (int)Math.Max(1, Math.Ceiling(proxies * 1.1m / _servers)));
+            (_proxies, _limit) = (proxies, (int)Math.Max(1, Math.Ceiling(proxies * 1.1m / Math.Max(servers, 1))));
         }
     }
 
@@ -103,12 +94,7 @@ internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMe
         lock (_gate)
         {
             var rate = Math.Clamp(1 + ((_proxies - 512) / 256), 1, DrainsPerSecondMax);
-            while (
-                _open > _limit
-                && drained.Count < rate
-                && NextToEndLocked() is { } next
-                && (IsSpareLocked(next) || LoadLocked(next.Owner) > _limit)
-            )
+            while (_open > _limit && drained.Count < rate && NextToEndLocked() is { } next)
             {
                 RemoveLocked(next);
                 drained.Add(next);
@@ -119,26 +105,14 @@ internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMe
         return drained.Count > 0;
     }
 
-    /// <summary>How many streams count against an owner.</summary>
-    private int LoadLocked(int owner)
-    {
-        var most = _byOwner.Where(it => it.Key != owner).Select(static it => it.Value).DefaultIfEmpty().Max();
-        return _open - most + (most / _servers);
-    }
-
-    /// <summary>Removes the session whose place a new one may take, if there is one.</summary>
+    /// <summary>Removes the older stream of a proxy with several streams, if the new stream is the only one of its proxy.</summary>
     private Session? DisplaceLocked(Session newcomer)
     {
-        if (NextToEndLocked() is not { } next)
-        {
-            return null;
-        }
-
-        // With a difference of one, two owners would displace each other for ever.
-        var hasMore = _byOwner[next.Owner] >= _byOwner.GetValueOrDefault(newcomer.Owner) + 2;
-        var isFirst = !_byProxy.ContainsKey(newcomer.Proxy);
-        var yields = IsSpareLocked(next) ? isFirst || hasMore : isFirst && hasMore;
-        if (!yields)
+        if (
+            _byProxy.ContainsKey(newcomer.Proxy)
+            || NextToEndLocked() is not { } next
+            || _byProxy[next.Proxy].Count == 1
+        )
         {
             return null;
         }
@@ -147,22 +121,14 @@ internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMe
         return next;
     }
 
-    /// <summary>Of a proxy with several streams, then of the owner with most. The oldest, since a proxy that has reconnected uses its newest.</summary>
-    private Session? NextToEndLocked() =>
-        _byProxy.Values.MaxBy(streams => (streams.Count > 1, _byOwner[streams[0].Owner]))?[0];
-
-    private bool IsSpareLocked(Session oldest) => _byProxy[oldest.Proxy].Count > 1;
+    /// <summary>The oldest stream of the proxy with the most streams. A proxy that has reconnected uses its newest stream.</summary>
+    private Session? NextToEndLocked() => _byProxy.Values.MaxBy(static streams => streams.Count)?[0];
 
     private void RemoveLocked(Session session)
     {
         if (_byProxy.TryGetValue(session.Proxy, out var streams) && streams.Remove(session))
         {
             _open--;
-            if (--_byOwner[session.Owner] == 0)
-            {
-                _byOwner.Remove(session.Owner);
-            }
-
             if (streams.Count == 0)
             {
                 _byProxy.Remove(session.Proxy);
@@ -180,13 +146,11 @@ internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMe
     }
 
     /// <summary>The place of one stream, until it is disposed or drained.</summary>
-    internal sealed class Session(SessionLimit limit, string proxy, int owner, Action wake) : IDisposable
+    internal sealed class Session(SessionLimit limit, string proxy, Action wake) : IDisposable
     {
         private volatile bool _isDrained;
 
         public string Proxy => proxy;
-
-        public int Owner => owner;
 
         public bool IsDrained => _isDrained;
 

@@ -17,8 +17,8 @@ internal static class StreamEnds
     public static RpcException TooManyStreams =>
         Of(StatusCode.ResourceExhausted, "this server has too many xDS streams open, please try another");
 
-    public static RpcException TooLarge =>
-        Of(StatusCode.ResourceExhausted, "the proxies of this token take more than their share of the agent's memory");
+    public static RpcException TooManyNames =>
+        Of(StatusCode.ResourceExhausted, "the xDS stream has subscribed to too many resource names");
 
     public static RpcException Stalled => Of(StatusCode.DeadlineExceeded, "the proxy has not taken a response in time");
 

@@ -46,7 +46,12 @@ internal static class ExtensionPass
             }
             catch (RenderException fault) when (decoded.Extension.Required)
             {
-                snapshot.IsTooLarge = budget.IsUsedUp;
+                // Upstreams can use up the budget. The caller then applies the extensions to a sidecar's inbound resources alone.
+                if (proxy.Service.Kind == ServiceKinds.ConnectProxy && resources.Assignments.Any())
+                {
+                    budget.ThrowIfUsedUp();
+                }
+
                 return new ResourceSet(budget)
                 {
                     Refusal = FactState.Shorten(
@@ -63,6 +68,14 @@ internal static class ExtensionPass
         snapshot.Budget.Spend(Math.Min(budget.Spent, BytesMax));
         return resources;
     }
+
+    /// <summary>The upstreams that the proxy's <c>ext-authz</c> extensions call. These extensions fail without the clusters of the upstreams.</summary>
+    public static HashSet<string> AuthorizationServices(Snapshot snapshot, ProxyRegistration proxy) =>
+        (snapshot.Require(new DecodedExtensions(proxy)) ?? [])
+            .Select(static it => (it.Arguments as ExtAuthzArguments)?.Config)
+            .Select(static it => (it?.GrpcService?.Target ?? it?.HttpService?.Target)?.Service.Name)
+            .OfType<string>()
+            .ToHashSet(StringComparer.Ordinal);
 
     /// <summary>Gateways get the extensions of <c>proxy-defaults</c> too, but only Lua can be meant for one.</summary>
     private static bool Concerns(DecodedExtension decoded, string kind, Version? envoy) =>

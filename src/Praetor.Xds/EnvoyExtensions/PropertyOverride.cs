@@ -107,8 +107,6 @@ internal sealed class PropertyOverride
     {
         public override string Subject => Plain.Subject;
 
-        public override string Owner => Plain.Owner;
-
         public override long TextLength => Plain.TextLength;
 
         /// <summary>The shared one, its copy and the patches have the usual bound each.</summary>

@@ -19,8 +19,7 @@ internal sealed class ApiProxy(Snapshot snapshot, Frontend frontend)
     public static ResourceSet Render(Snapshot snapshot, ProxyRegistration proxy)
     {
         var ports = ApiPort.AllOf(snapshot, proxy.Identity);
-        var copies = RouteCopies.Of(ports.SelectMany(static it => it.HttpRoutes));
-        var frontend = new Frontend(snapshot, proxy, copies.GetValueOrDefault);
+        var frontend = new Frontend(snapshot, proxy);
         frontend.Resources.Add(snapshot.Read(new JwtProviders())?.Clusters);
         var api = new ApiProxy(snapshot, frontend);
         foreach (var (listeners, tcpRoutes, httpRoutes) in ports)

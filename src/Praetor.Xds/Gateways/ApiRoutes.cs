@@ -64,6 +64,7 @@ internal sealed class ApiRoutes(Snapshot snapshot, Frontend frontend, JwtPolicie
     private List<(HttpRouteMatch Match, Route Route)> RoutesOf(BoundRoute bound)
     {
         var routes = new List<(HttpRouteMatch, Route)>();
+        var hosts = Math.Max(1L, bound.Entry.HostsAt(bound.Listeners[0]).Count());
         foreach (var (index, rule) in (bound.Entry.Rules ?? []).Index())
         {
             var subject = string.Create(
@@ -75,7 +76,9 @@ internal sealed class ApiRoutes(Snapshot snapshot, Frontend frontend, JwtPolicie
                 $"{subject} answers 500",
                 () =>
                 {
-                    var made = ApiRule.RouteOf(snapshot, frontend, rule, subject);
+                    var budget = frontend.RouteBudgetOf((rule.Services ?? []).Select(static it => it.Name));
+                    var made = ApiRule.RouteOf(snapshot, frontend, rule, subject, budget);
+                    budget.Charge(hosts * Math.Max(1, rule.Matches?.Count ?? 0) * made.CalculateSize());
                     policies.Guard(made, requirements);
                     return EnvoyRules.Checked(made);
                 }

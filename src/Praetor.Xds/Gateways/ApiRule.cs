@@ -14,11 +14,17 @@ namespace Praetor.Xds.Gateways;
 internal static class ApiRule
 {
     /// <summary>A weighted cluster, or one change of a header in it. Services and their splits multiply, so each is charged as it is made.</summary>
-    public const int BytesPerItem = 128;
+    private const int BytesPerItem = 128;
 
     /// <summary>The route for all requests. With one service, its filters win over the rule's; with several, only their changes of headers count.</summary>
     /// <exception cref="RenderException">The gateway cannot reach one of the services.</exception>
-    public static Route RouteOf(Snapshot snapshot, Frontend frontend, HttpRouteRule rule, string subject)
+    public static Route RouteOf(
+        Snapshot snapshot,
+        Frontend frontend,
+        HttpRouteRule rule,
+        string subject,
+        RenderBudget budget
+    )
     {
         // All are asked for before the first may fail.
         var backends = (rule.Services ?? []).Select(it => (Service: it, Backend: frontend.Reach(it.Name))).ToList();
@@ -34,11 +40,12 @@ internal static class ApiRule
             snapshot.Note($"{subject} has several services, so their own rewrites, retries and timeouts are ignored");
         }
 
+        budget.ThrowIfUsedUp();
         var action = steps switch
         {
             [] => throw new RenderException("it has no service"),
-            [var step] => ChainRoutes.ActionOf(step.Chain, step.Node, snapshot.Budget),
-            _ => SplitOf(steps, snapshot.Budget),
+            [var step] => ChainRoutes.ActionOf(step.Chain, step.Node, budget),
+            _ => SplitOf(steps, budget),
         };
         var retries = own.Filters.RetryFilter ?? rule.Filters.RetryFilter ?? RetryFilter.Empty;
         var timeouts = own.Filters.TimeoutFilter ?? rule.Filters.TimeoutFilter ?? TimeoutFilter.Empty;

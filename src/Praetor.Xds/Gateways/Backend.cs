@@ -22,11 +22,9 @@ internal sealed record Backend(DiscoveryChain Chain, ResourceSet Clusters, IRead
 /// Renders the routes of a service together with its clusters. Services share a route configuration, and Envoy rejects all of it for one route that
 /// is invalid or lacks its cluster; so a service whose entries are faulty keeps the last pair that fitted.
 /// </summary>
-internal sealed record BackendPart(UpstreamClusters Clusters, RouteCopies Copies = default) : Part<Backend>
+internal sealed record BackendPart(UpstreamClusters Clusters) : Part<Backend>
 {
     public override string Subject => Clusters.Subject;
-
-    public override string Owner => Clusters.Owner;
 
     /// <summary>The gateway would otherwise remove the routes or the port of a service that it has served so far.</summary>
     public override bool ServesWhileLate => true;
@@ -44,8 +42,6 @@ internal sealed record BackendPart(UpstreamClusters Clusters, RouteCopies Copies
         resources.Add(backend?.Clusters == latest ? null : backend?.Clusters);
         return backend;
     }
-
-    public override long SharedBytesOf(object value) => ((Backend)value).Chain.HeapBytes();
 
     protected override Backend? Render(Snapshot snapshot)
     {
@@ -71,7 +67,7 @@ internal sealed record BackendPart(UpstreamClusters Clusters, RouteCopies Copies
             snapshot.Note($"{Subject}: a mesh gateway does not change the request header {GoQuote.Quote(header)}");
         }
 
-        snapshot.Budget.Charge(Copies.CostOf(routes));
+        snapshot.Budget.Charge(routes.Sum(static it => (long)it.CalculateSize()));
         return new Backend(chain, clusters, routes.ConvertAll(EnvoyRules.Checked));
     }
 }

@@ -24,8 +24,11 @@ internal sealed record FrontPort(
 }
 
 /// <summary>Collects the resources of a gateway that lets traffic into the mesh, during one rendering: its ports, and the clusters behind them.</summary>
-internal sealed class Frontend(Snapshot snapshot, ProxyRegistration proxy, Func<string, RouteCopies> copiesOf)
+internal sealed class Frontend(Snapshot snapshot, ProxyRegistration proxy)
 {
+    private const int RouteBytesMax = 8 * 1024 * 1024;
+
+    private readonly Dictionary<string, RenderBudget> _routeBudgets = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Backend?> _backends = new(StringComparer.Ordinal);
     private readonly List<string> _hosts =
     [
@@ -63,7 +66,22 @@ internal sealed class Frontend(Snapshot snapshot, ProxyRegistration proxy, Func<
             IsOfGateway = true,
             Place = Gateway.Place,
         };
-        return _backends[service] = new BackendPart(part, copiesOf(service)).AddTo(Resources, snapshot);
+        return _backends[service] = new BackendPart(part).AddTo(Resources, snapshot);
+    }
+
+    /// <summary>
+    /// The budget for all routes to a service, or to one combination of services. The gateway repeats these routes for each port, match and
+    /// host name. Without a budget of its own, one service could make the whole gateway too large.
+    /// </summary>
+    public RenderBudget RouteBudgetOf(params IEnumerable<string> services)
+    {
+        var key = string.Join('\0', services);
+        if (!_routeBudgets.TryGetValue(key, out var budget))
+        {
+            _routeBudgets[key] = budget = new RenderBudget(RouteBytesMax, snapshot.Budget);
+        }
+
+        return budget;
     }
 
     /// <summary>Listens at a port of each address. A port that cannot be rendered is closed, with a note, and leaves the others alone.</summary>

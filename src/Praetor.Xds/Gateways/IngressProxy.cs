@@ -30,11 +30,7 @@ internal sealed class IngressProxy(
         var listed = (entry?.Listeners ?? [])
             .SelectMany(static it => it.Services ?? [])
             .ToLookup(static it => it.Name, StringComparer.Ordinal);
-        var frontend = new Frontend(
-            snapshot,
-            proxy,
-            service => new(OfAll: listed[service].Count() + listed[Wildcard].Count() - 1, OfLast: 0)
-        );
+        var frontend = new Frontend(snapshot, proxy);
         if (entry is not null)
         {
             var ingress = new IngressProxy(snapshot, frontend, entry, listed);
@@ -132,10 +128,7 @@ internal sealed class IngressProxy(
         var listed = (listener.Services ?? []).ToLookup(static it => it.Name == Wildcard);
         var found =
             from wildcard in listed[true].Take(1)
-            from link in snapshot.ReadFitting(
-                new GatewayLinksQuery(frontend.Gateway.Name),
-                static it => it.Service.Name
-            )
+            from link in snapshot.Read(new GatewayLinksQuery(frontend.Gateway.Name)) ?? []
             where link.FromWildcard && (link.Port, link.Protocol) == (listener.Port, listener.Protocol)
             select wildcard with
             {
@@ -165,8 +158,10 @@ internal sealed class IngressProxy(
                 ResponseHeadersToRemove = { service.ResponseHeaders?.Remove ?? [] },
             }
         );
-        snapshot.Budget.Charge(host.CalculateSize());
+        var budget = frontend.RouteBudgetOf(service.Name);
+        budget.ThrowIfUsedUp();
         host.Routes.Add(backend.Routes);
+        budget.Charge(host.CalculateSize());
         return host;
     }
 

@@ -34,8 +34,6 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Par
 {
     public override string Subject => $"the linked service {GoQuote.Quote(Service)}";
 
-    public override string Owner => Service;
-
     public override long TextLength => Gateway.Style.TextLength;
 
     private string Service => Link.Service.Name;

@@ -60,9 +60,9 @@ internal static class MeshProxy
     /// <summary>The subset <c>a</c> of <c>b</c> has the SNI of the service <c>a.b</c>. That service has more dots, is added first, and keeps the SNI.</summary>
     private static void AddServices(Snapshot snapshot, Gateway gateway, ResourceSet resources)
     {
-        var parts = snapshot
-            .ReadFitting(new ServiceNamesQuery(), static it => it, bytesEach: 28 * 1024)
-            .Select(it => (Service: it, Part: snapshot.Read(new PassedService(gateway, it))));
+        var parts = (snapshot.Read(new ServiceNamesQuery()) ?? []).Select(it =>
+            (Service: it, Part: snapshot.Read(new PassedService(gateway, it)))
+        );
         foreach (var (service, part) in parts.OrderByDescending(static it => it.Service.Count(static c => c == '.')))
         {
             if (
@@ -126,8 +126,6 @@ internal static class MeshProxy
     private sealed record PassedService(Gateway Gateway, string Service) : ResourcePart
     {
         public override string Subject => $"the service {GoQuote.Quote(Service)}";
-
-        public override string Owner => Service;
 
         public override long TextLength => Gateway.Style.TextLength;
 

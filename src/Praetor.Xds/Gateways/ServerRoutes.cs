@@ -102,8 +102,6 @@ internal sealed class ServerRoutes
     {
         public override string Subject => $"the endpoints of {GoQuote.Quote(Cluster)}";
 
-        public override string Owner => "";
-
         public override bool IsCommon => true;
 
         protected override XdsResource? Render(Snapshot snapshot)

@@ -46,7 +46,7 @@ internal static class TerminatingProxy
     private static List<Entrance> EntrancesOf(Snapshot snapshot, Gateway gateway)
     {
         var byName = new SortedDictionary<string, Entrance>(StringComparer.Ordinal);
-        var links = snapshot.ReadFitting(new GatewayLinksQuery(gateway.Name), static it => it.Service.Name);
+        var links = snapshot.Read(new GatewayLinksQuery(gateway.Name)) ?? [];
         var entrances =
             from link in links
             where link.GatewayKind == ServiceKinds.TerminatingGateway

@@ -22,8 +22,7 @@ internal sealed class ExportEntrances(Snapshot snapshot, Gateway gateway, Resour
     /// <summary>One chain for each service. A service that cannot be rendered is left out.</summary>
     public List<FilterChain> Add(TrustRoots roots) =>
         [
-            .. snapshot
-                .ReadFitting(new ExportsQuery(), static it => it.Service)
+            .. (snapshot.Read(new ExportsQuery()) ?? [])
                 .DistinctBy(it => NameCase.Lower(it.ServerNameIn(roots)))
                 .Where(static it => !it.Service.Contains('*', StringComparison.Ordinal))
                 .GroupBy(static it => it.Service, StringComparer.Ordinal)

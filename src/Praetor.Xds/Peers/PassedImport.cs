@@ -14,8 +14,6 @@ internal sealed record PassedImport(Gateway Gateway, PeerService Service, Upstre
 {
     public override string Subject => $"the service {Service.Subject}";
 
-    public override string Owner => Service.Owner;
-
     public override bool IsCommon => true;
 
     protected override ResourceSet? Render(Snapshot snapshot)

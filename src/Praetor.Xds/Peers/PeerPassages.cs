@@ -35,7 +35,7 @@ internal sealed record PeerPassages(
 
         streams.Add(roots, keepalive);
         var chains = exports.Add(roots);
-        foreach (var import in snapshot.ReadFitting(new ImportsQuery(), static it => it.Owner))
+        foreach (var import in snapshot.Read(new ImportsQuery()) ?? [])
         {
             resources.Add(snapshot.Read(new PassedImport(gateway, import, keepalive)));
         }

@@ -105,8 +105,6 @@ internal sealed class StreamEntrances(Snapshot snapshot, Gateway gateway, Resour
     {
         public override string Subject => $"the endpoints of {GoQuote.Quote(Cluster)}";
 
-        public override string Owner => "";
-
         protected abstract IEnumerable<LbEndpoint>? Find(Snapshot snapshot);
 
         protected override XdsResource? Render(Snapshot snapshot)

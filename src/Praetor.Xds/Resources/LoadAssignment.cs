@@ -7,11 +7,7 @@ using EnvoyHealth = Envoy.Config.Core.V3.HealthStatus;
 namespace Praetor.Xds.Resources;
 
 /// <summary>A part whose value is a load assignment.</summary>
-internal abstract record Assignment : Part<XdsResource>
-{
-    /// <summary>The service whose instances it has; empty for mesh gateways and prepared queries.</summary>
-    public abstract override string Owner { get; }
-}
+internal abstract record Assignment : Part<XdsResource>;
 
 /// <summary>The endpoints of a cluster. One is rendered for all proxies that call the service.</summary>
 /// <param name="Cluster">The cluster's name.</param>
@@ -38,15 +34,6 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
     public override string Subject => $"the endpoints of {GoQuote.Quote(Cluster)}";
 
     public override long TextLength => Query.TextLength;
-
-    public override string Owner =>
-        Query switch
-        {
-            MeshInstancesQuery mesh => mesh.Service,
-            DestinationGatewaysQuery destination => destination.Service,
-            ImportedInstancesQuery imported => imported.Import.Owner,
-            _ => "",
-        };
 
     public override bool IsCommon => Query.IsCommon && Gateways?.IsCommon != false;
 

@@ -10,9 +10,6 @@ namespace Praetor.Xds.Resources;
 /// <summary>All that a proxy should have: the fact that its stream follows.</summary>
 internal sealed record ProxyResources(ProxyRegistration Proxy) : Part<ResourceSet>
 {
-    /// <summary>In bytes, with the answers that it reads.</summary>
-    public const long CostMax = 4 * ProxyBytesMax;
-
     /// <summary>The version of Envoy that the proxy has named; null for another program.</summary>
     public Version? EnvoyVersion { get; init; }
 
@@ -21,15 +18,14 @@ internal sealed record ProxyResources(ProxyRegistration Proxy) : Part<ResourceSe
 
     public override string Subject => $"the configuration of {GoQuote.Quote(Proxy.Service.ID)}";
 
-    public override string ProxyIdentity => Proxy.Identity;
+    /// <summary>The plan and each load assignment have a limit. A limit on their sum would let one large service stop the endpoints of all.</summary>
+    public override long BytesMax => long.MaxValue;
 
-    public override long BytesMax => CostMax;
-
-    public override Omission Omits => IsOverdue ? Omission.ExcessAndLate : Omission.Excess;
+    public override bool OmitsLateParts => IsOverdue;
 
     protected override ResourceSet? Render(Snapshot snapshot)
     {
-        var resources = snapshot.Require(new ProxyPlan(Proxy, EnvoyVersion, Omits))?.WithAssignments(snapshot);
+        var resources = snapshot.Require(new ProxyPlan(Proxy, EnvoyVersion, IsOverdue))?.WithAssignments(snapshot);
         if (resources is not null && Proxy.Service.Kind == ServiceKinds.ConnectProxy)
         {
             resources.Leaf = snapshot.Read(new ServiceLeafQuery(Proxy.Identity));
@@ -40,17 +36,39 @@ internal sealed record ProxyResources(ProxyRegistration Proxy) : Part<ResourceSe
 }
 
 /// <summary>The clusters, listeners and routes of a proxy, by its kind, and which load assignments it needs.</summary>
-internal sealed record ProxyPlan(ProxyRegistration Proxy, Version? EnvoyVersion, Omission Omission) : ResourcePart
+internal sealed record ProxyPlan(ProxyRegistration Proxy, Version? EnvoyVersion, bool IsOverdue) : ResourcePart
 {
     public override string Subject => $"the configuration of {GoQuote.Quote(Proxy.Service.ID)}";
 
-    public override string ProxyIdentity => Proxy.Identity;
-
     public override long BytesMax => 2 * ProxyBytesMax;
 
-    public override Omission Omits => Omission;
+    public override bool OmitsLateParts => IsOverdue;
 
+    /// <summary>
+    /// A proxy that is too large normally keeps its last configuration. Other services decide that size, and must not be able to keep old
+    /// intentions in force. So the two kinds of proxies that enforce intentions handle the error themselves.
+    /// </summary>
     protected override ResourceSet? Render(Snapshot snapshot)
+    {
+        try
+        {
+            return RenderAll(snapshot);
+        }
+        catch (TooLargeException fault) when (Proxy.Service.Kind == ServiceKinds.ConnectProxy)
+        {
+            snapshot.Restart($"{Subject}: {fault.Message}. Only its inbound listener is updated");
+            var inbound = Sidecar.Render(snapshot, Proxy, ExtensionPass.AuthorizationServices(snapshot, Proxy));
+            return ExtensionPass.Apply(snapshot, Proxy, EnvoyVersion, inbound);
+        }
+        catch (TooLargeException fault) when (Proxy.Service.Kind == ServiceKinds.TerminatingGateway)
+        {
+            // One listener contains the intentions of all linked services.
+            snapshot.Restart($"{Subject}: {fault.Message}. Its listeners are closed");
+            return new ResourceSet(snapshot.Budget) { HasAllListeners = true };
+        }
+    }
+
+    private ResourceSet RenderAll(Snapshot snapshot)
     {
         var resources = RenderKind(snapshot);
         if (resources.Displaced is { } displaced)

@@ -25,7 +25,7 @@ internal sealed class ResourceSet(RenderBudget budget)
     private readonly Dictionary<string, XdsResource>?[] _byType = new Dictionary<string, XdsResource>?[
         ResourceTypes.All.Count
     ];
-    private readonly List<(Assignment Part, string Owner)> _assignments = [];
+    private readonly List<Assignment> _assignments = [];
 
     /// <summary>Why the proxy gets nothing, and its stream ends; null if it is served.</summary>
     public string? Refusal { get; init; }
@@ -43,7 +43,7 @@ internal sealed class ResourceSet(RenderBudget budget)
     public IssuedCert? Leaf { get; set; }
 
     /// <summary>The load assignments, which are rendered apart: instances change far more often than anything else.</summary>
-    public IEnumerable<Assignment> Assignments => _assignments.Select(static it => it.Part);
+    public IEnumerable<Assignment> Assignments => _assignments;
 
     /// <summary>The services for which a cluster was generated with the name of another service's cluster; see <see cref="ChainNames"/>.</summary>
     public SortedSet<string>? Displaced { get; private set; }
@@ -88,12 +88,10 @@ internal sealed class ResourceSet(RenderBudget budget)
 
     public void Add(Secret secret) => Add(XdsResource.Of(ResourceType.Secret, secret.Name, secret, budget));
 
-    /// <param name="assignment">What is added.</param>
-    /// <param name="owner">The service whose chain leads to it, and whose share it takes; null for the service whose instances it has.</param>
-    public void Add(Assignment assignment, string? owner = null)
+    public void Add(Assignment assignment)
     {
         budget.Charge(BytesPerAssignment + assignment.TextLength);
-        _assignments.Add((assignment, owner ?? assignment.Owner));
+        _assignments.Add(assignment);
     }
 
     /// <summary>Adds all of a part; nothing for one that has no value.</summary>
@@ -116,9 +114,9 @@ internal sealed class ResourceSet(RenderBudget budget)
     {
         var whole = EmptyLike(snapshot.Budget);
         _byType.CopyTo(whole._byType, 0);
-        foreach (var (assignment, owner) in _assignments)
+        foreach (var assignment in _assignments)
         {
-            if (snapshot.Read(assignment, owner) is { } resource)
+            if (snapshot.Read(assignment) is { } resource)
             {
                 whole.Add(resource);
             }
@@ -136,7 +134,7 @@ internal sealed class ResourceSet(RenderBudget budget)
             (copy._byType[(int)resource.Type] ??= new(StringComparer.Ordinal))[resource.Name] = resource;
         }
 
-        copy._assignments.AddRange(assignments.Zip(_assignments, static (part, old) => (part, old.Owner)));
+        copy._assignments.AddRange(assignments);
         return copy;
     }
 

@@ -29,8 +29,6 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
 
     public override string Subject => Upstream.Subject;
 
-    public override string Owner => Upstream.Owner;
-
     public override long TextLength => Upstream.TextLength;
 
     /// <summary>Finds the instances of a target of a chain.</summary>
@@ -118,7 +116,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
                 .Limited(Upstream.Limits, Upstream.HealthCheck)
                 .Speaking(Upstream.Protocol);
         resources.Add(cluster.Secured(identity.Outgoing(name, identity.IdOf(found.Service, found.Datacenter))));
-        resources.Add(new LoadAssignment(cluster.Name, query), Owner);
+        resources.Add(new LoadAssignment(cluster.Name, query));
     }
 
     /// <summary>The name of the cluster of a prepared query.</summary>
@@ -210,7 +208,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
         resources.Add(cluster);
         if (assignment is not null)
         {
-            resources.Add(assignment with { MayBeEmpty = member.IsFailover }, Owner);
+            resources.Add(assignment with { MayBeEmpty = member.IsFailover });
         }
 
         return true;

@@ -19,8 +19,6 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
 {
     public override string Subject => Upstream.Subject;
 
-    public override string Owner => Upstream.Owner;
-
     public override long TextLength => Upstream.TextLength + Style.TextLength;
 
     public override bool IsCommon => true;

@@ -46,9 +46,6 @@ internal sealed record UpstreamTarget(string Name)
     /// <summary>The name of its service or query alone, by which extensions know it.</summary>
     public string Service => Chain?.Service ?? Query?.Name ?? Import?.Service ?? "";
 
-    /// <summary>The <see cref="Fact.Owner"/> of its parts.</summary>
-    public string Owner => Import?.Owner ?? Service;
-
     public Traffic Traffic => Traffic.To(Service);
 
     /// <inheritdoc cref="Fact.TextLength"/>

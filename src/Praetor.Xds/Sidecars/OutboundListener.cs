@@ -42,14 +42,8 @@ internal sealed class OutboundListener(
 
     public void Add()
     {
-        var services = snapshot.ReadFitting(
-            new AllowedUpstreamsQuery(proxy.Identity, AreDestinations: false),
-            static it => it
-        );
-        var destinations = snapshot.ReadFitting(
-            new AllowedUpstreamsQuery(proxy.Identity, AreDestinations: true),
-            static it => it
-        );
+        var services = snapshot.Read(new AllowedUpstreamsQuery(proxy.Identity, AreDestinations: false)) ?? [];
+        var destinations = snapshot.Read(new AllowedUpstreamsQuery(proxy.Identity, AreDestinations: true)) ?? [];
         var identity = MeshIdentity.Of(snapshot, proxy.Identity);
         var reached = Reach(services);
         AddImports();
@@ -127,7 +121,7 @@ internal sealed class OutboundListener(
         var configured = (_config.Upstreams ?? [])
             .Where(static it => it.DestinationType is "" or "service")
             .ToLookup(static it => new PeerService(it.DestinationName, it.DestinationPeer));
-        foreach (var import in snapshot.ReadFitting(new ImportsQuery(), static it => it.Owner))
+        foreach (var import in snapshot.Read(new ImportsQuery()) ?? [])
         {
             if (configured[import].Any(static it => !it.CentrallyConfigured))
             {
@@ -147,7 +141,7 @@ internal sealed class OutboundListener(
             };
             var clusters = snapshot.Read(new UpstreamClusters(target, proxy.Identity, style.FetchTimeout));
             var filter = snapshot.Read(new UpstreamFilter(target, style));
-            var claims = snapshot.Read(new ClaimedAddresses(new ImportedInstancesQuery(import)), import.Owner);
+            var claims = snapshot.Read(new ClaimedAddresses(new ImportedInstancesQuery(import)));
             if (clusters is not null && filter is not null)
             {
                 resources.Add(clusters);

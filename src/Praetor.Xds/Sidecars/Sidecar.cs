@@ -11,7 +11,14 @@ internal static class Sidecar
 {
     private const string Collector = "consul-telemetry-collector";
 
-    public static ResourceSet Render(Snapshot snapshot, ProxyRegistration registration)
+    /// <param name="snapshot">Provides the facts.</param>
+    /// <param name="registration">The sidecar.</param>
+    /// <param name="onlyUpstreams">If set, only the inbound resources and the explicit upstreams with these names are rendered.</param>
+    public static ResourceSet Render(
+        Snapshot snapshot,
+        ProxyRegistration registration,
+        IReadOnlySet<string>? onlyUpstreams = null
+    )
     {
         var proxy = registration.Service.Proxy;
         var settings = new FreeSettings(proxy.Config, snapshot);
@@ -22,7 +29,15 @@ internal static class Sidecar
 
         foreach (var upstream in (proxy.Upstreams ?? []).Where(static it => !it.CentrallyConfigured))
         {
-            Add(UpstreamListener.Of(snapshot, upstream, proxy.MeshGateway, style));
+            if (onlyUpstreams is null || onlyUpstreams.Contains(upstream.DestinationName))
+            {
+                Add(UpstreamListener.Of(snapshot, upstream, proxy.MeshGateway, style));
+            }
+        }
+
+        if (onlyUpstreams is not null)
+        {
+            return resources;
         }
 
         if (TelemetrySocket.FolderOf(settings.Text) is { } folder && registration.Identity != Collector)

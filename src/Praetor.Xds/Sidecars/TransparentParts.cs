@@ -57,8 +57,6 @@ internal sealed record ClaimingTargets(ChainQuery Chain, string Caller) : Part<I
 
     public override string Subject => $"the addresses of {GoQuote.Quote(Chain.Service)}";
 
-    public override string Owner => Chain.Service;
-
     public override long TextLength => Chain.TextLength;
 
     protected override IReadOnlyList<TargetClaims>? Render(Snapshot snapshot)
@@ -114,8 +112,6 @@ internal sealed record DestinationClusters(
 internal sealed record Destination(string Service, string Caller, GoDuration FetchTimeout) : Part<DestinationClusters>
 {
     public override string Subject => $"the destination {GoQuote.Quote(Service)}";
-
-    public override string Owner => Service;
 
     /// <summary>The name of the cluster of one address, which is also the SNI by which the gateway knows it.</summary>
     public static string ClusterOf(string service, string address, string datacenter, TrustRoots roots) =>

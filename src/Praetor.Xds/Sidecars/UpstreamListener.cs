@@ -28,8 +28,6 @@ internal sealed record UpstreamListener(UpstreamTarget Upstream, ListenerStyle S
 
     public override string Subject => Upstream.Subject;
 
-    public override string Owner => Upstream.Owner;
-
     public override long TextLength => Upstream.TextLength + Style.TextLength;
 
     public override bool IsCommon => true;

@@ -21,20 +21,11 @@ internal abstract record Fact
     /// </summary>
     public virtual bool IsRemote => false;
 
-    /// <summary>The service whose entries or instances decide its size. Null for what a whole proxy needs itself, and so never leaves out for its size.</summary>
-    public virtual string? Owner => null;
-
-    /// <summary>Of a whole proxy, the service that it acts for; see <see cref="Caller"/>.</summary>
-    public virtual string ProxyIdentity => "";
-
     /// <summary>Whether a proxy that does not wait for it gets its last value. Never for a fact that contains intentions.</summary>
     public virtual bool ServesWhileLate => false;
 
     /// <summary>The length of the texts in it that many facts may repeat. Each read hashes them, and is charged for that.</summary>
     public virtual long TextLength => 0;
-
-    /// <summary>The memory that a value of a part shares with an answer, and keeps when that answer is replaced.</summary>
-    public virtual long SharedBytesOf(object value) => 0;
 
     /// <summary>Whether a new value is no news for the parts that read the old one.</summary>
     public abstract bool IsSame(object before, object after);
@@ -49,29 +40,17 @@ internal abstract record Fact<T> : Fact
     protected virtual bool IsSameValue(T before, T after) => before.Equals(after);
 }
 
-/// <summary>
-/// What a whole proxy leaves out, with a note. It reads what the owners of other services write, and must not fail or wait because of them: it
-/// would keep its old intentions and its old leaf.
-/// </summary>
-internal enum Omission
-{
-    None,
-
-    /// <summary>The parts that do not fit its <see cref="ProxyRoom"/>.</summary>
-    Excess,
-
-    /// <summary>Those, and the parts that wait. It still waits for its own queries, and so while the servers are away.</summary>
-    ExcessAndLate,
-}
-
 /// <summary>A part, whatever the type of its value.</summary>
 internal interface IPart
 {
     /// <summary>How large it may be with all that it reads; beyond that, rendering fails.</summary>
     long BytesMax { get; }
 
-    /// <summary>When it goes on without a fact that it reads and does not require.</summary>
-    Omission Omits { get; }
+    /// <summary>
+    /// Whether it is rendered without the optional parts that are still waiting. Otherwise a slow upstream could keep new intentions and
+    /// certificates from a proxy. It still waits for its own queries, for example while the servers are unreachable.
+    /// </summary>
+    bool OmitsLateParts { get; }
 
     object? RenderValue(Snapshot snapshot);
 }
@@ -86,7 +65,7 @@ internal abstract record Part<T> : Fact<T>, IPart
     /// <summary>Some four hundred clusters or ten thousand routes. So one upstream cannot use up what a whole proxy may have.</summary>
     public virtual long BytesMax => 4 * 1024 * 1024;
 
-    public virtual Omission Omits => Omission.None;
+    public virtual bool OmitsLateParts => false;
 
     public object? RenderValue(Snapshot snapshot) => Render(snapshot);
 

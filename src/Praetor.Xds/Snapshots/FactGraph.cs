@@ -20,14 +20,9 @@ internal delegate Task FollowQuery(FactGraph graph, FactNode node, CancellationT
 /// </remarks>
 /// <param name="site">The agent.</param>
 /// <param name="follow">Asks the queries.</param>
-/// <param name="bytesMax">For all facts and streams; see <see cref="FactMemory"/>. Replaced values may take a quarter more.</param>
 /// <param name="logger">For bugs.</param>
-internal sealed partial class FactGraph(Site site, FollowQuery follow, long bytesMax, ILogger logger)
+internal sealed partial class FactGraph(Site site, FollowQuery follow, ILogger logger)
 {
-    // A blocking query with its timers, here and in the server; a part without its value.
-    private const int QueryBytes = 8 * 1024;
-    private const int PartBytes = 512;
-
     private static readonly FactState Nothing = new();
 
     private readonly ChildTasks _queries = new(logger);
@@ -36,9 +31,6 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
     private readonly Lock _gate = new();
     private readonly Dictionary<string, Scope> _scopes = new(StringComparer.Ordinal);
     private readonly SharedScopes _shared = new();
-    private readonly HashSet<FactNode> _tops = [];
-    private readonly ReplacedValues _replaced = new(bytesMax / 4);
-    private readonly FactMemory _memory = new(bytesMax);
     private long _version;
 
     /// <inheritdoc cref="SharedScopes.NextAsker"/>
@@ -60,7 +52,6 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
             if (!_scopes.TryGetValue(token, out var scope) || !scope.Rights.HasSameRules(rights))
             {
                 _scopes[token] = scope = _shared.NewScope(token, rights);
-                scope.Sequence = ++_version;
             }
 
             if (scope.Leases++ == 0)
@@ -69,7 +60,6 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
             }
 
             top = new FactNode(null, scope, scope) { Wake = wake };
-            _tops.Add(top);
         }
 
         top.Inputs = [new(Link(top, fact, top.Scope), 0)];
@@ -77,27 +67,17 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
     }
 
     /// <summary>
-    /// Whose token a query is asked with. A shared query takes that of its payer, because servers give turns by token. Else it takes
-    /// one that was not refused; if there is none, another with each attempt.
+    /// The scope whose token a query is sent with. A shared query uses the token that needed it first, because servers queue requests by token.
+    /// If that token is gone or was denied, the query uses a token that was not denied, or else another token at each attempt.
     /// </summary>
     public Scope? AskerOf(FactNode query, int attempt)
     {
         lock (_gate)
         {
             return query.Scope.Askers is not { } askers ? query.Scope
-                : query.Payer is { Leases: > 0, IsRefused: false } ? query.Payer
+                : query.Requester is { Leases: > 0, IsRefused: false } ? query.Requester
                 : askers.Count > 0 ? askers.Find(static it => !it.IsRefused) ?? askers[attempt % askers.Count]
                 : null;
-        }
-    }
-
-    /// <summary>The memory that an answer with instances would take, if its token has no room for that now; null if it has.</summary>
-    public long? BytesWithoutRoom(FactNode query, Answer answer)
-    {
-        lock (_gate)
-        {
-            var bytes = Math.Min(answer.Bytes, _memory.RoomFor(query));
-            return _memory.HasRoom(query, QueryBytes + bytes - query.Bytes) ? null : bytes;
         }
     }
 
@@ -105,27 +85,12 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
     /// <returns>How many streams were woken.</returns>
     public int Publish(FactNode query, FactState before, FactState after)
     {
-        long room;
-        lock (_gate)
-        {
-            room = _memory.RoomFor(query);
-        }
-
-        var fact = query.Fact!; // A query is a fact.
-        after = fact switch
-        {
-            _ when after.OwnBytes <= room => after,
-            ChainQuery => before.Failed(fact, FactMemory.Shortage),
-            AllowedUpstreamsQuery => ServiceLists.Cut(after, fact, room),
-            _ => InstanceShares.Cut(after, fact, room),
-        };
-        if (after.IsSameAs(before, fact))
+        if (after.IsSameAs(before, query.Fact!)) // A query is a fact.
         {
             return 0;
         }
 
         var woken = new List<Action>();
-        Scope? overrun = null;
         lock (_gate)
         {
             if (ReferenceEquals(query.State, before))
@@ -133,47 +98,21 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
                 after.Version = ++_version;
                 query.State = after;
                 MarkReadersLocked(query, woken);
-
-                // An answer may arrive after the last reader has gone.
-                _memory.Count(query, query.Readers.Count > 0 ? QueryBytes + after.OwnBytes : 0);
-                var payer = query.Payer;
-                overrun = payer.Bytes / 3 * 2 > _memory.ShareOf(payer) && ForgetLocked(payer) ? payer : null;
             }
         }
 
-        overrun?.Overrun.Cancel();
         woken.ForEach(static wake => wake());
         return woken.Count;
     }
 
     internal FactState Read(FactNode top)
     {
-        FactState? state;
         lock (_gate)
         {
             top.IsStale = false;
-            state = StateInPauseLocked(top);
         }
 
-        state ??= Refresh(top.Inputs[0].Key, top.Scope);
-        top.Held = state.Footprint;
-        if (_replaced.IsWalkDue)
-        {
-            LimitReplaced();
-        }
-
-        return state;
-    }
-
-    /// <summary>Sets what a stream holds itself, and says whether its token has more than its share.</summary>
-    internal bool IsBeyondShare(FactNode top, long ownBytes)
-    {
-        lock (_gate)
-        {
-            _memory.Count(top, ownBytes);
-            return top.Scope.Overrun.IsCancellationRequested
-                || (top.Scope.Bytes > _memory.ShareOf(top.Scope) && !AwaitsDivisionLocked(top));
-        }
+        return Refresh(top.Inputs[0].Key, top.Scope);
     }
 
     internal void Release(FactNode top)
@@ -181,35 +120,21 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         Replace(top, Nothing, []);
         lock (_gate)
         {
-            _tops.Remove(top);
-            _memory.Count(top, 0);
             if (--top.Scope.Leases == 0)
             {
                 SharedScopes.Remove(top.Scope);
-                ForgetLocked(top.Scope);
+
+                // The token has a newer scope if its permissions have changed.
+                if (_scopes.GetValueOrDefault(top.Scope.Token) == top.Scope)
+                {
+                    _scopes.Remove(top.Scope.Token);
+                }
             }
         }
     }
 
-    private void LimitReplaced()
-    {
-        List<FactNode> ending;
-        lock (_gate)
-        {
-            var scopes = _replaced.IsWalkDue ? _replaced.FindExcess(_tops) : [];
-            ending = [.. _tops.Where(top => scopes.Contains(top.Scope))];
-            ending.ForEach(top => ForgetLocked(top.Scope));
-        }
-
-        foreach (var top in ending)
-        {
-            top.Scope.Overrun.Cancel();
-            top.Wake?.Invoke();
-        }
-    }
-
     /// <summary>The mark is cleared first: a change that comes meanwhile sets it again.</summary>
-    private FactState Refresh(FactNode node, Scope payer)
+    private FactState Refresh(FactNode node, Scope requester)
     {
         if (node.Fact is not IPart)
         {
@@ -220,26 +145,20 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         lock (node.Rendering)
         {
             bool isStale;
-            bool isResized;
             lock (_gate)
             {
                 (isStale, node.IsStale) = (node.IsStale, false);
-                var suspended = node.IsProxy ? node.Caller.Allowance.Suspended : null;
-                isResized = _memory.TryResize(node) || node.Suspended != suspended;
-                node.Suspended = suspended;
             }
 
-            return node.State is { } state && !isResized && !(isStale && HasNews(node, payer))
-                ? state
-                : Render(node, payer);
+            return node.State is { } state && !(isStale && HasNews(node, requester)) ? state : Render(node, requester);
         }
     }
 
-    private bool HasNews(FactNode part, Scope payer)
+    private bool HasNews(FactNode part, Scope requester)
     {
         foreach (var (input, seen) in part.Inputs)
         {
-            if (Refresh(input, payer).Version != seen)
+            if (Refresh(input, requester).Version != seen)
             {
                 return true;
             }
@@ -248,20 +167,14 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         return false;
     }
 
-    private FactState Render(FactNode part, Scope payer)
+    private FactState Render(FactNode part, Scope requester)
     {
         var (fact, before) = (part.Fact!, part.State ?? Nothing); // A part is a fact.
         var inputs = new Dictionary<FactNode, FactState>();
-        var owned = part.IsProxy ? new HashSet<(string, FactNode?)>() : null;
         FactState after;
         try
         {
-            after = Snapshot.Render(
-                fact,
-                part.RoomScale < 1 ? site with { RoomScale = part.RoomScale } : site,
-                Find,
-                before
-            );
+            after = Snapshot.Render(fact, site, Find, before);
         }
         catch (Exception unexpected) when (unexpected is not InvariantException)
         {
@@ -271,48 +184,22 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         }
 
         after = part.State is not null && after.IsSameAs(before, fact) ? before : after;
-        var (seen, sources, at) = (new KeyValuePair<FactNode, long>[inputs.Count], new Footprint?[inputs.Count], 0);
-        foreach (var (input, state) in inputs)
-        {
-            seen[at] = new(input, state.Version);
-            sources[at++] = state.Footprint;
-        }
-
-        after.Footprint ??= after.Value is { } value ? new(after.OwnBytes + fact.SharedBytesOf(value), sources) : null;
-        SetOwnedInputs(part, owned);
-        Replace(part, after, seen);
+        Replace(part, after, [.. inputs.Select(static it => KeyValuePair.Create(it.Key, it.Value.Version))]);
         return after;
 
-        FactState Find(Fact read, string? owner)
+        FactState Find(Fact read)
         {
-            // A large proxy renders for seconds, and its answers would go on arriving meanwhile. A shared scope is never overrun.
-            if (part.Scope.Overrun.IsCancellationRequested)
-            {
-                throw new RenderException("its token has more than its share of the memory");
-            }
-
-            var standIn = owned is null || owner is null ? null : StandInFor(part, owner);
-            var input = standIn is null ? Link(part, read, payer) : null;
-            if (owner is not null)
-            {
-                owned?.Add((owner, input));
-            }
-
-            if (input is null)
-            {
-                return standIn!; // It has one of the two.
-            }
-
+            var input = Link(part, read, requester);
             if (!inputs.TryGetValue(input, out var state))
             {
-                inputs[input] = state = Refresh(input, payer);
+                inputs[input] = state = Refresh(input, requester);
             }
 
             return state;
         }
     }
 
-    private FactNode Link(FactNode reader, Fact fact, Scope payer)
+    private FactNode Link(FactNode reader, Fact fact, Scope requester)
     {
         Invariant.Check(
             !reader.IsShared || fact.IsCommon || (fact.IsRemote && reader.Fact is { IsRemote: true }),
@@ -333,9 +220,8 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
                 return node;
             }
 
-            scope.Nodes[fact] = node = NewNode(fact, scope, payer);
+            scope.Nodes[fact] = node = NewNode(fact, scope, requester);
             node.Readers.Add(reader);
-            _memory.Count(node, fact is IQuery ? QueryBytes : PartBytes);
         }
 
         if (node.Ended is { } ended)
@@ -346,9 +232,9 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         return node;
     }
 
-    private static FactNode NewNode(Fact fact, Scope scope, Scope payer) =>
+    private static FactNode NewNode(Fact fact, Scope scope, Scope requester) =>
         fact is IQuery
-            ? new FactNode(fact, scope, payer)
+            ? new FactNode(fact, scope, requester)
             {
                 State = new FactState
                 {
@@ -357,7 +243,7 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
                 },
                 Ended = new CancellationTokenSource(),
             }
-            : new FactNode(fact, scope, payer);
+            : new FactNode(fact, scope, requester);
 
     private async Task FollowAsync(FactNode query, CancellationToken released, CancellationToken stopping)
     {
@@ -384,20 +270,16 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
             if (reader.Fact is not null && !ReferenceEquals(reader.State, state))
             {
                 state.Version = ++_version;
-                _replaced.Add(reader.Held == state.Footprint ? null : reader.Held);
             }
 
-            (reader.State, reader.Inputs, reader.Held) = (state, inputs, state.Footprint);
-
-            // With what it shares with an answer: it keeps its own copy when an equal one replaces that.
-            _memory.Count(reader, PartBytes + (state.Footprint?.Bytes ?? state.OwnBytes));
+            (reader.State, reader.Inputs) = (state, inputs);
             dropped.ForEach(input => UnlinkLocked(reader, input, ended));
         }
 
         ended.ForEach(static query => query.Cancel());
     }
 
-    private void UnlinkLocked(FactNode reader, FactNode node, List<CancellationTokenSource> ended)
+    private static void UnlinkLocked(FactNode reader, FactNode node, List<CancellationTokenSource> ended)
     {
         if (!node.Readers.Remove(reader) || node.Readers.Count > 0)
         {
@@ -405,8 +287,6 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
         }
 
         node.Scope.Nodes.Remove(node.Fact!); // Only facts are read.
-        _memory.Count(node, 0);
-        _replaced.Add(node.Held);
         if (node.Ended is { } query)
         {
             ended.Add(query);
@@ -434,10 +314,6 @@ internal sealed partial class FactGraph(Site site, FollowQuery follow, long byte
             }
         }
     }
-
-    /// <summary>Lets later leases of the token begin with a new scope. False if they do already.</summary>
-    private bool ForgetLocked(Scope scope) =>
-        _scopes.GetValueOrDefault(scope.Token) == scope && _scopes.Remove(scope.Token);
 
     [LoggerMessage(
         EventId = 16001,

@@ -18,26 +18,14 @@ internal sealed record FactState
     /// <summary>Whether the servers have called the last query invalid, so that waiting does not help.</summary>
     public bool IsInvalid { get; init; }
 
-    /// <summary>Whether it stands in for a part that is not followed, because the <see cref="ReserveKeeper"/> has suspended its service.</summary>
-    public bool IsSuspended { get; init; }
-
     /// <summary>What an operator should know about it and about all that it has read.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
     /// <summary>Its size with all that it has read.</summary>
     public long Bytes { get; init; }
 
-    /// <summary>What it has cost beyond <see cref="Bytes"/>: renderings that failed or wait, and the chains and instances that were read. Of a query, what an answer without room would add.</summary>
-    public long Overhead { get; init; }
-
-    /// <summary>The memory that its own value takes, roughly.</summary>
-    public long OwnBytes { get; init; }
-
     /// <summary>Set by the graph. A reader remembers this and not the state, whose value it would keep in memory.</summary>
     public long Version { get; set; }
-
-    /// <summary>Set by the graph for the value of a part. A copy that keeps the value keeps this too.</summary>
-    public Footprint? Footprint { get; set; }
 
     /// <summary>Drops the middle of a long note: its cause is at the end.</summary>
     public static string Shorten(string note)
@@ -61,7 +49,7 @@ internal sealed record FactState
     /// <summary>A cost that has doubled is news: the readers would otherwise go on counting the old one.</summary>
     public bool IsSameAs(FactState other, Fact fact) =>
         (IsWaiting, IsPartial) == (other.IsWaiting, other.IsPartial)
-        && long.Log2(Bytes + Overhead) == long.Log2(other.Bytes + other.Overhead)
+        && long.Log2(Bytes) == long.Log2(other.Bytes)
         && Notes.SequenceEqual(other.Notes, StringComparer.Ordinal)
         && (Value is null || other.Value is null ? Value == other.Value : fact.IsSame(Value, other.Value));
 }

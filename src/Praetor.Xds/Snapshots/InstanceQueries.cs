@@ -20,9 +20,6 @@ internal abstract record InstancesQuery(string Datacenter) : Query<Instances>
 
     protected string Place => Datacenter.Length > 0 ? $" in {GoQuote.Quote(Datacenter)}" : "";
 
-    /// <summary>The query for all instances, if this one is for a subset. See <see cref="InstanceShares"/>.</summary>
-    public virtual InstancesQuery Unfiltered() => this;
-
     /// <summary>A datacenter as queries name it.</summary>
     public static string DatacenterOf(string datacenter, Site site) => datacenter == site.Datacenter ? "" : datacenter;
 
@@ -45,8 +42,6 @@ internal sealed record MeshInstancesQuery(string Service, string Datacenter, str
     public override bool MayBeSlow => base.MayBeSlow || Filter.Length > 0;
 
     public override long TextLength => Filter.Length;
-
-    public override InstancesQuery Unfiltered() => this with { Filter = "" };
 
     public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
         asking.CallAsync(

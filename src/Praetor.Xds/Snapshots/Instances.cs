@@ -1,4 +1,3 @@
-using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 
 namespace Praetor.Xds.Snapshots;
@@ -20,16 +19,6 @@ internal sealed record Instances(string Service, string Datacenter, IReadOnlyLis
             datacenter,
             [.. (found ?? []).Select(instance => Instance.Of(instance, service, isRemote))]
         );
-    }
-
-    /// <summary>The memory of the instances, with their texts.</summary>
-    public long HeapBytes() => All.Sum(static it => it.HeapBytes());
-
-    /// <summary>As many as fit, the healthiest first.</summary>
-    public Instances Within(long bytes)
-    {
-        var ordered = All.OrderBy(static it => (it.Health == HealthStatus.Critical, it.Health != HealthStatus.Passing));
-        return this with { All = [.. ordered.TakeWhile(it => (bytes -= it.HeapBytes()) >= 0)] };
     }
 
     public bool Equals(Instances? other) =>
@@ -103,13 +92,4 @@ internal sealed record Instance
         string Tagged(string tag) =>
             own.TaggedAddresses?.GetValueOrDefault(tag)?.Address is { Length: <= IPLengthMax } address ? address : "";
     }
-
-    /// <summary>With its place, and the reference to it.</summary>
-    public long HeapBytes() =>
-        HeapSize.OfObject(fields: 12)
-        + HeapSize.OfText(Host)
-        + HeapSize.OfText(VirtualIP)
-        + HeapSize.OfText(PlatformIP)
-        + HeapSize.OfText(Place.Region)
-        + HeapSize.OfText(Place.Zone);
 }

@@ -101,9 +101,6 @@ internal sealed record PeerService(string Service, string Peer)
 {
     public string Subject => $"{GoQuote.Quote(Service)} of the peer {GoQuote.Quote(Peer)}";
 
-    /// <summary>The <see cref="Fact.Owner"/> of an import. A peer chooses its names, so they all get one prefix.</summary>
-    public string Owner => $"/{Peer}/{Service}";
-
     /// <summary>The name of its cluster at a proxy that calls it.</summary>
     public string ClusterIn(string trustDomain) => $"{Service}.default.{Peer}.external.{trustDomain}";
 

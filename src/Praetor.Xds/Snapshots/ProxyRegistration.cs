@@ -52,8 +52,6 @@ internal sealed record RegisteredProxy(string Id, string Node) : Part<ProxyRegis
 
     public override bool IsCommon => true;
 
-    public override long SharedBytesOf(object value) => ((ProxyRegistration)value).Service.HeapBytes();
-
     protected override ProxyRegistration? Render(Snapshot snapshot) =>
         Node.Length == 0 ? OfAgent(snapshot) : OfCatalog(snapshot);
 

@@ -36,9 +36,6 @@ internal abstract record Query<T> : Fact<T>, IQuery
 /// <param name="IsFiltered">Whether something is left out that the token may not read.</param>
 internal readonly record struct Answer(ulong Index, object Value, bool IsFiltered = false)
 {
-    /// <summary>The memory of the value, roughly; 0 for a small one.</summary>
-    public long Bytes { get; init; }
-
     /// <inheritdoc cref="IndexedCheckServiceNodes.SnapshotAt"/>
     public long SnapshotAt { get; init; }
 }
@@ -74,18 +71,9 @@ internal sealed record Asking(LocalAgent Agent, TimeProvider Time, string Token,
             return error;
         }
 
-        var value = valueOf(reply);
-        return new Answer(Math.Max(reply.Index, 1), value, reply.ResultsFilteredByAcls)
+        return new Answer(Math.Max(reply.Index, 1), valueOf(reply), reply.ResultsFilteredByAcls)
         {
             SnapshotAt = (reply as IndexedCheckServiceNodes)?.SnapshotAt ?? 0,
-
-            // Of instances and services only some fields are kept. Other replies are kept whole.
-            Bytes = value switch
-            {
-                Instances found => found.HeapBytes(),
-                IReadOnlyDictionary<string, NodeService> services => services.Values.Sum(static it => it.HeapBytes()),
-                _ => method.MemoryOf(reply),
-            },
         };
     }
 

@@ -22,25 +22,16 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
     private const double AnswersPerSecondMax = 50;
     private const int BurstMax = 4;
 
-    // Thousands of answers can arrive before a proxy is rendered and leaves out the large ones. Those without room are dropped, with their size
-    // noted, and asked for again. Only so often, some 15 s: a token that stays near its share must not hold back a query that others share.
-    private const int DropsMax = 6;
-
     private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(15));
 
     // Far more than a round trip between continents, and far less than the 15 s that Envoy waits for a resource.
     private static readonly TimeSpan SlowAfter = TimeSpan.FromSeconds(3);
 
-    private static readonly RpcError NoRoom = new(
-        RpcErrorKind.Unavailable,
-        "the answer waits for room in the agent's memory"
-    );
-
     /// <summary>A <see cref="FollowQuery"/>.</summary>
     public async Task FollowAsync(FactGraph graph, FactNode node, CancellationToken cancellationToken)
     {
         var (fact, query, first) = (node.Fact!, (IQuery)node.Fact!, node.State!); // The node of a query has both.
-        var (woken, drops) = (0, 0);
+        var woken = 0;
         var askers = new QueryAskers(graph, node, AskOnceAsync);
         using var slow = query.MayBeSlow
             ? time.CreateTimer(
@@ -59,7 +50,7 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
 
         async ValueTask<RpcResult<ulong>> AskAsync(ulong index, CancellationToken ended)
         {
-            var result = await AskOutsidePauseAsync(graph, node, askers, index, ended);
+            var result = await askers.AskAsync(index, ended);
             if (!result.TryGet(out var answer, out var error))
             {
                 Publish(before =>
@@ -71,13 +62,6 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
                 return error;
             }
 
-            if (fact is InstancesQuery && graph.BytesWithoutRoom(node, answer) is { } bytes && drops++ < DropsMax)
-            {
-                Publish(before => StateAfter(NoRoom, before, fact) with { Overhead = bytes - before.OwnBytes });
-                return NoRoom;
-            }
-
-            drops = 0;
             if (node.State?.Value is { } old && query.DelayOf(old, answer.Value) is { Ticks: > 0 } delay)
             {
                 await Task.Delay(delay, time, ended);
@@ -95,31 +79,6 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
             if (ReferenceEquals(before, first) && node.State is { } present)
             {
                 graph.Publish(node, present, change(present));
-            }
-        }
-    }
-
-    /// <summary>An answer that would grow during a pause of the graph is dropped, and asked for again afterwards: thousands may arrive.</summary>
-    private static async ValueTask<RpcResult<Answer>> AskOutsidePauseAsync(
-        FactGraph graph,
-        FactNode node,
-        QueryAskers askers,
-        ulong index,
-        CancellationToken cancellationToken
-    )
-    {
-        for (; ; index = 0)
-        {
-            // Before the first answer its size is not known.
-            while (index == 0 && graph.MustWait(node, long.MaxValue, out var pause))
-            {
-                await pause.WaitAsync(cancellationToken);
-            }
-
-            var result = await askers.AskAsync(index, cancellationToken);
-            if (!result.TryGet(out var answer, out _) || !graph.MustWait(node, answer.Bytes, out _))
-            {
-                return result;
             }
         }
     }
@@ -148,7 +107,6 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
         new()
         {
             Value = answer.Value,
-            OwnBytes = answer.Bytes,
             Notes = answer.IsFiltered
                 ? [FactState.Shorten($"{fact.Subject}: some are left out, because the token may not read them")]
                 : [],

@@ -3,15 +3,13 @@ using System.Globalization;
 namespace Praetor.Xds.Snapshots;
 
 /// <summary>Bounds what one rendering makes: a few small entries can describe gigabytes. It is charged before or while things are made.</summary>
-/// <param name="bytesMax">While the agent has memory to spare.</param>
-/// <param name="scale">See <see cref="Site.RoomScale"/>.</param>
-internal sealed class RenderBudget(long bytesMax, double scale = 1)
+/// <param name="bytesMax">The fixed limit.</param>
+/// <param name="outer">A budget that also pays for each charge that succeeds.</param>
+internal sealed class RenderBudget(long bytesMax, RenderBudget? outer = null)
 {
-    public long BytesMax => (long)(bytesMax * scale);
-
     public long Spent { get; private set; }
 
-    public bool IsUsedUp => Spent > BytesMax;
+    public bool IsUsedUp => Spent > bytesMax;
 
     /// <summary>Counts work that is already done; the next <see cref="Charge"/> fails if that was too much.</summary>
     public void Spend(long bytes) => Spent += bytes;
@@ -21,20 +19,22 @@ internal sealed class RenderBudget(long bytesMax, double scale = 1)
     {
         Spend(bytes);
         ThrowIfUsedUp();
+        outer?.Charge(bytes);
     }
 
     public void ThrowIfUsedUp()
     {
         if (IsUsedUp)
         {
-            throw new RenderException(
-                Spent > bytesMax
-                    ? string.Create(CultureInfo.InvariantCulture, $"larger than {bytesMax >> 20} MiB")
-                    : FactMemory.Shortage
+            throw new TooLargeException(
+                string.Create(CultureInfo.InvariantCulture, $"larger than {bytesMax >> 20} MiB")
             );
         }
     }
 }
 
 /// <summary>A part cannot be rendered from what users have written. It ends that rendering only, from any depth of it.</summary>
-internal sealed class RenderException(string message) : Exception(message);
+internal class RenderException(string message) : Exception(message);
+
+/// <summary>A rendering has used up a <see cref="RenderBudget"/>.</summary>
+internal sealed class TooLargeException(string message) : RenderException(message);

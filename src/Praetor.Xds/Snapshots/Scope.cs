@@ -1,4 +1,3 @@
-using System.Collections.ObjectModel;
 using Praetor.Acl.Authorizer;
 
 namespace Praetor.Xds.Snapshots;
@@ -34,47 +33,22 @@ internal sealed class Scope(string token, Authorizer rights)
 
     /// <summary>How many <see cref="FactLease"/> objects use it.</summary>
     public int Leases { get; set; }
-
-    /// <summary>The memory of the facts that it is the <see cref="FactNode.Payer"/> of, and of its streams.</summary>
-    public long Bytes { get; set; }
-
-    /// <summary>Higher for a scope that was made later.</summary>
-    public long Sequence { get; set; }
-
-    /// <summary>By <see cref="Caller.Identity"/>.</summary>
-    public IReadOnlyDictionary<string, Allowance> Allowances { get; set; } =
-        ReadOnlyDictionary<string, Allowance>.Empty;
-
-    /// <summary>After a division that could not bring it within its share, the lowest that <see cref="Bytes"/> has been since.</summary>
-    public long IrreducibleBytes { get; set; }
-
-    /// <summary>Whether its streams can still be ended for their memory. A token that may do everything is exempt.</summary>
-    public bool IsLimited => !rights.AllowsEverything && !Overrun.IsCancellationRequested;
-
-    /// <summary>See <see cref="FactLease.Overrun"/>. Not disposed: it has no timer.</summary>
-    public CancellationTokenSource Overrun { get; } = new();
 }
 
 /// <summary>A fact that is in use, in the graph of who reads what; or the reader at the top, which stands for a stream.</summary>
 /// <param name="fact">Null for the reader at the top.</param>
 /// <param name="scope">Where it is found.</param>
-/// <param name="payer">Whose memory it counts for. A division may pass a shared fact to another token that reads it.</param>
-internal sealed class FactNode(Fact? fact, Scope scope, Scope payer)
+/// <param name="requester">The scope of the token that needed the fact first.</param>
+internal sealed class FactNode(Fact? fact, Scope scope, Scope requester)
 {
     public Fact? Fact => fact;
 
     public Scope Scope => scope;
 
-    public Scope Payer { get; set; } = payer;
+    public Scope Requester => requester;
 
-    /// <summary>Whether other tokens than the payer's may read it.</summary>
-    public bool IsShared => scope != Payer;
-
-    /// <summary>Whether it is a whole proxy, which can leave other services out.</summary>
-    public bool IsProxy => fact is IPart { Omits: not Omission.None };
-
-    /// <summary>Of a whole proxy.</summary>
-    public Caller Caller => new(scope, fact?.ProxyIdentity ?? "");
+    /// <summary>Whether other tokens than the requester's may read it.</summary>
+    public bool IsShared => scope != requester;
 
     /// <summary>Held while a part is brought up to date, so that the streams which share it render it once.</summary>
     public Lock Rendering { get; } = new();
@@ -88,28 +62,7 @@ internal sealed class FactNode(Fact? fact, Scope scope, Scope payer)
     /// <summary>What it has read, in that order, each with the version that it saw.</summary>
     public KeyValuePair<FactNode, long>[] Inputs { get; set; } = [];
 
-    /// <summary>Of a whole proxy: the parts that it has read for other services; null for one that is suspended.</summary>
-    public (string Owner, FactNode? Part)[] OwnedInputs { get; set; } = [];
-
-    /// <summary>Of a whole proxy: the <see cref="Allowance.Suspended"/> that it is rendered with.</summary>
-    public IReadOnlyDictionary<string, long>? Suspended { get; set; }
-
-    /// <summary>The value of a part; at the top, the value that the stream has read last.</summary>
-    public Footprint? Held { get; set; }
-
-    /// <inheritdoc cref="Footprint.Walk"/>
-    public int Walk { get; set; }
-
     public HashSet<FactNode> Readers { get; } = [];
-
-    /// <summary>What is counted for its payer.</summary>
-    public long Bytes { get; set; }
-
-    /// <summary>The size of the last answer that came while memory was not scarce.</summary>
-    public long BytesBeforeShortage { get; set; }
-
-    /// <inheritdoc cref="Site.RoomScale"/>
-    public double RoomScale { get; set; } = 1;
 
     /// <summary>Ends a query's task. Not disposed: it has no timer.</summary>
     public CancellationTokenSource? Ended { get; init; }

@@ -14,16 +14,4 @@ internal sealed record Site(
 {
     /// <summary>The agent's DNS domain and its alternative one, without dots at their ends.</summary>
     public IReadOnlyList<string> Domains { get; init; } = [];
-
-    /// <summary>The memory for the services of one list; see <see cref="ServiceLists"/>.</summary>
-    public long ListBytesMax { get; init; } = long.MaxValue;
-
-    /// <summary>Below 1 in a small agent, where a proxy must leave parts out before its token's share of the memory ends its stream.</summary>
-    public double CostScale { get; init; } = 1;
-
-    /// <summary>Below 1 in a large agent, where instances count for less than their bytes: one service could otherwise fill a proxy's room.</summary>
-    public double InstanceWeight { get; init; } = 1;
-
-    /// <summary>Below 1 while other tokens use memory, so that a proxy's room or a part's budget shrinks with its token's share.</summary>
-    public double RoomScale { get; init; } = 1;
 }

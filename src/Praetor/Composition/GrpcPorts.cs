@@ -48,7 +48,6 @@ internal sealed class GrpcPorts : IDisposable
             new XdsSeams
             {
                 CountProxies = server is null ? null : server.CountProxies,
-                MemoryBytes = memory,
                 HasIPv6 = Socket.OSSupportsIPv6,
                 Time = TimeProvider.System,
                 Random = new Random(),

@@ -17,8 +17,6 @@ internal sealed class GivenFacts(ConfigEntry[] entries)
 {
     private static readonly Site Site = new("dc1", AllowsByDefault: false, []) { Domains = ["consul"] };
 
-    public long ListBytesMax { get; init; } = long.MaxValue;
-
     public GatewayService[] Links { get; init; } = [];
 
     /// <summary>The hosts of the instances that each query finds.</summary>
@@ -42,7 +40,7 @@ internal sealed class GivenFacts(ConfigEntry[] entries)
         );
 
     public FactState StateOf(Fact fact) =>
-        fact is IPart ? Snapshot.Render(fact, Site with { ListBytesMax = ListBytesMax }, (it, _) => StateOf(it), new())
+        fact is IPart ? Snapshot.Render(fact, Site, StateOf, new())
         : !Denies(fact) && AnswerTo(fact) is { } value ? new FactState { Value = value }
         : new FactState().Failed(fact, "refused");
 

@@ -80,7 +80,7 @@ internal sealed class RenderedSidecar(string fields, params ConfigEntry[] entrie
     private FactState StateOf(Fact fact) =>
         fact switch
         {
-            IPart => Snapshot.Render(fact, new Site("dc1", AllowsByDefault: false, []), (it, _) => StateOf(it), new()),
+            IPart => Snapshot.Render(fact, new Site("dc1", AllowsByDefault: false, []), StateOf, new()),
             _ when Peers(fact) is { } value => new FactState { Value = value },
             InstancesQuery query => new FactState { Value = new Instances("a", "dc1", InstancesOf(query)) },
             _ => new GivenFacts(entries).StateOf(fact),

@@ -10,7 +10,7 @@ internal sealed record Rendering<T>(Func<Snapshot, T> Function) : Part<T>
     public override string Subject => "the test's part";
 
     public T In(bool allowsByDefault) =>
-        Assert.IsType<T>(Snapshot.Render(this, new Site("dc1", allowsByDefault, []), (_, _) => new(), new()).Value);
+        Assert.IsType<T>(Snapshot.Render(this, new Site("dc1", allowsByDefault, []), _ => new(), new()).Value);
 
     protected override T Render(Snapshot snapshot) => Function(snapshot);
 }

@@ -18,7 +18,6 @@ public sealed class DefaultPolicyTests
         var seams = new XdsSeams
         {
             CountProxies = null,
-            MemoryBytes = 1 << 30,
             HasIPv6 = false,
             Time = TimeProvider.System,
             Random = new Random(1),

@@ -1,6 +1,5 @@
 using Grpc.Core;
 using Microsoft.Extensions.Logging.Abstractions;
-using Praetor.Acl.Authorizer;
 using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
@@ -118,9 +117,7 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
                 );
                 gateway.SessionsLeft = Enumerable
                     .Range(0, 3)
-                    .Count(it =>
-                        server.Sessions?.TryOpen($"q{it}", Authorizer.ManageAll.RulesHash, static () => { }) is not null
-                    );
+                    .Count(it => server.Sessions?.TryOpen($"q{it}", static () => { }) is not null);
                 outcome = (first.Exception?.InnerException?.Message, !gateway.RootsReleased.IsCancellationRequested);
             },
             TimeSpan.FromDays(1)
@@ -134,7 +131,6 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
             new XdsSeams
             {
                 CountProxies = static () => 1,
-                MemoryBytes = 1 << 30,
                 HasIPv6 = false,
                 Time = time,
                 Random = new Random(1),

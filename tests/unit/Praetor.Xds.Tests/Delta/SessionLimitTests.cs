@@ -69,74 +69,6 @@ public sealed class SessionLimitTests : IDisposable
             );
         });
 
-    /// <summary>Bug: a token that deregistered its proxies had the oldest streams ended, which were those of others.</summary>
-    [Fact]
-    public void Owner_with_most_streams_is_drained() =>
-        Run(async () =>
-        {
-            _cluster = (121, 1);
-            var honest = Open(1)[0];
-            Offer(120, owner: 1);
-
-            _cluster = (1, 1);
-            await PassAsync(TimeSpan.FromMinutes(10));
-
-            Assert.Equal((false, 119), (honest.IsDrained, _wakes));
-        });
-
-    [Theory]
-    [InlineData(1, 1)]
-    [InlineData(1, 120)]
-    [InlineData(99, 22)]
-    [InlineData(99, 500)]
-    public void Owner_keeps_its_third_although_another_connects_all_its_proxies_here(int own, int others) =>
-        Run(async () =>
-        {
-            _cluster = (own + others, 3);
-            Offer(others, owner: 1);
-
-            var honest = Open((own + 2) / 3);
-            Offer(others, owner: 1);
-            await PassAsync(TimeSpan.FromMinutes(10));
-
-            Assert.DoesNotContain(honest, it => it.IsDrained);
-        });
-
-    [Fact]
-    public void Proxy_reconnects_although_another_has_filled_the_server_with_its_streams()
-    {
-        Open(1);
-        Assert.All(Enumerable.Range(0, 21), _ => Assert.NotNull(TryOpen("other", owner: 1)));
-
-        Assert.NotNull(TryOpen("p0"));
-    }
-
-    /// <summary>Every proxy without a stream tries this server again each second.</summary>
-    [Theory]
-    [InlineData(2, 34)]
-    [InlineData(7, 25)]
-    [InlineData(60, 23)]
-    public void Owners_stop_displacing_each_other(int owners, int openMax) =>
-        Run(async () =>
-        {
-            _cluster = (60, 3);
-            var sessions = new SessionLimit.Session?[60];
-            for (var second = 0; second < 120; second++)
-            {
-                _wakes = second == 60 ? 0 : _wakes;
-                sessions =
-                [
-                    .. sessions.Select(
-                        (it, at) => it is { IsDrained: false } ? it : TryOpen($"p{at}", at * owners / 60)
-                    ),
-                ];
-                await PassAsync(TimeSpan.FromSeconds(1));
-            }
-
-            Assert.Equal(0, _wakes);
-            Assert.InRange(sessions.Count(it => it is not null), 22, openMax);
-        });
-
     [Fact]
     public void Catalog_is_not_counted_without_a_stream() =>
         Run(async () =>
@@ -158,18 +90,10 @@ public sealed class SessionLimitTests : IDisposable
         return _cluster;
     }
 
-    private SessionLimit.Session? TryOpen(string proxy, int owner = 0) => _limit.TryOpen(proxy, owner, () => _wakes++);
+    private SessionLimit.Session? TryOpen(string proxy) => _limit.TryOpen(proxy, () => _wakes++);
 
     private List<SessionLimit.Session> Open(int count) =>
         [.. Enumerable.Range(0, count).Select(it => Assert.IsType<SessionLimit.Session>(TryOpen($"p{it}")))];
-
-    private void Offer(int count, int owner)
-    {
-        for (var number = 0; number < count; number++)
-        {
-            TryOpen($"{owner}/{number}", owner);
-        }
-    }
 
     private Task PassAsync(TimeSpan time) => Task.Delay(time, _world, CancellationToken.None);
 

@@ -100,7 +100,6 @@ public sealed class StreamAclTests
                 var seams = new XdsSeams
                 {
                     CountProxies = static () => 1,
-                    MemoryBytes = 1 << 30,
                     HasIPv6 = false,
                     Time = world,
                     Random = new Random(1),

@@ -59,7 +59,7 @@ public sealed class ApiProxyTests
             )
         );
 
-        Assert.NotNull(RoutesOf(gateway)[0].DirectResponse);
+        Assert.NotNull(RoutesOf(gateway)[^2].DirectResponse);
         Assert.Equal("default", IssuersOf(RoutesOf(gateway)[^1]));
     }
 

@@ -1,7 +1,6 @@
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Gateways;
-using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Xds.Gateways;
 using Praetor.Xds.Resources;
 using Praetor.Xds.Snapshots;
@@ -14,64 +13,21 @@ public sealed class ProxyResourcesTests
 {
     private const int PartBytes = 4 * 1024 * 1024;
 
-    private Site _site = new("dc1", AllowsByDefault: false, []);
+    private readonly Site _site = new("dc1", AllowsByDefault: false, []);
     private GivenFacts _facts = new([]) { Hosts = ["10.0.0.1"], Links = [LinkOf("evil"), LinkOf("good")] };
-
-    [Theory]
-    [InlineData(typeof(UpstreamClusters))]
-    [InlineData(typeof(LoadAssignment))]
-    public void Sidecar_gets_its_public_listener_however_large_its_upstreams_are(Type large)
-    {
-        var proxy = SidecarOf(Enumerable.Range(0, 80).Select(it => $"'DestinationName':'evil{it}'"));
-
-        var state = StateOf(proxy, (fact, made) => fact.GetType() == large ? made with { Bytes = PartBytes } : made);
-
-        Assert.Contains("public_listener:0.0.0.0:21000", NamesOf(state, ResourceType.Listener));
-        Assert.True(state.IsPartial);
-        Assert.Contains(state.Notes, it => it.EndsWith("the proxy is too large", StringComparison.Ordinal));
-    }
 
     [Fact]
     public void Instances_of_one_service_leave_room_for_those_of_others()
     {
         var proxy = SidecarOf(
             Enumerable
-                .Range(0, 40)
+                .Range(0, 100)
                 .Select(it => $"'DestinationName':'evil','Datacenter':'d{it}'")
                 .Append("'DestinationName':'good'")
         );
 
         var state = StateOf(proxy, (fact, made) => fact is LoadAssignment ? made with { Bytes = PartBytes } : made);
 
-        Assert.Contains("good.default.dc1.internal.td.consul", NamesOf(state, ResourceType.Assignment));
-    }
-
-    /// <summary>Bug: the targets of one upstream's failover used up the share of the service that they named.</summary>
-    [Fact]
-    public void Failover_to_another_service_leaves_its_endpoints_to_its_callers()
-    {
-        var targets = string.Join(',', Enumerable.Repeat("{'Service':'good'}", 20));
-        var resolver = RenderedSidecar.Json<ServiceResolver>(
-            $"{{'Name':'evil','Failover':{{'*':{{'Targets':[{targets}]}} }} }}"
-        );
-        _facts = new([ConfigEntry.Of(ConfigEntryKinds.ServiceResolver, resolver)]) { Hosts = ["10.0.0.1"] };
-
-        var state = StateOf(SidecarOf(["'DestinationName':'evil'", "'DestinationName':'good'"]), WithLargeAnswers);
-
-        Assert.True(state.IsPartial);
-        Assert.Contains("good.default.dc1.internal.td.consul", NamesOf(state, ResourceType.Assignment));
-    }
-
-    /// <summary>Bug: in a small agent, the instances of many names ended the stream before any was left out.</summary>
-    [Fact]
-    public void Small_agent_leaves_instances_out_earlier_and_keeps_room_for_later_services()
-    {
-        _site = _site with { CostScale = 0.5 };
-        var large = Enumerable.Range(0, 36 * 8).Select(it => $"'DestinationName':'evil{it / 8}','Datacenter':'d{it}'");
-
-        var state = StateOf(SidecarOf(large.Append("'DestinationName':'good'")), WithLargeAnswers);
-
-        Assert.InRange(state.Bytes + state.Overhead, 64 << 20, 131 << 20);
         Assert.Contains("good.default.dc1.internal.td.consul", NamesOf(state, ResourceType.Assignment));
     }
 
@@ -152,9 +108,6 @@ public sealed class ProxyResourcesTests
         );
     }
 
-    private static FactState WithLargeAnswers(Fact fact, FactState made) =>
-        fact is InstancesQuery ? made with { OwnBytes = 1 << 20 } : made;
-
     private static Func<Fact, FactState, FactState> Late(Func<Fact, bool> isLate) =>
         (fact, made) => isLate(fact) ? new FactState { IsWaiting = true } : made;
 
@@ -164,6 +117,6 @@ public sealed class ProxyResourcesTests
     private FactState StateOf(Fact fact, Func<Fact, FactState, FactState> change) =>
         change(
             fact,
-            fact is IPart ? Snapshot.Render(fact, _site, (it, _) => StateOf(it, change), new()) : _facts.StateOf(fact)
+            fact is IPart ? Snapshot.Render(fact, _site, it => StateOf(it, change), new()) : _facts.StateOf(fact)
         );
 }

@@ -26,7 +26,7 @@ public sealed class QueryRunnerTests : IAsyncDisposable
     {
         var runner = new QueryRunner(AskAsync, _clock, new Jitter(new Random(1)), NullLogger.Instance);
         var site = new Site("dc1", AllowsByDefault: false, []);
-        _graph = new FactGraph(site, runner.FollowAsync, 1 << 30, NullLogger.Instance);
+        _graph = new FactGraph(site, runner.FollowAsync, NullLogger.Instance);
         _running = _graph.RunAsync(_stopping.Token);
     }
 
@@ -83,7 +83,7 @@ public sealed class QueryRunnerTests : IAsyncDisposable
 
         foreach (var isRefused in (bool[])[false, true, true, false])
         {
-            query.Payer.IsRefused = isRefused;
+            query.Requester.IsRefused = isRefused;
             await askers.AskAsync(index: 7, TestContext.Current.CancellationToken);
         }
 
@@ -138,18 +138,6 @@ public sealed class QueryRunnerTests : IAsyncDisposable
                 is { IsWaiting: false, IsPartial: true }
         );
 
-    /// <summary>Bug: the subsets of many names were all answered before a gateway could leave any out, and ended its stream at each attempt.</summary>
-    [Fact]
-    public async Task Instances_without_room_are_dropped_and_their_size_is_noted()
-    {
-        using var stream = _graph.Follow(new Nothing(), Valid, Authorizer.ManageAll, static () => { });
-        stream.IsBeyondShare(ownBytes: 800 << 20);
-
-        var state = await FirstStateAsync(new MeshInstancesQuery("large", "", ""), Valid);
-
-        Assert.Equal((null, 1 << 20), (state.Value, state.Overhead));
-    }
-
     public async ValueTask DisposeAsync()
     {
         await _stopping.CancelAsync();
@@ -159,9 +147,9 @@ public sealed class QueryRunnerTests : IAsyncDisposable
 
     private static FactNode SharedQuery()
     {
-        var payer = new SharedScopes().NewScope(Valid, Authorizer.ManageAll);
-        payer.Leases++;
-        return new FactNode(new RootsQuery(), payer.Common!, payer);
+        var requester = new SharedScopes().NewScope(Valid, Authorizer.ManageAll);
+        requester.Leases++;
+        return new FactNode(new RootsQuery(), requester.Common!, requester);
     }
 
     private void Hold(int deletedTokens)
@@ -190,11 +178,6 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         if (query is MeshInstancesQuery { Service: "long" })
         {
             return RpcError.Of(WellKnownErrors.ReplyTooLong);
-        }
-
-        if (query is MeshInstancesQuery { Service: "large" })
-        {
-            return new Answer(1, "instances") { Bytes = 1 << 20 };
         }
 
         if (query is MeshInstancesQuery)

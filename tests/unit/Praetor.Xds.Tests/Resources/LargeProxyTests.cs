@@ -1,0 +1,214 @@
+using System.Text;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Model.Mesh;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+using Xunit;
+using static Praetor.Xds.Tests.RenderedSidecar;
+
+namespace Praetor.Xds.Tests.Resources;
+
+/// <summary>A large proxy gets all of its services or an error, and other services cannot keep intentions or a leaf certificate from it.</summary>
+public sealed class LargeProxyTests
+{
+    private const string Transparent =
+        "'Kind':'connect-proxy','Proxy':{'DestinationServiceName':'web','LocalServicePort':80,'Mode':'transparent'}";
+    private const string Terminating = "'Kind':'terminating-gateway'";
+
+    private static readonly Site Site = new("dc1", AllowsByDefault: false, []);
+    private static readonly string[] Large = [.. Enumerable.Range(0, 90).Select(static it => $"evil{it}")];
+
+    private readonly Dictionary<Fact, FactState> _states = [];
+    private readonly List<ConfigEntry> _entries = [];
+    private Func<Fact, FactState, FactState> _change = static (_, made) => made;
+    private string[] _names = [.. Large, "good"];
+
+    [Theory]
+    [InlineData(Transparent)]
+    [InlineData(Terminating)]
+    [InlineData("'Kind':'ingress-gateway'")]
+    [InlineData("'Kind':'mesh-gateway'")]
+    public void Proxy_gets_all_of_5000_services(string proxy)
+    {
+        _names = [.. Enumerable.Range(0, 5000).Select(static it => $"app{it}")];
+
+        var state = Render(proxy);
+
+        Assert.False(state.IsPartial);
+        Assert.Empty(_names.Except(ServicesOf(state)));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Faulty_or_huge_upstreams_affect_neither_the_inbound_listener_nor_other_upstreams(bool isHuge)
+    {
+        _change = (fact, made) =>
+            !IsEntryOfLarge(fact) ? made
+            : isHuge ? made with { Bytes = 1 << 30 }
+            : new FactState().Failed(fact, "invalid");
+
+        var state = Render(Transparent);
+
+        AssertInboundIsCurrent(state);
+        Assert.Equal(["good"], ServicesOf(state));
+    }
+
+    [Fact]
+    public void Sidecar_whose_upstreams_are_too_large_in_sum_gets_intentions_and_its_leaf_certificate()
+    {
+        _change = static (fact, made) => IsEntryOfLarge(fact) ? made with { Bytes = 1 << 20 } : made;
+
+        var state = Render(Transparent);
+
+        AssertInboundIsCurrent(state);
+        Assert.Empty(ServicesOf(state));
+        Assert.EndsWith("Only its inbound listener is updated", state.Notes[0], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Sidecar_that_is_too_large_keeps_its_external_authorization()
+    {
+        const string Fields =
+            "'Upstreams':[{'DestinationName':'good','LocalBindPort':1}],'EnvoyExtensions':[{'Name':'builtin/ext-authz','Required':true,"
+            + "'Arguments':{'Config':{'GrpcService':{'Target':{'Service':{'Name':'good'}}}}}}]";
+        _change = static (fact, made) => IsEntryOfLarge(fact) ? made with { Bytes = 1 << 20 } : made;
+
+        var state = Render($"{Transparent[..^1]},{Fields}}}");
+
+        AssertInboundIsCurrent(state);
+        Assert.Equal(["good"], ServicesOf(state));
+    }
+
+    [Fact]
+    public void Terminating_gateway_that_is_too_large_does_not_keep_old_intentions()
+    {
+        _change = static (fact, made) => IsEntryOfLarge(fact) ? made with { Bytes = 1 << 20 } : made;
+
+        var resources = Assert.IsType<ResourceSet>(Render(Terminating).Value);
+
+        Assert.True(resources.HasAllListeners);
+        Assert.Empty(resources[ResourceType.Listener]);
+    }
+
+    [Fact]
+    public void Large_router_at_many_ports_does_not_stop_an_ingress_gateway()
+    {
+        _names = [Large[0], "good"];
+        var route = $"{{'Match':{{'HTTP':{{'PathPrefix':'/{new string('p', 400_000)}'}} }} }}";
+        _entries.Add(
+            ConfigEntry.Of(
+                ConfigEntryKinds.ServiceRouter,
+                Json<ServiceRouter>($"{{'Name':'evil0','Routes':[{route}]}}")
+            )
+        );
+
+        var state = Render("'Kind':'ingress-gateway'", ports: 400);
+
+        Assert.Equal(400, Assert.IsType<ResourceSet>(state.Value)[ResourceType.Listener].Count);
+        Assert.EndsWith("larger than 8 MiB", state.Notes[0], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void One_huge_linked_service_does_not_close_a_terminating_gateway()
+    {
+        _names = [Large[0], "good"];
+        _change = static (fact, made) => IsEntryOfLarge(fact) ? made with { Bytes = 1 << 30 } : made;
+
+        Assert.Equal(["good"], ServicesOf(Render(Terminating)));
+    }
+
+    [Fact]
+    public void Large_upstreams_do_not_make_a_required_extension_fail()
+    {
+        const string Extension =
+            "{'Name':'builtin/property-override','Required':true,'Arguments':{'Patches':[{'Op':'add','Path':'/respect_dns_ttl','Value':true,"
+            + "'ResourceFilter':{'ResourceType':'cluster','TrafficDirection':'outbound'}}]}}";
+        _change = static (fact, made) =>
+            fact is RootsQuery ? made with { Value = new TrustRoots("td.consul", new string('r', 30_000)) } : made;
+        FailOverToAll(Large[..20]);
+
+        var state = Render($"{Transparent[..^1]},'EnvoyExtensions':[{Extension}]}}");
+
+        AssertInboundIsCurrent(state);
+    }
+
+    private static bool IsEntryOfLarge(Fact fact) =>
+        fact is ChainQuery or EntriesQuery && fact.Subject.Contains("\"evil", StringComparison.Ordinal);
+
+    private static IEnumerable<string> ServicesOf(FactState state) =>
+        Assert.IsType<ResourceSet>(state.Value)[ResourceType.Assignment].Keys.Select(static it => it.Split('.')[0]);
+
+    private static void AssertInboundIsCurrent(FactState state)
+    {
+        var listener = Assert.IsType<ResourceSet>(state.Value)[ResourceType.Listener]["public_listener:0.0.0.0:9"];
+        var text = Encoding.Latin1.GetString(listener.Message.Resource.Value.Span);
+        Assert.Contains("newsource", text, StringComparison.Ordinal);
+        Assert.Contains("new certificate", text, StringComparison.Ordinal);
+
+        // The stream sends the listener, and removes nothing that the proxy has.
+        Assert.True(state is { IsWaiting: false, IsPartial: true });
+    }
+
+    private void FailOverToAll(string[] services)
+    {
+        var targets = string.Join(',', Large.Select(static it => $"{{'Service':'{it}x'}}"));
+        _entries.AddRange(
+            services.Select(it =>
+                ConfigEntry.Of(
+                    ConfigEntryKinds.ServiceResolver,
+                    Json<ServiceResolver>($$"""{'Name':'{{it}}','Failover':{'*':{'Targets':[{{targets}}]} } }""")
+                )
+            )
+        );
+    }
+
+    private FactState Render(string proxy, int ports = 1)
+    {
+        var services = string.Join(',', _names.Select(static it => $"{{'Name':'{it}'}}"));
+        var listeners = Enumerable
+            .Range(1, ports)
+            .Select(it => $"{{'Port':{it},'Protocol':'http','Services':[{services}]}}");
+        var facts = new GivenFacts([
+            .. _entries,
+            ConfigEntry.Of(
+                ConfigEntryKinds.ProxyDefaults,
+                Json<ProxyDefaults>("{'Name':'global','Config':{'protocol':'http'}}").Normalize()
+            ),
+            ConfigEntry.Of(
+                ConfigEntryKinds.IngressGateway,
+                Json<IngressGateway>($"{{'Name':'p','Listeners':[{string.Join(',', listeners)}]}}")
+            ),
+        ])
+        {
+            Hosts = ["10.0.0.1"],
+            Peers = it =>
+                it switch
+                {
+                    ServiceNamesQuery or AllowedUpstreamsQuery { AreDestinations: false } => _names,
+                    IntentionsQuery => (Intention[])[new() { SourceName = "newsource", Action = "allow" }],
+                    ServiceLeafQuery => new IssuedCert { CertPEM = "new certificate", PrivateKeyPEM = "key" },
+                    _ => null,
+                },
+            Links = Array.ConvertAll(
+                _names,
+                static it => new GatewayService
+                {
+                    Service = new() { Name = it },
+                    GatewayKind = ServiceKinds.TerminatingGateway,
+                }
+            ),
+        };
+        return StateOf(new ProxyResources(new(Json<NodeService>($"{{'ID':'p','Service':'p','Port':9,{proxy}}}"))));
+
+        FactState StateOf(Fact fact) =>
+            _states.GetValueOrDefault(fact)
+            ?? (
+                _states[fact] =
+                    fact is IPart ? Snapshot.Render(fact, Site, StateOf, new()) : _change(fact, facts.StateOf(fact))
+            );
+    }
+}
