@@ -18,9 +18,9 @@ public sealed class ChainCompiler
     private readonly ChainResolvers _resolvers;
     private readonly ChainSplitters _splitters;
 
-    private ChainCompiler(EntrySet entries, DiscoveryChainRequest request, string trustDomain, bool isCheck)
+    private ChainCompiler(EntrySet entries, DiscoveryChainRequest request, string trustDomain, ChainPurpose purpose)
     {
-        _compilation = new Compilation(entries, request, isCheck);
+        _compilation = new Compilation(entries, request, purpose);
         _targets = new ChainTargets(_compilation, trustDomain);
         _resolvers = new ChainResolvers(_compilation, _targets);
         _splitters = new ChainSplitters(_compilation, _resolvers);
@@ -46,7 +46,7 @@ public sealed class ChainCompiler
         [NotNullWhen(false)] out string? fault
     )
     {
-        (chain, var compilation) = Run(entries, request, trustDomain, isCheck: false);
+        (chain, var compilation) = Run(entries, request, trustDomain, ChainPurpose.Proxy);
         fault = compilation.Fault;
         return chain is not null;
     }
@@ -56,10 +56,10 @@ public sealed class ChainCompiler
         EntrySet entries,
         DiscoveryChainRequest request,
         string trustDomain,
-        bool isCheck
+        ChainPurpose purpose
     )
     {
-        var compiler = new ChainCompiler(entries, request, trustDomain, isCheck);
+        var compiler = new ChainCompiler(entries, request, trustDomain, purpose);
         return (compiler.Compile(), compiler._compilation);
     }
 
@@ -88,7 +88,7 @@ public sealed class ChainCompiler
 
         foreach (var key in next.Where(_splitters.Has).TakeWhile(_ => !_compilation.HasFailed))
         {
-            _compilation.Nodes[key] = _splitters.Flatten(key);
+            _compilation.Nodes[key] = _compilation.IsBounded ? _splitters.Flatten(key) : _splitters.NodeOf(key);
         }
 
         if (node is not null)

@@ -7,6 +7,7 @@ namespace Praetor.Mesh.Chains;
 /// Makes the splitter nodes of one chain, in three passes: <see cref="Add"/> follows the entries, <see cref="CheckCycles"/> looks for a
 /// splitter that leads to itself, and <see cref="Flatten"/> replaces splits that lead to splitters.
 /// </summary>
+/// <remarks>The first two passes use no recursion, because a committed log entry can nest splitters to any depth.</remarks>
 internal sealed class ChainSplitters(Compilation compilation, ChainResolvers resolvers)
 {
     /// <summary>How deep splitters may nest. People nest two or three; each level takes a frame of the stack.</summary>
@@ -19,52 +20,61 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
     public bool Has(string key) => _nested.ContainsKey(key);
 
     /// <summary>Adds the splitter of the target's service, or its resolver if it has none or the target is a subset. Returns the node's key.</summary>
-    public string Add(TargetName target, int depth = 0)
+    public string Add(TargetName target)
+    {
+        var open = new Stack<OpenSplitter>();
+        var key = Enter(target, open);
+        while (open.TryPeek(out var splitter))
+        {
+            if (splitter.Splits.Count < splitter.Definitions.Count && !compilation.HasFailed)
+            {
+                splitter.Splits.Add(Follow(splitter.Definitions[splitter.Splits.Count], splitter.Service, open));
+            }
+            else
+            {
+                Finish(open.Pop());
+            }
+        }
+
+        return key;
+    }
+
+    /// <summary>The node of a splitter, whose splits can still lead to other splitters.</summary>
+    public ChainNode NodeOf(string key) => _nested[key];
+
+    /// <summary>Returns the key of the target's node. A new splitter is pushed onto the stack, so that its splits are followed next.</summary>
+    private string Enter(TargetName target, Stack<OpenSplitter> open)
     {
         if (target.Subset.Length > 0 || compilation.Entries.SplitterOf(target.Service) is not { } splitter)
         {
             return resolvers.Add(target);
         }
 
+        if (open.Count >= DepthMax)
+        {
+            compilation.FailForLimit($"nests more than {DepthMax} splitters");
+        }
+
         var name = $"{target.Service}.{TargetName.Default}.{TargetName.Default}";
         var key = $"splitter:{name}";
-        var node = new ChainNode { Type = "splitter", Name = name };
+
         // The node is noted before its splits are followed, so that a cycle ends here.
-        if (IsWithinDepth(depth) && _nested.TryAdd(key, node))
+        if (!compilation.HasFailed && _nested.TryAdd(key, new ChainNode { Type = "splitter", Name = name }))
         {
-            List<ChainSplit> splits =
-            [
-                .. (splitter.Splits ?? [])
-                    .TakeWhile(_ => !compilation.HasFailed)
-                    .Select(split => Follow(split, target.Service, depth)),
-            ];
-            var balancer = splits
-                .Select(split => compilation.Nodes.GetValueOrDefault(split.NextNode)?.LoadBalancer)
-                .FirstOrDefault(static it => it?.IsHashBased() == true);
-            _nested[key] = compilation.Counted(node with { LoadBalancer = balancer }) with { Splits = splits };
+            open.Push(new OpenSplitter(key, splitter.Splits ?? [], target.Service));
         }
 
         return key;
     }
 
-    private bool IsWithinDepth(int depth)
-    {
-        if (depth >= DepthMax)
-        {
-            compilation.FailChain($"nests more than {DepthMax} splitters");
-        }
-
-        return !compilation.HasFailed;
-    }
-
-    private ChainSplit Follow(ServiceSplit split, string own, int depth)
+    private ChainSplit Follow(ServiceSplit split, string own, Stack<OpenSplitter> open)
     {
         var target = compilation.Own with
         {
             Service = split.Service.Length > 0 ? split.Service : own,
             Subset = split.ServiceSubset,
         };
-        var next = target.Service == own ? resolvers.Add(target) : Add(target, depth + 1);
+        var next = target.Service == own ? resolvers.Add(target) : Enter(target, open);
         return compilation.Counted(
             new ChainSplit
             {
@@ -75,37 +85,51 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
         );
     }
 
+    private void Finish(OpenSplitter splitter)
+    {
+        var balancer = splitter
+            .Splits.Select(split => compilation.Nodes.GetValueOrDefault(split.NextNode)?.LoadBalancer)
+            .FirstOrDefault(static it => it?.IsHashBased() == true);
+        var node = compilation.Counted(_nested[splitter.Key] with { LoadBalancer = balancer });
+        _nested[splitter.Key] = node with { Splits = splitter.Splits };
+    }
+
     /// <summary>Fails if a splitter leads to itself. The search goes from the last node to the first, so that it names the cycle that Consul names.</summary>
     /// <param name="keys">The nodes at which the search begins.</param>
     /// <param name="path">The keys that lead to them: that of the router, or none.</param>
     public void CheckCycles(IEnumerable<string> keys, List<string> path)
     {
         var finished = new HashSet<string>(StringComparer.Ordinal);
-        Visit(keys, 0);
+        var entered = new HashSet<string>(StringComparer.Ordinal);
 
-        void Visit(IEnumerable<string> next, int depth)
+        // Null marks the end of the splits of the last splitter in the path.
+        var pending = new Stack<string?>(keys);
+        while (!compilation.HasFailed && pending.TryPop(out var key))
         {
-            foreach (var key in next.Reverse().Where(key => Has(key) && !finished.Contains(key)))
+            if (key is null)
             {
-                if (path.Contains(key))
-                {
-                    compilation.Fail($"detected circular reference: [{string.Join(" -> ", path.Append(key))}]");
-                }
-
-                if (!IsWithinDepth(depth))
-                {
-                    return;
-                }
-
-                path.Add(key);
-                Visit((_nested[key].Splits ?? []).Select(static split => split.NextNode), depth + 1);
+                finished.Add(path[^1]);
                 path.RemoveAt(path.Count - 1);
-                finished.Add(key);
+            }
+            else if (Has(key) && !finished.Contains(key))
+            {
+                path.Add(key);
+                if (!entered.Add(key))
+                {
+                    compilation.Fail($"detected circular reference: [{string.Join(" -> ", path)}]");
+                }
+
+                pending.Push(null);
+                foreach (var split in _nested[key].Splits ?? [])
+                {
+                    pending.Push(split.NextNode);
+                }
             }
         }
     }
 
-    /// <summary>The node of a splitter with splits that all lead to resolvers. Only for a chain without cycles.</summary>
+    /// <summary>The node of a splitter with splits that all lead to resolvers. Only for a bounded chain without cycles.</summary>
+    /// <remarks>It visits the splitters in the order of <see cref="Add"/>, which has checked the depth of this recursion.</remarks>
     public ChainNode Flatten(string key)
     {
         if (!_flat.TryGetValue(key, out var node))
@@ -142,5 +166,11 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
                 ResponseHeaders = HeaderMerge.Of(responses),
             },
         };
+    }
+
+    /// <summary>A splitter whose splits are being followed.</summary>
+    private sealed record OpenSplitter(string Key, IReadOnlyList<ServiceSplit> Definitions, string Service)
+    {
+        public List<ChainSplit> Splits { get; } = [];
     }
 }

@@ -5,8 +5,24 @@ using Praetor.Model.Chains;
 
 namespace Praetor.Mesh.Chains;
 
+/// <summary>Why a discovery chain is compiled.</summary>
+internal enum ChainPurpose
+{
+    /// <summary>The chain is returned to a proxy or to another client.</summary>
+    Proxy,
+
+    /// <summary>The chain validates a change of a config entry.</summary>
+    Check,
+
+    /// <summary>
+    /// The same for a chain that exceeds a limit. A committed log entry must have the result that it has in Consul, so no limit applies.
+    /// Splitters are not flattened: that step finds no errors, and its cost can be exponential.
+    /// </summary>
+    UnboundedCheck,
+}
+
 /// <summary>What the parts of the compiler share while they compile one chain: the inputs, the nodes, the protocol, the size so far and the first fault.</summary>
-internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest request, bool isCheck)
+internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest request, ChainPurpose purpose)
 {
     /// <summary>
     /// The most bytes of a chain and of the steps that lead to it. A router with a thousand routes to different services needs 1 MiB. Nested
@@ -20,7 +36,13 @@ internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest reques
     public EntrySet Entries => entries;
 
     /// <summary>Whether the chain decides about a write of a config entry. It must then be compiled exactly as Consul compiles it.</summary>
-    public bool IsCheck => isCheck;
+    public bool IsCheck => purpose != ChainPurpose.Proxy;
+
+    /// <summary>Whether the limits on size and depth apply.</summary>
+    public bool IsBounded => purpose != ChainPurpose.UnboundedCheck;
+
+    /// <summary>Whether <see cref="Fault"/> comes from one of these limits, which Consul does not have.</summary>
+    public bool ExceedsLimit { get; private set; }
 
     public DiscoveryChainRequest Request => request;
 
@@ -51,13 +73,23 @@ internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest reques
     public string IdOf(TargetName name)
     {
         var id = name.Id;
-        return isCheck || _owners.TryAdd(id, name.Service) || _owners[id] == name.Service ? id : $"{id}~{name.Service}";
+        return IsCheck || _owners.TryAdd(id, name.Service) || _owners[id] == name.Service ? id : $"{id}~{name.Service}";
     }
 
     public void Fail(string fault) => Fault ??= fault;
 
     /// <summary>Fails with a text that continues the name of the chain.</summary>
     public void FailChain(string predicate) => Fail($"discovery chain {GoQuote.Quote(request.Name)} {predicate}");
+
+    /// <summary>Fails because of a limit, if limits apply.</summary>
+    public void FailForLimit(string predicate)
+    {
+        if (IsBounded && !HasFailed)
+        {
+            ExceedsLimit = true;
+            FailChain(predicate);
+        }
+    }
 
     /// <summary>Notes a service that must have the protocol of the chain.</summary>
     public void Meet(string service)
@@ -80,7 +112,11 @@ internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest reques
     public T Counted<T>(T part)
         where T : IWireRecord<T>
     {
-        Count(WireRecords.LengthOf(part));
+        if (IsBounded)
+        {
+            Count(WireRecords.LengthOf(part));
+        }
+
         return part;
     }
 
@@ -89,7 +125,7 @@ internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest reques
         Bytes += bytes;
         if (Bytes > BytesMax)
         {
-            FailChain($"is larger than {BytesMax} bytes");
+            FailForLimit($"is larger than {BytesMax} bytes");
         }
     }
 }

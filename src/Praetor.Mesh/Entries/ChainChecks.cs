@@ -93,6 +93,11 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
     private string? FaultOfChain(string service, ExportChecks exports)
     {
         var chain = CheckedChain.Of(_after, service, changed);
+        if (chain is { ExceedsLimit: true })
+        {
+            chain = CheckedChain.Of(_after, service, changed, ChainPurpose.UnboundedCheck);
+        }
+
         if (chain is not null)
         {
             if (chain.Fault is { } fault)
@@ -112,8 +117,8 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
 
     private string? FaultOfExportedTargets(string service) =>
         !Protocols.IsHttp(ChainOf(service).Protocol)
-        && CheckedChain.Compile(before, service).Chain is { } old
-        && CheckedChain.Compile(_after, service).Chain is { } chain
+        && CheckedChain.Compile(before, service, ChainPurpose.UnboundedCheck).Chain is { } old
+        && CheckedChain.Compile(_after, service, ChainPurpose.UnboundedCheck).Chain is { } chain
             ? ExportChecks.FaultOfNewTarget((old, chain))
             : null;
 

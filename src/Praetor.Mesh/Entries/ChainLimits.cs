@@ -1,4 +1,5 @@
 using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
 using Praetor.Model.ConfigEntries;
 
 namespace Praetor.Mesh.Entries;
@@ -23,6 +24,33 @@ public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers
 
     // A thousand routers with 50 routes each.
     private const int SumBytesMax = 16 * BytesMax;
+
+    /// <summary>
+    /// The error for a change that makes a chain too large or too deep to compile; null for any other change. This limit applies to every token.
+    /// A chain that a Consul leader has already taken over the limit blocks no change, so that it can be repaired in steps.
+    /// </summary>
+    public static string? FaultOfSize(EntrySet before, ConfigEntry changed, bool isDeleted)
+    {
+        if (!IsReadByCompiler(changed.Kind))
+        {
+            return null;
+        }
+
+        try
+        {
+            var oversized = CheckedChain
+                .AllIn(before.With(changed.Kind, changed.Name, isDeleted ? null : changed), changed)
+                .FirstOrDefault(it =>
+                    it.ExceedsLimit && CheckedChain.Of(before, it.Service, changed: null) is not { ExceedsLimit: true }
+                );
+            return oversized?.Fault;
+        }
+        catch (WireFormatException)
+        {
+            // A stored config entry cannot be decoded. EntryChecks reports that if the change depends on the config entry.
+            return null;
+        }
+    }
 
     /// <summary>Why an entry is not written or deleted; null if the limits allow it.</summary>
     internal string? FaultOf(EntrySet before, ConfigEntry changed, bool isDeleted)
@@ -68,6 +96,10 @@ public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers
             && changed.Name == chain.Service
             && before.Find(changed.Kind, changed.Name) is null;
     }
+
+    private static bool IsReadByCompiler(string kind) =>
+        RoutingEntries.Kinds.Contains(kind)
+        || kind is ConfigEntryKinds.ServiceDefaults or ConfigEntryKinds.ProxyDefaults or ConfigEntryKinds.SamenessGroup;
 
     private static long ShareOfSum(long bytes) => Math.Max(0, bytes - BytesFree);
 }

@@ -18,23 +18,26 @@ internal sealed class CheckedChain
 
     // By the first routing entry of the service, so that a result is freed with that entry. From any thread.
     private static readonly ConditionalWeakTable<ConfigEntry, CheckedChain> Kept = [];
+    private static readonly ConditionalWeakTable<ConfigEntry, CheckedChain> KeptUnbounded = [];
 
     // Null for an entry that did not exist. Weak: a result stays until its chain is checked again, and must not keep entries that were replaced.
     private readonly Dictionary<(string Kind, string Name), WeakReference<ConfigEntry>?> _inputs;
 
-    private CheckedChain(EntrySet entries, string service)
+    private CheckedChain(EntrySet entries, string service, ChainPurpose purpose)
     {
         Service = service;
         var found = new Dictionary<(string, string), ConfigEntry?>();
         var (chain, compilation) = Compile(
             new EntrySet((kind, name) => found[(kind, name)] = entries.Find(kind, name), entries.OfKind),
-            service
+            service,
+            purpose
         );
         _inputs = found.ToDictionary(
             static it => it.Key,
             static it => it.Value is null ? null : new WeakReference<ConfigEntry>(it.Value)
         );
         (Fault, Bytes, StopsConsul) = (compilation.Fault, compilation.Bytes, compilation.StopsConsul);
+        ExceedsLimit = compilation.ExceedsLimit;
         (Protocol, IsRouted) = chain is null
             ? ("", false)
             : (chain.Protocol, chain.Nodes?[chain.StartNode].Resolver is null);
@@ -44,6 +47,9 @@ internal sealed class CheckedChain
 
     /// <summary>Why the chain cannot be compiled; null if it can.</summary>
     public string? Fault { get; }
+
+    /// <inheritdoc cref="Compilation.ExceedsLimit"/>
+    public bool ExceedsLimit { get; }
 
     public string Protocol { get; }
 
@@ -71,7 +77,13 @@ internal sealed class CheckedChain
     /// <param name="entries">With the change.</param>
     /// <param name="service">The service of the chain.</param>
     /// <param name="changed">The entry that is written or deleted, if any. A result that depends on it is not kept: the change may be refused.</param>
-    public static CheckedChain? Of(EntrySet entries, string service, ConfigEntry? changed)
+    /// <param name="purpose">One of the two kinds of checks.</param>
+    public static CheckedChain? Of(
+        EntrySet entries,
+        string service,
+        ConfigEntry? changed,
+        ChainPurpose purpose = ChainPurpose.Check
+    )
     {
         if (
             RoutingEntries.Kinds.Select(kind => entries.Find(kind, service)).FirstOrDefault(static it => it is not null)
@@ -81,26 +93,31 @@ internal sealed class CheckedChain
             return null;
         }
 
-        if (Kept.TryGetValue(first, out var kept) && kept.Service == service && kept.HoldsIn(entries))
+        var results = purpose == ChainPurpose.Check ? Kept : KeptUnbounded;
+        if (results.TryGetValue(first, out var kept) && kept.Service == service && kept.HoldsIn(entries))
         {
             return kept;
         }
 
-        var chain = new CheckedChain(entries, service);
+        var chain = new CheckedChain(entries, service, purpose);
         if (changed is null || !chain.DependsOn(changed))
         {
-            Kept.AddOrUpdate(first, chain);
+            results.AddOrUpdate(first, chain);
         }
 
         return chain;
     }
 
-    public static (DiscoveryChain? Chain, Compilation Compilation) Compile(EntrySet entries, string service) =>
+    public static (DiscoveryChain? Chain, Compilation Compilation) Compile(
+        EntrySet entries,
+        string service,
+        ChainPurpose purpose
+    ) =>
         ChainCompiler.Run(
             entries,
             new() { Name = service, EvaluateInDatacenter = Datacenter },
             trustDomain: "",
-            isCheck: true
+            purpose
         );
 
     /// <summary>Whether the compiler has looked for the entry of this kind and name.</summary>

@@ -42,6 +42,7 @@ internal sealed partial class ConfigEntryBootstrap(
         {
             var result =
                 EntryLimits.FaultOfNewerFields(entry, servers.ConsulServer(inAnyDatacenter: true))
+                ?? EntryLimits.FaultOfChainSize(store.View(), entry)
                 ?? await proposals.ProposeConditionalAsync(
                     MessageType.ConfigEntry,
                     // Only if it still does not exist.

@@ -19,7 +19,7 @@ namespace Praetor.Server.ConfigEntries;
 /// Consul decides it. Pure.
 /// </summary>
 /// <param name="view">The state on which the change will be applied.</param>
-/// <param name="rights">With <c>mesh:write</c> the cost is not limited: that right can stop the whole mesh anyway.</param>
+/// <param name="rights">With <c>mesh:write</c> only the limits of the chain compiler apply: that permission can stop the whole mesh anyway.</param>
 /// <param name="consulServer">The name of a server of Consul that will get the entry; null if there is none.</param>
 internal sealed class EntryLimits(StateView view, Authorizer rights, string? consulServer)
 {
@@ -61,16 +61,18 @@ internal sealed class EntryLimits(StateView view, Authorizer rights, string? con
         }
     }
 
+    /// <inheritdoc cref="ChainLimits.FaultOfSize"/>
+    public static RpcError? FaultOfChainSize(StateView view, ConfigEntry changed, bool isDeleted = false) =>
+        ErrorOf(ChainLimits.FaultOfSize(view.EntrySet(null).Value, changed, isDeleted));
+
     /// <summary>Why a normalized, valid entry is not proposed; null if it is. It includes the checks that applying it would fail.</summary>
     public RpcError? FaultOf(ConfigEntry entry) =>
         _limits == default
-            ? null
+            ? FaultOfChainSize(view, entry)
             : FaultOfNewerFields(entry, consulServer)
-                ?? ErrorOf(
-                    FaultOfSize(entry)
-                        ?? FaultOfNames(entry)
-                        ?? EntryChecks.FaultOfWrite(view.EntrySet(null).Value, entry, _limits)
-                );
+                ?? ErrorOf(FaultOfSize(entry) ?? FaultOfNames(entry))
+                ?? FaultOfChainSize(view, entry)
+                ?? ErrorOf(EntryChecks.FaultOfWrite(view.EntrySet(null).Value, entry, _limits));
 
     /// <summary>The same for the entry that the change of one intention leaves.</summary>
     public RpcError? FaultOf(string op, IntentionMutation mutation) =>
@@ -85,7 +87,10 @@ internal sealed class EntryLimits(StateView view, Authorizer rights, string? con
 
     /// <summary>The same for a deletion. It can enlarge a chain, since a splitter hides the resolver of its service.</summary>
     public RpcError? FaultOfDeletion(ConfigEntry stored) =>
-        _limits == default ? null : ErrorOf(EntryChecks.FaultOfDeletion(view.EntrySet(null).Value, stored, _limits));
+        FaultOfChainSize(view, stored, isDeleted: true)
+        ?? (
+            _limits == default ? null : ErrorOf(EntryChecks.FaultOfDeletion(view.EntrySet(null).Value, stored, _limits))
+        );
 
     private string? FaultOfNames(ConfigEntry entry) =>
         _limits.BoundsCost

@@ -45,7 +45,7 @@ public sealed class ChainLimitsTests
 
         Assert.Contains(
             "is larger than",
-            EntryChecks.FaultOfWrite(SetOf(AllHttp, inner), outer),
+            ChainLimits.FaultOfSize(SetOf(AllHttp, inner), outer, isDeleted: false),
             StringComparison.Ordinal
         );
     }
@@ -197,6 +197,24 @@ public sealed class ChainLimitsTests
             StringComparison.Ordinal
         );
         Assert.Equal(["a"], EntryChecks.ChainsThatStopConsul(SetOf(AllHttp, inner, outer)));
+    }
+
+    [Fact]
+    public void Committed_splitters_of_any_depth_do_not_overflow_the_stack()
+    {
+        var splitters = Enumerable
+            .Range(0, 30_000)
+            .Select(static n =>
+                Entry("service-splitter", $"s{n}", $"'Splits':[{Times(2, $"{{'Weight':50,'Service':'s{n + 1}'}}")}]")
+            )
+            .ToDictionary(static it => it.Name);
+        var others = SetOf(AllHttp);
+        var stored = new EntrySet(
+            (kind, name) => kind == "service-splitter" ? splitters.GetValueOrDefault(name) : others.Find(kind, name),
+            others.OfKind
+        );
+
+        Assert.Null(EntryChecks.FaultOfWrite(stored, splitters["s0"]));
     }
 
     private static ConfigEntry Redirect(string service, string to) =>
