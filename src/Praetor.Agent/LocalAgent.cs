@@ -18,7 +18,6 @@ using Praetor.Agent.RemoteExecution;
 using Praetor.Agent.Telemetry;
 using Praetor.Agent.Tokens;
 using Praetor.Configuration;
-using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Signing;
 using Praetor.Links;
@@ -35,7 +34,6 @@ namespace Praetor.Agent;
 /// </summary>
 public sealed class LocalAgent
 {
-    private readonly LocalQuota _quota = new(BudgetPool.MemoryBytes);
     private readonly AgentSeams _seams;
     private readonly CheckRunner _runner;
     private readonly AliasChecks _aliases;
@@ -323,7 +321,6 @@ public sealed class LocalAgent
     private ProxyConfigLoop CreateProxyConfigLoop(AgentConfig config, AgentSeams seams, Jitter jitter) =>
         new(
             Local,
-            _quota,
             seams.Server,
             config.Node.Datacenter,
             entry => Tokens.Of(entry),
@@ -340,7 +337,6 @@ public sealed class LocalAgent
             new RegistrationSettings
             {
                 NodeName = config.Node.Name,
-                Quota = _quota,
                 AllowRemoteScripts = config.Checks.EnableScripts,
                 AllowLocalScripts = config.Checks.EnableScripts || config.Checks.EnableLocalScripts,
                 MergesCentralConfig = config.Connect.MergesServiceConfig,
@@ -383,9 +379,9 @@ public sealed class LocalAgent
 
     private ILogger<T> Logger<T>() => _seams.Loggers.CreateLogger<T>();
 
-    private async ValueTask FlushAsync(string account, CancellationToken cancellationToken)
+    private async ValueTask FlushAsync(CancellationToken cancellationToken)
     {
-        await _proxies.SettleAsync(account, _config.Performance.RpcHoldTimeout.ToTimeSpan(), cancellationToken);
+        await _proxies.SettleAsync(_config.Performance.RpcHoldTimeout.ToTimeSpan(), cancellationToken);
         _exposed.Update();
         await _antiEntropy.FlushAsync(cancellationToken);
     }

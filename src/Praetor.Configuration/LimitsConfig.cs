@@ -54,6 +54,9 @@ public sealed record LimitsConfig
     /// <summary>Most bytes in a transaction.</summary>
     public required ulong TxnMaxRequestLength { get; init; }
 
+    /// <summary>How long a request may wait in the fair queue.</summary>
+    public required GoDuration QueueTimeout { get; init; }
+
     /// <summary>The quota of a server's state in bytes; 0 for the default, and negative for no quota.</summary>
     public required long StateBytesMax { get; init; }
 
@@ -82,6 +85,7 @@ public sealed record LimitsConfig
             RpcMaxBurst = read.Get(LimitKeys.RpcMaxBurst),
             KvMaxValueSize = read.Get(LimitKeys.KvMaxValueSize),
             TxnMaxRequestLength = read.Get(LimitKeys.TxnMaxRequestLength),
+            QueueTimeout = read.Get(LimitKeys.QueueTimeout),
             StateBytesMax = (long)read.Get(LimitKeys.StateSizeMax) << 20,
             Cache = new CacheSettings(
                 read.Get(LimitKeys.CacheEntryFetchRate),

@@ -7,7 +7,7 @@ namespace Praetor.Grpc;
 /// <summary>The header that carries the caller's token, except where a request has a field for it.</summary>
 public static class TokenHeader
 {
-    private const string Name = "x-consul-token";
+    internal const string Name = "x-consul-token";
 
     // Half of what all headers of a call may have.
     private const int LengthMax = 4096;

@@ -118,9 +118,7 @@ internal sealed partial class ServerParts
             _seams.Time,
             Logger<QueryFailover>()
         );
-        new QueryExecutionHandlers(_queries, _turns, Tokens, new QueryLookup(_settings, NewRandom()), failover).AddTo(
-            methods
-        );
+        new QueryExecutionHandlers(_queries, Tokens, new QueryLookup(_settings, NewRandom()), failover).AddTo(methods);
     }
 
     private void AddClusterMethods(MethodTable methods)
@@ -186,7 +184,6 @@ internal sealed partial class ServerParts
             Tokens,
             limiter,
             CreateStateWait(),
-            _turns,
             _settings,
             _leaving
         );

@@ -48,7 +48,6 @@ internal sealed partial class ServerParts
     private readonly RequestForwarding _forwarding;
     private readonly IntentionMigration _intentions;
     private readonly Jitter _jitter;
-    private readonly CallTurns _turns;
     private readonly RecordLocks _recordLocks;
     private readonly CallerRights _callers;
     private readonly BlockingQuery _queries;
@@ -82,9 +81,8 @@ internal sealed partial class ServerParts
         FollowerReads = CreateFollowerReads();
         UnappliedAcls = new UnappliedChanges(Raft, settings);
         Tokens = CreateTokenResolver();
-        _turns = new CallTurns(Environment.ProcessorCount, seams.Time, Tokens.StillHasAsync);
         _recordLocks = new RecordLocks(settings.Acl.Enabled, Tokens.StillHasAsync);
-        _callers = new CallerRights(Tokens, _store, _turns, namesAuthors: settings.Journal.IsOn);
+        _callers = new CallerRights(Tokens, _store, namesAuthors: settings.Journal.IsOn);
         _queries = CreateQueries();
         _jitter = new Jitter(NewRandom());
         _acl = new AclObjects(_proposals, _store, settings, seams);
@@ -183,17 +181,7 @@ internal sealed partial class ServerParts
     }
 
     private BlockingQuery CreateQueries() =>
-        new(
-            _store,
-            Raft,
-            _turns,
-            _settings,
-            _seams.Time,
-            NewRandom(),
-            Logger<BlockingQuery>(),
-            Metrics.Queries,
-            _leaving
-        );
+        new(_store, Raft, _settings, _seams.Time, NewRandom(), Logger<BlockingQuery>(), Metrics.Queries, _leaving);
 
     private AutopilotDuty CreateAutopilot() =>
         new(Raft, _local, _seams.Lan, _store, _progress, Metrics.Leadership, _seams.Time, Logger<AutopilotDuty>());

@@ -38,9 +38,6 @@ public sealed record XdsSeams
 /// </summary>
 public sealed class XdsServer
 {
-    // A proxy with a hundred upstreams takes less, so a change for all ordinary proxies keeps all processors.
-    private static readonly TimeSpan CheapRenderingMax = TimeSpan.FromMilliseconds(20);
-
     private readonly LocalAgent _agent;
     private readonly ProxyReporter _reporter;
 
@@ -60,7 +57,6 @@ public sealed class XdsServer
         Log = new ProxyLog(Time, logger);
         _reporter = new ProxyReporter(agent, this, Time, logger);
         Kept = new KeptProxies(Time);
-        Turns = new CallTurns(Environment.ProcessorCount, Time, Tokens.StillHasAsync) { CheapMax = CheapRenderingMax };
         Metrics = new XdsMetrics(
             agent.Telemetry.Create(new MeterOptions("praetor.xds")),
             onlyAnonymous => Streams().Count(stream => !onlyAnonymous || stream.IsAnonymous),
@@ -79,9 +75,6 @@ public sealed class XdsServer
     internal FactGraph Facts { get; }
 
     internal ProxyLog Log { get; }
-
-    /// <summary>For rendering, which can take seconds, while other streams of the same proxy wait for it on their threads.</summary>
-    internal CallTurns Turns { get; }
 
     internal KeptProxies Kept { get; }
 

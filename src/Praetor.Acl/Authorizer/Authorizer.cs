@@ -49,9 +49,6 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
     /// <summary>True for a management token and while access control is off: no answer needs to be filtered.</summary>
     public bool AllowsEverything { get; } = rules.AllowsEverything;
 
-    /// <summary>Equal, within one process, for tokens that have the same rules.</summary>
-    public int RulesHash => Rules.Hash;
-
     internal RuleSet Rules { get; } = rules;
 
     /// <summary>Whether this access to the one named thing is allowed.</summary>
@@ -101,15 +98,6 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
             : new(
                 RpcErrorKind.PermissionDenied,
                 $"{WellKnownErrors.PermissionDenied}: a request of this size needs a token that may write"
-            );
-
-    /// <summary>For a write that is not decoded yet: null if it is within the limit, or the token may do everything.</summary>
-    public RpcError? RequireForLongWrite(int length, long limitedMax) =>
-        length <= limitedMax || AllowsEverything
-            ? null
-            : new(
-                RpcErrorKind.PermissionDenied,
-                $"{WellKnownErrors.PermissionDenied}: a write of more than {limitedMax} bytes needs a management token, or a higher limits.txn_max_req_len at the servers"
             );
 
     /// <summary>The error that names this token and the permission that it lacks, with Consul's text.</summary>

@@ -11,6 +11,9 @@ public interface IAclState
     /// <summary>Whether the state has the token, and neither it nor any role or policy was written after a <see cref="Version"/>.</summary>
     bool IsUnchangedSince(string secret, (long Epoch, ulong Index) version);
 
+    /// <summary>The state as it is now, even if a new leader has not applied its log. Not for decisions on permissions.</summary>
+    IAclView UnconfirmedView { get; }
+
     /// <summary>The state as it is now. Waits while a new leader applies its log and writes the first tokens.</summary>
     ValueTask<IAclView> ViewAsync(CancellationToken cancellationToken);
 

@@ -1,3 +1,4 @@
+using System.Net;
 using Microsoft.Extensions.Logging;
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Rules;
@@ -29,7 +30,7 @@ public sealed class TokenResolver : IDisposable
 
     // The tokens in use in a large estate; one that is not among them costs a look-up. Logins can fill both generations with 4 KiB each.
     private static readonly int GenerationSize = (int)
-        Math.Clamp(BudgetPool.MemoryBytes / (96 * 1024), ClientGenerationSize, 32_768);
+        Math.Clamp(HeapLimit.Bytes / (96 * 1024), ClientGenerationSize, 32_768);
 
     // How long servers that have access control off are not asked again, as in Consul.
     private static readonly TimeSpan DisabledTtl = TimeSpan.FromSeconds(30);
@@ -81,6 +82,34 @@ public sealed class TokenResolver : IDisposable
         }
 
         return LookUpAsync(OrAnonymous(secret), cancellationToken);
+    }
+
+    /// <summary>Identifies the sender of a request for the fair queue, from what this agent knows without waiting.</summary>
+    public ClientId ClientOf(string secret, IPAddress? address)
+    {
+        var withoutToken = ClientId.OfAddress(
+            address,
+            Settings.AllowsByDefault ? ClientLevel.Normal : ClientLevel.Anonymous
+        );
+        if (secret is "" or AnonymousToken.Secret || secret.Length > SecretLengthMax)
+        {
+            return withoutToken;
+        }
+
+        if (_resolved.Find(secret) is { } known)
+        {
+            return ClientId.OfToken(known.Rights.AccessorId);
+        }
+
+        var view = _seams.State?.UnconfirmedView;
+        if (view?.Token(secret) is { } token)
+        {
+            return ClientId.OfToken(token.AccessorID);
+        }
+
+        // A client agent forwards most requests without resolving their tokens, so it cannot tell that a token is invalid.
+        var isInvalid = view is { HasAllTokens: true } && !SecretText.Matches(secret, view.ServerSecret);
+        return isInvalid ? withoutToken : ClientId.OfAddress(address);
     }
 
     /// <summary>Whether the token exists and has the rules that a request was decided with before it waited.</summary>

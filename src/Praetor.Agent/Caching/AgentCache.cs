@@ -45,11 +45,7 @@ public sealed class AgentCache(
     private const int RequestLengthMax = 8 * 1024;
 
     /// <summary>The memory of all requests and replies: with 2 GiB some 60,000 usual instances. At the limit replies are dropped as for the number.</summary>
-    private static readonly long BytesMax = Math.Clamp(
-        BudgetPool.MemoryBytes / 16,
-        32 * 1024 * 1024,
-        128 * 1024 * 1024
-    );
+    private static readonly long BytesMax = Math.Clamp(HeapLimit.Bytes / 16, 32 * 1024 * 1024, 128 * 1024 * 1024);
 
     private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(10);
 
@@ -66,6 +62,15 @@ public sealed class AgentCache(
     {
         _metrics.Observe(CountEntries);
         return _following.RunAsync(stopping);
+    }
+
+    /// <summary>Drops all replies, to free memory.</summary>
+    public void Clear()
+    {
+        lock (_gate)
+        {
+            _entries.Keys.ToList().ForEach(DropLocked);
+        }
     }
 
     /// <summary>Whether <c>?cached</c> applies to reads by this method. All others ignore it, as in Consul.</summary>

@@ -18,9 +18,6 @@ internal sealed partial class CheckRunner
     // until others end, at the latest after their timeouts. Expiries and results never wait.
     internal const int UnderWayMax = 1024;
 
-    // For what a probe writes before the output of its target, such as the URL and the status.
-    private const int OutputPrefixBytes = 1024;
-
     private readonly LocalState _local;
     private readonly SortedList<CheckKind, ICheckProbe> _probes;
     private readonly TimeProvider _time;
@@ -128,12 +125,6 @@ internal sealed partial class CheckRunner
     /// <summary>Writes a result to the local state, and logs it if it is the first or changes the status.</summary>
     public void Publish(string id, long? registration, string status, string output, TimeSpan now)
     {
-        if (output.Length > Charge.OutputLength && _local.View.Check(id)?.Charge is not null)
-        {
-            // An alias quotes any output, and a probe may quote the error text of its target.
-            output = CheckOutput.Shorten(output, OutputMaxOf(type: null) + OutputPrefixBytes);
-        }
-
         var change = ChangeOf(id, registration, status, output, now);
         CheckEntry? before = null;
         var after = _local.Change(view =>

@@ -17,6 +17,10 @@ internal static class ClusterFindings
     // A full state stays just below its quota, because the write that would exceed the quota is rejected.
     private const double QuotaFullShare = 0.99;
 
+    private const string QuotaRemedy =
+        "Delete KV entries or services, give the servers more memory, or raise limits.state_max_size_mb";
+    private const string MemoryRemedy = "Give the agent more memory, or stop the busiest clients";
+
     // More names would hide the other findings.
     private const int NamesMax = 8;
 
@@ -34,6 +38,7 @@ internal static class ClusterFindings
             .. OfPorts(reports),
             .. reports.Select(OfDisk),
             .. reports.Where(static it => it.Agent.Leader).Select(static it => OfQuota(it.Report)),
+            .. reports.SelectMany(OfOverload),
             .. reports.SelectMany(OfCertificates),
             .. OfClocks(reports),
             OfFailedClients(agents),
@@ -159,8 +164,6 @@ internal static class ClusterFindings
 
     private static Finding? OfQuota(AgentReport leader)
     {
-        const string Remedy =
-            "Delete KV entries or services, give the servers more memory, or raise limits.state_max_size_mb";
         if (leader.StateQuotaBytes == 0)
         {
             return null;
@@ -171,10 +174,47 @@ internal static class ClusterFindings
         );
         return ((double)leader.StateBytes / leader.StateQuotaBytes) switch
         {
-            >= QuotaFullShare => Critical("state-quota", $"{size}, so writes that enlarge it fail", Remedy),
-            >= AgentReport.QuotaWarningShare => Warning("state-quota", size, Remedy),
+            >= QuotaFullShare => Critical("state-quota", $"{size}, so writes that enlarge it fail", QuotaRemedy),
+            >= AgentReport.QuotaWarningShare => Warning("state-quota", size, QuotaRemedy),
             _ => null,
         };
+    }
+
+    private static IEnumerable<Finding> OfOverload(Reported it)
+    {
+        if (it.Report.Overload is not { } overload)
+        {
+            yield break;
+        }
+
+        var clients = $"Its busiest clients are {string.Join("; ", overload.Clients ?? [])}";
+        if (overload.MemoryPercent > 0)
+        {
+            yield return Warning(
+                "memory",
+                Invariant($"{it.Agent.Node} uses {overload.MemoryPercent}% of its heap limit. {clients}"),
+                MemoryRemedy
+            );
+        }
+
+        foreach (var rejected in overload.Rejected ?? [])
+        {
+            var remedy = rejected.Reason switch
+            {
+                "size_limit" => "The error that the client receives names the limit. See docs/reference/limits.md",
+                "state_quota" => QuotaRemedy,
+                "queue_timeout" =>
+                    "Give the agent more processors, stop the busiest clients, or raise limits.queue_timeout",
+                _ => MemoryRemedy,
+            };
+            yield return Warning(
+                "overload",
+                Invariant(
+                    $"{it.Agent.Node} has recently rejected {rejected.Count} requests ({rejected.Reason}). {clients}"
+                ),
+                remedy
+            );
+        }
     }
 
     private static IEnumerable<Finding> OfCertificates(Reported it) =>

@@ -60,7 +60,7 @@ public sealed partial class LeafCache
         _clockWarnings = new RateLimitedLog(time, TimeSpan.FromMinutes(5));
     }
 
-    internal long MemoryBytes { get; init; } = BudgetPool.MemoryBytes;
+    internal long MemoryBytes { get; init; } = HeapLimit.Bytes;
 
     /// <summary>Follows the roots, once a leaf was asked for, until stopping.</summary>
     public Task RunAsync(CancellationToken stopping) => _following.RunAsync(stopping);

@@ -19,9 +19,6 @@ public sealed record CheckEntry
     /// <summary>The token it was registered with; empty for the agent's own.</summary>
     public string Token { get; init; } = "";
 
-    /// <summary>Null unless a token with limited rights has registered it.</summary>
-    public Charge? Charge { get; init; }
-
     /// <summary>Where it comes from.</summary>
     public EntrySource Source { get; init; } = EntrySource.Api;
 

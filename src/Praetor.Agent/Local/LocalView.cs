@@ -58,14 +58,8 @@ public sealed record LocalView
     public ImmutableSortedDictionary<string, ExposedCheck> Exposed { get; init; } =
         ImmutableSortedDictionary.Create<string, ExposedCheck>(StringComparer.Ordinal);
 
-    /// <summary>Whether the configuration entries for a proxy of an account are not known yet. No request waits for one that is over its quota.</summary>
-    public bool AwaitsCentralConfig(string account) =>
-        ProxyIds.Any(id =>
-            Services[id] is { AwaitsCentralConfig: true, IsOverQuota: false } entry
-            && (entry.Charge?.Account ?? "") == account
-        );
-
-    internal ChargeSums Charges { get; private init; } = ChargeSums.Empty;
+    /// <summary>Whether the configuration entries for a proxy are not known yet.</summary>
+    public bool AwaitsCentralConfig => ProxyIds.Any(id => Services[id].AwaitsCentralConfig);
 
     /// <summary>Counts the registrations and removals of such services.</summary>
     public long ProxyVersion { get; private init; }
@@ -131,7 +125,6 @@ public sealed record LocalView
                 entry is { IsDeleted: false, Service: { Kind: ServiceKinds.ConnectProxy, Proxy.Expose.Checks: true } }
             ),
             Services = Services.SetItem(id, entry),
-            Charges = Charges.Replace(present?.Charge, entry.Charge),
             UnsyncedServices = Marked(UnsyncedServices, id, !entry.IsInSync),
         };
     }
@@ -145,7 +138,6 @@ public sealed record LocalView
         {
             HealthVersion = HealthVersion + (present is not null && IsSameHealth(present, entry) ? 0 : 1),
             Checks = Checks.SetItem(id, entry),
-            Charges = Charges.Replace(present?.Charge, entry.Charge),
             UnsyncedChecks = Marked(UnsyncedChecks, id, !entry.IsInSync),
             DeferredOutputs = Deferred(present, entry),
             AliasIds = Marked(AliasIds, id, !entry.IsDeleted && entry.IsAlias),
@@ -185,12 +177,7 @@ public sealed record LocalView
             return this;
         }
 
-        var view = this with
-        {
-            Services = Services.Remove(id),
-            UnsyncedServices = UnsyncedServices.Remove(id),
-            Charges = Charges.Replace(entry.Charge, after: null),
-        };
+        var view = this with { Services = Services.Remove(id), UnsyncedServices = UnsyncedServices.Remove(id) };
         return CheckIds.TryGetValue(id, out var checkIds)
             ? checkIds.Aggregate(view, (rest, checkId) => rest.RemoveDeleted(Checks[checkId]))
             : view;
@@ -208,7 +195,6 @@ public sealed record LocalView
                 DeferredOutputs = Deferred(entry, after: null),
                 AliasIds = AliasIds.Remove(deleted.Check.CheckID),
                 CheckIds = Unindexed(entry),
-                Charges = Charges.Replace(entry.Charge, after: null),
             }
             : this;
 

@@ -21,14 +21,8 @@ public sealed record ServiceEntry
     /// </summary>
     public bool AwaitsCentralConfig { get; init; }
 
-    /// <summary>Whether the quota has no room for what configuration entries now say. The proxy keeps what they said before, or waits.</summary>
-    public bool IsOverQuota { get; init; }
-
     /// <summary>The token it was registered with; empty for the agent's own.</summary>
     public string Token { get; init; } = "";
-
-    /// <summary>Null unless a token with limited rights has registered it.</summary>
-    public Charge? Charge { get; init; }
 
     /// <summary>Where it comes from.</summary>
     public EntrySource Source { get; init; } = EntrySource.Api;

@@ -1,6 +1,5 @@
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
-using Praetor.Acl.Authorizer;
 using Praetor.Agent.AntiEntropy;
 using Praetor.Agent.Registration;
 using Praetor.Foundation.Network;
@@ -18,10 +17,6 @@ internal sealed partial class OrderLoop(
     ILogger<OrderLoop> logger
 )
 {
-    private static readonly RegistrationFault NoToken = RegistrationFault.Refused(
-        "The agent has no token that may write this service to the catalog"
-    );
-
     // Bounds the calls that forged gossip events can cause.
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
     private static readonly GoDuration CheckInterval = GoDuration.FromSeconds(5);
@@ -83,26 +78,11 @@ internal sealed partial class OrderLoop(
         return order.Action switch
         {
             OrderActions.Deregister => await registrar.DeregisterServiceAsync(id, stopping),
-            OrderActions.SetWeights => await RightsOfAsync(token, it => it.ChangeService(id), stopping) is null
-                ? NoToken
-                : await registrar.SetWeightsAsync(id, order.Weights, stopping),
-            OrderActions.StartMaintenance => await RightsOfAsync(token, it => it.ChangeService(id), stopping)
-                is { } rights
-                ? await registrar.SetServiceMaintenanceAsync(
-                    id,
-                    starts,
-                    order.Reason,
-                    Registrant.Of(token, rights),
-                    stopping
-                )
-                : NoToken,
-            OrderActions.EndMaintenance => await registrar.SetServiceMaintenanceAsync(
-                id,
-                starts,
-                order.Reason,
-                new(token),
-                stopping
-            ),
+            OrderActions.SetWeights => await FaultOfTokenAsync(token, it => it.ChangeService(id), stopping)
+                ?? await registrar.SetWeightsAsync(id, order.Weights, stopping),
+            _ when isMaintenance => (
+                starts ? await FaultOfTokenAsync(token, it => it.ChangeService(id), stopping) : null
+            ) ?? await registrar.SetServiceMaintenanceAsync(id, starts, order.Reason, token, stopping),
             _ => RegistrationFault.Invalid("The agent does not know the action"),
         };
     }
@@ -128,29 +108,25 @@ internal sealed partial class OrderLoop(
         };
         var token = order.ServiceToken.Length > 0 ? order.ServiceToken : tokens().Default;
         return ServiceRules.FaultOf(definition)
-            ?? (
-                await RightsOfAsync(token, it => it.Register(definition), stopping) is { } rights
-                    ? await agent.Registrar.RegisterServiceAsync(
-                        definition,
-                        Registrant.Of(order.ServiceToken, rights),
-                        replaceChecks: false,
-                        stopping
-                    )
-                    : NoToken
+            ?? await FaultOfTokenAsync(token, it => it.Register(definition), stopping)
+            ?? await agent.Registrar.RegisterServiceAsync(
+                definition,
+                order.ServiceToken,
+                replaceChecks: false,
+                stopping
             );
     }
 
     /// <summary>Anti-entropy only logs a denied write, so the caller would be told of a change that never reaches the catalog.</summary>
-    /// <returns>Null if the token may not make the change.</returns>
-    private async ValueTask<Authorizer?> RightsOfAsync(
+    private async ValueTask<RegistrationFault?> FaultOfTokenAsync(
         string token,
         Func<RegistrationRights, RegistrationFault?> faultOf,
         CancellationToken stopping
     ) =>
         (await agent.TokenResolver.ResolveAsync(token, stopping)).TryGet(out var rights, out _)
         && faultOf(new RegistrationRights(rights, agent.Local.View, agent.Config.Node.Name)) is null
-            ? rights
-            : null;
+            ? null
+            : RegistrationFault.Refused("The agent has no token that may write this service to the catalog");
 
     [LoggerMessage(
         EventId = 11751,

@@ -112,8 +112,6 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
             Token = entry.Token,
             Service = entry.Service,
             Source = "remote",
-            QuotaAccount = entry.Charge?.Account ?? "",
-            QuotaBytes = entry.Charge?.Bytes ?? 0,
             LocallyRegisteredAsSidecar = entry.Service.LocallyRegisteredAsSidecar,
         };
         return (PathOf(ServiceFolder, entry.Service.ID), GoJson.Encode(service, GoJson.Compact));
@@ -127,8 +125,6 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
             ChkType = entry.Type,
             Token = entry.Token,
             Source = "remote",
-            QuotaAccount = entry.Charge?.Account ?? "",
-            QuotaBytes = entry.Charge?.Bytes ?? 0,
         };
         return (PathOf(CheckFolder, entry.Check.CheckID), GoJson.Encode(check, GoJson.Compact));
     }

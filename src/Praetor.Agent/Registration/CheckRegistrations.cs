@@ -15,9 +15,6 @@ internal sealed class CheckRegistrations(
     TimeProvider time
 )
 {
-    // Maintenance is a change of health, and a service has one such check. So the quota refuses it only for a longer reason.
-    private const int ReasonLengthFree = 256;
-
     private long _registrations;
 
     /// <summary>Why the agent cannot run a check, or is not allowed to; null if it can.</summary>
@@ -94,7 +91,6 @@ internal sealed class CheckRegistrations(
     public async ValueTask<RegistrationFault?> AddAsync(
         CheckDefinition definition,
         EntrySource source,
-        string account,
         LocalView? before
     )
     {
@@ -126,26 +122,17 @@ internal sealed class CheckRegistrations(
             };
         }
 
-        return await AddAsync(EntryOf(check, type, definition.Token, source, before?.Check(check.CheckID)), account);
+        await AddAsync(EntryOf(check, type, definition.Token, source, before?.Check(check.CheckID)));
+        return null;
     }
 
     /// <summary>
     /// Adds a check: persists it if a client registered it, changes the local state and schedules it.
     /// </summary>
-    /// <returns>Why the account has no room for it; null if it was added.</returns>
-    public async ValueTask<RegistrationFault?> AddAsync(CheckEntry entry, string account)
+    public async ValueTask AddAsync(CheckEntry entry)
     {
-        entry = Charge.Add(entry, account);
-        var view = local.View;
-        var isMaintenance = entry is { Type: null, Check.Notes.Length: <= ReasonLengthFree };
-        if (!isMaintenance && settings.Quota.FaultOf(view, account, view.With(entry)) is { } fault)
-        {
-            return RegistrationFault.Refused(fault);
-        }
-
         await (files?.SaveAsync([], [entry]) ?? ValueTask.CompletedTask);
         AddPersisted(entry);
-        return null;
     }
 
     /// <summary>Adds a check without writing its file, so that an agent also starts on a full disk.</summary>

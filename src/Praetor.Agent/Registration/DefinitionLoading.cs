@@ -141,7 +141,7 @@ internal sealed class DefinitionLoading(
 
         foreach (var check in defined.Checks)
         {
-            if (await checks.AddAsync(check, EntrySource.File, account: "", before) is { } fault)
+            if (await checks.AddAsync(check, EntrySource.File, before) is { } fault)
             {
                 return Refused(check, fault);
             }
@@ -167,7 +167,6 @@ internal sealed class DefinitionLoading(
                 {
                     Service = service with { LocallyRegisteredAsSidecar = file.LocallyRegisteredAsSidecar },
                     Token = file.Token,
-                    Charge = Charge.Of(file.QuotaAccount, file.QuotaBytes),
                     Source = EntrySource.Api,
                 }
             );
@@ -204,7 +203,7 @@ internal sealed class DefinitionLoading(
                 EntrySource.Api,
                 previous: null
             );
-            checks.AddPersisted(entry with { Charge = Charge.Of(file.QuotaAccount, file.QuotaBytes) });
+            checks.AddPersisted(entry);
         }
     }
 }

@@ -24,9 +24,7 @@ public sealed class Registrar
     private readonly SerialQueue _queue = new();
     private readonly LocalState _local;
     private readonly RegistrationSettings _settings;
-
-    // Waits for the proxies of an account, and then for the catalog.
-    private readonly Func<string, CancellationToken, ValueTask> _flush;
+    private readonly Func<CancellationToken, ValueTask> _flush;
     private readonly ServiceRegistrations _services;
     private readonly CheckRegistrations _checks;
     private readonly DefinitionLoading _loading;
@@ -37,7 +35,7 @@ public sealed class Registrar
         CheckRunner runner,
         DefinitionFiles? files,
         RegistrationSettings settings,
-        Func<string, CancellationToken, ValueTask> flush,
+        Func<CancellationToken, ValueTask> flush,
         TimeProvider time,
         ILogger<Registrar> logger
     )
@@ -53,12 +51,12 @@ public sealed class Registrar
 
     /// <summary>Registers a service of a client with its checks.</summary>
     /// <param name="definition">The service.</param>
-    /// <param name="client">Its token and its quota.</param>
+    /// <param name="token">The client's token, unless the definition has its own.</param>
     /// <param name="replaceChecks">Whether to deregister checks of the service that are not in the definition.</param>
     /// <param name="cancellationToken">The client disconnected. Ends the wait; what has begun is completed.</param>
     public ValueTask<RegistrationFault?> RegisterServiceAsync(
         ServiceDefinition definition,
-        Registrant client,
+        string token,
         bool replaceChecks,
         CancellationToken cancellationToken
     )
@@ -68,11 +66,10 @@ public sealed class Registrar
             return ValueTask.FromResult<RegistrationFault?>(fault);
         }
 
-        var owned = definition.Token.Length > 0 ? definition : definition with { Token = client.Token };
-        var request = new ServiceRequest(owned, EntrySource.Api, replaceChecks, client.Account);
+        var owned = definition.Token.Length > 0 ? definition : definition with { Token = token };
+        var request = new ServiceRequest(owned, EntrySource.Api, replaceChecks);
         return FlushAfterAsync(
             _queue.EnqueueAsync<ServiceRequest, RegistrationFault?>(request, AddServicesAsync, cancellationToken),
-            client.Account,
             cancellationToken
         );
     }
@@ -80,7 +77,7 @@ public sealed class Registrar
     /// <summary>Registers a check of a client that stands alone.</summary>
     public ValueTask<RegistrationFault?> RegisterCheckAsync(
         CheckDefinition definition,
-        Registrant client,
+        string token,
         CancellationToken cancellationToken
     )
     {
@@ -89,11 +86,8 @@ public sealed class Registrar
             return ValueTask.FromResult<RegistrationFault?>(fault);
         }
 
-        var owned = definition.Token.Length > 0 ? definition : definition with { Token = client.Token };
-        return ChangeAsync(
-            () => _checks.AddAsync(owned, EntrySource.Api, client.Account, _local.View),
-            cancellationToken
-        );
+        var owned = definition.Token.Length > 0 ? definition : definition with { Token = token };
+        return ChangeAsync(() => _checks.AddAsync(owned, EntrySource.Api, _local.View), cancellationToken);
     }
 
     /// <summary>Removes a service with its checks and its sidecar.</summary>
@@ -117,9 +111,9 @@ public sealed class Registrar
         );
         // Most reports only renew the TTL. They must not wait for changes of other clients: without a leader that takes
         // so long that the TTLs would expire.
-        if (_local.View.Check(checkId) is { IsInSync: false } entry)
+        if (_local.View.Check(checkId) is { IsInSync: false })
         {
-            await _flush(entry.Charge?.Account ?? "", cancellationToken);
+            await _flush(cancellationToken);
         }
 
         return fault;
@@ -133,7 +127,7 @@ public sealed class Registrar
         CancellationToken cancellationToken
     ) =>
         ChangeAsync(
-            () => SetMaintenanceAsync(Maintenance.OfNode(_settings.NodeName, reason), isEnabled, new(token)),
+            () => SetMaintenanceAsync(Maintenance.OfNode(_settings.NodeName, reason), isEnabled, token),
             cancellationToken
         );
 
@@ -142,7 +136,7 @@ public sealed class Registrar
         string serviceId,
         bool isEnabled,
         string reason,
-        Registrant client,
+        string token,
         CancellationToken cancellationToken
     ) =>
         ChangeAsync(
@@ -151,7 +145,7 @@ public sealed class Registrar
                     ? SetMaintenanceAsync(
                         Maintenance.OfService(_settings.NodeName, entry.Service, reason),
                         isEnabled,
-                        client
+                        token
                     )
                     : ValueTask.FromResult<RegistrationFault?>(RegistrationFault.UnknownService(serviceId)),
             cancellationToken
@@ -216,18 +210,17 @@ public sealed class Registrar
     private ValueTask<RegistrationFault?> ChangeAsync(
         Func<ValueTask<RegistrationFault?>> job,
         CancellationToken cancellationToken
-    ) => FlushAfterAsync(_queue.EnqueueAsync(job, cancellationToken), account: "", cancellationToken);
+    ) => FlushAfterAsync(_queue.EnqueueAsync(job, cancellationToken), cancellationToken);
 
     private async ValueTask<RegistrationFault?> FlushAfterAsync(
         ValueTask<RegistrationFault?> queued,
-        string account,
         CancellationToken cancellationToken
     )
     {
         var fault = await OutcomeAsync(queued);
         if (_local.View.HasChanges)
         {
-            await _flush(account, cancellationToken);
+            await _flush(cancellationToken);
         }
 
         return fault;
@@ -262,23 +255,14 @@ public sealed class Registrar
         return null;
     }
 
-    private async ValueTask<RegistrationFault?> SetMaintenanceAsync(
-        HealthCheck check,
-        bool isEnabled,
-        Registrant client
-    )
+    private async ValueTask<RegistrationFault?> SetMaintenanceAsync(HealthCheck check, bool isEnabled, string token)
     {
         // The check of another service may have taken the ID, and is replaced.
         var isThere = _local.View.Check(check.CheckID)?.Check.ServiceID == check.ServiceID;
         if (isEnabled && !isThere)
         {
             // A second reason does not replace the first, as in Consul.
-            var entry = _checks.EntryOf(check, null, client.Token, EntrySource.Api, previous: null);
-            if (await _checks.AddAsync(entry, client.Account) is { } fault)
-            {
-                return fault;
-            }
-
+            await _checks.AddAsync(_checks.EntryOf(check, null, token, EntrySource.Api, previous: null));
             Maintenance.Log(_logger, check, isEnabled);
         }
         else if (!isEnabled && isThere)

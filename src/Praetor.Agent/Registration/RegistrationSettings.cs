@@ -1,13 +1,9 @@
-using Praetor.Agent.Local;
-
 namespace Praetor.Agent.Registration;
 
 /// <summary>The settings of registrations from the agent's configuration.</summary>
 internal sealed record RegistrationSettings
 {
     public required string NodeName { get; init; }
-
-    public required LocalQuota Quota { get; init; }
 
     /// <summary>Whether clients may register commands to run.</summary>
     public required bool AllowRemoteScripts { get; init; }

@@ -4,13 +4,7 @@ using Praetor.Model.Services;
 namespace Praetor.Agent.Registration;
 
 /// <param name="ReplacesChecks">Whether to remove checks of the service that are not in the definition.</param>
-/// <param name="Account">See <see cref="Registrant.Account"/>.</param>
-internal sealed record ServiceRequest(
-    ServiceDefinition Definition,
-    EntrySource Source,
-    bool ReplacesChecks,
-    string Account = ""
-);
+internal sealed record ServiceRequest(ServiceDefinition Definition, EntrySource Source, bool ReplacesChecks);
 
 /// <summary>What a <see cref="ServiceRequest"/> will change: nothing if it has a fault.</summary>
 internal sealed record ServicePlan

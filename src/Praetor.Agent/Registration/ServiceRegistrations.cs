@@ -40,7 +40,9 @@ internal sealed class ServiceRegistrations(
         await (files?.SaveAsync(addedServices, addedChecks) ?? ValueTask.CompletedTask);
 
         // 2. Change the local state in one step, so that one round of anti-entropy sends all services, each with its checks.
-        local.Change(view => With(view, addedServices, addedChecks));
+        local.Change(view =>
+            addedChecks.Aggregate(With(view, addedServices), static (rest, check) => rest.With(check))
+        );
 
         // 3. Schedule the new checks and remove old ones.
         addedChecks.ForEach(runner.Start);
@@ -66,7 +68,7 @@ internal sealed class ServiceRegistrations(
     }
 
     /// <summary>Adds a service that was read from disk.</summary>
-    public void AddPersisted(ServiceEntry entry) => local.Change(view => view.With(WithProxy(entry, view)));
+    public void AddPersisted(ServiceEntry entry) => local.Change(view => view.With(WithProxy(entry)));
 
     /// <summary>Sets the weights of a service and of its sidecar, by which the mesh balances.</summary>
     /// <returns>Why it was refused; null if the weights are set.</returns>
@@ -171,17 +173,10 @@ internal sealed class ServiceRegistrations(
                 break;
             }
 
-            var after = With(view, plan.Services, plan.Checks);
-            if (settings.Quota.FaultOf(view, request.Account, after) is { } fault)
-            {
-                plans.Add(new ServicePlan { Fault = RegistrationFault.Refused(fault) });
-                continue;
-            }
-
             plans.Add(plan);
             changedIds.UnionWith(plan.Ids);
-            // The next request must not get these ports, nor this part of the quota.
-            view = after;
+            // The next sidecar must not get one of these ports.
+            view = With(view, plan.Services);
         }
 
         return plans;
@@ -200,11 +195,8 @@ internal sealed class ServiceRegistrations(
         foreach (var definition in definitions)
         {
             var entry = EntryOf(definition, request.Source, before, isSidecar: ReferenceEquals(definition, sidecar));
-            plan.Services.Add(Charge.Add(entry, request.Account));
-            plan.Checks.AddRange(
-                CheckEntries(definition, entry.Service, request.Source, before)
-                    .ConvertAll(check => Charge.Add(check, request.Account))
-            );
+            plan.Services.Add(entry);
+            plan.Checks.AddRange(CheckEntries(definition, entry.Service, request.Source, before));
         }
 
         MeshNames.Warn(logger, plan.Services[^1].Service);
@@ -252,14 +244,11 @@ internal sealed class ServiceRegistrations(
         }
     }
 
-    private LocalView With(LocalView view, List<ServiceEntry> services, List<CheckEntry> added) =>
-        added.Aggregate(
-            services.Aggregate(view, (rest, entry) => rest.With(WithProxy(entry, rest))),
-            static (rest, check) => rest.With(check)
-        );
+    private LocalView With(LocalView view, List<ServiceEntry> services) =>
+        services.Aggregate(view, (rest, entry) => rest.With(WithProxy(entry)));
 
     /// <summary>The entry of a proxy or gateway waits until it is known what configuration entries say about it.</summary>
-    private ServiceEntry WithProxy(ServiceEntry entry, LocalView view) =>
+    private ServiceEntry WithProxy(ServiceEntry entry) =>
         settings.MergesCentralConfig && CentralConfig.AppliesTo(entry.Service.Kind)
             ? entry with
             {
@@ -267,13 +256,6 @@ internal sealed class ServiceRegistrations(
                 RegisteredProxy = entry.Service.Proxy with
                 { },
                 AwaitsCentralConfig = true,
-                // A proxy that is registered again keeps the room for its central settings.
-                Charge = entry.Charge is { } charge
-                    ? charge with
-                    {
-                        CentralBytes = view.Service(entry.Service.ID)?.Charge?.CentralBytes ?? 0,
-                    }
-                    : null,
                 IsInSync = false,
             }
             : entry;

@@ -236,6 +236,7 @@ public sealed partial class RemoteServerLink(
         {
             { Text: WellKnownErrors.NoLeader } => ServerFault.NoLeader,
             { Text: WellKnownErrors.RateLimited } => ServerFault.RateLimited,
+            _ when OverloadErrors.IsRetryable(error.Text) => ServerFault.RateLimited,
             { Kind: RpcErrorKind.NoLeader } => ServerFault.Broken,
             { Kind: RpcErrorKind.Unavailable }
                 when error.Text.StartsWith(WellKnownErrors.ConnectPrefix, StringComparison.Ordinal) =>

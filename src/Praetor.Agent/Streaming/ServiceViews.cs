@@ -38,7 +38,7 @@ public sealed class ServiceViews(
 
     private readonly ChildTasks _following = new(logger);
     private readonly CancellationTokenSource _leaving = new();
-    private readonly ByteBudget _unusedViews = new(UnusedBytesMax);
+    private readonly ByteBudget _unusedViews = new(Math.Min(UnusedBytesMax, HeapLimit.Bytes / 6));
     private readonly InstancePool _pool = new();
     private readonly Jitter _jitter = new(new Random(random.Next()));
 
@@ -112,7 +112,7 @@ public sealed class ServiceViews(
             );
         }
 
-        return await filter.ApplyAsync(reply.Nodes ?? [], request.ServiceName, cancellationToken) is not { } matching
+        return await filter.ApplyAsync(reply.Nodes ?? []) is not { } matching
             ? RpcError.Invalid(RecordFilter.TooMuchWork)
             : reply with
             {

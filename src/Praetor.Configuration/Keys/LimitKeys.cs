@@ -107,6 +107,14 @@ internal static class LimitKeys
         )
         .HasEffect();
 
+    public static readonly ConfigKey<GoDuration> QueueTimeout = Keys.Duration(
+            "limits.queue_timeout",
+            "10s",
+            "How long a request may wait for a processor or for memory at an overloaded agent. After that time the agent responds with status 429. Consul does not have this setting."
+        )
+        .Reloads(ReloadPart.RequestLimits)
+        .HasEffect();
+
     public static readonly ConfigKey<int> StateSizeMax = Keys.Integer(
             "limits.state_max_size_mb",
             0,

@@ -16,28 +16,17 @@ internal sealed class FilterBudget(string expression, CancellationToken cancella
     // Ten times what a usual regular expression takes for an ID of 50 characters, or the longest filter that people were seen to generate.
     private const int StepsPerRecord = 2500;
 
-    // Without a turn: some milliseconds, and for each record about as long as it takes to encode it.
-    private const long CheapStepsMax = 200_000;
-    private const int CheapStepsPerRecord = 200;
-
     // A comparison takes a step and has some 16 characters. All count for every record, also those that an "and" or "or" skips.
     private readonly int _comparisons = expression.Length / 16;
 
-    private int _stepsPerRecord = StepsPerRecord;
-
     public StepBudget Steps { get; } = new(StepsMax, cancellationToken);
 
-    /// <summary>Begins again: with the budget of a turn of <see cref="CostlyFilters"/>, or with what a filter may spend without one.</summary>
-    public void Reset(bool isCheap)
-    {
-        Steps.Reset(isCheap ? CheapStepsMax : StepsMax);
-        _stepsPerRecord = isCheap ? CheapStepsPerRecord : StepsPerRecord;
-    }
+    public void Reset() => Steps.Reset(StepsMax);
 
     /// <summary>Adds a record's steps and charges its comparisons; false if the budget is exhausted.</summary>
     public bool TryBeginRecord()
     {
-        Steps.Add(_stepsPerRecord);
+        Steps.Add(StepsPerRecord);
         return Steps.TrySpend(_comparisons);
     }
 }

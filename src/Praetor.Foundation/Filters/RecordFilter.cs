@@ -8,6 +8,9 @@ namespace Praetor.Foundation.Filters;
 /// </summary>
 public static class RecordFilter
 {
+    /// <summary>A filter is large above this many characters, or if its regular expressions are as much work to read.</summary>
+    public const int SmallMax = 1024;
+
     /// <summary>The longest expression, in characters: sixteen times the longest that people were seen to generate.</summary>
     private const int LengthMax = 64 * 1024;
 
@@ -67,14 +70,10 @@ public static class RecordFilter
             budget
         )
         {
-            IsLarge = Math.Max(text.Length, binding.PatternWork) > CostlyFilters.CheapMax,
-            HasPattern = binding.PatternWork > 0,
+            IsLarge = Math.Max(text.Length, binding.PatternWork) > SmallMax,
         };
         return true;
     }
-
-    /// <summary>A filter that matches no record.</summary>
-    public static RecordFilter<T> None<T>() => new(static _ => false);
 
     private static Func<T, bool>? Bind<T>(FilterExpression expression, FilterBinding binding)
         where T : IFilterRecord<T>
@@ -133,21 +132,13 @@ public sealed class RecordFilter<T>
     public bool IsLarge { get; internal init; }
 
     /// <summary>
-    /// Whether it must be applied in a turn of <see cref="CostlyFilters"/>. Every regular expression must: its time grows with the text that it
-    /// searches, which a client may have written.
-    /// </summary>
-    public bool IsCostly => IsLarge || HasPattern;
-
-    internal bool HasPattern { get; init; }
-
-    /// <summary>
     /// Whether it has needed more work than <see cref="FilterBudget"/> allows. No record matches from then on, so what it has selected
     /// must not be answered.
     /// </summary>
     public bool IsExhausted => _budget?.Steps.IsExhausted == true;
 
-    /// <summary>Lowers the budget to what may be spent without a turn. A caller that then finds it exhausted begins again in a turn.</summary>
-    public void LimitToCheap() => _budget?.Reset(isCheap: true);
+    /// <summary>Renews the budget, for the next run of a blocking query.</summary>
+    public void ResetBudget() => _budget?.Reset();
 
     /// <summary>
     /// Await this before applying a client's filter. The HTTP port and the server port read on, and so notice that the client has
@@ -168,34 +159,12 @@ public sealed class RecordFilter<T>
     public IReadOnlyList<T> Apply(IReadOnlyList<T> records) =>
         _matches is null ? records : [.. records.Where(_matches)];
 
-    /// <summary>The same for a client's filter: it yields to the connection first, or waits for its turn.</summary>
-    /// <param name="service">See <see cref="CostlyFilters.RunAsync"/>.</param>
+    /// <summary>The same for a client's filter: it yields to the connection first.</summary>
     /// <returns>Null if it needs <see cref="RecordFilter.TooMuchWork"/>.</returns>
-    public async ValueTask<IReadOnlyList<T>?> ApplyAsync(
-        IReadOnlyList<T> records,
-        string service,
-        CancellationToken cancellationToken
-    )
+    public async ValueTask<IReadOnlyList<T>?> ApplyAsync(IReadOnlyList<T> records)
     {
-        if (!IsCostly)
-        {
-            await YieldToConnectionAsync();
-            if (TryApply(records, isCheap: true) is { } matching)
-            {
-                return matching;
-            }
-        }
-
-        return await CostlyFilters.RunAsync(
-            service,
-            () => ValueTask.FromResult(TryApply(records, isCheap: false)),
-            cancellationToken
-        );
-    }
-
-    private IReadOnlyList<T>? TryApply(IReadOnlyList<T> records, bool isCheap)
-    {
-        _budget?.Reset(isCheap);
+        await YieldToConnectionAsync();
+        ResetBudget();
         var matching = Apply(records);
         return IsExhausted ? null : matching;
     }

@@ -1,50 +1,58 @@
-using System.Net;
+using Praetor.Foundation.Loops;
 
 namespace Praetor.Foundation.Limits;
 
-/// <summary>The part of a <see cref="ByteBudget"/> that one buffer or request holds, until it is disposed. Not thread-safe.</summary>
-/// <param name="budget">The budget.</param>
-/// <param name="client">Whose share it counts for; null for none.</param>
-/// <param name="bytesFree">Up to this size it takes nothing: ordinary requests take no lock, and pass when the budget is used up.</param>
-public sealed class BudgetClaim(ByteBudget budget, IPAddress? client, long bytesFree) : IDisposable
+/// <summary>The part of a <see cref="ByteBudget"/> that one buffer or request holds until it is disposed. Not thread-safe.</summary>
+/// <param name="client">Who holds the bytes, compared by value. All claims without a client count as one client.</param>
+/// <param name="bytesFree">Up to this size a claim takes nothing, so ordinary requests take no lock and never wait.</param>
+public sealed class BudgetClaim(ByteBudget budget, object? client, long bytesFree) : IDisposable
 {
-    private object? _client = client;
-    private long _held;
     private bool _isDisposed;
 
     public long BytesFree => bytesFree;
 
-    /// <summary>More than this fits never, or only in an idle process. So a caller that is refused more must not be told to try again.</summary>
-    public long UsualMax => budget.ShareMaxOf(_client) / 4 * 3;
+    /// <summary>A larger claim never fits, so its client must not be told to try again.</summary>
+    public long BytesMax => budget.BytesMax;
 
-    /// <summary>Counts for another client's share from now on. It must hold nothing.</summary>
-    public void CountFor(object other)
-    {
-        Invariant.Check(_held == 0, "Bytes are given back for the client that took them.");
-        _client = other;
-    }
+    /// <summary>Gives the deadline for waits. A claim without a queue does not wait.</summary>
+    internal FairQueue? Queue { get; init; }
 
-    /// <summary>Holds this many bytes from now on; false, and as many as before, if the budget lacks them. Fewer are never refused.</summary>
+    internal object Client => client ?? budget;
+
+    internal long Held { get; set; }
+
+    /// <summary>Holds this many bytes from now on. Returns false, and changes nothing, if the budget has no room.</summary>
     public bool TryResize(long bytes)
     {
-        var wanted = _isDisposed || bytes <= bytesFree ? 0 : bytes;
-        if (wanted > _held && !budget.TryTake(wanted - _held, _client))
-        {
-            return false;
-        }
-
-        if (wanted < _held)
-        {
-            budget.Give(_held - wanted, _client);
-        }
-
-        _held = wanted;
-        return true;
+        var counted = Counted(bytes);
+        return counted == Held || budget.TryResize(this, counted);
     }
+
+    /// <summary>Like <see cref="TryResize"/>, but waits for room, for at most <see cref="FairQueue.Timeout"/>.</summary>
+    /// <exception cref="OperationCanceledException">The client has disconnected.</exception>
+    public ValueTask<bool> ResizeAsync(long bytes, CancellationToken cancellationToken) =>
+        Queue is not null && Counted(bytes) > Held && bytes <= BytesMax
+            ? WaitAsync(Queue, bytes, cancellationToken)
+            : new(TryResize(bytes));
 
     public void Dispose()
     {
         _isDisposed = true;
         TryResize(0);
+    }
+
+    private long Counted(long bytes) => _isDisposed || bytes <= bytesFree ? 0 : bytes;
+
+    private async ValueTask<bool> WaitAsync(FairQueue queue, long bytes, CancellationToken cancellationToken)
+    {
+        using var deadline = new ResettableTimeout(queue.Timeout, queue.Time, cancellationToken);
+        try
+        {
+            return await budget.GrowAsync(this, bytes, deadline.Token);
+        }
+        catch (OperationCanceledException) when (deadline.IsOver)
+        {
+            return false;
+        }
     }
 }

@@ -20,7 +20,7 @@ public sealed class KeptEncodings<TRecord, TEncoding>(long bytesMax)
 
     /// <summary>With a share of the memory of the machine or container.</summary>
     public KeptEncodings()
-        : this(BudgetPool.MemoryBytes / MemoryDivisor) { }
+        : this(HeapLimit.Bytes / MemoryDivisor) { }
 
     public TEncoding? Find(TRecord record) => _kept.TryGetValue(record, out var kept) ? (TEncoding)kept : null;
 

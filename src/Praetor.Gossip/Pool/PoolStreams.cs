@@ -33,8 +33,8 @@ internal sealed partial class PoolStreams(
     /// <summary>How many messages are decompressed at once: as many as a small machine has processors.</summary>
     private const int DecompressionsMax = 2;
 
-    /// <summary>For all messages that are still arriving: two of the largest possible, or thousands of usual ones.</summary>
-    private const long ArrivingBytesMax = 128 * 1024 * 1024;
+    /// <summary>For all messages that are still arriving: one of the largest possible, or thousands of usual ones.</summary>
+    private static readonly long ArrivingBytesMax = Math.Min(64 * 1024 * 1024, HeapLimit.Bytes / 8);
 
     // A peer with a wrong key is logged once an interval, not once for each of its streams.
     private static readonly TimeSpan LogInterval = TimeSpan.FromSeconds(30);

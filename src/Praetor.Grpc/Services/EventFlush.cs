@@ -26,7 +26,7 @@ internal sealed class EventFlush(PipeWriter body, BudgetClaim claim)
     {
         if (!Pending.IsCompleted && !claim.TryResize(MemoryOf(kept)))
         {
-            throw new RpcException(ReplyWriter.NoRoom);
+            throw ReplyWriter.Reject(claim, MemoryOf(kept));
         }
 
         await Pending;

@@ -18,7 +18,7 @@ internal sealed class SubscriptionService(ISubscriptions source, RecentReads? re
 {
     // What an agent reads of one message. After this status it subscribes again, and a snapshot has a message for each instance.
     // Less at a small server, whose budget would refuse the message only after it is made.
-    private static readonly long BatchLengthMax = Math.Min(64 * 1024 * 1024, BudgetPool.MemoryBytes / 24);
+    private static readonly long BatchLengthMax = Math.Min(64 * 1024 * 1024, HeapLimit.Bytes / 24);
 
     private static readonly Status TooLong = new(StatusCode.ResourceExhausted, "the changes of one write are too long");
     private static readonly WriteOptions Buffered = new(WriteFlags.BufferHint);
@@ -40,11 +40,7 @@ internal sealed class SubscriptionService(ISubscriptions source, RecentReads? re
         var http = context.GetHttpContext();
         var wanted = request.ToRecord() with { Client = http.Connection.RemoteIpAddress };
         using var recorded = Record(wanted);
-        using var claim = new BudgetClaim(
-            http.Features.GetRequiredFeature<GrpcBudgets>().Replies,
-            wanted.Client,
-            ReplyWriter.SliceLength
-        );
+        using var claim = http.Features.GetRequiredFeature<QueueClient>().NewClaim(ReplyWriter.SliceLength);
         var flush = new EventFlush(http.Response.BodyWriter, claim);
         try
         {

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Net;
 using System.Runtime.ExceptionServices;
 using Google.Protobuf;
 using Grpc.AspNetCore.Server;
@@ -10,7 +9,7 @@ using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation;
 using Praetor.Foundation.Limits;
-using Praetor.Rpc.Port;
+using Praetor.Model.Rpc;
 
 namespace Praetor.Grpc.Serving;
 
@@ -20,8 +19,7 @@ namespace Praetor.Grpc.Serving;
 /// </summary>
 internal sealed partial class GrpcApplication(
     IReadOnlyDictionary<string, ServedMethod> methods,
-    GrpcBudgets budgets,
-    StreamShares shares,
+    FairQueue queue,
     GrpcMetrics metrics,
     TimeProvider time,
     ILogger<GrpcApplication> logger
@@ -30,7 +28,6 @@ internal sealed partial class GrpcApplication(
     // Of an unknown service or method in the status. A client can make a long name of one byte, by the compression of headers.
     private const int ShownNameLengthMax = 128;
 
-    private static readonly Status TooMany = new(StatusCode.Unavailable, "too many calls from this address");
     private static readonly Status Bug = new(StatusCode.Internal, "Internal error; see the server's log");
 
     public HttpContext CreateContext(IFeatureCollection contextFeatures) => new DefaultHttpContext(contextFeatures);
@@ -40,14 +37,8 @@ internal sealed partial class GrpcApplication(
     public async Task ProcessRequestAsync(HttpContext context)
     {
         metrics.Called();
-        var client = context.Connection.RemoteIpAddress ?? IPAddress.None;
         var path = context.Request.Path.Value ?? "";
         var calls = context.Features.GetRequiredFeature<ConnectionCalls>();
-        if (!calls.TryBegin())
-        {
-            End(context, TooMany);
-            return;
-        }
 
         try
         {
@@ -57,16 +48,35 @@ internal sealed partial class GrpcApplication(
                 return;
             }
 
-            await (
-                method.Limits.Type == MethodType.Unary
-                    ? AnswerAsync(context, method, client)
-                    : StreamAsync(context, method, client)
+            var client = ClientOf(context, method.Limits);
+            var kind = method.Limits.Type == MethodType.Unary ? RequestKind.Write : RequestKind.Read;
+            if (await client.AdmitAsync(kind) is { } reason)
+            {
+                End(context, new Status(StatusCode.ResourceExhausted, OverloadErrors.Of(reason).Text));
+                return;
+            }
+
+            await client.RunAsync(
+                kind,
+                context,
+                it => kind == RequestKind.Read ? StreamAsync(it, method, client) : AnswerAsync(it, method, client),
+                context.Abort
             );
         }
         finally
         {
             calls.End();
         }
+    }
+
+    /// <summary>Subscriptions and the streams of peers have their secret in the first message, so they count for their address.</summary>
+    private QueueClient ClientOf(HttpContext context, MethodLimits method)
+    {
+        var token = context.Request.Headers[TokenHeader.Name].ToString();
+        var address = context.Connection.RemoteIpAddress;
+        return token.Length == 0 && (method.Type == MethodType.ServerStreaming || method.OpensWithSecret)
+            ? queue.ClientOf(ClientId.OfAddress(address))
+            : queue.ClientOf(token, address);
     }
 
     /// <summary>In the words of Go's library, by which a client can find out whether a service exists.</summary>
@@ -87,15 +97,9 @@ internal sealed partial class GrpcApplication(
     }
 
     /// <summary>A stream of replies waits for changes, as a blocking query does.</summary>
-    private async Task StreamAsync(HttpContext context, ServedMethod method, IPAddress client)
+    private async ValueTask StreamAsync(HttpContext context, ServedMethod method, QueueClient client)
     {
-        if (!shares.TryBeginWait(client))
-        {
-            End(context, TooMany);
-            return;
-        }
-
-        context.Features.Set(budgets);
+        context.Features.Set(client);
         metrics.StreamOpened();
         try
         {
@@ -104,25 +108,18 @@ internal sealed partial class GrpcApplication(
         finally
         {
             metrics.StreamClosed();
-            shares.EndWait(client);
         }
     }
 
-    private async Task AnswerAsync(HttpContext context, ServedMethod method, IPAddress client)
+    private async ValueTask AnswerAsync(HttpContext context, ServedMethod method, QueueClient client)
     {
-        var requests = method.Limits.OpensWithSecret ? budgets.OpenedStreams : budgets.Requests;
-        using var request = new BudgetClaim(requests, client, GrpcMethods.SmallLengthMax);
-        using var reply = new BudgetClaim(budgets.Replies, client, bytesFree: 0);
+        using var request = client.NewClaim(GrpcMethods.SmallLengthMax);
+        using var reply = client.NewClaim(bytesFree: 0);
         var replies = new ReplyWriter(context.Features.GetRequiredFeature<IHttpResponseBodyFeature>(), reply, time);
         context.Features.Set<IHttpResponseBodyFeature>(replies);
         context.Features.Set<IRequestBodyPipeFeature>(
-            new RequestReader(context.Request.BodyReader, method.Limits, request, time) { Client = client }
+            new RequestReader(context.Request.BodyReader, method.Limits, request, time)
         );
-
-        if (method.Limits.Type == MethodType.DuplexStreaming)
-        {
-            context.Features.Set(new RequestClaim(request));
-        }
 
         // A caller cancels its call when its deadline has passed. The library's timer would end the response in the middle of a message.
         context.Request.Headers.GrpcTimeout = default;

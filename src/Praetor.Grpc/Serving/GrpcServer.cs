@@ -3,7 +3,7 @@ using System.Net;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Praetor.Rpc.Port;
+using Praetor.Foundation.Limits;
 
 namespace Praetor.Grpc.Serving;
 
@@ -12,20 +12,20 @@ namespace Praetor.Grpc.Serving;
 /// started for the first connection, since many servers never get one.
 /// </summary>
 /// <param name="services">What it serves. Enumerated for the first connection.</param>
-/// <param name="shares">Limits the calls, together with the streams of the server port.</param>
+/// <param name="queue">Divides the processors and the memory among the clients.</param>
 /// <param name="time">For the time that a request may take to arrive, and a reply to be taken.</param>
 /// <param name="loggers">Where it logs.</param>
 /// <param name="meters">Where measurements go; null if none are reported.</param>
 public sealed class GrpcServer(
     IEnumerable<IGrpcService> services,
-    StreamShares shares,
+    FairQueue queue,
     TimeProvider time,
     ILoggerFactory loggers,
     IMeterFactory? meters = null
 ) : IDisposable
 {
     private readonly GrpcMetrics _metrics = new("server", meters);
-    private readonly ServerPortListener _connections = new(shares);
+    private readonly ServerPortListener _connections = new(queue);
 
     // Guards the fields below.
     private readonly Lock _gate = new();
@@ -34,8 +34,6 @@ public sealed class GrpcServer(
 
     /// <summary>How long a connection without a call stays open; by default as long as Kestrel lets it.</summary>
     public TimeSpan? IdleTimeout { get; init; }
-
-    internal GrpcBudgets Budgets { get; init; } = new();
 
     /// <summary>Serves a connection; completes when it has ended.</summary>
     public async Task ServeAsync(Stream connection, IPAddress client, CancellationToken stopping)
@@ -68,8 +66,7 @@ public sealed class GrpcServer(
                 _started = _kestrel.StartAsync(
                     new GrpcApplication(
                         GrpcMethods.Bind(services),
-                        Budgets,
-                        shares,
+                        queue,
                         _metrics,
                         time,
                         loggers.CreateLogger<GrpcApplication>()

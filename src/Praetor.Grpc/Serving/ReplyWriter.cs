@@ -4,6 +4,7 @@ using Grpc.Core;
 using Microsoft.AspNetCore.Http.Features;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
+using Praetor.Model.Rpc;
 using Praetor.Rpc.Calls;
 
 namespace Praetor.Grpc.Serving;
@@ -26,8 +27,6 @@ internal sealed class ReplyWriter(IHttpResponseBodyFeature body, BudgetClaim cla
     // A slice of buffered messages and one more small message are outside of the budget.
     private const int FreeLength = 2 * SliceLength;
 
-    public static readonly Status NoRoom = new(StatusCode.ResourceExhausted, "too many bytes of replies at once");
-
     private static readonly PipeOptions Unbounded = new(pauseWriterThreshold: 0, resumeWriterThreshold: 0);
 
     // Gives its memory back after each flush: a subscription lasts for days, and must not keep that of its largest message.
@@ -40,6 +39,10 @@ internal sealed class ReplyWriter(IHttpResponseBodyFeature body, BudgetClaim cla
     Stream IHttpResponseBodyFeature.Stream => AsStream(leaveOpen: true);
 
     PipeWriter IHttpResponseBodyFeature.Writer => this;
+
+    /// <summary>Counts the rejection of a message that has found no memory, and returns the error for its call.</summary>
+    public static RpcException Reject(BudgetClaim claim, long bytes) =>
+        new(new Status(StatusCode.ResourceExhausted, OverloadErrors.Reject(claim, bytes).Text));
 
     public override Memory<byte> GetMemory(int sizeHint = 0) => _unsent.Writer.GetMemory(sizeHint);
 
@@ -54,7 +57,7 @@ internal sealed class ReplyWriter(IHttpResponseBodyFeature body, BudgetClaim cla
         // The service may hold the message beside its bytes.
         if (length > FreeLength && !claim.TryResize(2 * length))
         {
-            throw new RpcException(NoRoom);
+            throw Reject(claim, 2 * length);
         }
     }
 

@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.IO.Pipelines;
-using System.Net;
 using Grpc.Core;
 using Microsoft.AspNetCore.Http.Features;
 using Praetor.Foundation.Limits;
@@ -24,25 +23,15 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
     // A byte that says whether the message is compressed, and its length.
     private const int PrefixLength = 5;
 
-    // A value takes two bytes at least.
-    private const int DecodedPerByte = 16;
-
     private static readonly Status Late = new(StatusCode.DeadlineExceeded, "the request has not arrived in time");
-    private static readonly Status NoRoom = new(StatusCode.ResourceExhausted, "too many bytes of requests at once");
 
     private bool _isFirst = true;
-
-    public IPAddress? Client { get; init; }
 
     PipeReader IRequestBodyPipeFeature.Reader => this;
 
     /// <summary>Completes when a whole message is there, or the end of a stream.</summary>
     /// <exception cref="RpcException">The message is late, compressed, cut off or too long, or the budget has no room for it.</exception>
-    public override ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default) =>
-        // The wait for the turn is not cancelled: the library must advance what was read.
-        DecodeTurns.AfterAsync(ReadMessageAsync(cancellationToken), Client, CancellationToken.None);
-
-    private async ValueTask<(ReadResult Message, long Bytes)> ReadMessageAsync(CancellationToken cancellationToken)
+    public override async ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default)
     {
         claim.TryResize(0);
 
@@ -60,9 +49,18 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
             while (true)
             {
                 var result = await body.ReadAsync(late.Token);
-                if (IsReady(result, lengthMax))
+                var isReady = IsReady(result, lengthMax, out var length);
+
+                // The wait has its own deadline. A cancellation here would leave the read without its AdvanceTo.
+                if (!await claim.ResizeAsync(length, CancellationToken.None))
                 {
-                    return (result, DecodedPerByte * result.Buffer.Length);
+                    body.AdvanceTo(result.Buffer.End);
+                    throw ReplyWriter.Reject(claim, length);
+                }
+
+                if (isReady)
+                {
+                    return result;
                 }
 
                 body.AdvanceTo(result.Buffer.Start, result.Buffer.End);
@@ -96,8 +94,9 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
     public override void Complete(Exception? exception = null) => body.Complete(exception);
 
     /// <summary>A single request is ready when its end has arrived too: the library would wait for that with the decoded message in memory.</summary>
-    private bool IsReady(ReadResult result, int lengthMax)
+    private bool IsReady(ReadResult result, int lengthMax, out int length)
     {
+        length = 0;
         var isStream = method.Type == MethodType.DuplexStreaming;
         if (result.IsCanceled || (isStream && result.IsCompleted && result.Buffer.IsEmpty))
         {
@@ -105,7 +104,6 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
         }
 
         var prefix = new SequenceReader<byte>(result.Buffer);
-        var length = 0;
         var hasPrefix = prefix.TryRead(out var compressed) && prefix.TryReadBigEndian(out length);
         var isAccepted = !hasPrefix || (compressed == 0 && (uint)length <= lengthMax);
         var missing = PrefixLength + (long)length - result.Buffer.Length;
@@ -113,12 +111,6 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
         {
             body.AdvanceTo(result.Buffer.End);
             throw new RpcException(CallStatuses.Malformed);
-        }
-
-        if (!claim.TryResize(length))
-        {
-            body.AdvanceTo(result.Buffer.End);
-            throw new RpcException(NoRoom);
         }
 
         return missing <= 0 && (isStream || result.IsCompleted);

@@ -5,12 +5,12 @@ using System.Net;
 using System.Threading.Channels;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
-using Praetor.Rpc.Port;
+using Praetor.Foundation.Limits;
 
 namespace Praetor.Grpc.Serving;
 
 /// <summary>A listener for Kestrel without a socket: what it accepts are connections that the server port has accepted.</summary>
-internal sealed class ServerPortListener(StreamShares shares) : IConnectionListenerFactory, IConnectionListener
+internal sealed class ServerPortListener(FairQueue queue) : IConnectionListenerFactory, IConnectionListener
 {
     /// <summary>The address in Kestrel's options that selects this listener instead of a socket.</summary>
     public static readonly EndPoint ListenAddress = new HandedEndPoint();
@@ -26,8 +26,9 @@ internal sealed class ServerPortListener(StreamShares shares) : IConnectionListe
     {
         var id = Interlocked.Increment(ref _count).ToString(CultureInfo.InvariantCulture);
         await using var paced = new BackPressureStream(stream);
-        using var calls = new ConnectionCalls(shares, client);
+        using var calls = new ConnectionCalls(queue, client);
         var connection = new HandedConnection(id, paced, calls) { RemoteEndPoint = new IPEndPoint(client, 0) };
+        calls.CloseConnection = connection.Abort;
         await _handed.Writer.WriteAsync(connection, stopping);
         await using var stop = stopping.Register(connection.Abort);
         await connection.Ended;

@@ -83,12 +83,12 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent agent)
     {
         if (
             await AgentRequests.DecodeBodyAsync<CheckDefinition>(exchange, settings) is { } definition
-            && await _rights.RegistrantAsync(exchange, rights => rights.Register(definition)) is { } client
+            && await _rights.MayChangeAsync(exchange, rights => rights.Register(definition))
         )
         {
             await AgentRequests.AnswerAsync(
                 exchange,
-                await agent.Agent.Registrar.RegisterCheckAsync(definition, client, exchange.Aborted)
+                await agent.Agent.Registrar.RegisterCheckAsync(definition, exchange.PresentedToken, exchange.Aborted)
             );
         }
     }

@@ -85,7 +85,7 @@ internal static class AgentRequests
         IReadOnlyList<T> records
     )
     {
-        var matching = await filter.ApplyAsync(records, service: "", exchange.Aborted);
+        var matching = await filter.ApplyAsync(records);
         if (matching is null)
         {
             await exchange.AnswerTextAsync(StatusCodes.Status500InternalServerError, RecordFilter.TooMuchWork);

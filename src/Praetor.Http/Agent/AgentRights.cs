@@ -37,26 +37,20 @@ internal sealed class AgentRights(ApiAgent agent)
     public async ValueTask<bool> MayChangeAsync(
         ApiExchange exchange,
         Func<RegistrationRights, RegistrationFault?> faultOf
-    ) => await RegistrantAsync(exchange, faultOf) is not null;
-
-    /// <summary>The same for a change that counts in the client's quota; null if it may not.</summary>
-    public async ValueTask<Registrant?> RegistrantAsync(
-        ApiExchange exchange,
-        Func<RegistrationRights, RegistrationFault?> faultOf
     )
     {
         if (await ResolveAsync(exchange) is not { } authorizer)
         {
-            return null;
+            return false;
         }
 
         if (authorizer.AllowsEverything || faultOf(RegistrationsOf(authorizer)) is not { } fault)
         {
-            return Registrant.Of(exchange.PresentedToken, authorizer);
+            return true;
         }
 
         await AgentRequests.AnswerAsync(exchange, fault);
-        return null;
+        return false;
     }
 
     /// <summary>The same for the sidecar of a service, which has the rights of its own token if it has one.</summary>

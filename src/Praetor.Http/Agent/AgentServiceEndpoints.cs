@@ -113,12 +113,7 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
 
         var service = WithHash(stored);
         exchange.Headers["X-Consul-Contenthash"] = service.ContentHash;
-        await agent.Turns.RunAsync(
-            exchange,
-            nameof(AgentService),
-            service,
-            static (it, found) => it.AnswerJsonAsync(found)
-        );
+        await exchange.AnswerJsonAsync(service);
     }
 
     /// <summary>Waits until the service's hash differs from the client's, or for the client's time.</summary>
@@ -150,7 +145,7 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
     {
         if (
             await AgentRequests.DecodeBodyAsync<ServiceDefinition>(exchange, settings) is not { } definition
-            || await _rights.RegistrantAsync(exchange, rights => rights.Register(definition)) is not { } client
+            || !await _rights.MayChangeAsync(exchange, rights => rights.Register(definition))
             || !await _rights.MayRegisterSidecarAsync(exchange, definition)
         )
         {
@@ -160,7 +155,12 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
         var replace = exchange.Query.Has(ReplaceChecks) && exchange.Query.Get(ReplaceChecks) is "" or "true";
         await AgentRequests.AnswerAsync(
             exchange,
-            await agent.Agent.Registrar.RegisterServiceAsync(definition, client, replace, exchange.Aborted)
+            await agent.Agent.Registrar.RegisterServiceAsync(
+                definition,
+                exchange.PresentedToken,
+                replace,
+                exchange.Aborted
+            )
         );
     }
 
@@ -192,7 +192,7 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
             return;
         }
 
-        if (await _rights.RegistrantAsync(exchange, rights => rights.ChangeService(id)) is not { } client)
+        if (!await _rights.MayChangeAsync(exchange, rights => rights.ChangeService(id)))
         {
             return;
         }
@@ -203,7 +203,7 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
                 id,
                 isEnabled,
                 exchange.Query.Get("reason"),
-                client,
+                exchange.PresentedToken,
                 exchange.Aborted
             )
         );

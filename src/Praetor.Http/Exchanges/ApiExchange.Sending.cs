@@ -1,11 +1,8 @@
 using System.IO.Pipelines;
 using System.Text.Json;
 using Microsoft.AspNetCore.Connections;
-using Microsoft.AspNetCore.Http;
-using Praetor.Foundation.Limits;
 using Praetor.Http.Serving;
 using Praetor.Model.Json;
-using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Exchanges;
 
@@ -23,31 +20,11 @@ internal sealed partial class ApiExchange
     /// <summary>The connection's output copies what it is given: this is how much of a long answer it gets at a time. With the headers it fits 64 KiB.</summary>
     private const int SliceLength = 60 * 1024;
 
-    /// <summary>A buffer of this size is outside of <see cref="AnswerBudget"/>. Answers that are sent in parts need no more.</summary>
-    private const int AnswerFreeBytes = 4 * PartLength;
-
-    /// <summary>A larger buffer counts as this, so that the largest answer can still be sent.</summary>
-    private const int AnswerChargeMax = 128 * 1024 * 1024;
-
     /// <summary>How long a client may take for a slice.</summary>
     private static readonly TimeSpan StallMax = TimeSpan.FromSeconds(30);
 
-    /// <summary>Four such buffers fit the budget, and each leaves as much garbage while it grows: half of the memory.</summary>
-    private static readonly long MemoryPerAnswer = Math.Clamp(
-        BudgetPool.MemoryBytes / 16,
-        AnswerChargeMax,
-        4L * AnswerChargeMax
-    );
-
     private readonly AnswerBuffer _buffer;
     private GzipEncoder? _gzip;
-    private BudgetClaim? _heldAnswer;
-
-    /// <summary>What the buffers of all large answers may hold together; null for no limit.</summary>
-    public ByteBudget? AnswerBudget { get; init; }
-
-    /// <summary>An answer that needs a longer buffer is refused as too long.</summary>
-    public long AnswerBufferMax { get; init; } = MemoryPerAnswer;
 
     /// <summary>Begins a JSON answer that the caller writes itself, for answers whose single values are large.</summary>
     public Utf8JsonWriter BeginJson()
@@ -89,18 +66,6 @@ internal sealed partial class ApiExchange
         _response.StatusCode = status;
         _response.Headers.ContentType = contentType;
         return _body.Stream;
-    }
-
-    /// <summary>Counts a buffer of the answer for the budget, until the request ends; false if there is no room.</summary>
-    public bool TryHoldAnswer(int length)
-    {
-        if (length <= AnswerFreeBytes || AnswerBudget is null)
-        {
-            return true;
-        }
-
-        _heldAnswer ??= new BudgetClaim(AnswerBudget, ClientAddress, AnswerFreeBytes);
-        return length <= AnswerBufferMax && _heldAnswer.TryResize(Math.Min(length, AnswerChargeMax));
     }
 
     /// <summary>Answers with JSON that other clients get too.</summary>
@@ -221,14 +186,13 @@ internal sealed partial class ApiExchange
     private async ValueTask WaitForClientAsync(ValueTask<FlushResult> write)
     {
         var written = write.AsTask();
-        if (await MayKeepReplyAsync(written))
+        await ((Task)written)
+            .WaitAsync(StallMax)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        if (written.IsCompleted)
         {
-            await ((Task)written).WaitAsync(StallMax, Time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (written.IsCompleted)
-            {
-                await written;
-                return;
-            }
+            await written;
+            return;
         }
 
         Abort();
@@ -238,29 +202,9 @@ internal sealed partial class ApiExchange
         throw new ConnectionResetException("the client does not read its answer");
     }
 
-    private void HoldAnswer(int length)
-    {
-        if (!TryHoldAnswer(length))
-        {
-            _buffer.Restart();
-            var isTooLong = length > AnswerBufferMax || Math.Min(length, AnswerChargeMax) > _heldAnswer?.UsualMax;
-            throw RefusalOfAnswer(HttpMethods.IsGet(Method), isTooLong);
-        }
-    }
-
-    /// <summary>A write has been done, so its client must not be told to repeat it.</summary>
-    private static IOException RefusalOfAnswer(bool isRead, bool isTooLong)
-    {
-        var text = isTooLong ? WellKnownErrors.ReplyTooLong : "Too many large answers at once, try again later";
-        var status = isTooLong ? StatusCodes.Status500InternalServerError : StatusCodes.Status429TooManyRequests;
-        return isRead ? new BadHttpRequestException(text, status) : new ConnectionResetException(text);
-    }
-
     private void ReleaseAnswer()
     {
-        ReleaseReply();
-        _heldAnswer?.Dispose();
-        _heldAnswer = null;
+        ReleaseClaims();
         _buffer.Release();
         _gzip?.Dispose();
         _gzip = null;

@@ -25,9 +25,6 @@ internal sealed partial class ApiExchange : IDisposable
     public const string PlainText = "text/plain; charset=utf-8";
     private const string Json = "application/json";
 
-    // A request that is estimated to hold less is outside of the budget: a body of 64 KiB, or a target of 16 KiB.
-    private const int FreeBytes = 128 * 1024;
-
     // Only an indented answer has the line feed.
     private static readonly ReadOnlyMemory<byte> True = "true\n"u8.ToArray();
     private static readonly ReadOnlyMemory<byte> False = "false\n"u8.ToArray();
@@ -41,7 +38,6 @@ internal sealed partial class ApiExchange : IDisposable
     private IHttpRequestLifetimeFeature _lifetime = null!; // Set by Begin too.
     private IRequestBodyPipeFeature? _requestBody;
     private CancellationToken? _aborted;
-    private BudgetClaim? _held;
 
     public ApiExchange()
     {
@@ -107,20 +103,18 @@ internal sealed partial class ApiExchange : IDisposable
     /// <summary>Has the agent's default token.</summary>
     public AgentTokens? AgentTokens { get; init; }
 
-    /// <summary>What all large requests may hold together; null for no limit.</summary>
-    public ByteBudget? Budget { get; init; }
+    /// <summary>The client that the memory of the request counts for; null until the route is known.</summary>
+    public QueueClient? Client { get; set; }
+
+    /// <summary><see cref="Abort"/> as a delegate that all requests of the connection share.</summary>
+    public Action Close => field ??= Abort;
 
     /// <summary>The declared length of the body; null if it comes in parts and may have any length.</summary>
     public long? BodyLength =>
         _features.Get<IHttpRequestBodyDetectionFeature>() is { CanHaveBody: false } ? 0 : RequestHeaders.ContentLength;
 
     /// <summary>The client's address, one of IPv4 also at a listener for both families; null when it came through a unix socket.</summary>
-    public IPAddress? ClientAddress =>
-        _features.Get<IHttpConnectionFeature>()?.RemoteIpAddress switch
-        {
-            { IsIPv4MappedToIPv6: true } mapped => mapped.MapToIPv4(),
-            var address => address,
-        };
+    public IPAddress? ClientAddress { get; private set; }
 
     /// <summary>Begins the next request of the connection.</summary>
     public void Begin(IFeatureCollection features)
@@ -134,11 +128,14 @@ internal sealed partial class ApiExchange : IDisposable
             _body = features.GetRequiredFeature<IHttpResponseBodyFeature>();
             _lifetime = features.GetRequiredFeature<IHttpRequestLifetimeFeature>();
             _requestBody = features.Get<IRequestBodyPipeFeature>();
+            var address = features.Get<IHttpConnectionFeature>()?.RemoteIpAddress;
+            ClientAddress = address is { IsIPv4MappedToIPv6: true } ? address.MapToIPv4() : address;
         }
 
         _aborted = null;
         PathRest = default;
         Route = null;
+        Client = null;
         Denial = null;
         Audited = null;
     }
@@ -148,40 +145,7 @@ internal sealed partial class ApiExchange : IDisposable
     {
         AnswerText = null;
         AbortReason = null;
-        _held?.Dispose();
-        _held = null;
         ReleaseAnswer();
-    }
-
-    /// <summary>Counts the target and so much of the body for the budget, until the request ends.</summary>
-    /// <exception cref="BadHttpRequestException">The budget has no room; status 429.</exception>
-    public void Hold(long bodyLength, DecodedSize decoded = default)
-    {
-        // The target is kept as sent, decoded, and as the names and keys of a query that waits; the body as bytes and decoded.
-        var bytes = (8L * RawTarget.Length) + (2 * bodyLength) + decoded.Bytes;
-        var bytesFree = FreeBytes;
-        if (HttpProtocol.IsHttp2(_request.Protocol))
-        {
-            // The limit on connections bounds the headers of HTTP/1.1. Here each connection has 250 requests.
-            foreach (var (name, values) in RequestHeaders)
-            {
-                bytes += 2L * (name.Length + values.ToString().Length);
-            }
-
-            bytesFree /= 8;
-        }
-
-        if (
-            bytes > bytesFree
-            && Budget is not null
-            && !(_held ??= new BudgetClaim(Budget, ClientAddress, bytesFree)).TryResize(bytes)
-        )
-        {
-            throw new BadHttpRequestException(
-                "Too many large requests at once, try again later",
-                StatusCodes.Status429TooManyRequests
-            );
-        }
     }
 
     /// <summary>The token of a request whose body can have one too, which counts after the presented one and before the default.</summary>
@@ -193,24 +157,17 @@ internal sealed partial class ApiExchange : IDisposable
     /// <summary>The path behind the route, as text.</summary>
     public string PathRestText() => PathRest.ToString();
 
-    /// <summary>Reads a body of JSON whole, up to a limit. Completes in a turn for decoding it, with the memory for that.</summary>
+    /// <summary>Reads a body of JSON whole, up to a limit. Waits for the memory that decoding it will take.</summary>
     /// <exception cref="BadHttpRequestException">The budget has no room; status 429.</exception>
-    public ValueTask<RequestBody> ReadBodyAsync(long lengthMax)
+    public async ValueTask<RequestBody> ReadBodyAsync(long lengthMax)
     {
-        return DecodeTurns.AfterAsync(MeasureAsync(), ClientAddress, Aborted);
-
-        async ValueTask<(RequestBody, long)> MeasureAsync()
+        var body = await ReadOpaqueBodyAsync(lengthMax);
+        if (body.Bytes is { } json)
         {
-            var body = await ReadOpaqueBodyAsync(lengthMax);
-            if (body.Bytes is not { } json)
-            {
-                return (body, 0);
-            }
-
-            var decoded = DecodedSize.OfJson(json);
-            Hold(json.Length, decoded);
-            return (body, json.Length + decoded.Bytes);
+            await HoldBodyAsync(json.Length, DecodedSize.OfJson(json));
         }
+
+        return body;
     }
 
     /// <summary>Reads a body that is not decoded, such as the value of a key, whole and up to a limit.</summary>
@@ -256,6 +213,11 @@ internal sealed partial class ApiExchange : IDisposable
 
     public ValueTask AnswerTextAsync(int status, string text, string contentType = PlainText)
     {
+        if (status == StatusCodes.Status429TooManyRequests)
+        {
+            Headers.RetryAfter = "1";
+        }
+
         AnswerText = text;
         _buffer.Advance(Encoding.UTF8.GetBytes(text, _buffer.GetSpan(Encoding.UTF8.GetMaxByteCount(text.Length))));
         return SendBufferAsync(status, contentType);
@@ -317,7 +279,6 @@ internal sealed partial class ApiExchange : IDisposable
     {
         _compact.Dispose();
         _pretty?.Dispose();
-        _held?.Dispose();
         ReleaseAnswer();
     }
 

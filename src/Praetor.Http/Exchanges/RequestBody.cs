@@ -25,6 +25,8 @@ internal readonly record struct RequestBody(byte[]? Bytes, long? DeclaredLength)
             return new RequestBody(null, declaredLength);
         }
 
+        // All at once, so that a request which waits for memory holds none.
+        await exchange.HoldBodyAsync(declaredLength ?? 0);
         while (true)
         {
             var read = await reader.ReadAsync(cancellationToken);
@@ -37,7 +39,7 @@ internal readonly record struct RequestBody(byte[]? Bytes, long? DeclaredLength)
             var bytes = read.IsCompleted ? read.Buffer.ToArray() : null;
             var length = read.Buffer.Length;
             reader.AdvanceTo(bytes is null ? read.Buffer.Start : read.Buffer.End, read.Buffer.End);
-            exchange.Hold(length);
+            await exchange.HoldBodyAsync(declaredLength ?? length);
             if (bytes is not null)
             {
                 return new RequestBody(bytes, declaredLength);

@@ -81,19 +81,13 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
             var result = await ReadTopologyAsync(exchange, rights);
             await (
                 result.TryGet(out var topology, out var error)
-                    ? agent.Turns.RunAsync(
-                        exchange,
-                        nameof(MeshTopology),
-                        topology,
-                        static (it, compute) => it.AnswerJsonAsync(compute())
-                    )
+                    ? exchange.AnswerJsonAsync(topology)
                     : exchange.AnswerErrorAsync(error)
             );
         }
     }
 
-    /// <returns>Computes the topology from what was read.</returns>
-    private async ValueTask<RpcResult<Func<MeshTopology>>> ReadTopologyAsync(ApiExchange exchange, Authorizer rights)
+    private async ValueTask<RpcResult<MeshTopology>> ReadTopologyAsync(ApiExchange exchange, Authorizer rights)
     {
         var datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter);
         var list = new IntentionListRequest
@@ -126,7 +120,7 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
             datacenter == agent.Datacenter && agent.Agent.Pools.HasConsulServer
                 ? []
                 : await ReadTrafficAsync(exchange, datacenter);
-        return RpcResult.Of(() => GraphOf(intentions.Intentions ?? [], rights).Of(sidecars, datacenter, traffic));
+        return GraphOf(intentions.Intentions ?? [], rights).Of(sidecars, datacenter, traffic);
     }
 
     private CallGraph GraphOf(IReadOnlyList<Intention> intentions, Authorizer rights) =>

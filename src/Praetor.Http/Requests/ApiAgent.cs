@@ -39,8 +39,6 @@ public sealed record ApiAgent(LocalAgent Agent, ProcessControl Control, ProcessV
     /// <summary>Whether the agent is a server.</summary>
     public bool IsServer => Agent.Config.Node.Server;
 
-    internal AnswerTurns Turns { get; } = new(Agent.TokenResolver, Agent.Time);
-
     /// <summary>Whether the answer to a request has the <c>wan</c> addresses: it is about another datacenter.</summary>
     internal bool TranslatesFor(ApiExchange exchange) =>
         TranslatesFrom(ReadOptions.DatacenterOf(exchange.Query, Datacenter));

@@ -69,7 +69,7 @@ internal static class Reads
         }
 
         headers(exchange.Headers, reply);
-        await agent.Turns.RunAsync(exchange, method.Name, reply, answer);
+        await answer(exchange, reply);
     }
 
     /// <summary>Asks the agent's cache if the client allows it and the method has one, and a server otherwise.</summary>

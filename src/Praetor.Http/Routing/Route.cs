@@ -1,3 +1,4 @@
+using Praetor.Foundation.Limits;
 using Praetor.Http.Exchanges;
 
 namespace Praetor.Http.Routing;
@@ -31,6 +32,18 @@ internal sealed record Route(string Pattern, IReadOnlyList<string> Methods, ApiH
 
     /// <summary>Whether only a token in a header counts.</summary>
     public bool IgnoresTokenParameter { get; init; }
+
+    /// <summary>How the fair queue treats the requests of this route; null if that depends on their method.</summary>
+    public RequestKind? Kind { get; } =
+        Pattern switch
+        {
+            "/v1/session/renew/" or "/v1/agent/check/update/" => RequestKind.Exempt,
+            "/v1/agent/check/pass/" or "/v1/agent/check/warn/" or "/v1/agent/check/fail/" => RequestKind.Exempt,
+            "/v1/status/leader" or "/v1/status/peers" or "/v1/praetor/status" => RequestKind.Exempt,
+            "/v1/agent/metrics" or "/v1/agent/reload" or "/v1/snapshot" => RequestKind.Exempt,
+            "/v1/agent/service/register" or "/v1/agent/check/register" => RequestKind.LocalRegistration,
+            _ => null,
+        };
 
     public bool Takes(string method)
     {

@@ -8,7 +8,9 @@ using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Limits;
 using Praetor.Http.Exchanges;
+using Praetor.Http.Requests;
 using Praetor.Http.Routing;
+using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Serving;
 
@@ -26,13 +28,6 @@ internal sealed partial class ApiApplication(
     private const string UiDisabled =
         "Consul Agent: UI disabled. To enable, set ui_config.enabled=true in the agent configuration and restart.";
 
-    // What long targets and large bodies may hold together. A client gets half: its 200 connections with the largest values.
-    private const long HeldBytesMax = 512 * 1024 * 1024;
-
-    // What large answers may hold until they are sent, apart from the requests so that clients which do not read leave room for writes.
-    // A client gets half: its 200 connections with a record of a megabyte each.
-    private const long AnswerBytesMax = 512 * 1024 * 1024;
-
     private static readonly string SlowBody = string.Create(
         CultureInfo.InvariantCulture,
         $"Request body arrived too slowly: after {HttpServer.BodyRateMin.GracePeriod.TotalSeconds} seconds "
@@ -40,13 +35,6 @@ internal sealed partial class ApiApplication(
     );
 
     private readonly RequestLog _requests = new(TimeProvider.System, logger);
-    private readonly ByteBudget _answers = new(AnswerBytesMax);
-    private readonly ByteBudget _budget = new(
-        Math.Max(HeldBytesMax, 8 * Math.Min(int.MaxValue, Math.Max(settings.KvValueSizeMax, settings.TxnBodySizeMax)))
-    );
-
-    // Only the pool limits it.
-    private readonly SlowReplies _replies = new(new ByteBudget(long.MaxValue));
 
     public ApiExchange CreateContext(IFeatureCollection contextFeatures)
     {
@@ -115,14 +103,7 @@ internal sealed partial class ApiApplication(
     public void DisposeContext(ApiExchange context, Exception? exception) => context.End();
 
     private ApiExchange NewExchange() =>
-        new()
-        {
-            IndentAlways = settings.IndentJson,
-            AgentTokens = settings.AgentTokens,
-            Budget = _budget,
-            AnswerBudget = _answers,
-            Replies = _replies,
-        };
+        new() { IndentAlways = settings.IndentJson, AgentTokens = settings.AgentTokens };
 
     private static ValueTask RefuseAsync(ApiExchange exchange, int status, string text)
     {
@@ -138,7 +119,6 @@ internal sealed partial class ApiApplication(
 
     private ValueTask DispatchAsync(ApiExchange exchange)
     {
-        exchange.Hold(bodyLength: 0);
         if (!RequestTarget.TryParse(exchange.RawTarget, out var target))
         {
             return exchange.AnswerTextAsync(StatusCodes.Status400BadRequest, "400 Bad Request");
@@ -227,7 +207,33 @@ internal sealed partial class ApiApplication(
         }
 
         exchange.PathRest = exchange.Target.Path.Slice(Math.Min(route.Pattern.Length, exchange.Target.Path.Length));
-        return route.Handler(exchange);
+        return RunInQueueAsync(exchange, route);
+    }
+
+    private async ValueTask RunInQueueAsync(ApiExchange exchange, Route route)
+    {
+        var client = settings.Queue.ClientOf(
+            settings.Queue.Identify is null ? "" : exchange.Token,
+            exchange.ClientAddress
+        );
+        var kind = route.Kind ?? (HttpMethods.IsGet(exchange.Method) ? RequestKind.Read : RequestKind.Write);
+        exchange.Client = client;
+        exchange.HoldHead();
+        if (await client.AdmitAsync(kind) is { } reason)
+        {
+            await exchange.AnswerErrorAsync(OverloadErrors.Of(reason));
+            return;
+        }
+
+        // Closing a small write would free little, and would leave its client in doubt about the outcome.
+        var isSmallWrite =
+            kind != RequestKind.Read && !client.IsAnonymous && exchange.BodyLength <= LargeBodies.SmallMax;
+        await client.RunAsync(
+            kind,
+            (route, exchange),
+            static it => it.route.Handler(it.exchange),
+            isSmallWrite ? null : exchange.Close
+        );
     }
 
     /// <summary>Answers for a path that is not one of the API.</summary>

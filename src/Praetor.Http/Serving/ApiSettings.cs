@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using System.Net;
 using Praetor.Acl.Tokens;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Network;
 using Praetor.Http.Consoles;
 
@@ -9,6 +10,9 @@ namespace Praetor.Http.Serving;
 /// <summary>How the HTTP API behaves, from the agent's configuration.</summary>
 public sealed record ApiSettings
 {
+    /// <summary>Divides the processors and the memory among the clients.</summary>
+    public FairQueue Queue { get; init; } = FairQueue.OfProcess(isServer: false, TimeProvider.System);
+
     /// <summary>Whether JSON is always indented: in -dev mode.</summary>
     public bool IndentJson { get; init; }
 

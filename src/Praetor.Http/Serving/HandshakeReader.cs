@@ -4,19 +4,19 @@ using Praetor.Foundation.Network;
 
 namespace Praetor.Http.Serving;
 
-/// <summary>The input of a connection, whose reads obey <see cref="HandshakeTurns"/> until its TLS handshake has ended.</summary>
-internal sealed class HandshakeReader(PipeReader input, HandshakeTurns turns) : PipeReader
+/// <summary>The input of a connection, whose reads obey <see cref="HandshakeLimit"/> until its TLS handshake has ended.</summary>
+internal sealed class HandshakeReader(PipeReader input, HandshakeLimit limit) : PipeReader
 {
     // What the last read of the handshake has given.
     private ReadOnlySequence<byte> _given;
 
     public override ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default) =>
-        turns.IsOver ? input.ReadAsync(cancellationToken) : ReadInTurnAsync(cancellationToken);
+        limit.IsOver ? input.ReadAsync(cancellationToken) : ReadInSeatAsync(cancellationToken);
 
     public override bool TryRead(out ReadResult result)
     {
         result = default;
-        return turns.IsOver && input.TryRead(out result);
+        return limit.IsOver && input.TryRead(out result);
     }
 
     public override void AdvanceTo(SequencePosition consumed) => AdvanceTo(consumed, consumed);
@@ -25,7 +25,7 @@ internal sealed class HandshakeReader(PipeReader input, HandshakeTurns turns) : 
     {
         if (!_given.IsEmpty)
         {
-            turns.Count((int)_given.Slice(0, consumed).Length);
+            limit.Count((int)_given.Slice(0, consumed).Length);
             _given = default;
         }
 
@@ -36,12 +36,12 @@ internal sealed class HandshakeReader(PipeReader input, HandshakeTurns turns) : 
 
     public override void Complete(Exception? exception = null) => input.Complete(exception);
 
-    private async ValueTask<ReadResult> ReadInTurnAsync(CancellationToken cancellationToken)
+    private async ValueTask<ReadResult> ReadInSeatAsync(CancellationToken cancellationToken)
     {
-        var bytesMax = turns.Pause();
+        var bytesMax = limit.Pause();
         var read = await input.ReadAsync(cancellationToken);
         _given = read.Buffer.Slice(0, Math.Min(read.Buffer.Length, bytesMax));
-        await turns.ResumeAsync((int)_given.Length, cancellationToken);
+        await limit.ResumeAsync(cancellationToken);
         return new ReadResult(_given, read.IsCanceled, read.IsCompleted && _given.Length == read.Buffer.Length);
     }
 }

@@ -96,7 +96,7 @@ public static class HttpApi
             .. MeshRoutes(settings, agent),
             readers.Routes,
         ];
-        return groups.SelectMany(static group => group).Select(readers.Recording).Select(agent.Turns.InTurns);
+        return groups.SelectMany(static group => group).Select(readers.Recording);
     }
 
     private static IEnumerable<IEnumerable<Route>> AclRoutes(ApiSettings settings, ApiAgent agent) =>

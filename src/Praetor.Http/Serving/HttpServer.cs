@@ -6,6 +6,7 @@ using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Limits;
 using Praetor.Http.Routing;
 
 namespace Praetor.Http.Serving;
@@ -22,6 +23,7 @@ public sealed class HttpServer : IAsyncDisposable
     /// <summary>A request whose body arrives more slowly is refused with status 408.</summary>
     internal static readonly MinDataRate BodyRateMin = new(bytesPerSecond: 240, gracePeriod: TimeSpan.FromSeconds(10));
 
+    private readonly FairQueue _queue;
     private readonly IReadOnlyList<EndPoint> _addresses;
     private readonly IServer _kestrel;
     private readonly ApiApplication _application;
@@ -36,6 +38,7 @@ public sealed class HttpServer : IAsyncDisposable
         ILoggerFactory loggers
     )
     {
+        _queue = settings.Queue;
         _addresses = [.. addresses, .. settings.Https?.Addresses ?? []];
         _limit = new ConnectionLimit(
             settings.ConnectionsPerClientMax,
@@ -140,7 +143,7 @@ public sealed class HttpServer : IAsyncDisposable
         }
         else
         {
-            HttpsHandshake.AddTo(listen, https);
+            HttpsHandshake.AddTo(listen, https, _queue);
         }
 
         listen.Use(FirstRequestReader.Wrap);

@@ -6,6 +6,7 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Network;
 
 namespace Praetor.Http.Serving;
@@ -14,7 +15,7 @@ namespace Praetor.Http.Serving;
 /// Surrounds Kestrel's handshake of one connection, so that the client and the operator learn why it fails: Kestrel only closes the
 /// connection. It is the connection's output, because the first write is the only sign that the client's first message has been read.
 /// </summary>
-internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, HandshakeTurns turns) : PipeWriter
+internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, HandshakeLimit limit) : PipeWriter
 {
     // Go's answer.
     private static readonly byte[] PlainRefusal =
@@ -27,9 +28,9 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, Ha
     private string? _fault;
 
     /// <summary>Makes a listener speak TLS.</summary>
-    public static void AddTo(ListenOptions listen, HttpsListeners https)
+    public static void AddTo(ListenOptions listen, HttpsListeners https, FairQueue queue)
     {
-        listen.Use(serve => connection => ServeAsync(connection, serve, https));
+        listen.Use(serve => connection => ServeAsync(connection, serve, https, queue));
         listen.UseHttps(
             new TlsHandshakeCallbackOptions
             {
@@ -76,7 +77,12 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, Ha
     private static HttpsHandshake Of(ConnectionContext connection) =>
         connection.Features.GetRequiredFeature<HttpsHandshake>();
 
-    private static async Task ServeAsync(ConnectionContext connection, ConnectionDelegate serve, HttpsListeners https)
+    private static async Task ServeAsync(
+        ConnectionContext connection,
+        ConnectionDelegate serve,
+        HttpsListeners https,
+        FairQueue queue
+    )
     {
         var transport = connection.Transport;
         if (await FirstByteAsync(transport.Input, https.HandshakeTimeout) is not { } first)
@@ -92,10 +98,10 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, Ha
             return;
         }
 
-        using var turns = new HandshakeTurns((connection.RemoteEndPoint as IPEndPoint)?.Address);
-        var handshake = new HttpsHandshake(transport.Output, https, turns);
+        using var limit = new HandshakeLimit(queue, (connection.RemoteEndPoint as IPEndPoint)?.Address);
+        var handshake = new HttpsHandshake(transport.Output, https, limit);
         connection.Features.Set(handshake);
-        connection.Transport = new DuplexPipe(new HandshakeReader(transport.Input, turns), handshake);
+        connection.Transport = new DuplexPipe(new HandshakeReader(transport.Input, limit), handshake);
         await serve(connection);
         if (handshake._fault is { } fault)
         {
@@ -133,7 +139,7 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, Ha
         else
         {
             // Without the client's certificates a handshake is cheap.
-            turns.Dispose();
+            limit.Dispose();
         }
 
         return options;
@@ -142,9 +148,6 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, Ha
     private void End()
     {
         _fault = null;
-        if (!turns.IsOver)
-        {
-            turns.Succeed();
-        }
+        limit.Dispose();
     }
 }

@@ -42,6 +42,9 @@ internal static class KestrelServices
             // buffers before the first is sent. Requests still run on the thread pool, and never on the thread that polls the sockets.
             sockets.UnsafePreferInlineScheduling = true;
             sockets.MaxWriteBufferSize = 16 * 1024;
+
+            // A request that waits in the fair queue leaves the rest of its body in the kernel.
+            sockets.MaxReadBufferSize = 32 * 1024;
             sockets.CreateBoundListenSocket = ListeningSocket.Bind;
         });
         services.Configure(configure);

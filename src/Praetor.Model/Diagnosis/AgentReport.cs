@@ -60,6 +60,9 @@ public sealed partial record AgentReport
 
     /// <summary>The quota of the state, in bytes; 0 if the quota is switched off. The leader's quota is in effect.</summary>
     public long StateQuotaBytes { get; init; }
+
+    /// <summary>Null unless the agent is under memory pressure or has recently rejected requests.</summary>
+    public OverloadReport? Overload { get; init; }
 }
 
 /// <summary>When a certificate expires, judged by the clock of the agent that uses it.</summary>

@@ -46,6 +46,7 @@ public sealed record RpcError(RpcErrorKind Kind, string Text)
             WellKnownErrors.QueryNotFound => RpcErrorKind.NotFound,
             WellKnownErrors.RateLimited or WellKnownErrors.LeaderRateLimited or WellKnownErrors.SigningRateLimited =>
                 RpcErrorKind.RateLimited,
+            _ when OverloadErrors.IsRetryable(text) => RpcErrorKind.RateLimited,
             _ when text.StartsWith(WellKnownErrors.PermissionDenied, StringComparison.Ordinal) =>
                 RpcErrorKind.PermissionDenied,
             _ when text.Contains(WellKnownErrors.AclNotFound, StringComparison.Ordinal) =>

@@ -89,7 +89,7 @@ public static class WellKnownErrors
 
     /// <summary>Praetor's own: unlike after a rate limit, asking again does not help.</summary>
     public const string ReplyTooLong =
-        "The answer is too long for the memory of a server or agent: ask for less with a filter or a longer prefix, remove records, or add memory";
+        "The request or its response is too large for the memory of an agent. Request less, for example with a filter or a longer prefix, or raise the container's memory limit or DOTNET_GCHeapHardLimit";
 
     /// <summary>This agent sends more requests to servers than it may.</summary>
     public const string CallsRateLimited = "RPC rate limit exceeded";

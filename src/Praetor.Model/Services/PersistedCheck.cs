@@ -17,11 +17,4 @@ public sealed partial record PersistedCheck
 
     /// <summary><c>remote</c> for one that a client registered, <c>local</c> for one from a file.</summary>
     public string Source { get; init; } = "";
-
-    /// <summary>The accessor of the limited token in whose quota it counts. Consul does not have this field and the next.</summary>
-    [JsonField(OmitEmpty = true)]
-    public string QuotaAccount { get; init; } = "";
-
-    [JsonField(OmitEmpty = true)]
-    public long QuotaBytes { get; init; }
 }

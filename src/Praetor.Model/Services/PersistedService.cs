@@ -18,11 +18,4 @@ public sealed partial record PersistedService
     /// <summary>Whether it came along with the service it stands beside.</summary>
     [JsonField(OmitEmpty = true)]
     public bool LocallyRegisteredAsSidecar { get; init; }
-
-    /// <summary>The accessor of the limited token in whose quota it counts. Consul does not have this field and the next.</summary>
-    [JsonField(OmitEmpty = true)]
-    public string QuotaAccount { get; init; } = "";
-
-    [JsonField(OmitEmpty = true)]
-    public long QuotaBytes { get; init; }
 }

@@ -12,7 +12,7 @@ public static class PoolWatchdog
     // The added threads stay for so many intervals after the last stall.
     private const int KeptIntervals = 100;
 
-    // For each processor. Calls of a busy method take turns, so only the first few of each method hold a thread.
+    // For each processor. The fair queue limits how many threads one client holds.
     private const int ThreadsAdded = 2;
     private const int ThreadsMax = 16;
 

@@ -8,99 +8,66 @@ namespace Praetor.Rpc.Calls;
 
 /// <summary>Why a token may not send a large request; null if it may.</summary>
 /// <param name="token">The request's token.</param>
-/// <param name="bytesWritten">The length of a write; 0 for a read.</param>
 /// <param name="cancellationToken">Ends the resolution of the token.</param>
-public delegate ValueTask<RpcError?> LargeRequestCheck(
-    string token,
-    int bytesWritten,
-    CancellationToken cancellationToken
-);
+public delegate ValueTask<RpcError?> LargeRequestCheck(string token, CancellationToken cancellationToken);
 
-/// <summary>Decides whether the server port takes the requests of one client, before they are decoded. From any thread.</summary>
-/// <param name="Budgets">Shared by all clients.</param>
-/// <param name="Client">The client's address.</param>
+/// <summary>Decides whether the server port accepts the requests from one address, before they are decoded. Thread-safe.</summary>
+/// <param name="Address">The client's address.</param>
 /// <param name="DenialOfLarge">Null if every token may send large requests.</param>
 /// <param name="Time">For the deadline of a request's arrival.</param>
 internal sealed record CallAdmission(
-    CallBudgets Budgets,
-    IPAddress Client,
+    FairQueue Queue,
+    IPAddress Address,
     LargeRequestCheck? DenialOfLarge,
     TimeProvider Time
 )
 {
-    // The texts of a read are kept while it waits: as UTF-16, in lower case, and in the keys that it watches.
-    private const int CopiesOfRead = 5;
+    // A request is kept as it arrived, and decoded with its texts as UTF-16. A write is also encoded for the log and decoded
+    // again to be applied. A read also keeps the keys that it watches.
+    private const int Copies = 5;
 
-    // A write is kept as it arrived, decoded with its texts as UTF-16, encoded for the leader or the log, and decoded again to be applied.
-    private const int CopiesOfWrite = 5;
+    /// <summary>The client that a stream and its buffers count for, because a token is known only when a request has arrived.</summary>
+    public QueueClient ClientOfAddress => Queue.ClientOf(ClientId.OfAddress(Address));
 
-    public static readonly RpcError Busy = new(RpcErrorKind.RateLimited, WellKnownErrors.RateLimited);
+    public BudgetClaim NewClaim() => ClientOfAddress.NewClaim(CallLimits.FreeBytes);
 
-    public static readonly RpcError TooLong = RpcError.Invalid(WellKnownErrors.ReplyTooLong);
+    public QueueClient ClientOf(ReadOnlySpan<byte> request) =>
+        Queue.Identify is null ? ClientOfAddress : Queue.ClientOf(TokenOf(request), Address);
 
-    /// <summary>Resizes the claim of a reply. Null if there is room; otherwise an error that says whether to ask again.</summary>
-    public static RpcError? ClaimReply(BudgetClaim claim, long bytes) =>
-        claim.TryResize(bytes) ? null
-        : bytes > claim.UsualMax ? TooLong
-        : Busy;
+    /// <summary>Sessions, autopilot, consistent reads and <c>praetor status</c> must keep working under overload.</summary>
+    public static RequestKind KindOf(RpcMethod method, int length)
+    {
+        var isVital =
+            method.Name is "Session.Renew" or "Praetor.ReadIndex" or "Praetor.AgentReport"
+            || method.Name.StartsWith("Status.", StringComparison.Ordinal);
+        if (isVital && length <= CallLimits.FreeBytes)
+        {
+            return RequestKind.Exempt;
+        }
 
-    public BudgetClaim NewClaim() => new(Budgets.Requests, Client, CallLimits.FreeBytes);
+        return method.IsRead ? RequestKind.Read : RequestKind.Write;
+    }
 
-    public BudgetClaim NewReadClaim() => new(Budgets.Reads, Client, CallLimits.FreeBytes);
-
-    public BudgetClaim NewReplyClaim() => new(Budgets.Replies, Client, CallLimits.FreeBytes);
-
-    /// <summary>Without a share for each client: one reply may take all of it.</summary>
-    public BudgetClaim NewLongReplyClaim() => new(Budgets.LongReplies, client: null, bytesFree: 0);
-
-    /// <summary>Why a request that has arrived is refused; null if the claim now holds what it will take.</summary>
-    public ValueTask<RpcError?> AdmitAsync(
-        RpcMethod method,
-        ReadOnlyMemory<byte> request,
-        DecodedSize decoded,
-        BudgetClaim claim,
-        CancellationToken cancellationToken
-    ) =>
-        DecodeTurns.AfterAsync(
-            ClaimAsync(method, request, decoded, claim, cancellationToken),
-            Client,
-            cancellationToken
-        );
-
-    private async ValueTask<(RpcError? Refusal, long Bytes)> ClaimAsync(
-        RpcMethod method,
+    /// <summary>Resizes the claim to the memory that a request will take when it is decoded, and waits for room.</summary>
+    /// <returns>Why the request is rejected; null if it may be decoded.</returns>
+    public async ValueTask<RpcError?> ClaimAsync(
         ReadOnlyMemory<byte> request,
         DecodedSize decoded,
         BudgetClaim claim,
         CancellationToken cancellationToken
     )
     {
-        decoded = SizeOfWrapped(request.Span) ?? decoded;
-        var bytes = ((long)request.Length * (method.IsRead ? CopiesOfRead : 1)) + decoded.Bytes;
+        var bytes = ((long)request.Length * Copies) + (SizeOfWrapped(request.Span) ?? decoded).Bytes;
         if (
             bytes > CallLimits.WithoutRightsBytesMax
             && DenialOfLarge is not null
-            && await DenialOfLarge(TokenOf(request.Span), method.IsRead ? 0 : request.Length, cancellationToken)
-                is { } denial
+            && await DenialOfLarge(TokenOf(request.Span), cancellationToken) is { } denial
         )
         {
-            return (denial, 0);
+            return denial;
         }
 
-        if (!method.IsRead && bytes > claim.BytesFree)
-        {
-            // The copies count only up to a part of the client's share: an operator's longest write must still fit beside its buffer.
-            var withCopies = ((long)request.Length * CopiesOfWrite) + decoded.Bytes;
-            bytes = Math.Max(bytes, Math.Min(withCopies, claim.UsualMax / 2));
-        }
-
-        if (!claim.TryResize(bytes))
-        {
-            return (Busy, 0);
-        }
-
-        // A long string, such as the value of a key, is only copied.
-        return (null, decoded.Bytes);
+        return await claim.ResizeAsync(bytes, cancellationToken) ? null : OverloadErrors.Reject(claim, bytes);
     }
 
     /// <summary>The change of a configuration entry is one string, each byte of which may be a value. Null for any other request.</summary>

@@ -8,16 +8,12 @@ namespace Praetor.Rpc.Calls;
 
 /// <summary>Calls methods over a stream, one call at a time, as Go's net/rpc with msgpack does.</summary>
 /// <param name="stream">The stream; the caller owns it.</param>
-/// <param name="claim">Holds a reply while it arrives and is decoded, and nothing between calls; null for no limit.</param>
-internal sealed class CallClient(Stream stream, BudgetClaim? claim = null)
+internal sealed class CallClient(Stream stream)
 {
-    private readonly MessageReader _messages = new(stream, claim);
+    private readonly MessageReader _messages = new(stream);
     private ulong _sequence;
 
-    /// <summary>Whether the rest of a refused reply is still in the stream, which can then not be used any more.</summary>
-    public bool HasRefused => _messages.Refusal is not null;
-
-    /// <summary>Calls a method. After any exception the stream can not be used any more.</summary>
+    /// <summary>Calls a method. After an exception or one of the <see cref="OverloadErrors"/>, the stream can not be used any more.</summary>
     /// <exception cref="IOException">The connection broke. The call may have been answered nevertheless.</exception>
     /// <exception cref="WireFormatException">The server does not speak the protocol.</exception>
     public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
@@ -33,6 +29,9 @@ internal sealed class CallClient(Stream stream, BudgetClaim? claim = null)
         await stream.WriteAsync(message.WrittenMemory, cancellationToken);
         await stream.FlushAsync(cancellationToken);
 
+        // A reply that is fetched for a client's request counts for that client.
+        using var claim = QueueClient.Current?.NewClaim(CallLimits.ReceivedFreeBytes);
+        _messages.Claim = claim;
         try
         {
             var error = ErrorOf(await _messages.ReadAsync(CallLimits.HeaderBytesMax, cancellationToken));
@@ -40,16 +39,12 @@ internal sealed class CallClient(Stream stream, BudgetClaim? claim = null)
             // An error is followed by an empty body.
             var body = await _messages.ReadAsync(CallLimits.ReplyBytesMax, cancellationToken);
             _messages.Trim();
-            return error.Length > 0 ? RpcError.Of(error) : Decode(method, body.Span);
+            return error.Length > 0 ? RpcError.Of(error) : await DecodeAsync(method, body, cancellationToken);
         }
         // A write has been done, so its caller must not be told to repeat it.
         catch (IOException) when (_messages.Refusal is { } refusal && method.IsRead)
         {
             return refusal;
-        }
-        finally
-        {
-            claim?.TryResize(0);
         }
     }
 
@@ -66,21 +61,26 @@ internal sealed class CallClient(Stream stream, BudgetClaim? claim = null)
             : throw new WireFormatException(0, $"an answer to call {sequence} instead of {_sequence}");
     }
 
-    private RpcResult<TReply> Decode<TRequest, TReply>(RpcMethod<TRequest, TReply> method, ReadOnlySpan<byte> body)
+    private async ValueTask<RpcResult<TReply>> DecodeAsync<TRequest, TReply>(
+        RpcMethod<TRequest, TReply> method,
+        ReadOnlyMemory<byte> body,
+        CancellationToken cancellationToken
+    )
     {
         var estimate = _messages.Decoded.OfReply(body.Length);
-        if (claim is null || estimate <= claim.BytesFree)
+        if (_messages.Claim is not { } claim || estimate <= claim.BytesFree)
         {
-            return method.DecodeReply(body);
+            return method.DecodeReply(body.Span);
         }
 
-        if (CallAdmission.ClaimReply(claim, estimate) is { } refusal)
+        if (!await claim.ResizeAsync(estimate, cancellationToken))
         {
-            return method.IsRead ? refusal : throw new IOException("too many bytes of replies at once");
+            var refusal = OverloadErrors.Reject(claim, estimate);
+            return method.IsRead ? refusal : throw new IOException(refusal.Text);
         }
 
         var before = GC.GetAllocatedBytesForCurrentThread();
-        var reply = method.DecodeReply(body);
+        var reply = method.DecodeReply(body.Span);
         ReplyCopies.Add(reply!, GC.GetAllocatedBytesForCurrentThread() - before); // A null is not so long.
         return reply;
     }

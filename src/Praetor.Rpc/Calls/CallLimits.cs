@@ -21,16 +21,13 @@ public static class CallLimits
     /// <summary>A request of an unknown method, which is read only so that the client receives the error.</summary>
     public const int SkippedRequestBytesMax = 1024 * 1024;
 
-    /// <summary>A larger reply counts as this for <see cref="CallBudgets.Replies"/>, so that the largest list can still be sent; the rest counts for <see cref="CallBudgets.LongReplies"/>.</summary>
-    public const int ReplyChargeMax = 128 * 1024 * 1024;
-
     // A link of half a megabit.
     private const int ReplyBytesPerSecondMin = 64 * 1024;
 
     /// <summary>A longer text of an error is cut. Some repeat what the caller has sent.</summary>
     public const int ErrorLengthMax = 4 * 1024;
 
-    /// <summary>A buffer, request or reply of this size is outside of <see cref="CallBudgets"/>. Nearly all are smaller.</summary>
+    /// <summary>A buffer, request or reply of this size claims no memory from the fair queue. Nearly all are smaller.</summary>
     public const int FreeBytes = 16 * 1024;
 
     /// <summary>The same for a reply that is received. Few such streams are idle, so each may keep a larger buffer.</summary>
@@ -44,15 +41,6 @@ public static class CallLimits
 
     /// <summary>A list of all keys with their values.</summary>
     public const int ReplyBytesMax = 1024 * 1024 * 1024;
-
-    /// <summary>The longest write of a token with limited rights. Every server copies it several times, followers outside of any budget.</summary>
-    /// <param name="memoryBytes">The memory of this server.</param>
-    /// <param name="configuredBytes">The longest value or transaction that the operator allows. It fits, with a MiB for the other fields.</param>
-    public static long LimitedWriteBytesMax(long memoryBytes, ulong configuredBytes) =>
-        Math.Max(
-            Math.Max(WithoutRightsBytesMax, memoryBytes / 256),
-            (long)Math.Min(configuredBytes, RequestBytesMax) + (1024 * 1024)
-        );
 
     /// <summary>How long a caller may take to read a reply of so many bytes.</summary>
     public static TimeSpan TakingTimeMax(int length) =>

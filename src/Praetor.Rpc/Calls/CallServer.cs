@@ -33,58 +33,60 @@ internal sealed class CallServer(
     /// <exception cref="WireFormatException">The peer does not speak the protocol.</exception>
     public async Task ServeAsync(Stream stream, CancellationToken stopping)
     {
-        using var buffered = admission.NewClaim();
-        using var ofWrite = admission.NewClaim();
-        using var ofRead = admission.NewReadClaim();
-        using var ofReply = admission.NewReplyClaim();
-        using var ofLongReply = admission.NewLongReplyClaim();
-        using var late = new ResettableTimeout(Timeout.InfiniteTimeSpan, admission.Time, stopping);
-        var messages = new MessageReader(stream, buffered);
-        var reply = new ReplyBuffer(ofReply, ofLongReply);
-        while (await messages.BeginsAsync(late.Token))
+        using var served = new ServedStream(stream, admission, stopping);
+        while (await served.Messages.BeginsAsync(served.Late.Token) && await ServeCallAsync(stream, served))
         {
-            var header = CallHeader.Read((await ReadAsync(messages, Limited(CallLimits.HeaderBytesMax), late)).Span);
-            var method = ServerMethods.Find(header.Method) is { } known && isOffered(known) ? known : null;
-            var request = await ReadAsync(
-                messages,
-                Limited(method is null ? CallLimits.SkippedRequestBytesMax : CallLimits.RequestBytesMax),
-                late
-            );
-            FirstCallArrived?.Invoke();
-            var decoded = method is { IsRead: true } ? ofRead : ofWrite;
-            string error;
-            try
-            {
-                error = method is null
-                    ? UnknownText(header.Method)
-                    : (
-                        await admission.AdmitAsync(method, request, messages.Decoded, decoded, stopping)
-                        ?? await (
-                            header.TraceParent is { } parent
-                                ? TraceAsync(parent, method, request, messages, reply, late)
-                                : AnswerAsync(method, request, messages, reply, late)
-                        )
-                    )?.Text
-                        ?? "";
-                reply.Complete();
-            }
-            // A write has been done, so its caller must not be told to repeat it: its stream fails.
-            catch (IOException) when (reply.Refusal is { } refusal && method is { IsRead: true })
-            {
-                error = refusal.Text;
-                reply.Clear();
-            }
+            served.Messages.Release();
+            served.Reply.Clear();
+        }
+    }
 
-            answered?.Invoke(error.Length > 0);
-            error = Cut(error);
-            await SendAsync(stream, new ReplyHeader(error, header.Sequence, header.Method), reply, late);
-            decoded.TryResize(0);
-            reply.Clear();
-            if (method is null || FirstCallArrived is not null)
-            {
-                // After an unknown method, Go's server closes the stream too.
-                return;
-            }
+    /// <returns>Whether the stream may carry another call.</returns>
+    private async ValueTask<bool> ServeCallAsync(Stream stream, ServedStream served)
+    {
+        var header = CallHeader.Read(
+            (await ReadAsync(served.Messages, Limited(CallLimits.HeaderBytesMax), served.Late)).Span
+        );
+        var method = ServerMethods.Find(header.Method) is { } known && isOffered(known) ? known : null;
+        ReadOnlyMemory<byte> request;
+        try
+        {
+            var bytesMax = Limited(method is null ? CallLimits.SkippedRequestBytesMax : CallLimits.RequestBytesMax);
+            request = await ReadAsync(served.Messages, bytesMax, served.Late);
+        }
+        catch (IOException) when (served.Messages.Refusal is { } refusal)
+        {
+            await RespondAsync(refusal.Text);
+            served.Late.Restart(CallLimits.ArrivalTimeMax);
+            await served.Messages.DiscardAsync(served.Late.Token);
+            return false;
+        }
+
+        FirstCallArrived?.Invoke();
+        if (method is null)
+        {
+            // After an unknown method, Go's server closes the stream too.
+            await RespondAsync(UnknownText(header.Method));
+            return false;
+        }
+
+        var error = await (
+            header.TraceParent is { } parent
+                ? TraceAsync(parent, method, request, served)
+                : AnswerAsync(method, request, served)
+        );
+        await RespondAsync(error?.Text ?? "");
+        return FirstCallArrived is null;
+
+        ValueTask RespondAsync(string errorText)
+        {
+            answered?.Invoke(errorText.Length > 0);
+            return SendAsync(
+                stream,
+                new ReplyHeader(Cut(errorText), header.Sequence, header.Method),
+                served.Reply,
+                served.Late
+            );
         }
     }
 
@@ -123,13 +125,11 @@ internal sealed class CallServer(
         string parent,
         RpcMethod method,
         ReadOnlyMemory<byte> request,
-        MessageReader messages,
-        ReplyBuffer reply,
-        ResettableTimeout late
+        ServedStream served
     )
     {
         using var span = Spans.Receive(method.Name, parent);
-        var error = await AnswerAsync(method, request, messages, reply, late);
+        var error = await AnswerAsync(method, request, served);
         if (error is not null)
         {
             span?.SetStatus(ActivityStatusCode.Error, Cut(error.Text));
@@ -138,33 +138,72 @@ internal sealed class CallServer(
         return error;
     }
 
-    private async ValueTask<RpcError?> AnswerAsync(
-        RpcMethod method,
-        ReadOnlyMemory<byte> request,
-        MessageReader messages,
-        ReplyBuffer reply,
-        ResettableTimeout late
-    )
+    private async ValueTask<RpcError?> AnswerAsync(RpcMethod method, ReadOnlyMemory<byte> request, ServedStream served)
     {
-        using var gone = CancellationTokenSource.CreateLinkedTokenSource(late.Token);
-        var answer = method.Accept(new EncodedCall(link, request, reply, gone.Token));
-        if (answer.IsCompleted)
+        var client = admission.ClientOf(request.Span);
+        var kind = CallAdmission.KindOf(method, request.Length);
+
+        // A read can wait for minutes, so that of an anonymous client must not stay in the memory of normal clients.
+        using var anonymous = client.IsAnonymous ? client.NewClaim(CallLimits.FreeBytes) : null;
+        if (
+            await admission.ClaimAsync(
+                request,
+                served.Messages.Decoded,
+                anonymous ?? served.Claim,
+                served.Late.Token
+            ) is
+            { } refusal
+        )
         {
-            return await answer;
+            return refusal;
         }
 
-        // The call waits, perhaps for minutes: see meanwhile whether its caller is still there.
-        var answering = answer.AsTask();
+        if (anonymous is not null)
+        {
+            served.Messages.Release();
+        }
+
+        using var gone = CancellationTokenSource.CreateLinkedTokenSource(served.Late.Token);
+        var call = new IncomingCall(link, request, served.Reply, gone.Token);
+        served.Reply.Client = client;
+        if (await client.AdmitAsync(kind) is { } reason)
+        {
+            return OverloadErrors.Of(reason);
+        }
+
+        var running = client.RunAsync(kind, (method, call), static it => it.method.Accept(it.call), close: null);
+        if (running.IsCompleted)
+        {
+            await running;
+            return call.Error;
+        }
+
+        served.CountFor(client);
+        await WatchClientAsync(running.AsTask(), served.Messages, served.Late, gone);
+        served.CountForAddress();
+        return call.Error;
+    }
+
+    /// <summary>Waits for a call, perhaps for minutes, and cancels it if its client disconnects.</summary>
+    private static async ValueTask WatchClientAsync(
+        Task answering,
+        MessageReader messages,
+        ResettableTimeout late,
+        CancellationTokenSource gone
+    )
+    {
         var more = messages.HasUnread ? Task.FromResult(true) : messages.MoreAsync(late.Token);
         if (await Task.WhenAny(answering, more) != more)
         {
-            return await answering;
+            await answering;
+            return;
         }
 
         if (!(more.IsCompletedSuccessfully && await more))
         {
             gone.Cancel();
-            return await answering;
+            await answering;
+            return;
         }
 
         // No client sends before it has its reply. Such bytes count for the budget of requests, and hide the end of the stream behind them.
@@ -172,9 +211,8 @@ internal sealed class CallServer(
         late.Restart(CallLimits.ArrivalTimeMax);
         try
         {
-            var error = await answering;
+            await answering;
             late.Restart(Timeout.InfiniteTimeSpan);
-            return error;
         }
         catch (OperationCanceledException) when (late.IsOver)
         {

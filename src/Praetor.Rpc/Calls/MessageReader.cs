@@ -5,19 +5,18 @@ using Praetor.Model.Rpc;
 namespace Praetor.Rpc.Calls;
 
 /// <summary>Reads msgpack values one after another from a stream that has no frames. One caller at a time.</summary>
-/// <param name="stream">The stream.</param>
-/// <param name="claim">Holds the size of the buffer; null for no limit.</param>
-internal sealed class MessageReader(Stream stream, BudgetClaim? claim = null)
+/// <param name="lengthKept">A longer buffer is not kept for the messages that follow.</param>
+internal sealed class MessageReader(Stream stream, int lengthKept = CallLimits.ReceivedFreeBytes)
 {
     private const int LengthFirst = 4096;
-
-    // What one long message took is not kept for those that follow.
-    private readonly int _lengthKept = (int)(claim?.BytesFree ?? CallLimits.ReceivedFreeBytes);
 
     private byte[] _buffer = new byte[LengthFirst];
     private int _start;
     private int _end;
     private Task<bool>? _more;
+
+    /// <summary>Grows with the buffer. The owner releases the claim when it is done with the message. Null for no limit.</summary>
+    public BudgetClaim? Claim { get; set; }
 
     /// <summary>What the last message will take when it is decoded.</summary>
     public DecodedSize Decoded { get; private set; }
@@ -65,7 +64,7 @@ internal sealed class MessageReader(Stream stream, BudgetClaim? claim = null)
                 Decoded = extent.Decoded;
 
                 // A small request may wait for minutes. It must not keep a large buffer, which the claim stops counting when it is replaced.
-                return claim is not null && _buffer.Length > _lengthKept && length < _buffer.Length / 4
+                return Claim is not null && _buffer.Length > lengthKept && length < _buffer.Length / 4
                     ? value.ToArray()
                     : value;
             }
@@ -88,15 +87,30 @@ internal sealed class MessageReader(Stream stream, BudgetClaim? claim = null)
     /// </summary>
     public Task<bool> MoreAsync(CancellationToken cancellationToken) => _more ??= FillAsync(cancellationToken);
 
+    /// <summary>Discards the message that found no memory, and all that follows it, until the stream ends.</summary>
+    public async Task DiscardAsync(CancellationToken cancellationToken)
+    {
+        _start = _end;
+        Trim();
+        Release();
+        while (await stream.ReadAsync(_buffer, cancellationToken) > 0)
+        {
+            // The peer reads its error only when it has sent the whole request.
+        }
+    }
+
+    /// <summary>Releases the claim. A buffer that has unread bytes stays claimed.</summary>
+    public void Release() => Claim?.TryResize(HasUnread ? _buffer.Length : 0);
+
     /// <summary>Gives up a long buffer if all of it is read. Not while <see cref="MoreAsync"/> waits.</summary>
     public void Trim()
     {
         if (_start == _end)
         {
             (_start, _end) = (0, 0);
-            if (_buffer.Length > _lengthKept)
+            if (_buffer.Length > lengthKept)
             {
-                _buffer = NewBuffer(LengthFirst);
+                _buffer = new byte[LengthFirst];
             }
         }
     }
@@ -107,7 +121,8 @@ internal sealed class MessageReader(Stream stream, BudgetClaim? claim = null)
         if (_end == _buffer.Length)
         {
             // Doubled only when it is full of one message, so a peer must send what it makes us hold.
-            var larger = _start > _buffer.Length / 2 ? _buffer : NewBuffer(_buffer.Length * 2);
+            var larger =
+                _start > _buffer.Length / 2 ? _buffer : await NewBufferAsync(_buffer.Length * 2, cancellationToken);
             _buffer.AsSpan(_start, _end - _start).CopyTo(larger);
             (_buffer, _start, _end) = (larger, 0, _end - _start);
         }
@@ -117,8 +132,14 @@ internal sealed class MessageReader(Stream stream, BudgetClaim? claim = null)
         return read > 0;
     }
 
-    private byte[] NewBuffer(int length) =>
-        claim is null || (Refusal = CallAdmission.ClaimReply(claim, length)) is null
-            ? new byte[length]
-            : throw new IOException("too many bytes of requests at once");
+    private async ValueTask<byte[]> NewBufferAsync(int length, CancellationToken cancellationToken)
+    {
+        if (Claim is null || await Claim.ResizeAsync(length, cancellationToken))
+        {
+            return new byte[length];
+        }
+
+        Refusal = OverloadErrors.Reject(Claim, length);
+        throw new IOException(Refusal.Text);
+    }
 }

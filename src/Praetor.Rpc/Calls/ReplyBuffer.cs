@@ -4,13 +4,8 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Rpc.Calls;
 
-/// <summary>
-/// The encoded replies of one stream, one at a time. A reply counts for the budgets while it grows, so that one without room is not encoded
-/// to its end. Not thread-safe.
-/// </summary>
-/// <param name="claim">For the bytes up to <see cref="CallLimits.ReplyChargeMax"/>.</param>
-/// <param name="beyond">For all further bytes.</param>
-internal sealed class ReplyBuffer(BudgetClaim claim, BudgetClaim beyond) : IBufferWriter<byte>
+/// <summary>The encoded replies of one stream, one at a time. A large reply claims its memory while it grows. Not thread-safe.</summary>
+internal sealed class ReplyBuffer : IBufferWriter<byte>, IDisposable
 {
     // What one large reply took is not kept for those that follow.
     private const int KeptMax = 64 * 1024;
@@ -21,6 +16,16 @@ internal sealed class ReplyBuffer(BudgetClaim claim, BudgetClaim beyond) : IBuff
     private readonly List<ReadOnlyMemory<byte>> _full = [];
     private ArrayBufferWriter<byte> _last = new();
     private int _fullLength;
+    private BudgetClaim? _claim;
+
+    // Whether the claim covers the whole reply already.
+    private bool _isClaimed;
+
+    // Set when the memory has run out. The encoding then goes on only to find the length, and its bytes are dropped.
+    private long? _dropped;
+
+    /// <summary>The client that the next reply counts for.</summary>
+    public required QueueClient Client { get; set; }
 
     public int Length => _fullLength + _last.WrittenCount;
 
@@ -30,27 +35,56 @@ internal sealed class ReplyBuffer(BudgetClaim claim, BudgetClaim beyond) : IBuff
     /// <summary>All bytes of a reply that has one part.</summary>
     public ReadOnlyMemory<byte> LastPart => _last.WrittenMemory;
 
-    /// <summary>Set if a budget had no room for this reply.</summary>
-    public RpcError? Refusal { get; private set; }
-
     public void Advance(int count) => _last.Advance(count);
 
-    /// <exception cref="IOException">A budget has no room.</exception>
     public Memory<byte> GetMemory(int sizeHint = 0) => WithRoom(sizeHint).GetMemory(sizeHint);
 
-    /// <exception cref="IOException">A budget has no room.</exception>
     public Span<byte> GetSpan(int sizeHint = 0) => WithRoom(sizeHint).GetSpan(sizeHint);
 
-    /// <summary>Claims the final length, until <see cref="Clear"/>.</summary>
-    /// <exception cref="IOException">A budget has no room.</exception>
-    public void Complete() => Claim(Length);
+    /// <summary>Encodes a reply. If there is no memory for it, waits for the memory and encodes the reply again.</summary>
+    /// <returns>Null if the buffer has the reply.</returns>
+    public async ValueTask<RpcError?> EncodeAsync<TRequest, TReply>(
+        RpcMethod<TRequest, TReply> method,
+        TReply reply,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            method.EncodeReply(this, reply);
+        }
+        catch (InternalBufferOverflowException)
+        {
+            return OverloadErrors.Reject(Claim, long.MaxValue);
+        }
 
-    /// <summary>Forgets the reply, and gives its bytes back to the budgets.</summary>
+        if (_dropped is null)
+        {
+            return null;
+        }
+
+        // A reply that another server has sent is a copy, which stays in memory during the wait.
+        var length = _dropped.Value + Length;
+        Clear();
+        if (!Claim.TryResize(ReplyCopies.BytesOf(reply)) || !await Claim.ResizeAsync(length, cancellationToken))
+        {
+            return OverloadErrors.Reject(Claim, length);
+        }
+
+        _isClaimed = true;
+        method.EncodeReply(this, reply);
+        return null;
+    }
+
+    public void Dispose() => Clear();
+
+    /// <summary>Forgets the reply, and releases its memory.</summary>
     public void Clear()
     {
-        Refusal = null;
-        claim.TryResize(0);
-        beyond.TryResize(0);
+        _claim?.Dispose();
+        _claim = null;
+        _isClaimed = false;
+        _dropped = null;
         _full.Clear();
         _fullLength = 0;
         _last.ResetWrittenCount();
@@ -60,32 +94,38 @@ internal sealed class ReplyBuffer(BudgetClaim claim, BudgetClaim beyond) : IBuff
         }
     }
 
+    private BudgetClaim Claim => _claim ??= Client.NewClaim(CallLimits.FreeBytes);
+
+    /// <exception cref="InternalBufferOverflowException">The reply is too large even for an idle server.</exception>
     private ArrayBufferWriter<byte> WithRoom(int sizeHint)
     {
-        if (_last.FreeCapacity < Math.Max(sizeHint, 1))
+        if (_last.FreeCapacity >= Math.Max(sizeHint, 1))
         {
-            Claim((long)Length + sizeHint);
-            if (_last.WrittenCount >= PartLength / 2 && _last.Capacity >= PartLength)
-            {
-                _full.Add(_last.WrittenMemory);
-                _fullLength += _last.WrittenCount;
-                _last = new ArrayBufferWriter<byte>(Math.Max(PartLength, sizeHint));
-            }
+            return _last;
+        }
+
+        var length = (_dropped ?? 0) + Length + sizeHint;
+        if (length > Math.Min(Claim.BytesMax, CallLimits.ReplyBytesMax) && !_isClaimed)
+        {
+            throw new InternalBufferOverflowException();
+        }
+
+        // The last part doubles, or a new part begins.
+        var capacity = length + Math.Min(Length, PartLength);
+        if (_dropped is not null || !(_isClaimed || Claim.TryResize(capacity)))
+        {
+            _dropped = length - sizeHint;
+            _full.Clear();
+            _fullLength = 0;
+            _last.ResetWrittenCount();
+        }
+        else if (_last.WrittenCount >= PartLength / 2 && _last.Capacity >= PartLength)
+        {
+            _full.Add(_last.WrittenMemory);
+            _fullLength += _last.WrittenCount;
+            _last = new ArrayBufferWriter<byte>(Math.Max(PartLength, sizeHint));
         }
 
         return _last;
-    }
-
-    private void Claim(long length)
-    {
-        var charged = Math.Min(length, CallLimits.ReplyChargeMax);
-        Refusal =
-            length > CallLimits.ReplyBytesMax
-                ? CallAdmission.TooLong
-                : CallAdmission.ClaimReply(claim, charged) ?? CallAdmission.ClaimReply(beyond, length - charged);
-        if (Refusal is not null)
-        {
-            throw new IOException("too many bytes of replies at once");
-        }
     }
 }

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Diagnostics;
-using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Links;
@@ -46,9 +45,6 @@ public sealed partial class ServerConnections(
 
     /// <summary>How long an answer may take, beside the time that a blocking query waits. May change at any time.</summary>
     public TimeSpan CallTimeout { get; set; } = callTimeout;
-
-    /// <summary>For replies while they arrive and are decoded; null for no limit.</summary>
-    public ByteBudget? Replies { get; init; }
 
     /// <summary>Half of the streams of a connection: that of a finished call counts until both ends have closed it.</summary>
     internal int CallsPerConnectionMax { get; init; } = 4096;
@@ -247,9 +243,10 @@ public sealed partial class ServerConnections(
     // Not with a caller's token: others wait for the same connection.
     private async Task<ServerSession> ConnectAsync(ServerAddress server)
     {
-        await Task.Yield();
+        // The connection is shared, so its loops must not queue for the seats of the request that happens to open it.
+        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         var connection = await dialer.DialAsync(server, ConnectionKind.MultiplexedCalls, CancellationToken.None);
-        return new ServerSession(connection, time, Replies);
+        return new ServerSession(connection, time);
     }
 
     private List<Entry> TakeIdle()

@@ -1,5 +1,4 @@
 using System.Net.Security;
-using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Rpc;
 using Praetor.Rpc.Calls;
@@ -14,7 +13,6 @@ internal sealed class ServerSession : IAsyncDisposable
     private const int IdleStreamsMax = 32;
 
     private readonly Stream _connection;
-    private readonly ByteBudget? _replies;
     private readonly YamuxSession _session;
     private readonly CancellationTokenSource _stopping = new();
     private readonly Task<string> _running;
@@ -25,10 +23,8 @@ internal sealed class ServerSession : IAsyncDisposable
 
     /// <param name="connection">The connection; the session owns it.</param>
     /// <param name="time">For timeouts.</param>
-    /// <param name="replies">For replies while they arrive and are decoded; null for no limit.</param>
-    public ServerSession(Stream connection, TimeProvider time, ByteBudget? replies)
+    public ServerSession(Stream connection, TimeProvider time)
     {
-        _replies = replies;
         _connection = connection;
         _session = new YamuxSession(connection, isClient: true, time);
         _running = _session.RunAsync(_stopping.Token);
@@ -72,8 +68,15 @@ internal sealed class ServerSession : IAsyncDisposable
         try
         {
             var result = await client.CallAsync(method, request, cancellationToken);
-            // After such an error the server closes the stream.
-            isReusable = !client.HasRefused && result.Error?.Text.StartsWith("rpc: ", StringComparison.Ordinal) != true;
+            // After these errors the server may read no further request from the stream.
+            var isLast =
+                result.Error is { } error
+                && (
+                    error.Text.StartsWith("rpc: ", StringComparison.Ordinal)
+                    || error.IsReplyTooLong
+                    || OverloadErrors.IsRetryable(error.Text)
+                );
+            isReusable = !isLast;
             return result;
         }
         finally
@@ -101,8 +104,7 @@ internal sealed class ServerSession : IAsyncDisposable
         }
 
         var stream = await _session.OpenAsync(cancellationToken);
-        var claim = _replies is null ? null : new BudgetClaim(_replies, client: null, CallLimits.ReceivedFreeBytes);
-        return (stream, new CallClient(stream, claim));
+        return (stream, new CallClient(stream));
     }
 
     private void Return(YamuxStream stream, CallClient client, bool isReusable)

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Wire;
@@ -21,13 +22,15 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     // Each other voter opens up to three connections, and one for a snapshot. Further ones are served on the pool: refused, they could lock the leader out.
     private const int RaftThreadsMax = 24;
 
+    // What the connection of a client without a certificate holds at most: TLS, its buffer, and the decoded request.
+    private const int FirstCallBytes = 6 * CallLimits.FirstCallBytesMax;
+
     private readonly PortListener _listener = new([options.Address], "RPC", options.Descriptors, time, logger)
     {
         ConnectionsPerClientMax = options.ConnectionsPerClientMax,
     };
 
     private readonly PortMetrics _metrics = new(options.Meters);
-    private readonly CallBudgets _budgets = new();
     private int _raftConnections;
 
     /// <summary>How many connections a client address may have at once; 0 is no limit. May change at any time.</summary>
@@ -87,7 +90,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         CancellationToken stopping
     )
     {
-        await using var secured = await AcceptAsync(accept, isVerified: true, socket, client, stopping);
+        await using var secured = await AcceptAsync(accept, socket, client, stopping);
         var named = ApplicationProtocols.KindOf(secured.NegotiatedApplicationProtocol);
         if (named is ConnectionKind.GossipPackets or ConnectionKind.GossipStream)
         {
@@ -121,15 +124,19 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         CancellationToken stopping
     )
     {
-        if (!_budgets.FirstCalls.TryTake(CallBudgets.FirstCallBytes, client))
+        using var claim = options
+            .Queue.ClientOf(ClientId.OfAddress(client, ClientLevel.Anonymous))
+            .NewClaim(bytesFree: 0);
+        if (!await claim.ResizeAsync(FirstCallBytes, stopping))
         {
+            Rejections.Count(RejectionReason.RequestMemory);
             throw new IOException("too many connections of agents without a certificate at once");
         }
 
         var overdue = "its TLS handshake did not finish within limits.rpc_handshake_timeout";
         try
         {
-            await using var secured = await AcceptAsync(accept, isVerified: false, socket, client, stopping);
+            await using var secured = await AcceptAsync(accept, socket, client, stopping);
             overdue = "its request did not arrive within limits.rpc_handshake_timeout";
             using var deadline = HandshakeDeadline(stopping);
             var calls = new CallServer(
@@ -151,10 +158,6 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         {
             // The client only sees a closed connection, so the reason must be in this server's log.
             throw new IOException($"closed the connection of an agent without a certificate: {overdue}");
-        }
-        finally
-        {
-            _budgets.FirstCalls.Give(CallBudgets.FirstCallBytes, client);
         }
     }
 
@@ -179,7 +182,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
 
     private Task ServeCallsAsync(Stream stream, IPAddress client, CancellationToken stopping) =>
         new CallServer(
-            new WaitAdmission(new JoinSourceLink(options.LinkFor(client), client), options.Shares, client),
+            new JoinSourceLink(options.LinkFor(client), client),
             static _ => true,
             AdmissionOf(client),
             _metrics.Answered
@@ -240,12 +243,6 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     {
         await using (stream)
         {
-            if (!options.Shares.TryOpen(client))
-            {
-                stream.Reset();
-                return;
-            }
-
             try
             {
                 await ServeCallsAsync(stream, client, stopping);
@@ -264,10 +261,6 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
             {
                 // The boundary of a request: the caller gets no answer, and others are served.
                 LogStreamFaulted(logger, fault);
-            }
-            finally
-            {
-                options.Shares.Close(client);
             }
         }
     }
@@ -298,26 +291,19 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
 
     private async ValueTask<SslStream> AcceptAsync(
         Func<Stream, CancellationToken, ValueTask<SslStream>> accept,
-        bool isVerified,
         Socket socket,
         IPAddress client,
         CancellationToken stopping
     )
     {
-        using var turns = new HandshakeTurns(client);
-        var secured = await WithinAsync(token => accept(new HandshakeStream(socket, turns), token), stopping);
-        if (isVerified)
-        {
-            turns.Succeed();
-        }
-
-        return secured;
+        using var limit = new HandshakeLimit(options.Queue, client);
+        return await WithinAsync(token => accept(new HandshakeStream(socket, limit), token), stopping);
     }
 
     private ResettableTimeout HandshakeDeadline(CancellationToken stopping) =>
         new(options.HandshakeTimeout, time, stopping);
 
-    private CallAdmission AdmissionOf(IPAddress client) => new(_budgets, client, options.DenialOfLarge, time);
+    private CallAdmission AdmissionOf(IPAddress client) => new(options.Queue, client, options.DenialOfLarge, time);
 
     [LoggerMessage(
         EventId = 13005,

@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using System.Net;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Links;
@@ -33,8 +34,8 @@ public sealed record ServerPortOptions
     /// <summary>Takes a connection that is one stream of the WAN pool; null refuses them.</summary>
     public Func<Stream, IPAddress, CancellationToken, Task>? GossipStream { get; init; }
 
-    /// <summary>Limits the open streams and the waiting calls. The server of gRPC must have the same.</summary>
-    public required StreamShares Shares { get; init; }
+    /// <summary>Divides the processors and the memory among the clients.</summary>
+    public required FairQueue Queue { get; init; }
 
     /// <summary>Asked before a large request is decoded; null if every token may send one.</summary>
     public LargeRequestCheck? DenialOfLarge { get; init; }

@@ -127,6 +127,7 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
 
         if (!hasRoom)
         {
+            Rejections.Count(RejectionReason.RequestMemory);
             Reset();
             return;
         }

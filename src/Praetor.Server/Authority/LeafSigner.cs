@@ -56,16 +56,11 @@ internal sealed class LeafSigner(
 
     /// <summary>The leaf, followed by the intermediates of the active root.</summary>
     /// <param name="request">From <see cref="RequestOf"/>.</param>
-    /// <param name="accessor">Names the caller, for its share of the limits.</param>
     /// <param name="cancellationToken">Ends the waits.</param>
-    public async ValueTask<IssuedCert> SignAsync(
-        LeafRequest request,
-        string accessor,
-        CancellationToken cancellationToken
-    )
+    public async ValueTask<IssuedCert> SignAsync(LeafRequest request, CancellationToken cancellationToken)
     {
         var first = await ReadyAsync(cancellationToken);
-        var result = await CatchAsync(() => SignAsync(first, request, accessor, cancellationToken));
+        var result = await CatchAsync(() => SignAsync(first, request, cancellationToken));
         if (result.Error is null or { Kind: RpcErrorKind.RateLimited } || first.Provider.Name != ProviderSettings.Vault)
         {
             return ValueOf(result);
@@ -76,7 +71,7 @@ internal sealed class LeafSigner(
         var next = await ReadyAsync(cancellationToken);
         return next.Root.SigningKeyID == first.Root.SigningKeyID
             ? ValueOf(result)
-            : await SignAsync(next, request, accessor, cancellationToken);
+            : await SignAsync(next, request, cancellationToken);
     }
 
     private static IssuedCert WithIdentity(IssuedCert leaf, SpiffeId id, string uri) =>
@@ -91,14 +86,12 @@ internal sealed class LeafSigner(
     private async ValueTask<IssuedCert> SignAsync(
         ReadyAuthority authority,
         LeafRequest request,
-        string accessor,
         CancellationToken cancellationToken
     )
     {
         var rules = new LeafRules(authority.TrustDomain, settings.Datacenter, settings.Domain);
         var names = ValueOf(rules.NamesOf(request.Id, request.Asked.Names));
         var leaf = await _limits.RunAsync(
-            (accessor, names.Uris[0]),
             authority.Settings,
             () => authority.Provider.SignLeafAsync(new(request.Pem, request.Asked.Key, names), cancellationToken),
             cancellationToken

@@ -28,7 +28,7 @@ internal sealed class SigningHandlers(LeafSigner signer, ServerSettings settings
         var asked = signer.RequestOf(request.CSR);
         return DenialOf(asked.Id, caller.Rights) is { } denial
             ? throw new AuthorityException(denial)
-            : signer.SignAsync(asked, caller.Rights.AccessorId, cancellationToken);
+            : signer.SignAsync(asked, cancellationToken);
     }
 
     private static RpcError? DenialOf(SpiffeId id, Authorizer rights) =>

@@ -1,4 +1,5 @@
 using Praetor.Foundation.Limits;
+using Praetor.Foundation.Loops;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 
@@ -6,7 +7,7 @@ namespace Praetor.Server.Authority;
 
 /// <summary>
 /// Keeps the signing of leaves from using up the leader after a rotation: by <c>CSRMaxPerSecond</c>, or else by <c>CSRMaxConcurrent</c>.
-/// What they allow is shared by <see cref="FairPlaces"/>. From any thread.
+/// From any thread.
 /// </summary>
 internal sealed class SigningLimits(TimeProvider time)
 {
@@ -19,50 +20,49 @@ internal sealed class SigningLimits(TimeProvider time)
     private Limits? _limits;
 
     /// <summary>Runs the signing when the limits allow it.</summary>
-    /// <param name="owners">The accessor of the caller's token, and the SPIFFE ID that it asks for.</param>
     /// <param name="settings">The limits.</param>
     /// <param name="sign">Called at most once.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
     /// <exception cref="AuthorityException">They do not within half a second.</exception>
     public async ValueTask<T> RunAsync<T>(
-        (string Token, string Identity) owners,
         CAProviderConfig settings,
         Func<ValueTask<T>> sign,
         CancellationToken cancellationToken
     )
     {
-        if (LimitsOf(settings) is not { Places: { } places, Rate: var rate })
+        var limits = LimitsOf(settings);
+        if (limits.Rate is { } rate)
         {
-            return await sign();
-        }
-
-        using var deadline = new CancellationTokenSource(WaitMax, time);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        if (!await places.TryAcquireAsync(owners.Token, owners.Identity, ended.Token))
-        {
-            throw new AuthorityException(Refusal);
-        }
-
-        try
-        {
-            if (rate is null)
-            {
-                return await sign();
-            }
-
-            // Only the holder of the one place waits for the rate, so that the order of the others is still open.
             await Task.Delay(
                 rate.TryReserve(WaitMax) ?? throw new AuthorityException(Refusal),
                 time,
                 cancellationToken
             );
         }
-        finally
+
+        if (limits.Slots is not { } slots)
         {
-            places.Release();
+            return await sign();
         }
 
-        return await sign();
+        using var deadline = new ResettableTimeout(WaitMax, time, cancellationToken);
+        try
+        {
+            await slots.AcquireAsync(deadline.Token);
+        }
+        catch (OperationCanceledException) when (deadline.IsOver)
+        {
+            throw new AuthorityException(Refusal);
+        }
+
+        try
+        {
+            return await sign();
+        }
+        finally
+        {
+            slots.Release();
+        }
     }
 
     private Limits LimitsOf(CAProviderConfig settings)
@@ -72,10 +72,10 @@ internal sealed class SigningLimits(TimeProvider time)
         {
             return _limits =
                 _limits?.Settings.Equals((rate, count)) == true ? _limits
-                : rate > 0 ? new((rate, count), new TokenBucket(rate, burst: 1, time), new FairPlaces(1))
-                : new((rate, count), null, count > 0 ? new FairPlaces(count) : null);
+                : rate > 0 ? new((rate, count), new TokenBucket(rate, burst: 1, time), null)
+                : new((rate, count), null, count > 0 ? new AsyncSlots(Math.Min(count, ushort.MaxValue)) : null);
         }
     }
 
-    private sealed record Limits((double, int) Settings, TokenBucket? Rate, FairPlaces? Places);
+    private sealed record Limits((double, int) Settings, TokenBucket? Rate, AsyncSlots? Slots);
 }

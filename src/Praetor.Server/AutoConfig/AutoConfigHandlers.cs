@@ -79,7 +79,7 @@ internal sealed class AutoConfigHandlers(
             throw new AuthorityException(denial);
         }
 
-        var leaf = await signer.SignAsync(asked, caller.Rights.AccessorId, cancellationToken);
+        var leaf = await signer.SignAsync(asked, cancellationToken);
         var tls = seams.Tls();
         return new AutoEncryptReply
         {
@@ -117,7 +117,7 @@ internal sealed class AutoConfigHandlers(
         if (settings.Authority is not null && request.CSR.Length > 0)
         {
             // All callers with a JWT share one part of the limits, as those with one token do.
-            var leaf = await signer.SignAsync(LeafRequestOf(request), accessor: nameof(AutoConfig), cancellationToken);
+            var leaf = await signer.SignAsync(LeafRequestOf(request), cancellationToken);
             reply.Certificate = AutoConfigForms.Of(leaf);
             reply.CARoots = AutoConfigForms.Of(store.View().CARoots(watch: null));
         }

@@ -34,7 +34,7 @@ internal static class SubsetCost
 
     // By the text alone, since compiling thousands of expressions would delay all other writes of entries.
     private static int Of(string filter) =>
-        filter.Length > CostlyFilters.CheapMax || filter.Contains("matches", StringComparison.Ordinal)
+        filter.Length > RecordFilter.SmallMax || filter.Contains("matches", StringComparison.Ordinal)
             ? OfCostlyFilter
             : 1;
 }

@@ -19,7 +19,6 @@ internal sealed class DataplaneCalls(
     TokenResolver tokens,
     RequestLimiter limiter,
     StateWait state,
-    CallTurns turns,
     ServerSettings settings,
     CancellationToken stopping
 ) : IDataplaneCalls
@@ -61,12 +60,7 @@ internal sealed class DataplaneCalls(
         }
 
         return (await tokens.ResolveAsync(token, cancellationToken)).TryGet(out var rights, out var refusal)
-            ? await turns.RunAsync(
-                new Caller(FindProxy, token, rights, IsStateConfirmed: false),
-                instance,
-                it => ValueTask.FromResult(Find(it.Node, it.Id, rights)),
-                cancellationToken
-            )
+            ? Find(instance.Node, instance.Id, rights)
             : refusal;
     }
 

@@ -11,7 +11,6 @@ namespace Praetor.Server.PreparedQueries;
 /// <summary>Executes prepared queries: <c>PreparedQuery.Execute</c>, <c>ExecuteRemote</c> and <c>Explain</c>.</summary>
 internal sealed class QueryExecutionHandlers(
     BlockingQuery queries,
-    CallTurns turns,
     TokenResolver tokens,
     QueryLookup lookup,
     QueryFailover failover
@@ -53,8 +52,7 @@ internal sealed class QueryExecutionHandlers(
             return error;
         }
 
-        // In a turn of its own, because a consistent read has waited since the call got its turn.
-        var result = await turns.RunAsync(caller, query, ExecuteFoundAsync, cancellationToken);
+        var result = await ExecuteFoundAsync(query);
         return result.TryGet(out var executed, out _)
             ? executed with
             {

@@ -1,6 +1,5 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Acl.Authorizer;
-using Praetor.Acl.Tokens;
 using Praetor.Consensus.Driver;
 using Praetor.Foundation.Text;
 using Praetor.Model.Rpc;
@@ -22,8 +21,7 @@ internal delegate TReply StateQuery<TReply>(StateView view, WatchSet? watch, Aut
 /// </summary>
 /// <remarks>
 /// 1. Consistency: the mode decides whether this server may answer, and what it must confirm first.
-/// 2. The query runs on one version of the state and notes what it reads. Each run takes a turn of its own (<see cref="CallTurns"/>): that of the call
-///    ends when the method first waits, as it does for a filter.
+/// 2. The query runs on one version of the state and notes what it reads.
 /// 3. If the index has not passed the client's: wait until one of the watched keys changes, the store is replaced, the wait time
 ///    is over, this server stops or the client disconnects. After a change, continue with 1.
 /// 4. A query that waited while a snapshot was restored is answered whatever its index is: that of the restored state may be far lower,
@@ -32,7 +30,6 @@ internal delegate TReply StateQuery<TReply>(StateView view, WatchSet? watch, Aut
 internal sealed partial class BlockingQuery(
     StateStore store,
     RaftNode raft,
-    CallTurns turns,
     ServerSettings settings,
     TimeProvider time,
     Random random,
@@ -62,7 +59,7 @@ internal sealed partial class BlockingQuery(
     {
         metrics.Asked();
         return options.MinQueryIndex > 0 ? WaitAndServeAsync(options, caller, query, cancellationToken)
-            : caller.IsStateConfirmed ? ServeInTurnAsync(options, caller, query, null, cancellationToken)
+            : caller.IsStateConfirmed ? new(Serve(options, caller.Rights, query, null))
             : ServeAsync(options, caller, query, null, cancellationToken);
     }
 
@@ -156,7 +153,7 @@ internal sealed partial class BlockingQuery(
         where TReply : QueryMeta =>
         options.RequireConsistent
             ? ServeConsistentAsync(options, caller, query, watch, cancellationToken)
-            : ServeInTurnAsync(options, caller, query, watch, cancellationToken);
+            : new(Serve(options, caller.Rights, query, watch));
 
     private async ValueTask<RpcResult<TReply>> ServeConsistentAsync<TReply>(
         QueryOptions options,
@@ -173,25 +170,8 @@ internal sealed partial class BlockingQuery(
             confirmed = await raft.ReadIndexAsync(cancellationToken);
         }
 
-        return confirmed.IsConfirmed
-            ? await ServeInTurnAsync(options, caller, query, watch, cancellationToken)
-            : RpcError.NoLeader;
+        return confirmed.IsConfirmed ? Serve(options, caller.Rights, query, watch) : RpcError.NoLeader;
     }
-
-    private ValueTask<RpcResult<TReply>> ServeInTurnAsync<TReply>(
-        QueryOptions options,
-        Caller caller,
-        StateQuery<TReply> query,
-        WatchSet? watch,
-        CancellationToken cancellationToken
-    )
-        where TReply : QueryMeta =>
-        turns.RunAsync(
-            caller,
-            (queries: this, options, caller.Rights, query, watch),
-            static it => ValueTask.FromResult(it.queries.Serve(it.options, it.Rights, it.query, it.watch)),
-            cancellationToken
-        );
 
     private RpcResult<TReply> Serve<TReply>(
         QueryOptions options,

@@ -1,5 +1,4 @@
 using Praetor.Acl.Authorizer;
-using Praetor.Acl.Tokens;
 
 namespace Praetor.Server.Requests;
 
@@ -15,7 +14,4 @@ namespace Praetor.Server.Requests;
 /// <param name="IsStateConfirmed">
 /// Whether this follower has applied everything that was committed when the request arrived, see <see cref="FollowerReads"/>.
 /// </param>
-internal readonly record struct Caller(string Method, string Token, Authorizer Rights, bool IsStateConfirmed)
-{
-    public static implicit operator TurnTaker(Caller it) => new(it.Method, it.Rights.AccessorId, it.Token, it.Rights);
-}
+internal readonly record struct Caller(string Method, string Token, Authorizer Rights, bool IsStateConfirmed);

@@ -11,7 +11,7 @@ namespace Praetor.Server.Requests;
 /// A query that waits is ended when its token gets other rules, expires or is deleted, and its answer is dropped if that happened just before
 /// it. The whole method then runs again without waiting, so no method has to repeat its own checks.
 /// </remarks>
-internal sealed class CallerRights(TokenResolver tokens, StateStore store, CallTurns turns, bool namesAuthors)
+internal sealed class CallerRights(TokenResolver tokens, StateStore store, bool namesAuthors)
 {
     public ValueTask<RpcResult<TReply>> RunAsync<TRequest, TReply>(
         MethodEntry<TRequest, TReply> method,
@@ -25,7 +25,7 @@ internal sealed class CallerRights(TokenResolver tokens, StateStore store, CallT
         var caller = new Caller(method.Method.Name, token, unresolved, isStateConfirmed);
         return tokens.IsEnabled && method.ResolvesToken
             ? ResolveAndRunAsync(method, request, caller, cancellationToken)
-            : RunInTurnAsync(method, request, caller, cancellationToken);
+            : method.Run(request, caller, cancellationToken);
     }
 
     /// <summary>The request as another datacenter receives it: a local token stays here, and the request is anonymous there.</summary>
@@ -67,7 +67,7 @@ internal sealed class CallerRights(TokenResolver tokens, StateStore store, CallT
 
         if (request is not QueryOptions { MinQueryIndex: > 0 } query)
         {
-            return await RunInTurnAsync(method, request, caller, cancellationToken);
+            return await method.Run(request, caller, cancellationToken);
         }
 
         return await WaitAsync(method, request, caller, cancellationToken)
@@ -78,19 +78,6 @@ internal sealed class CallerRights(TokenResolver tokens, StateStore store, CallT
                 cancellationToken
             );
     }
-
-    private ValueTask<RpcResult<TReply>> RunInTurnAsync<TRequest, TReply>(
-        MethodEntry<TRequest, TReply> method,
-        TRequest request,
-        Caller caller,
-        CancellationToken cancellationToken
-    ) =>
-        turns.RunAsync(
-            caller,
-            (method, request, caller, cancellationToken),
-            static it => it.method.Run(it.request, it.caller, it.cancellationToken),
-            cancellationToken
-        );
 
     /// <summary>Null if the token has changed meanwhile.</summary>
     private async ValueTask<RpcResult<TReply>?> WaitAsync<TRequest, TReply>(
@@ -104,7 +91,7 @@ internal sealed class CallerRights(TokenResolver tokens, StateStore store, CallT
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(watch.Changed, cancellationToken);
         try
         {
-            var result = await RunInTurnAsync(method, request, caller, ended.Token);
+            var result = await method.Run(request, caller, ended.Token);
             return await tokens.StillHasAsync(caller.Token, caller.Rights, cancellationToken)
                 ? result
                 : default(RpcResult<TReply>?);

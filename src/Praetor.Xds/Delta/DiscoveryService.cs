@@ -28,7 +28,7 @@ internal sealed class DiscoveryService(XdsServer server)
         ServerCallContext context
     )
     {
-        using var stream = new ProxyStream(server, context.Token()) { RulesKnown = RequestClaim.Of(context).CountFor };
+        using var stream = new ProxyStream(server, context.Token());
         var responses = new SlicedReplies<DeltaResponse>(responseStream, context, ResponsePieces.Of);
         await stream.RunAsync(requestStream, responses, context.CancellationToken);
     }

@@ -40,9 +40,6 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
     /// <summary>For the list of proxies; null until the proxy has named itself. From any thread.</summary>
     public ProxyStatus? Status => _status;
 
-    /// <summary>Gets the hash of the token's rules before the first read. Not without access control, where only addresses tell callers apart.</summary>
-    public Action<int>? RulesKnown { get; init; }
-
     public bool IsAnonymous => secret.Length == 0;
 
     private TimeSpan Waited => _waitsSince is { } since ? server.Time.GetElapsedTime(since) : TimeSpan.Zero;
@@ -62,10 +59,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
         }
 
         using var held = token;
-        if (server.Tokens.IsEnabled)
-        {
-            RulesKnown?.Invoke(token.Rights.RulesHash);
-        }
+        if (server.Tokens.IsEnabled) { }
 
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(aborted);
         var next = ReadAsync(requests, ended.Token);
@@ -80,7 +74,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
                     next = ReadAsync(requests, ended.Token);
                 }
 
-                await ServeInTurnAsync(responses, aborted);
+                await ServeAsync(responses, aborted);
                 await _wakes.Reader.ReadAsync(aborted);
             }
         }
@@ -145,17 +139,6 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
             throw StreamEnds.TooManyNames;
         }
     }
-
-    private ValueTask ServeInTurnAsync(IServerStreamWriter<DeltaResponse> responses, CancellationToken aborted) =>
-        server.Tokens.IsEnabled
-            ? server.Turns.RunAsync(
-                "xDS",
-                secret,
-                (Stream: this, responses, aborted),
-                static it => it.Stream.ServeAsync(it.responses, it.aborted),
-                aborted
-            )
-            : ServeAsync(responses, aborted);
 
     private async ValueTask ServeAsync(IServerStreamWriter<DeltaResponse> responses, CancellationToken aborted)
     {

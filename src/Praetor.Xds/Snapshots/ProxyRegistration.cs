@@ -69,7 +69,6 @@ internal sealed record RegisteredProxy(string Id, string Node) : Part<ProxyRegis
         {
             var cause =
                 entry is null ? "not registered with this agent"
-                : entry.IsOverQuota ? "the agent's memory quota has no room for what config entries add to it"
                 : entry.AwaitsCentralConfig ? "the servers have not yet said what config entries add to it"
                 : "that service is neither a sidecar proxy nor a gateway";
             snapshot.Note($"{Subject}: {cause}");

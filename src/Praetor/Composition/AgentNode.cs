@@ -11,6 +11,7 @@ using Praetor.Foundation.Loops;
 using Praetor.Foundation.Storage;
 using Praetor.Http.Requests;
 using Praetor.Logging;
+using Praetor.Overload;
 using Praetor.Platform.Ids;
 using Praetor.Platform.Loops;
 using Praetor.Platform.Machine;
@@ -54,6 +55,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private LocalAgent? _agent;
     private ConfigReload? _reload;
     private NodeInterfaces? _interfaces;
+    private OverloadMonitor? _overload;
 
     public AgentNode(AgentConfig config, ConfigSource source, AgentSignals signals, AgentLog log)
     {
@@ -120,7 +122,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         RunRenewal(role, agent);
         _interfaces = new NodeInterfaces(agent, role, certificates, _access, _loggers);
         _reload = StartReloads(agent, certificates);
-        RunProcessLoops();
+        RunProcessLoops(role, _interfaces);
 
         // 6. The interfaces.
         var control = new ProcessControl(_reload.ReloadAsync, LeaveAndEndAsync, () => role.Stats(agent));
@@ -275,8 +277,21 @@ internal sealed partial class AgentNode : IAsyncDisposable
         }
     }
 
-    private void RunProcessLoops()
+    private void RunProcessLoops(IAgentRole role, NodeInterfaces interfaces)
     {
+        _overload = new OverloadMonitor(
+            role.Queue,
+            interfaces.DropCaches,
+            PreciseClock.Instance,
+            _loggers.CreateLogger<OverloadMonitor>()
+        );
+        _overload.Apply(_config.Limits);
+        OverloadMetrics.Observe(role.Queue, _telemetry.Metrics);
+        _background.Run(
+            "overload",
+            stopping => new DedicatedThreads().RunAsync("overload", _overload.RunAsync, stopping),
+            _stopping.Token
+        );
         if (_signals.OwnsProcess)
         {
             _background.Run("memory-trim", new MemoryTrim(PreciseClock.Instance).RunAsync, _stopping.Token);
@@ -312,6 +327,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private void Apply(AgentConfig config)
     {
         _role?.Apply(config);
+        _overload?.Apply(config.Limits);
         _interfaces?.Apply(config);
         _watches.Use(config);
     }
@@ -319,7 +335,11 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private OwnReport ReportOf(AgentPools pools, AgentCertificates certificates) =>
         new(
             pools.Lan,
-            () => MachineFacts.Read(_agent?.Config ?? _config, certificates.Current, IsGossipEncrypted),
+            () =>
+                MachineFacts.Read(_agent?.Config ?? _config, certificates.Current, IsGossipEncrypted) with
+                {
+                    Overload = _overload?.Report(),
+                },
             TimeProvider.System
         )
         {

@@ -7,6 +7,7 @@ using Praetor.Agent.Membership;
 using Praetor.Agent.Servers;
 using Praetor.Agent.Streaming;
 using Praetor.Configuration;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Gossip.Serf;
 using Praetor.Links;
@@ -59,6 +60,7 @@ internal sealed class ClientRole : IAgentRole
                 Meters = meters,
             }
         );
+        Queue = FairQueue.OfProcess(isServer: false, TimeProvider.System, Tokens.IsEnabled ? Tokens.ClientOf : null);
         _sharing = new SharingMetrics(meters);
         var calls = CallsOf(config);
         _views = new ServiceViews(
@@ -84,6 +86,8 @@ internal sealed class ClientRole : IAgentRole
             TimeProvider.System
         );
     }
+
+    public FairQueue Queue { get; }
 
     public IServerLink Link { get; }
 

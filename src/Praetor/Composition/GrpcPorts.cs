@@ -6,6 +6,7 @@ using Microsoft.Extensions.Logging;
 using Praetor.Agent;
 using Praetor.Certificates.Connections;
 using Praetor.Configuration;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Grpc.Services;
@@ -27,6 +28,7 @@ internal sealed class GrpcPorts : IDisposable
     private readonly AgentCertificates _certificates;
     private readonly ServerLeaf? _serverLeaf;
     private readonly string? _peeringPrefix;
+    private readonly FairQueue _queue;
     private readonly GrpcServer _server;
     private readonly GrpcServer _peerServer;
     private readonly PortListener _plain;
@@ -58,9 +60,9 @@ internal sealed class GrpcPorts : IDisposable
             server is not null && agent.Config.Connect is { Enabled: true, IsPeeringEnabled: true }
                 ? PeeringToken.ServerNameOf(agent.Config.Node.Datacenter, trustDomain: "")
                 : null;
-        var shares = new StreamShares(memory);
-        _server = ServerOf(Services(server, dns), shares, loggers, agent.Telemetry);
-        _peerServer = ServerOf(server is null ? [] : [server.PeerService], shares, loggers, meters: null);
+        _queue = role.Queue;
+        _server = ServerOf(Services(server, dns), loggers, agent.Telemetry);
+        _peerServer = ServerOf(server is null ? [] : [server.PeerService], loggers, meters: null);
         (_plain, _secured) = (ListenerOf(_addresses.Grpc, loggers), ListenerOf(_addresses.GrpcTls, loggers));
         Apply(agent.Config);
     }
@@ -101,12 +103,8 @@ internal sealed class GrpcPorts : IDisposable
         _peerServer.Dispose();
     }
 
-    private static GrpcServer ServerOf(
-        IEnumerable<IGrpcService> services,
-        StreamShares shares,
-        ILoggerFactory loggers,
-        IMeterFactory? meters
-    ) => new(services, shares, TimeProvider.System, loggers, meters) { IdleTimeout = HandshakeTimeout };
+    private GrpcServer ServerOf(IEnumerable<IGrpcService> services, ILoggerFactory loggers, IMeterFactory? meters) =>
+        new(services, _queue, TimeProvider.System, loggers, meters) { IdleTimeout = HandshakeTimeout };
 
     /// <summary>One line for each service. Enumerated for the first connection.</summary>
     private IEnumerable<IGrpcService> Services(ServerRole? server, DnsRelay dns)
@@ -137,21 +135,19 @@ internal sealed class GrpcPorts : IDisposable
     )
     {
         using var deadline = new ResettableTimeout(HandshakeTimeout, TimeProvider.System, stopping);
-        using var turns = new HandshakeTurns(client);
-        var secured = await profile.AcceptByNameAsync(
-            new HandshakeStream(socket, turns),
+        using var limit = new HandshakeLimit(_queue, client);
+        return await profile.AcceptByNameAsync(
+            new HandshakeStream(socket, limit),
             SslApplicationProtocol.Http2,
             async name =>
                 IsForPeers(name)
-                    ? (await LeafAsync(turns, deadline.Token), false)
+                    ? (await LeafAsync(limit, deadline.Token), false)
                     : (
-                        profile.Certificate ?? await LeafAsync(turns, deadline.Token),
+                        profile.Certificate ?? await LeafAsync(limit, deadline.Token),
                         profile.Settings.VerifiesIncoming
                     ),
             deadline.Token
         );
-        turns.Succeed();
-        return secured;
     }
 
     /// <summary>The trust domain at the end of the name is the client's to check.</summary>
@@ -159,13 +155,13 @@ internal sealed class GrpcPorts : IDisposable
         _peeringPrefix is not null && name.StartsWith(_peeringPrefix, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>The leader may have to sign the leaf first, which must not delay other handshakes.</summary>
-    private async ValueTask<OwnCertificate> LeafAsync(HandshakeTurns turns, CancellationToken deadline)
+    private async ValueTask<OwnCertificate> LeafAsync(HandshakeLimit limit, CancellationToken deadline)
     {
-        turns.Pause();
+        limit.Pause();
         var leaf = await (_serverLeaf ?? throw new IOException("tls.grpc has no cert_file and key_file")).ReadAsync(
             deadline
         );
-        await turns.ResumeAsync(bytesArrived: 0, deadline);
+        await limit.ResumeAsync(deadline);
         return leaf;
     }
 

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using Microsoft.Extensions.Logging;
 using Praetor.Certificates.Connections;
 using Praetor.Configuration;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Logging;
 using Praetor.Http.Requests;
 using Praetor.Http.Serving;
@@ -19,6 +20,7 @@ internal static partial class HttpInterface
     public static HttpServer Create(
         AgentConfig config,
         ApiAgent agent,
+        FairQueue queue,
         AgentCertificates certificates,
         AccessLogs access,
         ILoggerFactory loggers
@@ -27,6 +29,7 @@ internal static partial class HttpInterface
             [.. config.Addresses.Http.Select(EndPointOf).Distinct()],
             SettingsOf(config, loggers) with
             {
+                Queue = queue,
                 Https = HttpsOf(config, certificates, loggers),
                 Audit = new AuditedRequests(agent.Tokens, access.Denials, access.Audit),
                 Console = config.Ui.IsServed ? WebConsole.Create(agent.Agent, loggers) : null,

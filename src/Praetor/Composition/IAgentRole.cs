@@ -1,6 +1,7 @@
 using Praetor.Acl.Tokens;
 using Praetor.Agent;
 using Praetor.Configuration;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Gossip.Serf;
 using Praetor.Links;
@@ -15,6 +16,9 @@ namespace Praetor.Composition;
 /// </summary>
 internal interface IAgentRole : IAsyncDisposable
 {
+    /// <summary>The queue in front of all HTTP, RPC and gRPC handlers of the agent.</summary>
+    FairQueue Queue { get; }
+
     /// <summary>The way to a server for the agent and its interfaces.</summary>
     IServerLink Link { get; }
 

@@ -46,7 +46,7 @@ internal sealed partial class NodeInterfaces(
         _grpc = new GrpcPorts(agent, role, StartDns(background).AnswerAsync, certificates, loggers);
         _grpc.Start(background, stopping);
         var api = new ApiAgent(agent, control, view, role.Snapshots) { Proxies = _grpc.Xds.Proxies };
-        _http = HttpInterface.Create(_config, api, certificates, access, loggers);
+        _http = HttpInterface.Create(_config, api, role.Queue, certificates, access, loggers);
         await _http.StartAsync(stopping);
         UnixSockets.SetAccess(_config.Addresses);
     }
@@ -57,6 +57,13 @@ internal sealed partial class NodeInterfaces(
         _grpc?.Apply(config);
         ConfigureDns();
         _http?.LimitConnections(config.Limits.HttpMaxConnectionsPerClient);
+    }
+
+    /// <summary>Frees what the agent can fetch or compute again. From any thread.</summary>
+    public void DropCaches()
+    {
+        agent.Cache.Clear();
+        _grpc?.Xds.DropCaches();
     }
 
     /// <summary>Takes no new requests, and lets those in progress finish.</summary>

@@ -1,7 +1,6 @@
 using System.Diagnostics.Metrics;
 using Microsoft.Extensions.Logging;
 using Praetor.Configuration;
-using Praetor.Foundation.Limits;
 using Praetor.Grpc.Calling;
 using Praetor.Rpc.Pool;
 
@@ -25,11 +24,7 @@ internal sealed class OutgoingCalls : IAsyncDisposable
             config.Limits.RpcClientTimeout.ToTimeout(),
             TimeProvider.System,
             loggers.CreateLogger<ServerConnections>()
-        )
-        {
-            // Only the pool limits it. A client agent has no state, and may need most of its little memory for one reply.
-            Replies = config.Node.Server ? new ByteBudget(long.MaxValue) : null,
-        };
+        );
     }
 
     public ServerDialer Dialer { get; }

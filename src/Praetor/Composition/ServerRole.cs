@@ -27,6 +27,7 @@ using Praetor.Links.Readers;
 using Praetor.Links.Snapshots;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
 using Praetor.Platform.Files;
 using Praetor.Platform.Login;
 using Praetor.Platform.Loops;
@@ -34,7 +35,6 @@ using Praetor.Platform.Network;
 using Praetor.Platform.ObjectStores;
 using Praetor.Platform.Storage;
 using Praetor.Platform.Tls;
-using Praetor.Rpc.Calls;
 using Praetor.Rpc.Pool;
 using Praetor.Rpc.Port;
 using Praetor.Server;
@@ -111,14 +111,16 @@ internal sealed class ServerRole : IAgentRole
             config.Audit.IncludesRpc ? access.Audit : null
         );
         _grpcCalls = calls with { Source = "grpc" };
-        var shares = new StreamShares(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
-        _grpcServer = new GrpcServer(ServicesOfPort(config), shares, TimeProvider.System, loggers, meters);
+        Queue = FairQueue.OfProcess(isServer: true, TimeProvider.System, Tokens.IsEnabled ? Tokens.ClientOf : null);
+        _grpcServer = new GrpcServer(ServicesOfPort(config), Queue, TimeProvider.System, loggers, meters);
         _port = new ServerPort(
-            PortOptionsOf(config, calls, shares, tls, loggers, meters),
+            PortOptionsOf(config, calls, tls, loggers, meters),
             TimeProvider.System,
             loggers.CreateLogger<ServerPort>()
         );
     }
+
+    public FairQueue Queue { get; }
 
     public IServerLink Link { get; }
 
@@ -250,7 +252,6 @@ internal sealed class ServerRole : IAgentRole
     private ServerPortOptions PortOptionsOf(
         AgentConfig config,
         AuditedCalls calls,
-        StreamShares shares,
         ServerPortTls tls,
         ILoggerFactory loggers,
         IMeterFactory meters
@@ -282,8 +283,8 @@ internal sealed class ServerRole : IAgentRole
             Grpc = _grpcServer.ServeAsync,
             GossipPackets = _federation is null ? null : _federation.Pool.ServePacketsAsync,
             GossipStream = _federation is null ? null : _federation.Pool.ServeStreamAsync,
-            Shares = shares,
-            DenialOfLarge = DenialOfLarge(config.Limits),
+            Queue = Queue,
+            DenialOfLarge = DenialOfLargeAsync,
             HandshakeTimeout = config.Limits.RpcHandshakeTimeout.ToTimeout(),
             ConnectionsPerClientMax = config.Limits.RpcMaxConnectionsPerClient,
             Descriptors = ConnectionDescriptors.LimitOf(loggers),
@@ -291,15 +292,10 @@ internal sealed class ServerRole : IAgentRole
             Meters = meters,
         };
 
-    private LargeRequestCheck DenialOfLarge(LimitsConfig limits)
-    {
-        var configured = Math.Max(limits.KvMaxValueSize, limits.TxnMaxRequestLength);
-        var limitedMax = CallLimits.LimitedWriteBytesMax(BudgetPool.MemoryBytes, configured);
-        return async (token, bytesWritten, cancellationToken) =>
-            (await Tokens.ResolveAsync(token, cancellationToken)).TryGet(out var rights, out var unknown)
-                ? rights.RequireForLargeRequest() ?? rights.RequireForLongWrite(bytesWritten, limitedMax)
-                : unknown;
-    }
+    private async ValueTask<RpcError?> DenialOfLargeAsync(string token, CancellationToken cancellationToken) =>
+        (await Tokens.ResolveAsync(token, cancellationToken)).TryGet(out var rights, out var unknown)
+            ? rights.RequireForLargeRequest()
+            : unknown;
 
     private static ServerSettings SettingsOf(AgentConfig config) =>
         new()

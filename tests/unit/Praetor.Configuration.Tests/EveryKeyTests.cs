@@ -132,6 +132,7 @@ public sealed class EveryKeyTests
                                 or "cloud.node_name"
                                 or "acl_enforce_version_8"
                                 or "performance.share_reads"
+                                or "limits.queue_timeout"
                                 or "limits.state_max_size_mb"
                                 or "http_config.allowed_hosts",
                     key.Path

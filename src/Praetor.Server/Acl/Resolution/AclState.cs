@@ -21,6 +21,8 @@ internal sealed class AclState(
 
     public (long Epoch, ulong Index) Version => store.AclVersion;
 
+    public IAclView UnconfirmedView => new AclView(store.View(), unapplied, settings);
+
     public bool IsUnchangedSince(string secret, (long Epoch, ulong Index) version)
     {
         var view = store.View();
@@ -38,12 +40,12 @@ internal sealed class AclState(
             await Task.Delay(RetryInterval, time, cancellationToken);
         }
 
-        return new AclView(store.View(), unapplied, settings);
+        return UnconfirmedView;
     }
 
     public ValueTask AwaitTokenAsync(string secret, CancellationToken cancellationToken)
     {
-        var view = new AclView(store.View(), unapplied, settings);
+        var view = UnconfirmedView;
         return view.HasAllTokens && view.Token(secret) is null && !raft.View.IsLeader
             ? newTokens.WaitAsync(secret, cancellationToken)
             : ValueTask.CompletedTask;

@@ -61,9 +61,10 @@ public sealed class CostTests(CostedAgents agents) : IClassFixture<CostedAgents>
 
         await using (var holder = new JsonCalls(agents.Server.ServerPort, IPAddress.Parse("127.0.0.2")))
         {
-            await HoldAsync(holder, keyLength: 700_000, rounds: 24, callsEach: 10);
-            var refusals = await HoldAsync(holder, keyLength: 1, rounds: 1, callsEach: 5000);
-            Assert.Equal([WellKnownErrors.RateLimited], refusals.Distinct());
+            // The large queries exceed the memory for anonymous clients, so the last of them wait and are then rejected.
+            var refusals = await HoldAsync(holder, keyLength: 700_000, rounds: 2, callsEach: 10);
+            Assert.True(OverloadErrors.IsRetryable(Assert.Single(refusals.Distinct())));
+            Assert.Empty(await HoldAsync(holder, keyLength: 1, rounds: 1, callsEach: 5000));
             Assert.Equal(
                 200,
                 (

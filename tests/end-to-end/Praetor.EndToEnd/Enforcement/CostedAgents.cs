@@ -25,6 +25,7 @@ public sealed class CostedAgents : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
+        Server.WriteConfig("71-queue.json", TokenRequests.Json("{'limits':{'queue_timeout':'2s'}}"));
         await Server.StartAsync("env", $"DOTNET_GCHeapHardLimit={ServerMemory:x}");
         await Server.UntilAsync(TokenRequests.Management, "GET /v1/acl/token/self", static it => it.Status == 200);
         Client.WriteConfig("70-join.json", TokenRequests.Json($"{{'retry_join':['127.0.0.1:{Server.SerfLanPort}']}}"));

@@ -40,7 +40,7 @@ public sealed class ServiceReaperTests
             DeregisterCriticalServiceAfter = GoDuration.FromSeconds(70),
         };
         var service = new ServiceDefinition { Name = name, Check = check };
-        await _world.Registrar.RegisterServiceAsync(service, new(""), replaceChecks: false, CancellationToken.None);
+        await _world.Registrar.RegisterServiceAsync(service, "", replaceChecks: false, CancellationToken.None);
         await _world.Registrar.ReportAsync($"service:{name}", HealthStatus.Critical, "", CancellationToken.None);
     }
 

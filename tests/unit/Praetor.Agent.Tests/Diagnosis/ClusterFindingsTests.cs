@@ -42,6 +42,33 @@ public sealed class ClusterFindingsTests
         );
 
     [Theory]
+    [InlineData(79, 100, "")]
+    [InlineData(80, 100, "warning state-quota")]
+    [InlineData(99, 100, "critical state-quota")]
+    [InlineData(99, 0, "")]
+    public void State_is_compared_with_the_quota_of_the_leader(long size, long quota, string kinds) =>
+        Assert.Equal(kinds, KindsOf(WithLeaderReport(new() { StateBytes = size, StateQuotaBytes = quota })));
+
+    [Fact]
+    public void Overload_is_reported_with_its_reason_and_its_clients()
+    {
+        var status = WithLeaderReport(
+            new()
+            {
+                Overload = new()
+                {
+                    MemoryPercent = 80,
+                    Rejected = [new() { Reason = "queue_timeout", Count = 3 }],
+                    Clients = ["10.0.0.7"],
+                },
+            }
+        );
+
+        Assert.Equal("warning memory, warning overload", KindsOf(status));
+        Assert.Matches("3 requests .queue_timeout.*10.0.0.7", ClusterFindings.Of(status)[1].Problem);
+    }
+
+    [Theory]
     [InlineData(120, "")]
     [InlineData(121, "warning backup")]
     public void Backup_is_overdue_after_two_intervals(int minutesAgo, string kinds)

@@ -1,4 +1,4 @@
-using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Agent.AntiEntropy;
 using Praetor.Agent.Local;
 using Praetor.Agent.Loops;
@@ -10,17 +10,15 @@ using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
-using Praetor.TestKit.Logging;
 using Praetor.TestKit.Simulation;
 using Xunit;
 
 namespace Praetor.Agent.Tests.Proxies;
 
 /// <summary>What configuration entries say about the agent's proxies, as a server answers it.</summary>
-public sealed class ProxyConfigLoopTests : IServerLink, IDisposable
+public sealed class ProxyConfigLoopTests : IServerLink
 {
     private readonly SimWorld _world = new(seed: 4);
-    private readonly LogRecorder _log = new();
     private readonly LocalState _local = new();
     private readonly ProxyConfigLoop _proxies;
     private readonly List<TaskCompletionSource> _waiting = [];
@@ -31,16 +29,13 @@ public sealed class ProxyConfigLoopTests : IServerLink, IDisposable
     public ProxyConfigLoopTests() =>
         _proxies = new ProxyConfigLoop(
             _local,
-            new LocalQuota(memoryBytes: 1_200_000),
             this,
             "dc1",
             static entry => entry.Token,
             _world,
             new Jitter(new Random(1)),
-            _log.CreateLogger<ProxyConfigLoop>()
+            NullLogger<ProxyConfigLoop>.Instance
         );
-
-    public void Dispose() => _log.Dispose();
 
     [Fact]
     public void A_service_that_is_no_proxy_does_not_have_the_proxies_merged_again()
@@ -54,8 +49,8 @@ public sealed class ProxyConfigLoopTests : IServerLink, IDisposable
         Run(async () =>
         {
             Add("web-sidecar", "web");
-            Assert.True(_local.View.AwaitsCentralConfig(""));
-            await _proxies.SettleAsync("", TimeSpan.FromSeconds(7), CancellationToken.None);
+            Assert.True(_local.View.AwaitsCentralConfig);
+            await _proxies.SettleAsync(TimeSpan.FromSeconds(7), CancellationToken.None);
             Assert.Equal("http", ProtocolOf("web-sidecar"));
 
             _local.Change(static view => view.With(view.Services["web-sidecar"] with { IsInSync = true }));
@@ -89,7 +84,7 @@ public sealed class ProxyConfigLoopTests : IServerLink, IDisposable
         {
             var config = new SortedList<string, object?>();
             Add("one", "web", config);
-            await _proxies.SettleAsync("", TimeSpan.FromSeconds(7), CancellationToken.None);
+            await _proxies.SettleAsync(TimeSpan.FromSeconds(7), CancellationToken.None);
 
             config["protocol"] = "tcp";
             Add("two", "web", config);
@@ -115,8 +110,8 @@ public sealed class ProxyConfigLoopTests : IServerLink, IDisposable
         {
             _error = RpcError.NoLeader;
             Add("web-sidecar", "web");
-            await _proxies.SettleAsync("", TimeSpan.FromSeconds(7), CancellationToken.None);
-            Assert.True(_local.View.AwaitsCentralConfig(""));
+            await _proxies.SettleAsync(TimeSpan.FromSeconds(7), CancellationToken.None);
+            Assert.True(_local.View.AwaitsCentralConfig);
 
             _error = null;
             await Task.Delay(TimeSpan.FromMinutes(1), _world);
@@ -129,8 +124,8 @@ public sealed class ProxyConfigLoopTests : IServerLink, IDisposable
         {
             _error = RpcError.PermissionDenied;
             Add("web-sidecar", "web");
-            await _proxies.SettleAsync("", TimeSpan.FromSeconds(7), CancellationToken.None);
-            Assert.False(_local.View.AwaitsCentralConfig(""));
+            await _proxies.SettleAsync(TimeSpan.FromSeconds(7), CancellationToken.None);
+            Assert.False(_local.View.AwaitsCentralConfig);
             Assert.Null(ProtocolOf("web-sidecar"));
         });
 
@@ -157,64 +152,6 @@ public sealed class ProxyConfigLoopTests : IServerLink, IDisposable
         Assert.Null(SyncPlan.StepOf(PendingSync.OfService("web-sidecar"), view, facts, tokens));
         Assert.Null(SyncPlan.StepOf(PendingSync.OfCheck("c"), view, facts, tokens));
     }
-
-    /// <summary>Bug: each registration of 135 bytes made the agent hold megabytes. With another token, it has a query of its own.</summary>
-    [Theory]
-    [InlineData("", 1)]
-    [InlineData("other", 61)]
-    public void A_proxy_over_the_quota_waits_for_room_and_delays_no_other(string token, int seconds) =>
-        Run(async () =>
-        {
-            Change(new string('x', 19_000));
-            Add("one", "web", account: "a");
-            await Task.Delay(TimeSpan.FromSeconds(1), _world);
-            Add("two", "web", account: "a", token: token);
-            Assert.Equal((true, false), (_local.View.AwaitsCentralConfig("a"), _local.View.AwaitsCentralConfig("b")));
-            Add("unrelated", "web", account: "b");
-            await Task.Delay(TimeSpan.FromMinutes(5), _world);
-
-            Assert.Equal((_protocol, _protocol), (ProtocolOf("one"), ProtocolOf("unrelated")));
-            Assert.True(_local.View.Services["two"] is { AwaitsCentralConfig: true, IsOverQuota: true });
-            Assert.False(_local.View.AwaitsCentralConfig("a"));
-            Assert.Single(_waiting);
-            Assert.EndsWith("service=two accessorID=a", Assert.Single(_log.Lines).Text, StringComparison.Ordinal);
-
-            _local.Change(static view => view.WithoutService("one"));
-            await Task.Delay(TimeSpan.FromSeconds(1), _world);
-            _local.Change(static view => view.RemoveDeleted(view.Services["one"]));
-            await Task.Delay(TimeSpan.FromSeconds(seconds), _world);
-            Assert.Equal(_protocol, ProtocolOf("two"));
-        });
-
-    [Fact]
-    public void An_answer_is_dropped_with_the_last_proxy_that_had_room_for_it() =>
-        Run(async () =>
-        {
-            Change(new string('x', 19_000));
-            Add("one", "web", account: "a");
-            Add("two", "web", account: "a");
-            await Task.Delay(TimeSpan.FromSeconds(1), _world);
-            Assert.Single(_waiting);
-
-            _local.Change(static view => view.WithoutService("one"));
-            await Task.Delay(TimeSpan.FromSeconds(1), _world);
-            Assert.Empty(_waiting);
-        });
-
-    [Fact]
-    public void A_proxy_keeps_its_configuration_while_the_next_one_does_not_fit() =>
-        Run(async () =>
-        {
-            Add("one", "web", account: "a");
-            await Task.Delay(TimeSpan.FromSeconds(1), _world);
-            Change(new string('x', 34_000));
-            await Task.Delay(TimeSpan.FromMinutes(5), _world);
-            Assert.Equal(("http", LogLevel.Error), (ProtocolOf("one"), Assert.Single(_log.Lines).Level));
-
-            Change("grpc");
-            await Task.Delay(TimeSpan.FromSeconds(61), _world);
-            Assert.Equal(("grpc", false), (ProtocolOf("one"), _local.View.Services["one"].IsOverQuota));
-        });
 
     public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
@@ -256,13 +193,7 @@ public sealed class ProxyConfigLoopTests : IServerLink, IDisposable
         _waiting.ForEach(static changed => changed.TrySetResult());
     }
 
-    private void Add(
-        string id,
-        string destination,
-        SortedList<string, object?>? config = null,
-        string account = "",
-        string token = ""
-    )
+    private void Add(string id, string destination, SortedList<string, object?>? config = null)
     {
         var proxy = new ConnectProxyConfig { DestinationServiceName = destination, Config = config };
         _local.Change(view =>
@@ -275,8 +206,6 @@ public sealed class ProxyConfigLoopTests : IServerLink, IDisposable
                         Proxy = proxy,
                     },
                     RegisteredProxy = proxy,
-                    Charge = Charge.Of(account, 1),
-                    Token = token,
                     AwaitsCentralConfig = true,
                 }
             )

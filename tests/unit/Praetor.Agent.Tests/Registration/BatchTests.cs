@@ -124,7 +124,7 @@ public sealed class BatchTests
                     random.Next(6) == 0
                         ? registrar.DeregisterServiceAsync(service.Name, CancellationToken.None).AsTask()
                         : registrar
-                            .RegisterServiceAsync(service, new(""), random.Next(2) == 0, CancellationToken.None)
+                            .RegisterServiceAsync(service, "", random.Next(2) == 0, CancellationToken.None)
                             .AsTask()
                 );
                 await (isAtOnce ? Task.CompletedTask : answers[^1]);
@@ -143,7 +143,7 @@ public sealed class BatchTests
         };
 
     private static Task<RegistrationFault?>[] Register(Registrar registrar, params ServiceDefinition[] services) =>
-        [.. services.Select(it => registrar.RegisterServiceAsync(it, new(""), false, CancellationToken.None).AsTask())];
+        [.. services.Select(it => registrar.RegisterServiceAsync(it, "", false, CancellationToken.None).AsTask())];
 
     private static LocalView Restart(SimDisk disk)
     {

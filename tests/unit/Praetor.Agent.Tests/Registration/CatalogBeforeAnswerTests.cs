@@ -44,7 +44,7 @@ public sealed class CatalogBeforeAnswerTests
     public void Every_change_of_a_client_is_in_the_catalog_when_it_is_answered() =>
         Live(async registrar =>
         {
-            Assert.Null(await registrar.RegisterServiceAsync(Web, new(""), false, CancellationToken.None));
+            Assert.Null(await registrar.RegisterServiceAsync(Web, "", false, CancellationToken.None));
             Assert.True(_catalog.Services.ContainsKey("web"));
             Assert.Equal(HealthStatus.Critical, _catalog.Checks["service:web"].Status);
 
@@ -58,7 +58,7 @@ public sealed class CatalogBeforeAnswerTests
             {
                 Type = new CheckType { Name = "c", Ttl = GoDuration.FromSeconds(3600) },
             };
-            Assert.Null(await registrar.RegisterCheckAsync(check, new(""), CancellationToken.None));
+            Assert.Null(await registrar.RegisterCheckAsync(check, "", CancellationToken.None));
             Assert.True(_catalog.Checks.ContainsKey("c"));
             Assert.Null(await registrar.DeregisterCheckAsync("c", CancellationToken.None));
             Assert.False(_catalog.Checks.ContainsKey("c"));
@@ -67,7 +67,7 @@ public sealed class CatalogBeforeAnswerTests
             Assert.True(_catalog.Checks.ContainsKey(Maintenance.NodeCheckId));
             await registrar.SetNodeMaintenanceAsync(false, "", "", CancellationToken.None);
             Assert.False(_catalog.Checks.ContainsKey(Maintenance.NodeCheckId));
-            await registrar.SetServiceMaintenanceAsync("web", true, "", new(""), CancellationToken.None);
+            await registrar.SetServiceMaintenanceAsync("web", true, "", "", CancellationToken.None);
             Assert.True(_catalog.Checks.ContainsKey(Maintenance.CheckIdOf("web")));
 
             Assert.Null(await registrar.DeregisterServiceAsync("web", CancellationToken.None));
@@ -82,7 +82,7 @@ public sealed class CatalogBeforeAnswerTests
             _catalog.FailsWith = RpcErrorKind.NoLeader;
             _catalog.HoldsFor = TimeSpan.FromMinutes(10);
             var before = _world.Now;
-            Assert.Null(await registrar.RegisterServiceAsync(Web, new(""), false, CancellationToken.None));
+            Assert.Null(await registrar.RegisterServiceAsync(Web, "", false, CancellationToken.None));
             Assert.Equal(TimeSpan.FromSeconds(7), _world.Now - before);
             Assert.Empty(_catalog.Services);
 
@@ -96,7 +96,7 @@ public sealed class CatalogBeforeAnswerTests
         Live(async registrar =>
         {
             using var connection = new CancellationTokenSource();
-            var call = registrar.RegisterServiceAsync(Web, new(""), false, connection.Token).AsTask();
+            var call = registrar.RegisterServiceAsync(Web, "", false, connection.Token).AsTask();
             connection.Cancel();
             await Assert.ThrowsAnyAsync<OperationCanceledException>(() => call);
             await Task.Delay(TimeSpan.FromSeconds(1), _world);
@@ -107,7 +107,7 @@ public sealed class CatalogBeforeAnswerTests
     public void A_report_that_changes_nothing_writes_nothing_and_does_not_wait_for_a_leader() =>
         Live(async registrar =>
         {
-            await registrar.RegisterServiceAsync(Web, new(""), false, CancellationToken.None);
+            await registrar.RegisterServiceAsync(Web, "", false, CancellationToken.None);
             await registrar.ReportAsync("service:web", HealthStatus.Passing, "fine", CancellationToken.None);
             _catalog.Requests.Clear();
             var before = _world.Now;
@@ -130,7 +130,7 @@ public sealed class CatalogBeforeAnswerTests
                     .Range(0, 300)
                     .Select(i =>
                         registrar
-                            .RegisterServiceAsync(Web with { Name = "web" + i }, new(""), false, CancellationToken.None)
+                            .RegisterServiceAsync(Web with { Name = "web" + i }, "", false, CancellationToken.None)
                             .AsTask()
                     )
             );

@@ -34,7 +34,7 @@ public sealed class PersistenceTests
             """{"Token":"11111111-2222-3333-4444-555555555555","Service":{"ID":"api1","Service":"api","Tags":null,"Address":"","TaggedAddresses":{"wan":{"Address":"192.0.2.9","Port":9}},"Meta":{"version":"v1"},"Port":8081,"Weights":{"Passing":3,"Warning":2},"EnableTagOverride":false,"Proxy":{"Mode":"","MeshGateway":{},"Expose":{}},"Connect":{},"PeerName":"","CreateIndex":0,"ModifyIndex":0},"Source":"remote"}""";
         var disk = new MemoryDisk();
         new RegistrarWorld(disk).Live(async registrar =>
-            Assert.Null(await registrar.RegisterServiceAsync(Web, new(""), false, CancellationToken.None))
+            Assert.Null(await registrar.RegisterServiceAsync(Web, "", false, CancellationToken.None))
         );
         Assert.Equal(Text, Read(disk, Name));
     }
@@ -50,7 +50,7 @@ public sealed class PersistenceTests
             Connect = new() { SidecarService = new() },
         };
         new RegistrarWorld(disk).Live(async registrar =>
-            Assert.Null(await registrar.RegisterServiceAsync(registered, new(""), false, CancellationToken.None))
+            Assert.Null(await registrar.RegisterServiceAsync(registered, "", false, CancellationToken.None))
         );
 
         var next = new RegistrarWorld(disk);
@@ -67,10 +67,10 @@ public sealed class PersistenceTests
             var disk = new SimDisk(new Random(seed));
             new RegistrarWorld(disk).Live(async registrar =>
             {
-                await registrar.RegisterServiceAsync(Web, new(""), false, CancellationToken.None);
+                await registrar.RegisterServiceAsync(Web, "", false, CancellationToken.None);
                 await registrar.RegisterServiceAsync(
                     new ServiceDefinition { Name = "gone" },
-                    new(""),
+                    "",
                     false,
                     CancellationToken.None
                 );
@@ -98,7 +98,7 @@ public sealed class PersistenceTests
             {
                 new RegistrarWorld(disk).Live(async registrar =>
                 {
-                    await registrar.RegisterServiceAsync(Web, new(""), false, CancellationToken.None);
+                    await registrar.RegisterServiceAsync(Web, "", false, CancellationToken.None);
                     isRemoved = await registrar.DeregisterServiceAsync("api1", CancellationToken.None) is null;
                 });
             }
@@ -121,7 +121,7 @@ public sealed class PersistenceTests
     {
         var disk = new MemoryDisk();
         new RegistrarWorld(disk).Live(async registrar =>
-            await registrar.RegisterServiceAsync(Web, new(""), false, CancellationToken.None)
+            await registrar.RegisterServiceAsync(Web, "", false, CancellationToken.None)
         );
 
         var after = new RegistrarWorld(disk);
@@ -144,7 +144,7 @@ public sealed class PersistenceTests
     {
         var disk = new MemoryDisk();
         new RegistrarWorld(disk).Live(async registrar =>
-            await registrar.RegisterServiceAsync(Web, new(""), false, CancellationToken.None)
+            await registrar.RegisterServiceAsync(Web, "", false, CancellationToken.None)
         );
 
         var after = new RegistrarWorld(disk);
@@ -166,7 +166,7 @@ public sealed class PersistenceTests
     {
         var disk = new MemoryDisk();
         new RegistrarWorld(disk).Live(async registrar =>
-            await registrar.RegisterServiceAsync(Web, new(""), false, CancellationToken.None)
+            await registrar.RegisterServiceAsync(Web, "", false, CancellationToken.None)
         );
         using (var file = disk.OpenAppend("services/" + new string('0', 64)))
         {

@@ -72,14 +72,14 @@ public sealed class RegistrarTests
         {
             var type = new CheckType { Name = "c", Ttl = GoDuration.FromSeconds(10) };
             var check = new CheckDefinition { Type = type };
-            await registrar.RegisterCheckAsync(check, new(""), CancellationToken.None);
+            await registrar.RegisterCheckAsync(check, "", CancellationToken.None);
             await registrar.ReportAsync("c", HealthStatus.Passing, "fine", CancellationToken.None);
             await registrar.RegisterCheckAsync(
                 check with
                 {
                     Type = type with { Notes = "again" },
                 },
-                new(""),
+                "",
                 CancellationToken.None
             );
 
@@ -172,7 +172,7 @@ public sealed class RegistrarTests
         {
             var fault = await registrar.RegisterServiceAsync(
                 GoJson.Decode<ServiceDefinition>(System.Text.Encoding.UTF8.GetBytes(definition)),
-                new(""),
+                "",
                 replaceChecks: false,
                 CancellationToken.None
             );
@@ -228,7 +228,7 @@ public sealed class RegistrarTests
                         ServiceID = "stays",
                         Type = new CheckType { Name = "added", Ttl = GoDuration.FromSeconds(9) },
                     },
-                    new(""),
+                    "",
                     CancellationToken.None
                 );
                 var fault = await registrar.ReloadAsync(
@@ -258,7 +258,7 @@ public sealed class RegistrarTests
             foreach (var isEnabled in (bool[])[true, true, false, false])
             {
                 await registrar.SetNodeMaintenanceAsync(isEnabled, "disk", "", CancellationToken.None);
-                await registrar.SetServiceMaintenanceAsync("web", isEnabled, "deploy", new(""), CancellationToken.None);
+                await registrar.SetServiceMaintenanceAsync("web", isEnabled, "deploy", "", CancellationToken.None);
             }
 
             Assert.Equal(
@@ -276,7 +276,7 @@ public sealed class RegistrarTests
         Assert.Null(
             await registrar.RegisterServiceAsync(
                 GoJson.Decode<ServiceDefinition>(System.Text.Encoding.UTF8.GetBytes(json)),
-                new(""),
+                "",
                 replaceChecks,
                 CancellationToken.None
             )

@@ -26,7 +26,7 @@ internal sealed class RegistrarWorld
 
     private readonly SimWorld _world = new(seed: 5);
 
-    public RegistrarWorld(IDisk? disk = null, bool allowScripts = false, long memoryBytes = 1_200_000)
+    public RegistrarWorld(IDisk? disk = null, bool allowScripts = false)
     {
         Runner = new CheckRunner(
             Local,
@@ -43,13 +43,12 @@ internal sealed class RegistrarWorld
             new RegistrationSettings
             {
                 NodeName = "n",
-                Quota = new(memoryBytes),
                 AllowRemoteScripts = allowScripts,
                 AllowLocalScripts = allowScripts,
                 SidecarPortMin = 21000,
                 SidecarPortMax = 21001,
             },
-            (_, _) => new ValueTask(WaitAsync(CatalogTakes)),
+            _ => new ValueTask(WaitAsync(CatalogTakes)),
             _world,
             Log.CreateLogger<Registrar>()
         );

@@ -17,7 +17,10 @@ public sealed class FilterBudgetTests
     public void Every_search_is_charged_and_an_exhausted_filter_matches_nothing(string text)
     {
         var filter = Read(text);
-        filter.LimitToCheap();
+        for (var count = 0; count < 10_000 && !filter.IsExhausted; count++)
+        {
+            filter.Matches(Large);
+        }
 
         Assert.False(filter.Matches(Large));
         Assert.True(filter.IsExhausted);
@@ -29,27 +32,17 @@ public sealed class FilterBudgetTests
     {
         var filter = Read($"Text not contains {new string('b', 30_000)}");
 
-        Assert.Single(await filter.ApplyAsync([Large], "", CancellationToken.None) ?? []);
-        Assert.Null(await filter.ApplyAsync([Large, Large, Large], "", CancellationToken.None));
+        Assert.Single(await filter.ApplyAsync([Large]) ?? []);
+        Assert.Null(await filter.ApplyAsync([Large, Large, Large]));
     }
 
-    [Fact]
-    public async Task Short_filter_that_needs_more_than_a_cheap_one_may_spend_is_applied_again_in_a_turn()
-    {
-        var filter = Read("b not in Tags");
-
-        Assert.False(filter.IsCostly);
-        Assert.Single(await filter.ApplyAsync([Large], "", CancellationToken.None) ?? []);
-    }
-
-    /// <summary>A filter that takes fewer steps for a record than the record adds is never exhausted. These fit even the small budget.</summary>
+    /// <summary>A filter that takes fewer steps for a record than the record adds is never exhausted. </summary>
     [Theory]
     [InlineData("v2 in Tags and Text contains `web` and Text != `db`")]
     [InlineData("Text matches `^_nomad-task-[0-9a-f]+-.*-web`")]
     public void Usual_filter_is_not_limited_by_the_number_of_records(string text)
     {
         var filter = Read(text);
-        filter.LimitToCheap();
         var notes = Enumerable.Repeat(new Note("_nomad-task-5b1c7e02-group-web-http", ["v1", "v2"]), 100_000);
 
         Assert.Equal(100_000, notes.Count(filter.Matches));

@@ -95,62 +95,10 @@ public sealed class RecordFilterTests
 
     [Theory]
     [InlineData("Size == 4", 3, false)]
-    [InlineData("Name matches `a`", 1, true)]
+    [InlineData("Name matches `a`", 1, false)]
     [InlineData("Size == 4", 200, true)]
-    public void Long_filters_and_all_regular_expressions_are_costly(string part, int times, bool isCostly) =>
-        Assert.Equal(isCostly, Read(string.Join(" or ", Enumerable.Repeat(part, times))).IsCostly);
-
-    [Fact]
-    public async Task Costly_filter_waits_while_half_of_the_processors_have_one()
-    {
-        var done = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
-        var others = Enumerable
-            .Range(0, Math.Max(1, Environment.ProcessorCount / 2))
-            .Select(_ =>
-                CostlyFilters.RunAsync("", () => new ValueTask<bool>(done.Task), CancellationToken.None).AsTask()
-            )
-            .ToList();
-        using var client = new CancellationTokenSource();
-        var costly = Read("Name matches `(a?){1000}`");
-
-        var waiting = costly.ApplyAsync([], "", client.Token).AsTask();
-        Assert.Single(await Read("Size == 5").ApplyAsync([new Box(5, 0)], "", CancellationToken.None) ?? []);
-        await client.CancelAsync();
-        done.SetResult(true);
-
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting);
-        await Task.WhenAll(others);
-        Assert.Single(await costly.ApplyAsync([new Box(5, 0)], "", CancellationToken.None) ?? []);
-    }
-
-    /// <summary>Bug: a subset with a regular expression waited a minute behind the 300 of another service.</summary>
-    [Fact]
-    public async Task Costly_filter_does_not_wait_for_all_those_of_another_service()
-    {
-        var first = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
-        var later = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
-        var turns = Math.Max(1, Environment.ProcessorCount / 2);
-        var flood = Enumerable
-            .Range(0, 3 * turns)
-            .Select(n => n < turns ? RunAsync("web", first.Task) : RunAsync("WEB", later.Task))
-            .ToList();
-
-        // Several, because one name in 64 shares the queue of web.
-        var others = Enumerable.Range(0, 8).Select(static n => RunAsync($"db{n}", Task.FromResult(true))).ToList();
-        first.SetResult(true);
-        try
-        {
-            await Task.WhenAny(others).WaitAsync(TimeSpan.FromMinutes(1), TestContext.Current.CancellationToken);
-        }
-        finally
-        {
-            later.SetResult(true);
-            await Task.WhenAll([.. flood, .. others]);
-        }
-
-        static Task<bool> RunAsync(string service, Task<bool> work) =>
-            CostlyFilters.RunAsync(service, () => new ValueTask<bool>(work), CancellationToken.None).AsTask();
-    }
+    public void Long_filters_are_large(string part, int times, bool isLarge) =>
+        Assert.Equal(isLarge, Read(string.Join(" or ", Enumerable.Repeat(part, times))).IsLarge);
 
     [Fact]
     public void Cancellation_ends_a_filter_between_records_and_a_search_within_a_text()

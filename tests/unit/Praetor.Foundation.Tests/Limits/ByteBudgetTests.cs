@@ -1,51 +1,65 @@
-using System.Net;
 using Praetor.Foundation.Limits;
+using Praetor.TestKit.Clocks;
 using Xunit;
 
 namespace Praetor.Foundation.Tests.Limits;
 
 public sealed class ByteBudgetTests
 {
-    /// <summary>Bug: the budgets added up to 3 GB whatever the machine had, and a server with 1 GiB ran out of memory.</summary>
-    [Fact]
-    public void Budget_gets_half_of_what_the_others_leave_of_their_pool()
-    {
-        var pool = new BudgetPool(400);
-        var (replies, requests) = (new ByteBudget(1000) { Pool = pool }, new ByteBudget(1000) { Pool = pool });
+    private const int BytesMax = 6400;
 
-        Assert.False(replies.TryTake(101, IPAddress.Loopback));
-        Assert.True(replies.TryTake(200));
-        Assert.False(replies.TryTake(1));
-        Assert.False(requests.TryTake(101));
-        replies.Give(200);
-        Assert.True(requests.TryTake(200));
+    private readonly TimerClock _clock = new();
+    private readonly FairQueue _queue;
+
+    public ByteBudgetTests() => _queue = new FairQueue(processors: 1, BytesMax, _clock);
+
+    [Fact]
+    public async Task Lone_client_may_use_everything_and_another_still_gets_a_little()
+    {
+        using var large = ClaimOf("a");
+        using var small = ClaimOf("b");
+
+        Assert.True(await large.ResizeAsync(BytesMax, default));
+        Assert.False(await large.ResizeAsync(BytesMax + 1, default));
+        Assert.True(await small.ResizeAsync(BytesMax / 64, default));
+        Assert.False(small.TryResize((BytesMax / 64) + 1));
     }
 
     [Fact]
-    public void Client_may_take_half_of_the_budget_that_other_clients_leave_free()
+    public async Task Free_memory_goes_to_the_client_that_holds_least_and_the_other_waits_until_its_deadline()
     {
-        var budget = new ByteBudget(1000);
+        using var held = ClaimOf("a");
+        using var earlier = ClaimOf("a");
+        using var later = ClaimOf("b");
+        Assert.True(held.TryResize(BytesMax));
+        var earlierWait = earlier.ResizeAsync(1000, default).AsTask();
+        var laterWait = later.ResizeAsync(1000, default).AsTask();
 
-        Assert.True(budget.TryTake(500, IPAddress.Loopback));
-        Assert.False(budget.TryTake(1, IPAddress.Loopback));
-        Assert.False(budget.TryTake(251, IPAddress.IPv6Loopback));
-        Assert.True(budget.TryTake(250, IPAddress.IPv6Loopback));
-        budget.Give(500, IPAddress.Loopback);
-        Assert.True(budget.TryTake(250, IPAddress.IPv6Loopback));
+        held.TryResize(BytesMax - 1000);
+        _clock.Advance(_queue.Timeout);
+
+        Assert.Equal((false, true), (await earlierWait, await laterWait));
     }
 
+    /// <summary>Requests on the server port announce no length, so each holds memory while it waits for more.</summary>
     [Fact]
-    public void Claim_holds_only_above_its_free_size_and_until_it_is_disposed()
+    public async Task Claims_that_grow_in_steps_do_not_wait_for_each_other_for_ever()
     {
-        var budget = new ByteBudget(1000);
-        using var small = new BudgetClaim(budget, client: null, bytesFree: 10);
-        var large = new BudgetClaim(budget, client: null, bytesFree: 10);
+        await Task.WhenAll(Enumerable.Range(0, 200).Select(GrowAsync)).WaitAsync(TimeSpan.FromMinutes(1));
 
-        Assert.True(large.TryResize(1000));
-        Assert.True(small.TryResize(10));
-        Assert.False(small.TryResize(11));
-        large.Dispose();
-        large.TryResize(500);
-        Assert.Equal(0, budget.Held);
+        Assert.Equal(0, _queue.Memory.Held);
+
+        async Task GrowAsync(int number)
+        {
+            using var claim = ClaimOf($"{number % 3}");
+            for (var bytes = 50; bytes < BytesMax / 2; bytes *= 2)
+            {
+                Assert.True(await claim.ResizeAsync(bytes, default));
+                Assert.InRange(_queue.Memory.Held, bytes, BytesMax * 5 / 4);
+                await Task.Yield();
+            }
+        }
     }
+
+    private BudgetClaim ClaimOf(string token) => _queue.ClientOf(ClientId.OfToken(token)).NewClaim(bytesFree: 0);
 }

@@ -107,9 +107,9 @@ public sealed class MessageStreamTests
     [Theory]
     [InlineData(60_000, 0, "127.0.0.1", true)]
     [InlineData(100_000, 0, "127.0.0.2", false)]
-    [InlineData(100_000, 1 << 20, "127.0.0.1", false)]
-    [InlineData(100_000, 1 << 20, "127.0.0.2", true)]
-    public async Task Address_that_holds_its_share_keeps_out_neither_small_messages_nor_other_addresses(
+    [InlineData(100_000, 16 << 20, "127.0.0.1", false)]
+    [InlineData(100_000, 16 << 20, "127.0.0.2", true)]
+    public async Task Address_that_holds_the_budget_keeps_out_neither_small_messages_nor_other_addresses(
         int length,
         int budgetBytes,
         string from,
@@ -117,7 +117,8 @@ public sealed class MessageStreamTests
     )
     {
         var budget = new ByteBudget(budgetBytes);
-        Assert.True(budget.TryTake(budgetBytes / 2, IPAddress.Loopback));
+        using var held = new BudgetClaim(budget, IPAddress.Loopback, bytesFree: 0);
+        Assert.True(held.TryResize(budgetBytes));
         var codec = new StreamCodec(Plain, new SeededEntropy(new Random(1)));
         var bytes = codec.Seal(SwimMessageCodec.EncodeForStream(new SwimMessage.User(Noise(length))), isAnswer: false);
 

@@ -4,6 +4,7 @@ using System.Runtime.CompilerServices;
 using Grpc.Core;
 using Grpc.Net.Client;
 using Microsoft.Extensions.Logging.Abstractions;
+using Praetor.Foundation.Limits;
 using Praetor.Grpc.Calling;
 using Praetor.Grpc.Services;
 using Praetor.Grpc.Serving;
@@ -194,10 +195,10 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
 
     public ValueTask InitializeAsync()
     {
-        var shares = new StreamShares(memoryBytes: 0);
+        var queue = FairQueue.OfProcess(isServer: true, TimeProvider.System);
         _grpc = new GrpcServer(
             ServerPortServices.Of(this, new NoDataplanes(), this),
-            shares,
+            queue,
             TimeProvider.System,
             NullLoggerFactory.Instance,
             _measured
@@ -211,7 +212,7 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
                 LinkFor = _ => this,
                 Raft = static (_, _) => Task.CompletedTask,
                 Grpc = _grpc.ServeAsync,
-                Shares = shares,
+                Queue = queue,
             },
             TimeProvider.System,
             NullLogger<ServerPort>.Instance

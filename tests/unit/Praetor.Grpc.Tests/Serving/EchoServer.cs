@@ -5,11 +5,11 @@ using Google.Protobuf;
 using Grpc.Core;
 using Grpc.Net.Client;
 using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Limits;
 using Praetor.Grpc.Services;
 using Praetor.Grpc.Serving;
 using Praetor.Links;
 using Praetor.Model.Rpc;
-using Praetor.Rpc.Port;
 using Praetor.TestKit.Clocks;
 using Praetor.TestKit.Logging;
 using Praetor.TestKit.Metrics;
@@ -32,23 +32,21 @@ internal sealed class EchoServer : Echo.EchoBase, IGrpcService, IServerLink, IAs
 
     public EchoServer(ISubscriptions? subscriptions = null)
     {
+        Queue = new FairQueue(processors: 2, requestBytes: 2 << 20, _clock);
         _server = new GrpcServer(
             [this, .. ServerPortServices.Of(this, new NoDataplanes(), subscriptions)],
-            new StreamShares(memoryBytes: 0),
+            Queue,
             _clock,
             _log,
             Measured
-        )
-        {
-            Budgets = Budgets,
-        };
+        );
         _http = new HttpClient(new SocketsHttpHandler { ConnectCallback = (_, _) => ValueTask.FromResult(Connect()) });
         _channel = GrpcChannel.ForAddress("http://server", new GrpcChannelOptions { HttpClient = _http });
         Client = new Echo.EchoClient(_channel);
     }
 
-    /// <summary>An address gets half of each: room for two of the longest requests, and for one such reply.</summary>
-    public GrpcBudgets Budgets { get; } = new() { Requests = new(2 << 20), Replies = new(2 << 20) };
+    /// <summary>Has room for two of the longest requests, and for one such reply.</summary>
+    public FairQueue Queue { get; }
 
     /// <summary>Cancels the writes of <see cref="Each"/>.</summary>
     public CancellationToken Sending { get; set; }
@@ -153,10 +151,9 @@ internal sealed class EchoServer : Echo.EchoBase, IGrpcService, IServerLink, IAs
         ServerCallContext context
     )
     {
-        if (context.Token() is [var rules])
+        if (context.Token() is [_])
         {
             // As xDS does.
-            RequestClaim.Of(context).CountFor(rules);
             responseStream = new SlicedReplies<Payload>(
                 responseStream,
                 context,

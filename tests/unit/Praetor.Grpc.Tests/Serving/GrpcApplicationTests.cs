@@ -14,11 +14,11 @@ public sealed class GrpcApplicationTests : IAsyncDisposable
     public async Task Client_that_disconnects_within_its_request_is_no_error(string path)
     {
         var call = _server.SendAsync(path, EchoServer.Prefix(100_000), isEnded: false);
-        await _server.UntilAsync(() => _server.Budgets.Requests.Held > 0);
+        await _server.UntilAsync(() => _server.Queue.Memory.Held > 0);
 
         await _server.DisconnectAsync();
 
-        await _server.UntilAsync(() => _server.Budgets.Requests.Held == 0);
+        await _server.UntilAsync(() => _server.Queue.Memory.Held == 0);
         Assert.Empty(_server.Lines);
         Assert.False(call.IsCompletedSuccessfully);
     }
@@ -45,34 +45,23 @@ public sealed class GrpcApplicationTests : IAsyncDisposable
         Assert.Equal(status, await _server.SendAsync(path, EchoServer.Prefix(0)));
 
     [Fact]
-    public async Task Address_that_has_its_share_of_streams_gets_no_more_but_may_still_call()
+    public async Task Memory_pressure_rejects_new_streams_of_the_largest_client_and_then_closes_some()
     {
-        var streams = new List<AsyncServerStreamingCall<Payload>>();
-        var refused = await Assert.ThrowsAsync<RpcException>(async () =>
-        {
-            do
-            {
-                streams.Add(_server.Client.Streamed(new(), cancellationToken: _server.Limit));
-            } while (await streams[^1].ResponseStream.MoveNext());
-        });
+        var streams = Enumerable
+            .Range(0, 100)
+            .Select(_ => _server.Client.Streamed(new(), cancellationToken: _server.Limit))
+            .ToList();
+        await _server.UntilAsync(() => _server.Queue.Clients.Sum(static it => it.OpenCount) == 100);
 
-        Assert.Equal(
-            (StatusCode.Unavailable, "too many calls from this address"),
-            (refused.StatusCode, refused.Status.Detail)
-        );
-        Assert.Equal(64, _server.Measured["grpc.server.streams"]);
+        _server.Queue.Pressure.Update(0.86, _server.Queue.Clients);
+        using var further = _server.Client.Streamed(new(), cancellationToken: _server.Limit);
+        var rejected = await Assert.ThrowsAsync<RpcException>(() => further.ResponseStream.MoveNext());
+        Assert.Equal(StatusCode.ResourceExhausted, rejected.StatusCode);
         await _server.Client.OnceAsync(new());
+
+        _server.Queue.Pressure.Update(0.93, _server.Queue.Clients);
+        await _server.UntilAsync(() => _server.Measured["grpc.server.streams"] < 60);
         streams.ForEach(static stream => stream.Dispose());
-        await _server.UntilAsync(() => _server.Measured["grpc.server.streams"] == 0);
-        Assert.Empty(_server.Lines);
-    }
-
-    [Fact]
-    public async Task Address_that_has_its_share_of_calls_gets_no_more()
-    {
-        var calls = Enumerable.Range(0, 65).Select(_ => _server.SendAsync("/test.Echo/Once", [0], isEnded: false));
-
-        Assert.Equal("14 too many calls from this address", await await Task.WhenAny(calls));
     }
 
     public ValueTask DisposeAsync() => _server.DisposeAsync();

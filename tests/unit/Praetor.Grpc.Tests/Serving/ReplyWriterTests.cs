@@ -23,18 +23,11 @@ public sealed class ReplyWriterTests : IAsyncDisposable
         };
         var small = await _server.Client.OnceAsync(EchoServer.PayloadOf(1000));
 
-        Assert.All(
-            refusals,
-            static it =>
-                Assert.Equal(
-                    (StatusCode.ResourceExhausted, "too many bytes of replies at once"),
-                    (it.StatusCode, it.Status.Detail)
-                )
-        );
+        Assert.All(refusals, static it => Assert.Equal(StatusCode.ResourceExhausted, it.StatusCode));
         Assert.Equal(1000, small.Content.Length);
         Assert.True(await stalled.ResponseStream.MoveNext());
         Assert.Equal(Large, stalled.ResponseStream.Current);
-        await _server.UntilAsync(() => _server.Budgets.Replies.Held == 0);
+        await _server.UntilAsync(() => _server.Queue.Memory.Held == 0);
     }
 
     [Fact]
@@ -45,7 +38,7 @@ public sealed class ReplyWriterTests : IAsyncDisposable
         await _server.PassTimeUntilAsync(() => _server.Measured["grpc.server.streams"] == 0);
 
         await Assert.ThrowsAsync<RpcException>(() => stalled.ResponseStream.MoveNext());
-        Assert.Equal(0, _server.Budgets.Replies.Held);
+        Assert.Equal(0, _server.Queue.Memory.Held);
         Assert.Equal(Large, await _server.Client.OnceAsync(Large));
         Assert.Equal(1, _server.Measured["grpc.server.connection.count"]);
         Assert.Empty(_server.Lines);
@@ -58,7 +51,7 @@ public sealed class ReplyWriterTests : IAsyncDisposable
     {
         var call = _server.Client.Each(cancellationToken: _server.Limit);
         await call.RequestStream.WriteAsync(Large, _server.Limit);
-        await _server.UntilAsync(() => _server.Budgets.Replies.Held > 0);
+        await _server.UntilAsync(() => _server.Queue.Memory.Held > 2 * Large.Content.Length);
         return call;
     }
 }

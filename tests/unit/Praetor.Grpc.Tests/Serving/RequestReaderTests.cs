@@ -50,6 +50,23 @@ public sealed class RequestReaderTests : IAsyncDisposable
         Assert.False(await call.ResponseStream.MoveNext());
     }
 
+    [Fact]
+    public async Task Large_request_waits_for_memory_until_its_deadline_and_a_small_one_passes()
+    {
+        using var other = new BudgetClaim(_server.Queue.Memory, client: null, bytesFree: 0);
+        Assert.True(other.TryResize(other.BytesMax));
+
+        var large = _server.SendAsync(Once, EchoServer.Prefix(100_000), isEnded: false);
+        Assert.Equal("0", await _server.SendAsync(Once, EchoServer.Prefix(0)));
+        Assert.False(large.IsCompleted);
+
+        _server.Queue.Timeout = TimeSpan.Zero;
+        Assert.Matches(
+            "^8 .*limits.queue_timeout",
+            await _server.SendAsync(Once, EchoServer.Prefix(100_000), isEnded: false)
+        );
+    }
+
     /// <summary>Only the prefix is sent: the answer does not wait for the message.</summary>
     [Theory]
     [InlineData("/hashicorp.consul.internal.operator.OperatorService/TransferLeader", GrpcMethods.SmallLengthMax + 1)]
@@ -58,21 +75,6 @@ public sealed class RequestReaderTests : IAsyncDisposable
     [InlineData(Once, -1)]
     public async Task Message_above_the_limit_of_its_method_is_not_read(string path, int length) =>
         Assert.Equal(Malformed, await _server.SendAsync(path, EchoServer.Prefix(length), isEnded: false));
-
-    [Fact]
-    public async Task Client_that_has_its_share_of_requests_under_way_may_send_only_small_ones()
-    {
-        _ = _server.SendAsync(Once, EchoServer.Prefix(EchoServer.LengthMax), isEnded: false);
-        _ = _server.SendAsync(Once, EchoServer.Prefix(EchoServer.LengthMax), isEnded: false);
-        await _server.UntilAsync(() => _server.Budgets.Requests.Held == 2 * EchoServer.LengthMax);
-
-        Assert.StartsWith(
-            "8",
-            await _server.SendAsync(Once, EchoServer.Prefix(100_000), isEnded: false),
-            StringComparison.Ordinal
-        );
-        Assert.Equal("0", await _server.SendAsync(Once, EchoServer.Prefix(0)));
-    }
 
     [Theory]
     [InlineData(Once, "")]
@@ -146,7 +148,7 @@ public sealed class RequestReaderTests : IAsyncDisposable
         using var call = _server.Client.Each(cancellationToken: _server.Limit);
         await call.RequestStream.WriteAsync(EchoServer.PayloadOf(20_000), _server.Limit);
         Assert.True(await call.ResponseStream.MoveNext());
-        await _server.UntilAsync(() => _server.Budgets.Requests.Held == 0);
+        await _server.UntilAsync(() => _server.Queue.Memory.Held == 0);
 
         var minutes = 0;
         await _server.PassTimeUntilAsync(() => ++minutes == 10);

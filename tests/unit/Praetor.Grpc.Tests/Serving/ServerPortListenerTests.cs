@@ -1,6 +1,6 @@
 using System.Net;
+using Praetor.Foundation.Limits;
 using Praetor.Grpc.Serving;
-using Praetor.Rpc.Port;
 using Xunit;
 
 namespace Praetor.Grpc.Tests.Serving;
@@ -13,7 +13,7 @@ public sealed class ServerPortListenerTests
     [Fact]
     public async Task Connection_disposed_right_after_an_abort_still_reports_that_it_closed()
     {
-        await using var connections = new ServerPortListener(new StreamShares(memoryBytes: 0));
+        await using var connections = new ServerPortListener(FairQueue.OfProcess(isServer: true, TimeProvider.System));
         for (var i = 0; i < 200; i++)
         {
             var served = connections.ServeAsync(Stream.Null, IPAddress.Loopback, CancellationToken.None);

@@ -1,5 +1,6 @@
 using Google.Protobuf;
 using Grpc.Core;
+using Praetor.Foundation.Limits;
 using Xunit;
 
 namespace Praetor.Grpc.Tests.Serving;
@@ -11,9 +12,10 @@ public sealed class SlicedRepliesTests : IAsyncDisposable
 
     /// <summary>Bug: the routes of one token's services made a reply too large for the budget, and their callers got no routes at all.</summary>
     [Fact]
-    public async Task Replies_of_any_length_arrive_while_the_budget_is_used_up()
+    public async Task Replies_of_any_length_arrive_while_the_budget_has_no_room_for_them()
     {
-        Assert.True(_server.Budgets.Replies.TryTake(2 << 20));
+        using var other = new BudgetClaim(_server.Queue.Memory, client: null, bytesFree: 0);
+        Assert.True(other.TryResize(3 << 19));
         using var call = _server.Client.Each(TokenHeader.Of("a"), cancellationToken: _server.Limit);
 
         foreach (var length in (int[])[450_000, 0, .. Enumerable.Range(16_370, 20), .. Enumerable.Range(32_750, 20)])
@@ -48,27 +50,6 @@ public sealed class SlicedRepliesTests : IAsyncDisposable
         await _server.UntilAsync(() => _server.Measured["grpc.server.streams"] == 0);
         await Assert.ThrowsAsync<RpcException>(() => call.ResponseStream.MoveNext());
         Assert.Empty(_server.Lines);
-    }
-
-    /// <summary>Bug: the streams of one sidecar used up the share of all others of its agent.</summary>
-    [Theory]
-    [InlineData("a", StatusCode.ResourceExhausted)]
-    [InlineData("b", null)]
-    public async Task Tokens_of_one_address_have_a_common_share_only_if_their_rules_are_equal(
-        string token,
-        StatusCode? refusal
-    )
-    {
-        Assert.True(_server.Budgets.Requests.TryTake(1 << 20, (int)'a'));
-        using var call = _server.Client.Each(TokenHeader.Of(token), cancellationToken: _server.Limit);
-
-        var failure = await Record.ExceptionAsync(async () =>
-        {
-            await call.RequestStream.WriteAsync(EchoServer.PayloadOf(10_000), _server.Limit);
-            await call.ResponseStream.MoveNext();
-        });
-
-        Assert.Equal(refusal, ((RpcException?)failure)?.StatusCode);
     }
 
     public ValueTask DisposeAsync() => _server.DisposeAsync();

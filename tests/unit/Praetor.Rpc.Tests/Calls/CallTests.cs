@@ -22,12 +22,10 @@ namespace Praetor.Rpc.Tests.Calls;
 
 public sealed class CallTests : IServerLink, IAsyncDisposable
 {
-    private const int BudgetBytes = 128 << 20;
+    private const int BudgetBytes = 256 << 20;
 
     private readonly CancellationTokenSource _stop = new();
-    private readonly ByteBudget _budget = new(BudgetBytes);
-    private readonly ByteBudget _reads = new(BudgetBytes);
-    private readonly ByteBudget _replies = new(BudgetBytes);
+    private readonly FairQueue _queue;
     private readonly TimerClock _clock = new();
     private readonly Stream _connection;
     private readonly CallClient _client;
@@ -38,6 +36,11 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
 
     public CallTests()
     {
+        _queue = new FairQueue(processors: 1, BudgetBytes, _clock)
+        {
+            Identify = static (token, address) =>
+                ClientId.OfAddress(address, token == "anonymous" ? ClientLevel.Anonymous : ClientLevel.Normal),
+        };
         (_connection, var server) = DuplexStream.Create();
         _client = new CallClient(_connection);
         _serving = new CallServer(this, static _ => true, Admission).ServeAsync(server, _stop.Token);
@@ -45,17 +48,9 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
 
     private CallAdmission Admission =>
         new(
-            new CallBudgets
-            {
-                Requests = _budget,
-                Reads = _reads,
-                Replies = _replies,
-            },
+            _queue,
             IPAddress.Loopback,
-            (token, bytesWritten, _) =>
-                ValueTask.FromResult(
-                    token == "none" || (token == "limited" && bytesWritten > 4 << 20) ? RpcError.PermissionDenied : null
-                ),
+            (token, _) => ValueTask.FromResult(token == "none" ? RpcError.PermissionDenied : null),
             _clock
         );
 
@@ -154,7 +149,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     public async Task Unfinished_request_counts_for_the_budget_until_its_deadline()
     {
         await SendUnfinishedAsync(4 << 20);
-        Assert.InRange(_budget.Held, 2 << 20, 8 << 20);
+        Assert.InRange(_queue.Memory.Held, 2 << 20, 8 << 20);
 
         // The test cannot see when the server sets its timer, so it moves the clock until the server ends.
         while (!_serving.IsCompleted)
@@ -167,7 +162,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
             "a request did not arrive in time",
             (await Assert.ThrowsAsync<IOException>(() => _serving)).Message
         );
-        Assert.Equal(0, _budget.Held);
+        Assert.Equal(0, _queue.Memory.Held);
     }
 
     [Fact]
@@ -179,25 +174,6 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
         _clock.Advance(CallLimits.ArrivalTimeMax);
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => serving.WaitAsync(TimeSpan.FromSeconds(60)));
-    }
-
-    [Fact]
-    public async Task Read_that_waits_takes_nothing_from_the_budget_of_writes()
-    {
-        using var gone = new CancellationTokenSource();
-        var request = new KeyRequest { Key = new string('k', 100_000), MinQueryIndex = 1 };
-
-        var waiting = _client.CallAsync(KvMethods.Get, request, gone.Token).AsTask();
-
-        while (_reads.Held == 0 || _budget.Held > 0)
-        {
-            await Task.Yield();
-            TestContext.Current.CancellationToken.ThrowIfCancellationRequested();
-            Assert.False(waiting.IsCompleted);
-        }
-
-        gone.Cancel();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting);
     }
 
     /// <summary>Bug: one byte behind a blocking query kept the large buffer of its header in the budget of writes for ten minutes.</summary>
@@ -220,7 +196,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
             await Task.Yield();
         }
 
-        Assert.Equal(0, _budget.Held);
+        Assert.Equal(0, _queue.Memory.Held);
         await Assert.ThrowsAsync<IOException>(() => _serving);
     }
 
@@ -234,7 +210,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
         writer.WriteMapHeader(0);
         using var claim = Admission.NewClaim();
         using var input = new MemoryStream(message.WrittenSpan.ToArray());
-        var messages = new MessageReader(input, claim);
+        var messages = new MessageReader(input) { Claim = claim };
 
         var header = CallHeader.Read((await messages.ReadAsync(CallLimits.HeaderBytesMax, _stop.Token)).Span);
         var request = await messages.ReadAsync(CallLimits.RequestBytesMax, _stop.Token);
@@ -244,119 +220,98 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     }
 
     [Fact]
-    public void Reply_is_refused_when_it_outgrows_the_budget_and_not_only_at_its_end()
+    public async Task Anonymous_read_that_waits_takes_nothing_from_the_memory_of_other_clients()
     {
-        using var claim = new BudgetClaim(new ByteBudget(100_000), client: null, bytesFree: 0);
-        using var beyond = new BudgetClaim(new ByteBudget(0), client: null, bytesFree: 0);
-        var reply = new ReplyBuffer(claim, beyond);
+        _ = _client
+            .CallAsync(
+                KvMethods.Get,
+                new KeyRequest
+                {
+                    Token = "anonymous",
+                    Key = new string('k', 100_000),
+                    MinQueryIndex = 1,
+                },
+                _stop.Token
+            )
+            .AsTask();
+        await _waiting.Task;
 
-        Assert.Throws<IOException>(() =>
-        {
-            for (var count = 0; count < 1000; count++)
-            {
-                reply.Write(new byte[1000]);
-            }
-        });
-
-        Assert.InRange(reply.Length, 100_000, 200_000);
+        Assert.Equal(0, _queue.Memory.Held);
+        Assert.InRange(_queue.AnonymousMemory.Held, 500_000, 600_000);
     }
 
-    /// <summary>Bug: a reply counted as 128 MiB at most while its array doubled to 1 GiB, and four of them exhausted the memory.</summary>
-    [Fact]
-    public void Long_reply_counts_with_all_its_bytes_and_grows_in_parts()
-    {
-        const int MiB = 1024 * 1024;
-        using var claim = new BudgetClaim(new ByteBudget(CallLimits.ReplyChargeMax), client: null, bytesFree: 0);
-        using var beyond = new BudgetClaim(new ByteBudget(4 * MiB), client: null, bytesFree: 0);
-        var reply = new ReplyBuffer(claim, beyond);
-
-        Assert.Throws<IOException>(() =>
-        {
-            for (var count = 0; count < 200; count++)
-            {
-                reply.GetSpan(MiB)[0] = (byte)count;
-                reply.Advance(MiB);
-            }
-        });
-
-        Assert.Equal(CallLimits.ReplyChargeMax + (4 * MiB), reply.Length);
-        Assert.Equal(Enumerable.Range(0, 132), reply.Parts.Select(static part => (int)part.Span[0]));
-    }
-
-    /// <summary>Bug: callers were told to try again, for ever.</summary>
-    [Fact]
-    public void Reply_that_an_idle_server_has_no_room_for_is_too_long()
-    {
-        var budget = new ByteBudget(BudgetBytes) { Pool = new BudgetPool(400_000) };
-        using var claim = new BudgetClaim(budget, IPAddress.Loopback, bytesFree: 0);
-        using var beyond = Admission.NewLongReplyClaim();
-        var reply = new ReplyBuffer(claim, beyond);
-
-        Assert.Throws<IOException>(() => reply.GetMemory(100_001));
-
-        Assert.True(reply.Refusal is { IsReplyTooLong: true, Kind: RpcErrorKind.Invalid });
-    }
-
-    /// <summary>Bug: a follower received and decoded the replies of its leader outside of all budgets.</summary>
+    /// <summary>Bug: the client of a write got "stream reset", and could not know that a retry was safe.</summary>
     [Theory]
-    [InlineData(100_000, 0, null, false)]
-    [InlineData(100_000, 850_000, WellKnownErrors.RateLimited, false)]
-    [InlineData(100_000, 950_000, WellKnownErrors.RateLimited, true)]
-    [InlineData(510_000, 0, WellKnownErrors.ReplyTooLong, false)]
-    [InlineData(900_000, 0, WellKnownErrors.ReplyTooLong, true)]
-    public async Task Received_reply_needs_room_to_arrive_and_to_be_decoded(
-        int length,
-        int taken,
-        string? error,
-        bool isCutOff
-    )
+    [InlineData(10_000)]
+    [InlineData(1_000_000)]
+    public async Task Request_that_finds_no_memory_in_time_gets_a_rate_limit_error(int length)
     {
-        var budget = new ByteBudget(1_000_000);
-        Assert.True(budget.TryTake(taken));
-        using var claim = new BudgetClaim(budget, client: null, CallLimits.ReceivedFreeBytes);
-        var client = new CallClient(_connection, claim);
+        using var others = Admission.NewClaim();
+        Assert.True(others.TryResize(BudgetBytes));
+        _queue.Timeout = TimeSpan.Zero;
 
-        var result = await client.CallAsync(
+        var small = await _client.CallAsync(KvMethods.Get, new KeyRequest { Key = "a" }, _stop.Token);
+        var large = await _client.CallAsync(
             KvMethods.Get,
             new KeyRequest { Key = new string('k', length) },
             _stop.Token
         );
 
-        Assert.Equal((error, isCutOff, taken), (result.Error?.Text, client.HasRefused, (int)budget.Held));
+        Assert.Equal((null, RpcErrorKind.RateLimited), (small.Error, large.Error?.Kind));
+    }
+
+    [Fact]
+    public async Task Reply_waits_for_memory_and_is_then_complete()
+    {
+        using var others = Admission.NewClaim();
+        Assert.True(others.TryResize(BudgetBytes - 100_000));
+        using var buffer = new ReplyBuffer { Client = Admission.ClientOfAddress };
+        var reply = ListOf(300);
+
+        var encoding = buffer.EncodeAsync(KvMethods.List, reply, _stop.Token).AsTask();
+        Assert.False(encoding.IsCompleted);
+        others.Dispose();
+
+        Assert.Null(await encoding);
+        Assert.Equal(WireRecords.Encode(reply), buffer.Parts.SelectMany(static it => it.ToArray()).ToArray());
+        Assert.Equal(buffer.Length, _queue.Memory.Held);
+    }
+
+    /// <summary>Bug: clients were told to try again, for ever.</summary>
+    [Fact]
+    public async Task Reply_that_an_idle_server_has_no_room_for_is_too_long()
+    {
+        using var buffer = new ReplyBuffer
+        {
+            Client = new FairQueue(1, requestBytes: 100_000, _clock).ClientOf("", null),
+        };
+
+        var error = await buffer.EncodeAsync(KvMethods.List, ListOf(300), _stop.Token);
+
+        Assert.True(error is { IsReplyTooLong: true, Kind: RpcErrorKind.Invalid });
+    }
+
+    /// <summary>Bug: a follower received and decoded the replies of its leader without claiming memory.</summary>
+    [Theory]
+    [InlineData(100_000, null)]
+    [InlineData(510_000, WellKnownErrors.ReplyTooLong)]
+    [InlineData(900_000, WellKnownErrors.ReplyTooLong)]
+    public async Task Received_reply_counts_for_the_client_of_the_request(int length, string? error)
+    {
+        var follower = new FairQueue(processors: 1, requestBytes: 1_000_000, _clock);
+        var client = follower.ClientOf("", address: null);
+        RpcResult<IndexedDirEntries> result = default;
+
+        Assert.Null(await client.AdmitAsync(RequestKind.Read));
+        await client.RunAsync(
+            RequestKind.Read,
+            new KeyRequest { Key = new string('k', length) },
+            async request => result = await _client.CallAsync(KvMethods.Get, request, _stop.Token),
+            close: null
+        );
+
+        Assert.Equal((error, 0), (result.Error?.Text, (int)follower.Memory.Held));
         Assert.Equal(result.TryGet(out var reply, out _), ReplyCopies.BytesOf(reply) >= length);
-    }
-
-    [Fact]
-    public async Task Client_that_has_not_taken_its_share_of_replies_gets_only_small_ones()
-    {
-        Assert.True(_replies.TryTake(BudgetBytes / 2, IPAddress.Loopback));
-
-        var large = new KeyRequest { Key = new string('k', 100_000) };
-        var refused = await _client.CallAsync(KvMethods.Get, large, _stop.Token);
-        var small = await _client.CallAsync(KvMethods.Get, new KeyRequest { Key = "a" }, _stop.Token);
-
-        Assert.Equal((RpcErrorKind.RateLimited, null), (refused.Error?.Kind, small.Error));
-    }
-
-    [Fact]
-    public async Task Client_that_has_used_its_share_can_send_only_small_requests()
-    {
-        Assert.True(_budget.TryTake(BudgetBytes / 2, IPAddress.Loopback));
-        Assert.True(_reads.TryTake(BudgetBytes / 2, IPAddress.Loopback));
-
-        var refused = await _client.CallAsync(
-            KvMethods.Get,
-            new KeyRequest { Key = new string('k', 10_000) },
-            _stop.Token
-        );
-        var small = await _client.CallAsync(KvMethods.Get, new KeyRequest { Key = "a" }, _stop.Token);
-        await SendUnfinishedAsync(20_000);
-
-        Assert.Equal((RpcErrorKind.RateLimited, null), (refused.Error?.Kind, small.Error));
-        Assert.Equal(
-            "too many bytes of requests at once",
-            (await Assert.ThrowsAsync<IOException>(() => _serving)).Message
-        );
     }
 
     [Fact]
@@ -436,32 +391,16 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
         );
     }
 
-    /// <summary>Bug: a write counted once, and a crowd of them exhausted the memory with their copies.</summary>
-    [Theory]
-    [InlineData("none", 16_000, 0, null)]
-    [InlineData("none", 1 << 20, 5 << 20, null)]
-    [InlineData("limited", 4 << 20, 20 << 20, null)]
-    [InlineData("limited", 5 << 20, 0, RpcErrorKind.PermissionDenied)]
-    [InlineData("management", 15 << 20, 24 << 20, null)]
-    [InlineData("management", 30 << 20, 30 << 20, null)]
-    public async Task Long_write_counts_with_its_copies(string token, int length, int held, RpcErrorKind? refusal)
-    {
-        var request = new byte[length];
-        WireRecords.Encode(new KvsRequest { Token = token }).CopyTo(request, 0);
-        using var claim = Admission.NewClaim();
-
-        var error = await Admission.AdmitAsync(KvMethods.Apply, request, default, claim, _stop.Token);
-
-        Assert.Equal((refusal, held), (error?.Kind, (int)_budget.Held));
-    }
-
-    [Theory]
-    [InlineData(768L << 20, 512ul << 10, 4L << 20)]
-    [InlineData(4L << 30, 512ul << 10, 16L << 20)]
-    [InlineData(768L << 20, 8ul << 20, 9L << 20)]
-    [InlineData(768L << 20, ulong.MaxValue, 65L << 20)]
-    public void Limit_of_a_write_grows_with_memory_and_configuration(long memory, ulong configured, long limit) =>
-        Assert.Equal(limit, CallLimits.LimitedWriteBytesMax(memory, configured));
+    private static IndexedDirEntries ListOf(int count) =>
+        new()
+        {
+            Entries =
+            [
+                .. Enumerable
+                    .Range(0, count)
+                    .Select(static n => new DirEntry { Key = $"{n}", Value = new byte[10_000] }),
+            ],
+        };
 
     private async Task SendUnfinishedAsync(int length)
     {

@@ -5,6 +5,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
+using Praetor.Foundation.Limits;
 using Praetor.Links;
 using Praetor.Model.AutoConfig;
 using Praetor.Model.Mesh;
@@ -31,7 +32,7 @@ public sealed class ServerPortTests : IServerLink
         {
             Address = FreeAddress(),
             LinkFor = _ => this,
-            Shares = new StreamShares(memoryBytes: 0),
+            Queue = FairQueue.OfProcess(isServer: true, TimeProvider.System),
             Raft = static (_, _) => Task.CompletedTask,
             Tls = () => new PortTls { AcceptInsecure = AcceptAsync },
         };
@@ -82,7 +83,7 @@ public sealed class ServerPortTests : IServerLink
         {
             Address = FreeAddress(),
             LinkFor = _ => this,
-            Shares = new StreamShares(memoryBytes: 0),
+            Queue = FairQueue.OfProcess(isServer: true, TimeProvider.System),
             Raft = static (_, _) => Task.CompletedTask,
             Tls = () => tls,
         };
@@ -132,7 +133,7 @@ public sealed class ServerPortTests : IServerLink
         {
             Address = FreeAddress(),
             LinkFor = _ => this,
-            Shares = new StreamShares(memoryBytes: 0),
+            Queue = FairQueue.OfProcess(isServer: true, TimeProvider.System),
             Raft = static (_, _) => Task.CompletedTask,
         };
         using var port = new ServerPort(options, new TimerClock(), log.CreateLogger<ServerPort>());

@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Text.Json;
 using Praetor.Foundation.Wire;
-using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Encoded;
@@ -64,23 +63,19 @@ public sealed class DeepEntryTests
         });
 
     [Fact]
-    public async Task Requests_on_the_server_port_keep_their_lower_limit()
+    public void Requests_on_the_server_port_keep_their_lower_limit()
     {
-        await AssertRefusedAsync(CatalogMethods.Register, WireRecords.Encode(Registration(65)));
-        await AssertRefusedAsync(ConfigEntryMethods.Apply, WireRecords.Encode(Entry("mesh", 65)));
-        await AssertRefusedAsync(
-            ConfigEntryMethods.Apply,
-            WireRecords.Encode(Entry(ConfigEntryKinds.ProxyDefaults, 65))
-        );
+        AssertRefused(CatalogMethods.Register, WireRecords.Encode(Registration(65)));
+        AssertRefused(ConfigEntryMethods.Apply, WireRecords.Encode(Entry("mesh", 65)));
+        AssertRefused(ConfigEntryMethods.Apply, WireRecords.Encode(Entry(ConfigEntryKinds.ProxyDefaults, 65)));
 
-        static async Task AssertRefusedAsync(RpcMethod method, byte[] request)
-        {
-            // No server is needed: the request is refused while it is decoded.
-            var error = await method.Accept(
-                new EncodedCall(null!, request, new ArrayBufferWriter<byte>(), CancellationToken.None)
+        // No server is needed: the request is rejected while it is decoded.
+        static void AssertRefused<TRequest, TReply>(RpcMethod<TRequest, TReply> method, byte[] request) =>
+            Assert.Contains(
+                "nesting deeper than 64",
+                Assert.Throws<WireFormatException>(() => method.DecodeRequest(request)).Message,
+                StringComparison.Ordinal
             );
-            Assert.Contains("nesting deeper than 64", error?.Text, StringComparison.Ordinal);
-        }
     }
 
     private static void OnSmallStack(Action test)

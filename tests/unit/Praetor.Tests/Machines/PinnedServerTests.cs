@@ -4,6 +4,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Certificates.Connections;
+using Praetor.Foundation.Limits;
 using Praetor.Links;
 using Praetor.Machines;
 using Praetor.Model.Machines;
@@ -120,7 +121,7 @@ public sealed class PinnedServerTests : IDisposable
         {
             Address = FreeAddress(),
             LinkFor = _ => server,
-            Shares = new StreamShares(memoryBytes: 0),
+            Queue = FairQueue.OfProcess(isServer: true, TimeProvider.System),
             Raft = static (_, _) => Task.CompletedTask,
             Tls = () => new PortTls { AcceptInsecure = server.AcceptAsync },
         };

@@ -1,8 +1,9 @@
 using System.Buffers;
 using Praetor.Foundation.Wire;
+using Praetor.Links;
 using Praetor.Model.Rpc;
 
-namespace Praetor.Links;
+namespace Praetor.EndToEnd.Enforcement;
 
 /// <summary>
 /// Answers a call that has arrived as bytes: decodes it, calls the method and appends the encoded reply. The result is why the call failed,
@@ -12,7 +13,7 @@ namespace Praetor.Links;
 /// <param name="request">The encoded request; read before the first wait.</param>
 /// <param name="reply">Receives the encoded reply; nothing in case of an error.</param>
 /// <param name="cancellationToken">Cancelled when the caller disconnects.</param>
-public sealed class EncodedCall(
+internal sealed class EncodedCall(
     IServerLink link,
     ReadOnlyMemory<byte> request,
     IBufferWriter<byte> reply,

@@ -1,0 +1,100 @@
+using System.Collections.Concurrent;
+using System.Net;
+
+namespace Praetor.Foundation.Limits;
+
+/// <summary>What a request does, as far as <see cref="FairQueue"/> and <see cref="MemoryPressure"/> need to know.</summary>
+public enum RequestKind
+{
+    /// <summary>Never waits for a seat and is never shed: session renewals, check results and status requests.</summary>
+    Exempt,
+
+    /// <summary>A read or a stream, which can hold memory for as long as its client likes.</summary>
+    Read,
+
+    /// <summary>A write to the replicated state, which has a quota of its own, or a deletion.</summary>
+    Write,
+
+    /// <summary>Adds a service or a check to the agent's own memory.</summary>
+    LocalRegistration,
+}
+
+/// <summary>
+/// Divides an agent's processors, and its memory for requests in flight, among its HTTP, RPC and gRPC clients. Thread-safe.
+/// </summary>
+/// <remarks>
+/// A port finds the client of each request here, and then calls <see cref="QueueClient.AdmitAsync"/> and
+/// <see cref="QueueClient.RunAsync"/>. See docs/decisions/0012-four-mechanisms-against-overload.md.
+/// </remarks>
+/// <param name="processors">How many processors the process may use.</param>
+/// <param name="requestBytes">The memory for requests and responses in flight.</param>
+public sealed class FairQueue(int processors, long requestBytes, TimeProvider time)
+{
+    // Two of a client's requests may block their threads, for example at a hanging disk, without stopping the others.
+    private const int SpareSeats = 2;
+
+    private readonly Seats _anonymousSeats = new(Math.Max(1, processors / 4));
+    private readonly Seats _handshakeSeats = new(Math.Max(1, processors / 2));
+
+    // A client is removed when it has been idle for a while, so connections and tokens bound the size.
+#pragma warning disable RS0030 // The simulations have no ports, and so no fair queue.
+    private readonly ConcurrentDictionary<ClientId, QueueClient> _clients = new();
+
+    /// <summary>The clients that have been active lately, in no particular order.</summary>
+    public IEnumerable<QueueClient> Clients => _clients.Select(static it => it.Value);
+
+    /// <summary>How long a request may wait for a seat or for memory. May change at any time.</summary>
+    public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>Finds the client for a token's secret and an address. Null if clients are told apart by address alone.</summary>
+    public Func<string, IPAddress?, ClientId>? Identify { get; init; }
+
+    /// <summary>Called for each request that had to wait for a seat, with the length of the wait.</summary>
+    public Action<ClientLevel, TimeSpan>? Waited { get; set; }
+
+    public MemoryPressure Pressure { get; } = new();
+
+    /// <summary>The memory for the requests of normal clients.</summary>
+    public ByteBudget Memory { get; } = new(requestBytes);
+
+    /// <summary>The memory for the requests of anonymous clients.</summary>
+    public ByteBudget AnonymousMemory { get; } = new(requestBytes / 4);
+
+    internal TimeProvider Time => time;
+
+    /// <summary>A queue for the processors and the memory of this process.</summary>
+    /// <param name="isServer">A server needs most of its memory for the state, and a client agent has no state.</param>
+    public static FairQueue OfProcess(
+        bool isServer,
+        TimeProvider time,
+        Func<string, IPAddress?, ClientId>? identify = null
+    ) => new(Environment.ProcessorCount, HeapLimit.Bytes / (isServer ? 5 : 3), time) { Identify = identify };
+
+    public QueueClient ClientOf(string token, IPAddress? address) =>
+        ClientOf(Identify?.Invoke(token, address) ?? ClientId.OfAddress(address));
+
+    public QueueClient ClientOf(ClientId id) =>
+        _clients.GetOrAdd(id, static (key, queue) => new QueueClient(key, queue, queue.SeatsFor(key.Level)), this);
+
+    /// <summary>Halves the processor time that each client is remembered for, and forgets idle clients. Call it periodically.</summary>
+    public void Age()
+    {
+        foreach (var client in Clients)
+        {
+            client.Charge(-client.ProcessorTime / 2);
+            if (client.OpenCount == 0 && client.ProcessorTime < TimeSpan.FromMilliseconds(1))
+            {
+                _clients.TryRemove(client.Id, out _);
+            }
+        }
+    }
+#pragma warning restore RS0030
+
+    private Seats SeatsFor(ClientLevel level) =>
+        level switch
+        {
+            ClientLevel.Anonymous => _anonymousSeats,
+            ClientLevel.Handshake => _handshakeSeats,
+            _ => new Seats(processors + SpareSeats),
+        };
+}

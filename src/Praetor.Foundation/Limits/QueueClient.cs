@@ -1,0 +1,158 @@
+namespace Praetor.Foundation.Limits;
+
+/// <summary>One client of the <see cref="FairQueue"/>: admits its requests, runs them, and records what they use. Thread-safe.</summary>
+public sealed class QueueClient
+{
+    private readonly FairQueue _queue;
+    private readonly Seats _seats;
+    private long _processorTicks;
+
+    // Guards the list, which has an action for each open request that closes the request.
+    private readonly Lock _gate = new();
+    private readonly LinkedList<Action> _open = [];
+
+    internal QueueClient(ClientId id, FairQueue queue, Seats seats)
+    {
+        Id = id;
+        _queue = queue;
+        _seats = seats;
+    }
+
+    /// <summary>The client whose request the calling code belongs to; null outside of a request and in an exempt one.</summary>
+    public static QueueClient? Current => (SynchronizationContext.Current as RequestContext)?.Client;
+
+    public ClientId Id { get; }
+
+    public bool IsAnonymous => Id.Level != ClientLevel.Normal;
+
+    /// <summary>How long the client has occupied seats lately. <see cref="FairQueue.Age"/> lets it decay.</summary>
+    public TimeSpan ProcessorTime => new(Volatile.Read(ref _processorTicks));
+
+    /// <summary>How many blocking queries, streams and other slow requests the client has open.</summary>
+    public int OpenCount => _open.Count;
+
+    /// <summary>A claim on the memory for requests in flight. Up to <paramref name="bytesFree"/> it takes nothing.</summary>
+    public BudgetClaim NewClaim(long bytesFree) =>
+        new(IsAnonymous ? _queue.AnonymousMemory : _queue.Memory, Id.Name, bytesFree) { Queue = _queue };
+
+    /// <summary>Waits for a seat for a new request.</summary>
+    /// <returns>Why the request is rejected. If null, the caller must call <see cref="RunAsync"/> at once.</returns>
+    public ValueTask<RejectionReason?> AdmitAsync(RequestKind kind)
+    {
+        if (_queue.Pressure.Sheds(this, kind))
+        {
+            return new(Reject(RejectionReason.MemoryPressure));
+        }
+
+        return kind == RequestKind.Exempt || _seats.TryTake() ? default : WaitForSeatAsync();
+    }
+
+    /// <summary>Runs an admitted request. It gives up its seat whenever it awaits, and queues for a seat to continue.</summary>
+    /// <param name="close">Aborts the request under memory pressure, from any thread; null if the request holds little.</param>
+    public async ValueTask RunAsync<TRequest>(
+        RequestKind kind,
+        TRequest request,
+        Func<TRequest, ValueTask> handle,
+        Action? close
+    )
+    {
+        if (kind == RequestKind.Exempt)
+        {
+            await handle(request);
+            return;
+        }
+
+        using var context = RequestContext.Enter(this);
+        var began = Now;
+        ValueTask running;
+        try
+        {
+            running = handle(request);
+        }
+        finally
+        {
+            ReleaseSeat(began);
+        }
+
+        using var open = running.IsCompleted || close is null ? default : Open(close);
+        await running;
+    }
+
+    /// <summary>Counts a request or a stream as open until the result is disposed.</summary>
+    /// <param name="close">Aborts it under memory pressure. May be called just after the disposal.</param>
+    public OpenRequest Open(Action close)
+    {
+        lock (_gate)
+        {
+            return new OpenRequest(this, _open.AddLast(close));
+        }
+    }
+
+    internal long Now => _queue.Time.GetTimestamp();
+
+    internal bool IsOverdue(long queuedAt) => _queue.Time.GetElapsedTime(queuedAt) > _queue.Timeout;
+
+    internal void Continue(Action continuation) => _seats.Continue(this, continuation);
+
+    internal void ReleaseSeat(long takenAt)
+    {
+        Charge(_queue.Time.GetElapsedTime(takenAt));
+        _seats.Release();
+    }
+
+    internal void Charge(TimeSpan time) => Interlocked.Add(ref _processorTicks, time.Ticks);
+
+    /// <summary>Aborts the newer half of the open requests.</summary>
+    internal void CloseNewerHalf()
+    {
+        List<Action> newer;
+        lock (_gate)
+        {
+            newer = [.. _open.Skip(_open.Count / 2)];
+        }
+
+        foreach (var close in newer)
+        {
+            try
+            {
+                close();
+                Rejections.Count(RejectionReason.MemoryPressure);
+            }
+            catch (ObjectDisposedException)
+            {
+                // The request has just ended by itself.
+            }
+        }
+    }
+
+    private async ValueTask<RejectionReason?> WaitForSeatAsync()
+    {
+        var began = Now;
+        var hasSeat = await _seats.WaitAsync(this);
+        _queue.Waited?.Invoke(Id.Level, _queue.Time.GetElapsedTime(began));
+        return hasSeat ? null : Reject(RejectionReason.QueueTimeout);
+    }
+
+    private static RejectionReason Reject(RejectionReason reason)
+    {
+        Rejections.Count(reason);
+        return reason;
+    }
+
+    /// <summary>An entry in a client's list of open requests. Disposing it twice, or disposing the default, does nothing.</summary>
+    public readonly struct OpenRequest(QueueClient? client, LinkedListNode<Action> entry) : IDisposable
+    {
+        public void Dispose()
+        {
+            if (client is null)
+            {
+                return;
+            }
+
+            lock (client._gate)
+            {
+                entry.List?.Remove(entry);
+            }
+        }
+    }
+}

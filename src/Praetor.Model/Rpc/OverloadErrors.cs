@@ -1,0 +1,36 @@
+using Praetor.Foundation.Limits;
+
+namespace Praetor.Model.Rpc;
+
+/// <summary>The errors of the fair queue. Those that a retry can cure begin with Consul's text for a rate limit.</summary>
+public static class OverloadErrors
+{
+    private const string Prefix = WellKnownErrors.RateLimited + ": ";
+
+    private static readonly RpcError NoSeat = Overloaded(
+        "the request waited longer than limits.queue_timeout for a processor"
+    );
+
+    private static readonly RpcError NoMemory = Overloaded(
+        "other requests use the memory for requests in flight. Give the agent more memory, or raise limits.queue_timeout"
+    );
+
+    private static readonly RpcError HeapFull = Overloaded(
+        "the agent is low on memory. Raise its container's memory limit or DOTNET_GCHeapHardLimit"
+    );
+
+    /// <summary>The error for a request that <see cref="QueueClient.AdmitAsync"/> has rejected.</summary>
+    public static RpcError Of(RejectionReason reason) => reason == RejectionReason.MemoryPressure ? HeapFull : NoSeat;
+
+    /// <summary>Counts the rejection of a claim that found no room for so many bytes, and returns its error.</summary>
+    public static RpcError Reject(BudgetClaim claim, long bytes)
+    {
+        Rejections.Count(RejectionReason.RequestMemory);
+        return bytes > claim.BytesMax ? RpcError.Invalid(WellKnownErrors.ReplyTooLong) : NoMemory;
+    }
+
+    /// <summary>Whether the text is that of an error which a retry can cure, without the prefix of a forwarding server.</summary>
+    public static bool IsRetryable(string text) => text.StartsWith(Prefix, StringComparison.Ordinal);
+
+    private static RpcError Overloaded(string cause) => new(RpcErrorKind.RateLimited, Prefix + cause);
+}

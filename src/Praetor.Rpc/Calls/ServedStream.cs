@@ -1,0 +1,56 @@
+using Praetor.Foundation.Limits;
+using Praetor.Foundation.Loops;
+
+namespace Praetor.Rpc.Calls;
+
+/// <summary>The buffers, the deadline and the accounting of one stream that a <see cref="CallServer"/> serves. Not thread-safe.</summary>
+internal sealed class ServedStream : IDisposable
+{
+    private readonly CallAdmission _admission;
+    private readonly Action _close;
+    private QueueClient? _countsFor;
+    private QueueClient.OpenRequest _open;
+
+    public ServedStream(Stream stream, CallAdmission admission, CancellationToken stopping)
+    {
+        _admission = admission;
+        Late = new ResettableTimeout(Timeout.InfiniteTimeSpan, admission.Time, stopping);
+        Claim = admission.NewClaim();
+        Messages = new MessageReader(stream, CallLimits.FreeBytes) { Claim = Claim };
+        Reply = new ReplyBuffer { Client = admission.ClientOfAddress };
+        _close = () => Late.Restart(TimeSpan.Zero);
+        CountForAddress();
+    }
+
+    /// <summary>Closes the stream when a request or a reply takes too long, and under memory pressure.</summary>
+    public ResettableTimeout Late { get; }
+
+    /// <summary>Holds the memory of a request from its first bytes until its reply is sent.</summary>
+    public BudgetClaim Claim { get; }
+
+    public MessageReader Messages { get; }
+
+    public ReplyBuffer Reply { get; }
+
+    /// <summary>Between calls, the stream counts as an open request of its address.</summary>
+    public void CountForAddress() => CountFor(_admission.ClientOfAddress);
+
+    /// <summary>During a call, the stream counts for the call's client. An agent sends the calls of many clients.</summary>
+    public void CountFor(QueueClient client)
+    {
+        if (client != _countsFor)
+        {
+            _open.Dispose();
+            _open = client.Open(_close);
+            _countsFor = client;
+        }
+    }
+
+    public void Dispose()
+    {
+        _open.Dispose();
+        Reply.Dispose();
+        Claim.Dispose();
+        Late.Dispose();
+    }
+}

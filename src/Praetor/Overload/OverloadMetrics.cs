@@ -1,0 +1,46 @@
+using System.Diagnostics.Metrics;
+using System.Text.Json;
+using Praetor.Foundation.Limits;
+
+namespace Praetor.Overload;
+
+/// <summary>The metrics of the limits, the fair queue and the memory pressure.</summary>
+internal static class OverloadMetrics
+{
+    public static void Observe(FairQueue queue, IMeterFactory meters)
+    {
+        var meter = meters.Create("praetor.overload");
+        meter.CreateObservableCounter(
+            "praetor.overload.rejected",
+            static () =>
+                Enum.GetValues<RejectionReason>()
+                    .Select(static it => new Measurement<double>(Rejections.TotalOf(it), LabelOf("reason", it))),
+            "{request}",
+            "Requests that a limit has rejected or closed, by reason"
+        );
+        meter.CreateObservableGauge(
+            "praetor.overload.memory_pressure",
+            () => queue.Pressure.Share,
+            unit: null,
+            "The heap as a share of the heap limit, from 0 to 1"
+        );
+        meter.CreateObservableGauge(
+            "praetor.overload.request_memory",
+            () => queue.Memory.Held + queue.AnonymousMemory.Held,
+            "By",
+            "The memory that large requests and responses in flight have claimed"
+        );
+        var waits = meter.CreateHistogram<double>(
+            "praetor.overload.queue_wait",
+            "s",
+            "How long a request has waited for a processor, by the level of its client"
+        );
+        var levels = Enum.GetValues<ClientLevel>().Select(static it => LabelOf("level", it)).ToArray();
+        queue.Waited = (level, wait) => waits.Record(wait.TotalSeconds, levels[(int)level]);
+    }
+
+    /// <summary>The name in metrics, in the log and in the status, such as <c>state_quota</c>.</summary>
+    public static string NameOf(Enum value) => JsonNamingPolicy.SnakeCaseLower.ConvertName(value.ToString());
+
+    private static KeyValuePair<string, object?> LabelOf(string name, Enum value) => new(name, NameOf(value));
+}

@@ -1,0 +1,148 @@
+using Microsoft.Extensions.Logging;
+using Praetor.Configuration;
+using Praetor.Foundation.Limits;
+using Praetor.Model.Diagnosis;
+
+namespace Praetor.Overload;
+
+/// <summary>Drives the <see cref="MemoryPressure"/>, and reports overload in the log and in <c>praetor status</c>.</summary>
+internal sealed partial class OverloadMonitor(
+    FairQueue queue,
+    Action dropCaches,
+    TimeProvider time,
+    ILogger<OverloadMonitor> logger
+)
+{
+    // The loop sleeps for as long as the heap would need to reach the first threshold at this rate.
+    private const double GrowthBytesPerSecond = 1 << 29;
+    private const double SleepSecondsMin = 0.02;
+    private const double SleepSecondsMax = 5;
+
+    // A few oversized requests are their sender's mistake, and no problem of the agent.
+    private const int SizeRejectionsMin = 10;
+
+    private const int ClientsShown = 2;
+
+    // A report covers the current period and the previous one.
+    private static readonly TimeSpan Period = TimeSpan.FromSeconds(10);
+
+    // The totals of the rejections at the start of the previous period, by reason.
+    private volatile long[] _reportedSince = Totals();
+    private PressureLevel _logged;
+
+    public void Apply(LimitsConfig limits) => queue.Timeout = limits.QueueTimeout.ToTimeout();
+
+    /// <summary>Run it on a dedicated thread, because the thread pool is busy when it matters.</summary>
+    public async Task RunAsync(CancellationToken stopping)
+    {
+        var heap = new LiveHeap(time);
+        var periodBegan = time.GetTimestamp();
+        var periodTotals = _reportedSince;
+        while (true)
+        {
+            if (heap.Measure() is { } share)
+            {
+                queue.Pressure.Update(share, queue.Clients);
+                ActOnRise();
+            }
+
+            if (time.GetElapsedTime(periodBegan) >= Period)
+            {
+                _reportedSince = periodTotals;
+                periodTotals = Totals();
+                periodBegan = time.GetTimestamp();
+                EndPeriod();
+            }
+
+            var room = (MemoryPressure.DropCachesAt - LiveHeap.UsedShare) * HeapLimit.Bytes;
+            var seconds = Math.Clamp(room / GrowthBytesPerSecond, SleepSecondsMin, SleepSecondsMax);
+            await Task.Delay(TimeSpan.FromSeconds(seconds), time, stopping);
+        }
+    }
+
+    /// <summary>Null if the agent is not overloaded. From any thread.</summary>
+    public OverloadReport? Report()
+    {
+        var since = _reportedSince;
+        List<RejectedRequests> rejected =
+        [
+            .. from reason in Enum.GetValues<RejectionReason>()
+            let count = Rejections.TotalOf(reason) - since[(int)reason]
+            where count >= (reason == RejectionReason.SizeLimit ? SizeRejectionsMin : 1)
+            select new RejectedRequests { Reason = OverloadMetrics.NameOf(reason), Count = count },
+        ];
+        var percent = queue.Pressure.Level == PressureLevel.None ? 0 : HeapPercent;
+        return rejected.Count == 0 && percent == 0
+            ? null
+            : new OverloadReport
+            {
+                MemoryPercent = percent,
+                Rejected = rejected,
+                Clients = BusiestClients(),
+            };
+    }
+
+    private int HeapPercent => (int)(queue.Pressure.Share * 100);
+
+    private static long[] Totals() => [.. Enum.GetValues<RejectionReason>().Select(Rejections.TotalOf)];
+
+    /// <summary>A level counts as left only at the end of a period, so a heap that hovers at a threshold floods no log.</summary>
+    private void ActOnRise()
+    {
+        if (queue.Pressure.Level > _logged)
+        {
+            _logged = queue.Pressure.Level;
+            dropCaches();
+            LogPressure(logger, HeapPercent, OverloadMetrics.NameOf(_logged), string.Join("; ", BusiestClients()));
+        }
+    }
+
+    private void EndPeriod()
+    {
+        if (_logged != PressureLevel.None && queue.Pressure.Level == PressureLevel.None)
+        {
+            LogPressureEnded(logger, HeapPercent);
+        }
+
+        _logged = queue.Pressure.Level;
+        var report = Report();
+        foreach (var rejected in report?.Rejected ?? [])
+        {
+            LogRejected(logger, rejected.Reason, rejected.Count, string.Join("; ", report?.Clients ?? []));
+        }
+
+        queue.Age();
+    }
+
+    private List<string> BusiestClients() =>
+        [
+            .. queue
+                .Clients.OrderByDescending(static it => it.ProcessorTime)
+                .Take(ClientsShown)
+                .Union(queue.Clients.OrderByDescending(static it => it.OpenCount).Take(1))
+                .Select(static it =>
+                    $"{it.Id} ({it.ProcessorTime.TotalSeconds:F1} s of processor time, {it.OpenCount} open requests)"
+                ),
+        ];
+
+    [LoggerMessage(
+        EventId = 12601,
+        Level = LogLevel.Warning,
+        Message = "The agent is low on memory. Give it more memory, or stop the busiest clients: heap_percent={Percent} action={Action} busiest_clients={Clients}"
+    )]
+    private static partial void LogPressure(ILogger logger, int percent, string action, string clients);
+
+    [LoggerMessage(
+        EventId = 12602,
+        Level = LogLevel.Information,
+        Message = "The agent has enough memory again: heap_percent={Percent}"
+    )]
+    private static partial void LogPressureEnded(ILogger logger, int percent);
+
+    [LoggerMessage(
+        EventId = 12603,
+        Level = LogLevel.Warning,
+        Message = "A limit has rejected requests. Run `praetor status` for the remedy: reason={Reason} count={Count} busiest_clients={Clients}"
+    )]
+    private static partial void LogRejected(ILogger logger, string reason, long count, string clients);
+}
