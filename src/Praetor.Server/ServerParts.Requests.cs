@@ -70,9 +70,7 @@ internal sealed partial class ServerParts
         new KeySearchHandler(_queries, _settings, _seams.Time).AddTo(methods);
         var serfHealth = new SerfHealthWait(_seams.Lan, _store, _seams.Time);
         new SessionHandlers(_proposals, _queries, _store, _renewals, serfHealth, _settings, _seams.Ids).AddTo(methods);
-        new TxnHandlers(_proposals, _queries, _store, _catalogLimits, _recordLocks, _lockDelays, _settings).AddTo(
-            methods
-        );
+        new TxnHandlers(_proposals, _queries, _store, _recordLocks, _lockDelays, _settings).AddTo(methods);
 
         var entryTurns = new EntryTurns(_store, _proposals, _directory);
         new ConfigEntryHandlers(_proposals, _queries, _store, _forwarding, _intentions, entryTurns, _settings).AddTo(
@@ -95,7 +93,7 @@ internal sealed partial class ServerParts
         new CatalogReadHandlers(_queries, _store, _directory, _settings, _seams.Servers, Metrics.Lookups).AddTo(
             methods
         );
-        new CatalogWriteHandlers(_proposals, _store, _catalogLimits, _recordLocks).AddTo(methods);
+        new CatalogWriteHandlers(_proposals, _store, _recordLocks).AddTo(methods);
         new HealthHandlers(_queries, _settings).AddTo(methods);
         new DumpHandlers(_queries).AddTo(methods);
         new SummaryHandler(_queries, _settings).AddTo(methods);

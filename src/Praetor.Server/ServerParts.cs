@@ -40,7 +40,6 @@ internal sealed partial class ServerParts
     private readonly StreamStatuses _streamStatuses = new();
     private readonly ServerDirectory _directory;
     private readonly LockDelays _lockDelays;
-    private readonly CatalogLimits _catalogLimits;
     private readonly InvalidationLog _invalidations;
     private readonly PendingCoordinates _coordinates;
     private readonly JournalRecorder _journal;
@@ -68,7 +67,6 @@ internal sealed partial class ServerParts
             RaftPeers = RaftPeers,
         };
         _lockDelays = new LockDelays(seams.Time);
-        _catalogLimits = new CatalogLimits(_store, settings.MemoryBytes);
         _invalidations = new InvalidationLog(seams.Time, Logger<InvalidationLog>());
         _coordinates = new PendingCoordinates(settings.CoordinateBatchSize * settings.CoordinateBatchesMax);
         Metrics = new ServerMetrics(seams.Meters, settings.Datacenter, seams.Time);

@@ -15,10 +15,6 @@ public sealed class RuleSet
     public RuleSet(IEnumerable<Rule> rules, bool allowsByDefault)
     {
         _rules = [.. rules];
-        foreach (var rule in _rules)
-        {
-            Hash = HashCode.Combine(Hash, rule.GetHashCode());
-        }
 
         _allowsByDefault = allowsByDefault;
         AllowsEverything = true;
@@ -33,8 +29,6 @@ public sealed class RuleSet
     }
 
     internal bool AllowsEverything { get; }
-
-    internal int Hash { get; }
 
     /// <summary>True for most tokens of services, whose lists of nodes and instances then need no look-ups.</summary>
     internal bool ReadsAll(AclResource resource) => (_readable & (1 << (int)resource)) != 0;

@@ -113,6 +113,11 @@ internal sealed class CheckRegistrations(
 
         var service = local.View.Service(definition.ServiceID)?.Service;
         var check = CheckDefinitions.CheckOf(definition, settings.NodeName, service);
+        if (source == EntrySource.Api && FaultOfSize(check, service) is { } excess)
+        {
+            return RegistrationFault.Invalid(excess);
+        }
+
         if (source == EntrySource.Api)
         {
             // As in Consul, standalone checks have a type only if a client registered them.
@@ -206,5 +211,17 @@ internal sealed class CheckRegistrations(
             Status = state.Status,
             Output = state.Output,
         };
+    }
+
+    /// <summary>Rejects a check that the leader would reject for its size, so that the client gets the error.</summary>
+    private string? FaultOfSize(HealthCheck check, NodeService? service)
+    {
+        var count = 1 + local.View.ChecksOf(check.ServiceID).Count(it => it.Check.CheckID != check.CheckID);
+        return CatalogSizes.FaultOfNames(check)
+            ?? CatalogSizes.FaultOfChecks(
+                check.Node,
+                count * CatalogSizes.BytesPerCheck(check.Node, service),
+                check.ServiceID
+            );
     }
 }

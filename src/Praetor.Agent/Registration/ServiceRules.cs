@@ -45,7 +45,7 @@ internal static class ServiceRules
 
         return StoredValues.FaultOf(WireRecords.Encode(new RegisterRequest { Service = service })) is { } unstorable
             ? RegistrationFault.Invalid(unstorable)
-            : FaultOfChecks(definition, "Invalid check: ") ?? FaultOfRepetition(definition);
+            : FaultOfChecks(definition, "Invalid check: ") ?? FaultOfSize(definition);
     }
 
     /// <summary>Why the checks of a service are not valid; null if they are.</summary>
@@ -85,18 +85,29 @@ internal static class ServiceRules
         : weights.Passing > WeightMax || weights.Warning > WeightMax ? "DNS Weight must be between 0 and 65535"
         : null;
 
-    /// <summary>Each check repeats the names, tags and token of its service, and a sidecar takes those of its owner.</summary>
-    private static RegistrationFault? FaultOfRepetition(ServiceDefinition definition)
+    /// <summary>Rejects what the leader would reject for its size. Each check repeats the names, tags and token of its service, and a sidecar takes those of its owner.</summary>
+    private static RegistrationFault? FaultOfSize(ServiceDefinition definition)
     {
         ServiceDefinition[] services = definition.Connect?.SidecarService is { } sidecar
             ? [definition, sidecar]
             : [definition];
         var checks = services.Sum(static it => ServiceDefinitions.ChecksOf(it).Count);
         var bytes = services.Sum(static it =>
-            CheckCopies.BytesPerCheck("", ServiceDefinitions.ServiceOf(it)) + it.Token.Length
+            CatalogSizes.BytesPerCheck("", ServiceDefinitions.ServiceOf(it)) + it.Token.Length
         );
-        return checks * bytes > CheckCopies.BytesMax
-            ? RegistrationFault.Invalid(CheckCopies.TooLong("one request"))
-            : null;
+        var fault =
+            CatalogSizes.FaultOfChecksInRequest(checks * bytes)
+            ?? services.Select(FaultOfRecord).FirstOrDefault(static it => it is not null);
+        return fault is null ? null : RegistrationFault.Invalid(fault);
+    }
+
+    private static string? FaultOfRecord(ServiceDefinition definition)
+    {
+        var service = ServiceDefinitions.ServiceOf(definition);
+        return CatalogSizes.FaultOfNames(service)
+            ?? CatalogSizes.FaultOfServices(WireRecords.LengthOf(service))
+            ?? NameLength.FaultOf([
+                .. ServiceDefinitions.ChecksOf(definition).Select(static it => ("Check ID", it.CheckID)),
+            ]);
     }
 }

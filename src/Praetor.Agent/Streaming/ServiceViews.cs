@@ -98,20 +98,6 @@ public sealed class ServiceViews(
             return await link.CallAsync(HealthMethods.ServiceNodes, request, cancellationToken);
         }
 
-        if (StreamedHealth.NeedsWholeNodes(request, reply.Nodes ?? []))
-        {
-            // Without a higher index the wait is over, and must not begin again.
-            var index = reply.Index > request.MinQueryIndex ? request.MinQueryIndex : 0;
-            return await link.CallAsync(
-                HealthMethods.ServiceNodes,
-                request with
-                {
-                    MinQueryIndex = index,
-                },
-                cancellationToken
-            );
-        }
-
         return await filter.ApplyAsync(reply.Nodes ?? []) is not { } matching
             ? RpcError.Invalid(RecordFilter.TooMuchWork)
             : reply with

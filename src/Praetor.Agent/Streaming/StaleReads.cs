@@ -171,7 +171,6 @@ public sealed class StaleReads(
         if (
             service.View?.ReadConfirmed() is not var (instances, index, confirmation)
             || confirmation.AskedAt <= writtenAt
-            || StreamedHealth.NeedsWholeNodes(read, instances)
         )
         {
             return null;

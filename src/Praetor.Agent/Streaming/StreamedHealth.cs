@@ -62,10 +62,6 @@ public sealed class StreamedHealth(IServerLink inner, WaitForHealth wait) : ISer
         && request.Source.Node.Length == 0
         && request.SamenessGroup.Length == 0;
 
-    /// <summary>Whether only a server can select the instances, because the subscription has abbreviated what the request may select by.</summary>
-    internal static bool NeedsWholeNodes(ServiceSpecificRequest request, IReadOnlyList<CheckServiceNode> instances) =>
-        (request.Filter.Length > 0 || request.NodeMetaFilters is not null) && instances.Any(NodeAbbreviation.IsIn);
-
     // The method's reply has this type.
     private async ValueTask<RpcResult<TReply>> WaitAsync<TReply>(
         ServiceSpecificRequest request,

@@ -1,4 +1,5 @@
 using Praetor.Configuration.Schema;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration.Keys;
@@ -95,14 +96,14 @@ internal static class LimitKeys
 
     public static readonly ConfigKey<ulong> KvMaxValueSize = Keys.Unsigned(
             "limits.kv_max_value_size",
-            524288,
+            SizeLimits.Requests.KvValueBytes,
             "Most bytes in a value."
         )
         .HasEffect();
 
     public static readonly ConfigKey<ulong> TxnMaxRequestLength = Keys.Unsigned(
             "limits.txn_max_req_len",
-            524288,
+            SizeLimits.Requests.TxnBodyBytes,
             "Most bytes in a transaction."
         )
         .HasEffect();

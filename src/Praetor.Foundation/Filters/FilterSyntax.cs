@@ -1,3 +1,4 @@
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 
 namespace Praetor.Foundation.Filters;
@@ -20,9 +21,6 @@ namespace Praetor.Foundation.Filters;
 /// </remarks>
 internal sealed class FilterSyntax
 {
-    /// <summary>How deep parentheses and <c>not</c> may nest: people write two or three levels.</summary>
-    private const int DepthMax = 100;
-
     private readonly FilterCursor _cursor;
     private int _depth;
     private bool _isTooDeep;
@@ -37,7 +35,7 @@ internal sealed class FilterSyntax
         var expression = syntax.ReadOr();
         var isComplete = expression is not null && syntax.AtEnd();
         var error = syntax._isTooDeep
-            ? $"the expression nests more than {DepthMax} levels deep"
+            ? SizeLimits.Reject($"the expression nests more than {SizeLimits.Requests.FilterDepth} levels deep")
             : syntax._cursor.Error(isComplete);
         return error is null ? (expression, "") : (null, error);
     }
@@ -79,7 +77,7 @@ internal sealed class FilterSyntax
 
     private FilterExpression? ReadNot()
     {
-        if (_depth == DepthMax)
+        if (_depth == SizeLimits.Requests.FilterDepth)
         {
             _isTooDeep = true;
             return null;

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
+using Praetor.Foundation.Limits;
 
 namespace Praetor.Foundation.Filters;
 
@@ -11,18 +12,16 @@ public static class RecordFilter
     /// <summary>A filter is large above this many characters, or if its regular expressions are as much work to read.</summary>
     public const int SmallMax = 1024;
 
-    /// <summary>The longest expression, in characters: sixteen times the longest that people were seen to generate.</summary>
-    private const int LengthMax = 64 * 1024;
-
     /// <summary>The error for a filter that <see cref="RecordFilter{T}.IsExhausted"/>.</summary>
     public const string TooMuchWork =
         "The filter needs too much work for these records: select fewer with its first comparisons, or use simpler regular expressions";
 
-    private static string TooLong => $"the expression is longer than {LengthMax} characters";
+    private static string RejectLength() =>
+        SizeLimits.Reject($"the expression is longer than {SizeLimits.Requests.FilterLength} characters");
 
     /// <summary>Why a text is no expression, whatever records it is applied to; null if it is one, or is empty.</summary>
     public static string? FaultOfSyntax(string text) =>
-        text.Length > LengthMax ? TooLong
+        text.Length > SizeLimits.Requests.FilterLength ? RejectLength()
         : text.Length > 0 && FilterSyntax.Read(text) is (null, var fault) ? fault
         : null;
 
@@ -38,9 +37,9 @@ public static class RecordFilter
     {
         filter = null;
         error = default;
-        if (text.Length > LengthMax)
+        if (text.Length > SizeLimits.Requests.FilterLength)
         {
-            error = new FilterError(TooLong, IsSyntax: true);
+            error = new FilterError(RejectLength(), IsSyntax: true);
             return false;
         }
 

@@ -1,5 +1,6 @@
 using Google.Protobuf;
 using Grpc.Core;
+using Praetor.Foundation.Limits;
 using Praetor.Grpc.Messages;
 using Praetor.Grpc.Protos;
 using Praetor.Grpc.Serving;
@@ -60,7 +61,7 @@ internal sealed class DialedStream(PeerChannel channel) : IDialedCall
     {
         try
         {
-            if (message.ToMessage() is var encoded && encoded.CalculateSize() > PeerLimits.MessageBytesMax)
+            if (message.ToMessage() is var encoded && encoded.CalculateSize() > SizeLimits.Peers.MessageBytes)
             {
                 return PeerLimits.TooLong;
             }

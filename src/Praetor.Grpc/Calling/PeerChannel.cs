@@ -5,10 +5,10 @@ using Grpc.Core;
 using Grpc.Net.Client;
 using Praetor.Certificates.Connections;
 using Praetor.Certificates.Trust;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Links;
-using Praetor.Model.PeerStreams;
 
 namespace Praetor.Grpc.Calling;
 
@@ -46,7 +46,7 @@ internal sealed class PeerChannel : IDisposable
                 // With a client instead of a handler, the library neither opens sockets of its own nor balances.
                 HttpClient = new HttpClient(connections) { Timeout = Timeout.InfiniteTimeSpan },
                 DisposeHttpClient = true,
-                MaxReceiveMessageSize = PeerLimits.MessageBytesMax,
+                MaxReceiveMessageSize = SizeLimits.Peers.MessageBytes,
                 CompressionProviders = [],
             }
         );

@@ -1,6 +1,7 @@
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
 using Praetor.Foundation;
+using Praetor.Foundation.Limits;
 using Praetor.Model.Catalog;
 using Praetor.Model.PeerStreams;
 using Praetor.Model.Protos;
@@ -16,7 +17,7 @@ internal static class PeerResources
     private const uint ElementTag = (1 << 3) | (uint)WireFormat.WireType.LengthDelimited;
 
     // Each root may be an RSA certificate of 8,192 bits.
-    private const int BundleBytesMax = PeerLimits.RootsMax * 4096;
+    private const int BundleBytesMax = SizeLimits.Peers.Roots * 4096;
 
     private static readonly MessageParser<Protos.CheckServiceNode> InstanceParser =
         Protos.CheckServiceNode.Parser.WithDiscardUnknownFields(true);
@@ -44,10 +45,12 @@ internal static class PeerResources
                 _ when !ResourceUrls.IsKnown(url) => null,
                 _ when resource.TypeUrl != url => new MalformedResource("the resource is of another type"),
                 ResourceUrls.Instances => new InstancesResource(
-                    Split(resource.Value, PeerLimits.InstancesOfServiceMax, InstanceOf)
+                    Split(resource.Value, SizeLimits.Peers.InstancesOfService, InstanceOf)
                 ),
-                ResourceUrls.Names => new NamesResource(Split(resource.Value, PeerLimits.NamesMax, TextOf)),
-                ResourceUrls.Addresses => new AddressesResource(Split(resource.Value, PeerLimits.AddressesMax, TextOf)),
+                ResourceUrls.Names => new NamesResource(Split(resource.Value, SizeLimits.Peers.Names, TextOf)),
+                ResourceUrls.Addresses => new AddressesResource(
+                    Split(resource.Value, SizeLimits.Peers.Addresses, TextOf)
+                ),
                 _ => new RootsResource(BundleParser.ParseFrom(AtMost(resource.Value, BundleBytesMax, "it"))),
             };
         }
@@ -80,10 +83,12 @@ internal static class PeerResources
     /// <summary>The configuration of a proxy and the definition of a check mean nothing in another cluster, and are not decoded further.</summary>
     private static CheckServiceNode InstanceOf(ByteString bytes)
     {
-        var message = InstanceParser.ParseFrom(AtMost(bytes, PeerLimits.InstanceBytesMax, "an instance"));
-        if (message.Checks.Count > PeerLimits.ChecksOfInstanceMax)
+        var message = InstanceParser.ParseFrom(AtMost(bytes, SizeLimits.Peers.InstanceBytes, "an instance"));
+        if (message.Checks.Count > SizeLimits.Peers.ChecksOfInstance)
         {
-            throw new InvalidDataException($"an instance has more than {PeerLimits.ChecksOfInstanceMax} checks");
+            throw new InvalidDataException(
+                SizeLimits.Reject($"an instance has more than {SizeLimits.Peers.ChecksOfInstance} checks")
+            );
         }
 
         message.Service?.Proxy = DestinationOf(message.Service.Proxy);
@@ -105,7 +110,9 @@ internal static class PeerResources
     private static string TextOf(ByteString bytes) => bytes.ToStringUtf8();
 
     private static ByteString AtMost(ByteString bytes, int lengthMax, string what) =>
-        bytes.Length <= lengthMax ? bytes : throw new InvalidDataException($"{what} is longer than {lengthMax} bytes");
+        bytes.Length <= lengthMax
+            ? bytes
+            : throw new InvalidDataException(SizeLimits.Reject($"{what} is longer than {lengthMax} bytes"));
 
     private static ByteString Join(IEnumerable<ByteString> elements)
     {
@@ -113,7 +120,7 @@ internal static class PeerResources
         using (var output = new CodedOutputStream(bytes, leaveOpen: true))
         {
             // A longer message is not sent. Its rest could take gigabytes, since each instance repeats its node.
-            foreach (var element in elements.TakeWhile(_ => bytes.Length <= PeerLimits.MessageBytesMax))
+            foreach (var element in elements.TakeWhile(_ => bytes.Length <= SizeLimits.Peers.MessageBytes))
             {
                 output.WriteTag(ElementTag);
                 output.WriteBytes(element);
@@ -139,7 +146,7 @@ internal static class PeerResources
             }
             else
             {
-                throw new InvalidDataException($"it has more than {countMax} elements");
+                throw new InvalidDataException(SizeLimits.Reject($"it has more than {countMax} elements"));
             }
         }
 

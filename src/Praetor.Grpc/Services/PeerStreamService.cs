@@ -1,5 +1,6 @@
 using Google.Protobuf;
 using Grpc.Core;
+using Praetor.Foundation.Limits;
 using Praetor.Grpc.Messages;
 using Praetor.Grpc.Protos;
 using Praetor.Grpc.Serving;
@@ -19,7 +20,7 @@ internal sealed class PeerStreamService(IServerLink link, IPeerAcceptor acceptor
     public void AddTo(GrpcMethods methods)
     {
         methods.Accept(ExchangeSecretRequest.Parser);
-        methods.Accept(ReplicationMessage.Parser, PeerLimits.MessageBytesMax, opensWithSecret: true);
+        methods.Accept(ReplicationMessage.Parser, SizeLimits.Peers.MessageBytes, opensWithSecret: true);
         Protos.PeerStreamService.BindService(methods, this);
     }
 
@@ -93,7 +94,7 @@ internal sealed class PeerStreamService(IServerLink link, IPeerAcceptor acceptor
         {
             try
             {
-                if (message.ToMessage() is var encoded && encoded.CalculateSize() > PeerLimits.MessageBytesMax)
+                if (message.ToMessage() is var encoded && encoded.CalculateSize() > SizeLimits.Peers.MessageBytes)
                 {
                     return PeerLimits.TooLong;
                 }

@@ -1,4 +1,5 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
@@ -11,9 +12,6 @@ namespace Praetor.Http.Acl;
 /// <summary>What a token may do (<c>/v1/internal/acl/authorize</c>), and why (<c>/v1/acl/explain</c>, which Consul does not have).</summary>
 internal sealed class AuthorizationEndpoints(ApiAgent agent)
 {
-    // Needs no rights, so it is small: 64 questions with names of 4 KiB.
-    private const int BodySizeMax = 256 * 1024;
-
     public IEnumerable<Route> Routes =>
         [
             AclRoute.Of(agent, "/v1/internal/acl/authorize", ["POST"], AuthorizeAsync),
@@ -52,10 +50,10 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
 
     private static async ValueTask<IReadOnlyList<AclAuthorizationRequest>?> QuestionsAsync(ApiExchange exchange)
     {
-        var body = await exchange.ReadBodyAsync(BodySizeMax);
+        var body = await exchange.ReadBodyAsync(SizeLimits.Requests.LoginBodyBytes);
         if (body.Bytes is null)
         {
-            await exchange.AnswerTooLargeAsync(body, BodySizeMax);
+            await exchange.AnswerTooLargeAsync(body, SizeLimits.Requests.LoginBodyBytes);
             return null;
         }
 

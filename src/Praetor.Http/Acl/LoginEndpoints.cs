@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
@@ -13,7 +14,13 @@ namespace Praetor.Http.Acl;
 internal sealed class LoginEndpoints(ApiSettings settings, ApiAgent agent)
 {
     // These bodies are read before the caller is known. This is twice what a server accepts in them.
-    private readonly AclRequests _requests = new(settings with { BodySizeMax = 256 * 1024 }, agent);
+    private readonly AclRequests _requests = new(
+        settings with
+        {
+            BodySizeMax = SizeLimits.Requests.LoginBodyBytes,
+        },
+        agent
+    );
 
     public IEnumerable<Route> Routes =>
         [

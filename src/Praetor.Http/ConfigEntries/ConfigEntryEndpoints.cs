@@ -2,6 +2,7 @@ using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Hcl;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
@@ -108,9 +109,12 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
             return;
         }
 
-        if (records > ConfigEntry.RecordsMax)
+        if (records > SizeLimits.ConfigEntries.Objects)
         {
-            await TreeBody.RefuseAsync(exchange, $"the entry has more than {ConfigEntry.RecordsMax} objects");
+            await TreeBody.RefuseAsync(
+                exchange,
+                SizeLimits.Reject($"the entry has more than {SizeLimits.ConfigEntries.Objects} objects")
+            );
             return;
         }
 

@@ -39,6 +39,16 @@ internal sealed partial class ApiExchange
     /// <summary>Claims the memory for a body of this length, and waits for room.</summary>
     public async ValueTask HoldBodyAsync(long length, DecodedSize decoded = default)
     {
+        if (decoded.Bytes > SizeLimits.Requests.DecodedBodyBytes)
+        {
+            throw new BadHttpRequestException(
+                SizeLimits.Reject(
+                    $"The request body has so many elements that it would take more than {SizeLimits.Requests.DecodedBodyBytes} bytes when decoded"
+                ),
+                StatusCodes.Status413PayloadTooLarge
+            );
+        }
+
         var bytes = HeadBytes + (CopiesOfBody * length) + decoded.Bytes;
         if (RequestClaimFor(bytes) is { } claim && !await claim.ResizeAsync(bytes, Aborted))
         {

@@ -1,3 +1,5 @@
+using Praetor.Foundation.Limits;
+
 namespace Praetor.Http.Exchanges;
 
 /// <summary>Consul's words for a body that is too large.</summary>
@@ -7,9 +9,11 @@ internal static class BodyLimit
     /// <param name="lengthMax">The limit, in bytes.</param>
     /// <param name="setting">The key of the configuration that raises the limit.</param>
     public static string Refusal(RequestBody body, long lengthMax, string setting) =>
-        body.DeclaredLength is { } length
-            ? $"Request body({length} bytes) too large, max size: {lengthMax} bytes. {SeeAlso(setting)}"
-            : $"Request body too large, max size: {lengthMax} bytes. {SeeAlso(setting)}";
+        SizeLimits.Reject(
+            body.DeclaredLength is { } length
+                ? $"Request body({length} bytes) too large, max size: {lengthMax} bytes. {SeeAlso(setting)}"
+                : $"Request body too large, max size: {lengthMax} bytes. {SeeAlso(setting)}"
+        );
 
     private static string SeeAlso(string setting) =>
         $"See https://www.consul.io/docs/agent/config/config-files#{setting}.";

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http;
+using Praetor.Foundation.Limits;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Exchanges;
@@ -27,9 +28,11 @@ internal static class ErrorAnswers
     public static ValueTask AnswerTooLargeAsync(this ApiExchange exchange, RequestBody body, long lengthMax) =>
         exchange.AnswerTextAsync(
             StatusCodes.Status413PayloadTooLarge,
-            body.DeclaredLength is { } length
-                ? $"Request body({length} bytes) too large, max size: {lengthMax} bytes."
-                : $"Request body too large, max size: {lengthMax} bytes."
+            SizeLimits.Reject(
+                body.DeclaredLength is { } length
+                    ? $"Request body({length} bytes) too large, max size: {lengthMax} bytes."
+                    : $"Request body too large, max size: {lengthMax} bytes."
+            )
         );
 
     private static int StatusOf(RpcError error) =>

@@ -33,14 +33,14 @@ public sealed record ApiSettings
         new SortedList<string, string>(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The largest value of a key, in bytes.</summary>
-    public long KvValueSizeMax { get; init; } = 512 * 1024;
+    public long KvValueSizeMax { get; init; } = SizeLimits.Requests.KvValueBytes;
 
     /// <summary>The largest body of a transaction, in bytes.</summary>
-    public long TxnBodySizeMax { get; init; } = 512 * 1024;
+    public long TxnBodySizeMax { get; init; } = SizeLimits.Requests.TxnBodyBytes;
 
     /// <summary>The largest body of any other request, in bytes.</summary>
     /// <remarks>Far above every legitimate registration; it bounds what a client can make us hold.</remarks>
-    public long BodySizeMax { get; init; } = 4 * 1024 * 1024;
+    public long BodySizeMax { get; init; } = SizeLimits.Requests.BodyBytes;
 
     /// <summary>How many bytes a request line may have, and all headers together.</summary>
     public int HeaderBytesMax { get; init; } = 1024 * 1024;

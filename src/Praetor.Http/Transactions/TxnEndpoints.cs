@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http;
 using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Http.Exchanges;
@@ -17,8 +18,6 @@ namespace Praetor.Http.Transactions;
 /// <summary>Several operations as one: <c>/v1/txn</c>.</summary>
 internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
 {
-    private const int OperationsMax = 128;
-
     public IEnumerable<Route> Routes =>
         [
             new Route(
@@ -68,7 +67,7 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
 
         if (FaultOfSize(sent) is { } excess)
         {
-            await exchange.AnswerTextAsync(StatusCodes.Status413PayloadTooLarge, excess);
+            await exchange.AnswerTextAsync(StatusCodes.Status413PayloadTooLarge, SizeLimits.Reject(excess));
             return;
         }
 
@@ -120,9 +119,9 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
 
     private string? FaultOfSize(IReadOnlyList<ApiTxnOp> sent)
     {
-        if (sent.Count > OperationsMax)
+        if (sent.Count > SizeLimits.Requests.TxnOperations)
         {
-            return $"Transaction contains too many operations ({sent.Count} > {OperationsMax})";
+            return $"Transaction contains too many operations ({sent.Count} > {SizeLimits.Requests.TxnOperations})";
         }
 
         foreach (var operation in sent)

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Limits;
 using Praetor.Model.Chains;
 using Praetor.Model.ConfigEntries.Routing;
 
@@ -10,9 +11,6 @@ namespace Praetor.Mesh.Chains;
 /// <remarks>The first two passes use no recursion, because a committed log entry can nest splitters to any depth.</remarks>
 internal sealed class ChainSplitters(Compilation compilation, ChainResolvers resolvers)
 {
-    /// <summary>How deep splitters may nest. People nest two or three; each level takes a frame of the stack.</summary>
-    public const int DepthMax = 100;
-
     private readonly Dictionary<string, ChainNode> _nested = new(StringComparer.Ordinal);
     private readonly Dictionary<string, ChainNode> _flat = new(StringComparer.Ordinal);
 
@@ -50,9 +48,9 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
             return resolvers.Add(target);
         }
 
-        if (open.Count >= DepthMax)
+        if (open.Count >= SizeLimits.DiscoveryChains.SplitterDepth)
         {
-            compilation.FailForLimit($"nests more than {DepthMax} splitters");
+            compilation.FailForLimit($"nests more than {SizeLimits.DiscoveryChains.SplitterDepth} splitters");
         }
 
         var name = $"{target.Service}.{TargetName.Default}.{TargetName.Default}";

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Mesh.Entries;
@@ -24,12 +25,6 @@ internal enum ChainPurpose
 /// <summary>What the parts of the compiler share while they compile one chain: the inputs, the nodes, the protocol, the size so far and the first fault.</summary>
 internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest request, ChainPurpose purpose)
 {
-    /// <summary>
-    /// The most bytes of a chain and of the steps that lead to it. A router with a thousand routes to different services needs 1 MiB. Nested
-    /// splitters multiply, so that thirty small entries would otherwise exhaust the memory of every server.
-    /// </summary>
-    public const int BytesMax = 8 * 1024 * 1024;
-
     // For each target ID, the first service that has used it.
     private readonly Dictionary<string, string> _owners = new(StringComparer.Ordinal);
 
@@ -108,7 +103,7 @@ internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest reques
         }
     }
 
-    /// <summary>Counts a part against <see cref="BytesMax"/>, and returns it.</summary>
+    /// <summary>Counts a part against <see cref="SizeLimits.DiscoveryChains.Bytes"/>, and returns it.</summary>
     public T Counted<T>(T part)
         where T : IWireRecord<T>
     {
@@ -123,9 +118,9 @@ internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest reques
     public void Count(long bytes)
     {
         Bytes += bytes;
-        if (Bytes > BytesMax)
+        if (Bytes > SizeLimits.DiscoveryChains.Bytes)
         {
-            FailForLimit($"is larger than {BytesMax} bytes");
+            FailForLimit($"is larger than {SizeLimits.DiscoveryChains.Bytes} bytes");
         }
     }
 }

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.ConfigEntries;
@@ -16,14 +17,8 @@ namespace Praetor.Mesh.Entries;
 /// <param name="HasConsulServers">Whether servers of Consul will compile them too.</param>
 public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers)
 {
-    // For one chain: a router with 2,000 routes, or some 20 ms of the compiler.
-    private const int BytesMax = 2 * 1024 * 1024;
-
     // So much of each chain, some 16 routes, does not count for the sum: a token that uses up the sum does not bar the usual entries of others.
     private const int BytesFree = 16 * 1024;
-
-    // A thousand routers with 50 routes each.
-    private const int SumBytesMax = 16 * BytesMax;
 
     /// <summary>
     /// The error for a change that makes a chain too large or too deep to compile; null for any other change. This limit applies to every token.
@@ -63,7 +58,7 @@ public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers
         var sizes = CheckedChain
             .AllIn(before, changed: null)
             .ToDictionary(static it => it.Service, static it => it.Bytes, StringComparer.Ordinal);
-        var room = Math.Max(SumBytesMax, sizes.Values.Sum(ShareOfSum));
+        var room = Math.Max(SizeLimits.ConfigEntries.AllChainsBytes, sizes.Values.Sum(ShareOfSum));
         foreach (
             var chain in CheckedChain.AllIn(
                 before.With(changed.Kind, changed.Name, isDeleted ? null : changed),
@@ -76,15 +71,22 @@ public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers
                 return $"discovery chain {GoQuote.Quote(chain.Service)} has nested splitters with header changes that would stop the servers of Consul in this cluster";
             }
 
-            if (BoundsCost && chain.Bytes > Math.Max(BytesMax, sizes.GetValueOrDefault(chain.Service)))
+            if (
+                BoundsCost
+                && chain.Bytes > Math.Max(SizeLimits.ConfigEntries.ChainBytes, sizes.GetValueOrDefault(chain.Service))
+            )
             {
-                return $"discovery chain {GoQuote.Quote(chain.Service)} would be larger than {BytesMax} bytes, which needs mesh:write";
+                return SizeLimits.Reject(
+                    $"discovery chain {GoQuote.Quote(chain.Service)} would be larger than {SizeLimits.ConfigEntries.ChainBytes} bytes, which needs mesh:write"
+                );
             }
 
             room -= ShareOfSum(chain.Bytes);
             if (BoundsCost && room < 0)
             {
-                return $"the discovery chains above {BytesFree} bytes would be larger than {SumBytesMax} bytes in sum, which needs mesh:write";
+                return SizeLimits.Reject(
+                    $"the discovery chains above {BytesFree} bytes would be larger than {SizeLimits.ConfigEntries.AllChainsBytes} bytes in sum, which needs mesh:write"
+                );
             }
         }
 

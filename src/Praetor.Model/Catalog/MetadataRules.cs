@@ -1,16 +1,13 @@
 using System.Buffers;
 using System.Globalization;
 using System.Text;
+using Praetor.Foundation.Limits;
 
 namespace Praetor.Model.Catalog;
 
 /// <summary>The rules for the pairs that describe a node or a service.</summary>
 public static class MetadataRules
 {
-    internal const int PairsMax = 64;
-    internal const int KeyLengthMax = 128;
-    internal const int ValueLengthMax = 512;
-
     private const string WanFederation = "consul-wan-federation";
 
     private static readonly SearchValues<char> KeyCharacters = SearchValues.Create(
@@ -34,11 +31,13 @@ public static class MetadataRules
 
     private static string? FaultOf(IReadOnlyDictionary<string, string> meta, Func<string, bool> allowsReserved)
     {
-        if (meta.Count > PairsMax)
+        if (meta.Count > SizeLimits.Catalog.MetaPairs)
         {
-            return string.Create(
-                CultureInfo.InvariantCulture,
-                $"Node metadata cannot contain more than {PairsMax} key/value pairs"
+            return SizeLimits.Reject(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"Node metadata cannot contain more than {SizeLimits.Catalog.MetaPairs} key/value pairs"
+                )
             );
         }
 
@@ -56,9 +55,11 @@ public static class MetadataRules
     private static string? FaultOfPair(string key, string value, bool allowsReserved) =>
         key.Length == 0 ? "Key cannot be blank"
         : key.AsSpan().ContainsAnyExcept(KeyCharacters) ? "Key contains invalid characters"
-        : key.Length > KeyLengthMax ? "Key is too long (limit: 128 characters)"
+        : key.Length > SizeLimits.Catalog.MetaKeyBytes
+            ? SizeLimits.Reject($"Key is too long (limit: {SizeLimits.Catalog.MetaKeyBytes} characters)")
         : !allowsReserved && key.StartsWith("consul-", StringComparison.Ordinal)
             ? "Key prefix 'consul-' is reserved for internal use"
-        : Encoding.UTF8.GetByteCount(value) > ValueLengthMax ? "Value is too long (limit: 512 characters)"
+        : Encoding.UTF8.GetByteCount(value) > SizeLimits.Catalog.MetaValueBytes
+            ? SizeLimits.Reject($"Value is too long (limit: {SizeLimits.Catalog.MetaValueBytes} characters)")
         : null;
 }

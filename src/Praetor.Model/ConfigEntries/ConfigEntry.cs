@@ -13,9 +13,6 @@ namespace Praetor.Model.ConfigEntries;
 /// <param name="Content">Its fields.</param>
 public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftIndexed
 {
-    /// <summary>For the records in an entry that a client sends: more than an entry of 1 MiB has if each record has a name and an action.</summary>
-    public const int RecordsMax = 25_000;
-
     /// <summary>Its name; the kinds of which there is only one entry do not all write it down.</summary>
     public string Name => Kind == ConfigEntryKinds.Mesh ? ConfigEntryKinds.Mesh : Content.Name;
 

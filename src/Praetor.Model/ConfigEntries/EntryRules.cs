@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Praetor.Foundation.Hcl;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Proxies;
@@ -42,29 +43,35 @@ internal static class EntryRules
             yield break;
         }
 
-        if (meta.Count > MetadataRules.PairsMax)
+        if (meta.Count > SizeLimits.Catalog.MetaPairs)
         {
-            yield return string.Create(
-                CultureInfo.InvariantCulture,
-                $"Meta exceeds maximum element count {MetadataRules.PairsMax}"
+            yield return SizeLimits.Reject(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"Meta exceeds maximum element count {SizeLimits.Catalog.MetaPairs}"
+                )
             );
         }
 
         foreach (var (key, value) in meta)
         {
-            if (key.Length > MetadataRules.KeyLengthMax)
+            if (key.Length > SizeLimits.Catalog.MetaKeyBytes)
             {
-                yield return string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"Meta key {GoQuote.Quote(key)} exceeds maximum length {MetadataRules.KeyLengthMax}"
+                yield return SizeLimits.Reject(
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"Meta key {GoQuote.Quote(key)} exceeds maximum length {SizeLimits.Catalog.MetaKeyBytes}"
+                    )
                 );
             }
 
-            if (value.Length > MetadataRules.ValueLengthMax)
+            if (value.Length > SizeLimits.Catalog.MetaValueBytes)
             {
-                yield return string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"Meta value for key {GoQuote.Quote(key)} exceeds maximum length {MetadataRules.ValueLengthMax}"
+                yield return SizeLimits.Reject(
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"Meta value for key {GoQuote.Quote(key)} exceeds maximum length {SizeLimits.Catalog.MetaValueBytes}"
+                    )
                 );
             }
         }

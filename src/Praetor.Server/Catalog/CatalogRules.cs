@@ -39,7 +39,7 @@ internal static class CatalogRules
             return ApplyToChecks(request);
         }
 
-        return FaultOfLengths(service) is { } longer ? RpcError.Invalid(longer)
+        return CatalogSizes.FaultOfNames(service) is { } longer ? RpcError.Invalid(longer)
             : Apply(service).TryGet(out var completed, out var refusal)
                 ? ApplyToChecks(request with { Service = completed })
             : refusal;
@@ -143,7 +143,7 @@ internal static class CatalogRules
                 // Not so in a transaction: its checks keep the type they came with.
                 Type = check.Type.Length > 0 ? check.Type : CheckTypeNames.Of(check.Definition),
             };
-            if (FaultOfLengths(completed) is { } tooLong)
+            if (CatalogSizes.FaultOfNames(completed) is { } tooLong)
             {
                 return RpcError.Invalid(tooLong);
             }
@@ -170,29 +170,13 @@ internal static class CatalogRules
         operation switch
         {
             { Node: { Verb: TxnVerb.Set or TxnVerb.Cas, Node: var node } } => FaultOfLengths(node.Name, node.Address),
-            { Service: { Verb: TxnVerb.Set or TxnVerb.Cas } write } => FaultOfLengths(write.Service),
-            { Check: { Verb: TxnVerb.Set or TxnVerb.Cas } write } => FaultOfLengths(WithId(write.Check)),
+            { Service: { Verb: TxnVerb.Set or TxnVerb.Cas } write } => CatalogSizes.FaultOfNames(write.Service),
+            { Check: { Verb: TxnVerb.Set or TxnVerb.Cas } write } => CatalogSizes.FaultOfNames(WithId(write.Check)),
             _ => null,
         };
 
     private static string? FaultOfLengths(string node, string address) =>
         NameLength.FaultOf(("Node name", node), ("Node address", address));
-
-    private static string? FaultOfLengths(NodeService service) =>
-        NameLength.FaultOf(
-            ("Service name", service.Service),
-            ("Service ID", service.ID),
-            ("Service kind", service.Kind),
-            ("Service address", service.Address),
-            ("Destination service name", service.Proxy.DestinationServiceName)
-        );
-
-    private static string? FaultOfLengths(HealthCheck check) =>
-        NameLength.FaultOf(
-            ("Check ID", check.CheckID),
-            ("Check status", check.Status),
-            ("Service name", check.ServiceName)
-        );
 
     private static HealthCheck WithId(HealthCheck check) =>
         check.CheckID.Length > 0 ? check : check with { CheckID = check.Name };

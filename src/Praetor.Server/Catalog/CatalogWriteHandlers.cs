@@ -9,12 +9,7 @@ using Praetor.State.Catalog;
 namespace Praetor.Server.Catalog;
 
 /// <summary>Changes of the catalog: <c>Catalog.Register</c> and <c>Catalog.Deregister</c>.</summary>
-internal sealed class CatalogWriteHandlers(
-    Proposals proposals,
-    StateStore store,
-    CatalogLimits limits,
-    RecordLocks locks
-)
+internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store, RecordLocks locks)
 {
     public void AddTo(MethodTable table)
     {
@@ -68,28 +63,26 @@ internal sealed class CatalogWriteHandlers(
         return await ProposeAsync(completed, caller);
     }
 
-    /// <summary>A change of health is stored without its output if a quota has no room for that.</summary>
+    /// <summary>A change of health is stored without its output if the state quota has no room for that.</summary>
     private async ValueTask<RpcResult<EmptyReply>> ProposeAsync(RegisterRequest request, Caller caller)
     {
         var checks = request.Checks ?? [];
-        RpcResult<EmptyReply> result;
-        using (
-            var admission = limits.Admit(
-                request.Service is { } service ? [(request.Node, service)] : [],
-                checks,
-                caller.Rights,
-                RightsOf(caller).ChangesNode(request) ? [RegisteredNode.Of(request)] : []
-            )
-        )
+        var excess = CatalogLimits.FaultOf(
+            store.View(),
+            request.Service is { } service ? [(request.Node, service)] : [],
+            checks,
+            RightsOf(caller).ChangesNode(request) ? [RegisteredNode.Of(request)] : []
+        );
+        if (excess is not null)
         {
-            result = admission.Fault is { } excess
-                ? RpcError.Invalid(excess)
-                // The admission lasts until the entry is applied, also if the caller disconnects.
-                : await proposals.ProposeAsync(MessageType.Register, request, CancellationToken.None);
-            if (admission.Fault is null && result.Error != StateQuota.Exceeded)
-            {
-                return result;
-            }
+            return RpcError.Invalid(excess);
+        }
+
+        // The records stay locked until the log entry is applied, even if the client disconnects.
+        var result = await proposals.ProposeAsync(MessageType.Register, request, CancellationToken.None);
+        if (result.Error != StateQuota.Exceeded)
+        {
+            return result;
         }
 
         return checks.Any(static it => it.Output.Length > 0) && checks.Any(ChangesHealth)

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
@@ -14,9 +15,6 @@ namespace Praetor.Server.ConfigEntries;
 /// </summary>
 internal sealed class CentralConfigQuery
 {
-    // Each proxy repeats its central settings. In sum about a second of work: 4,000 proxies with 2 KiB each.
-    private const int BytesMax = 8 * 1024 * 1024;
-
     // An override without settings is work too, and adds nothing to the reply.
     private const int OverrideBytes = 32;
 
@@ -27,7 +25,11 @@ internal sealed class CentralConfigQuery
     {
         var answer = await answering;
         return _bytesLeft < 0
-            ? RpcError.Invalid($"The central settings of these proxies are longer than {BytesMax} bytes in sum")
+            ? RpcError.Invalid(
+                SizeLimits.Reject(
+                    $"The central settings of these proxies are longer than {SizeLimits.Proxies.CentralResponseBytes} bytes in sum"
+                )
+            )
             : answer;
     }
 
@@ -69,7 +71,7 @@ internal sealed class CentralConfigQuery
         Func<T, (ulong Index, T Merged)> merge
     )
     {
-        _bytesLeft = BytesMax;
+        _bytesLeft = SizeLimits.Proxies.CentralResponseBytes;
         var index = found.Index;
         var all = new List<T>(found.Value.Count);
         foreach (var instance in found.Value)
@@ -107,7 +109,7 @@ internal sealed class CentralConfigQuery
             ServiceConfigResolution.Defaults(view, watch, request.Name).UpstreamConfig?.Overrides?.Count ?? 0;
         _bytesLeft -= (long)overrides * OverrideBytes;
         _bytesLeft -= central is null
-            ? ServiceConfigResolution.UpstreamBytesMax
+            ? SizeLimits.Proxies.CentralUpstreamBytes
             : WireRecords.LengthOf(central with { UpstreamConfigs = null })
                 + ServiceConfigResolution.MergedBytes(request, central.UpstreamConfigs ?? []);
         return central is null ? null : (central.Index, CentralConfig.Merge(proxy, central));

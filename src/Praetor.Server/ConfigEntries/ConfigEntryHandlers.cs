@@ -1,4 +1,5 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Limits;
 using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Operations;
@@ -257,7 +258,9 @@ internal sealed class ConfigEntryHandlers(
         );
         return result.TryGet(out var reply, out _) && reply.Index == ulong.MaxValue
             ? RpcError.Invalid(
-                $"The settings of the upstreams are longer than {ServiceConfigResolution.UpstreamBytesMax} bytes"
+                SizeLimits.Reject(
+                    $"The settings of the upstreams are longer than {SizeLimits.Proxies.CentralUpstreamBytes} bytes"
+                )
             )
             : result;
     }

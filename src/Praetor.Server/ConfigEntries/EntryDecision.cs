@@ -1,7 +1,8 @@
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
+using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Rpc;
-using Praetor.Server.Catalog;
 using Praetor.State;
 
 namespace Praetor.Server.ConfigEntries;
@@ -31,10 +32,12 @@ internal static class EntryDecision
         }
 
         // Before it is decoded: one byte of an empty record becomes kilobytes.
-        if (isLimited && StoredValues.RecordsIn(entry.Content.Encoded) > ConfigEntry.RecordsMax)
+        if (isLimited && StoredValues.RecordsIn(entry.Content.Encoded) > SizeLimits.ConfigEntries.Objects)
         {
             return RpcError.Invalid(
-                $"The entry has more than {ConfigEntry.RecordsMax} records, which needs mesh:write"
+                SizeLimits.Reject(
+                    $"The entry has more than {SizeLimits.ConfigEntries.Objects} records, which needs mesh:write"
+                )
             );
         }
 

@@ -1,14 +1,15 @@
 using System.Text;
 using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Mesh.Entries;
 using Praetor.Mesh.Intentions;
+using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
-using Praetor.Server.Catalog;
 using Praetor.State;
 
 namespace Praetor.Server.ConfigEntries;
@@ -23,18 +24,6 @@ namespace Praetor.Server.ConfigEntries;
 /// <param name="consulServer">The name of a server of Consul that will get the entry; null if there is none.</param>
 internal sealed class EntryLimits(StateView view, Authorizer rights, string? consulServer)
 {
-    /// <summary>As it is stored: some 6,000 sources of intentions. Each change of one source encodes all of them again.</summary>
-    public const int EntryBytesMax = 1024 * 1024;
-
-    /// <summary>For the JWT requirement and the metadata of an entry, which each of its intentions repeats when it is read.</summary>
-    public const int RepeatedBytesMax = 2 * 1024 * 1024;
-
-    // What the defaults of a service add to each of its proxies: 400 overrides that each repeat limits and a passive health check.
-    private const int ProxyBytesMax = 256 * 1024;
-
-    // What they add to each upstream, of which a registration can have thousands. Defaults and an override with every setting fit.
-    private const int UpstreamBytesMax = 1024;
-
     private readonly ChainLimits _limits = new(
         BoundsCost: !rights.Allows(AclResource.Mesh, AclAccess.Write, ""),
         HasConsulServers: consulServer is not null
@@ -63,14 +52,14 @@ internal sealed class EntryLimits(StateView view, Authorizer rights, string? con
 
     /// <inheritdoc cref="ChainLimits.FaultOfSize"/>
     public static RpcError? FaultOfChainSize(StateView view, ConfigEntry changed, bool isDeleted = false) =>
-        ErrorOf(ChainLimits.FaultOfSize(view.EntrySet(null).Value, changed, isDeleted));
+        ErrorOf(SizeLimits.Reject(ChainLimits.FaultOfSize(view.EntrySet(null).Value, changed, isDeleted)));
 
     /// <summary>Why a normalized, valid entry is not proposed; null if it is. It includes the checks that applying it would fail.</summary>
     public RpcError? FaultOf(ConfigEntry entry) =>
         _limits == default
             ? FaultOfChainSize(view, entry)
             : FaultOfNewerFields(entry, consulServer)
-                ?? ErrorOf(FaultOfSize(entry) ?? FaultOfNames(entry))
+                ?? ErrorOf(SizeLimits.Reject(FaultOfSize(entry)) ?? FaultOfNames(entry))
                 ?? FaultOfChainSize(view, entry)
                 ?? ErrorOf(EntryChecks.FaultOfWrite(view.EntrySet(null).Value, entry, _limits));
 
@@ -101,16 +90,16 @@ internal sealed class EntryLimits(StateView view, Authorizer rights, string? con
     private string? FaultOfSize(ConfigEntry entry)
     {
         var stored = view.ConfigEntry(null, entry.Kind, entry.Name).Value;
-        return Exceeds(static it => it.WithIndexes(0, 0).Content.Encoded.Length, EntryBytesMax)
-                ? $"The entry would be larger than {EntryBytesMax} bytes, which needs mesh:write"
-            : Exceeds(SubsetCost.Of, SubsetCost.Max) ? SubsetCost.TooHigh
-            : Exceeds(RepeatedBytesOf, RepeatedBytesMax)
-                ? $"JWT and Meta, repeated for each source, would be larger than {RepeatedBytesMax} bytes, which needs mesh:write"
+        return Exceeds(static it => it.WithIndexes(0, 0).Content.Encoded.Length, SizeLimits.ConfigEntries.EntryBytes)
+                ? $"The entry would be larger than {SizeLimits.ConfigEntries.EntryBytes} bytes, which needs mesh:write"
+            : Exceeds(SubsetCost.Of, SizeLimits.ConfigEntries.Subsets) ? SubsetCost.TooHigh
+            : Exceeds(RepeatedBytesOf, SizeLimits.ConfigEntries.RepeatedBySourcesBytes)
+                ? $"JWT and Meta, repeated for each source, would be larger than {SizeLimits.ConfigEntries.RepeatedBySourcesBytes} bytes, which needs mesh:write"
             : entry.Kind != ConfigEntryKinds.ServiceDefaults ? null
-            : Exceeds(static it => UpstreamBytesOf(it.As<ServiceDefaults>()), UpstreamBytesMax)
-                ? $"The entry would add more than {UpstreamBytesMax} bytes to each upstream, which needs mesh:write"
-            : Exceeds(ProxyBytesOf, ProxyBytesMax)
-                ? $"The entry would add more than {ProxyBytesMax} bytes to each proxy, which needs mesh:write"
+            : Exceeds(static it => UpstreamBytesOf(it.As<ServiceDefaults>()), SizeLimits.ConfigEntries.PerUpstreamBytes)
+                ? $"The entry would add more than {SizeLimits.ConfigEntries.PerUpstreamBytes} bytes to each upstream, which needs mesh:write"
+            : Exceeds(ProxyBytesOf, SizeLimits.ConfigEntries.PerProxyBytes)
+                ? $"The entry would add more than {SizeLimits.ConfigEntries.PerProxyBytes} bytes to each proxy, which needs mesh:write"
             : null;
 
         bool Exceeds(Func<ConfigEntry, long> sizeOf, int max) =>

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
@@ -15,10 +16,7 @@ internal static class ServiceConfigResolution
 {
     private const string Wildcard = "*";
 
-    // Each upstream repeats the defaults, and a caller chooses both their number and the defaults. Enough for 1,000 with an Envoy listener each.
-    public const int UpstreamBytesMax = 4 * 1024 * 1024;
-
-    /// <summary>Null if the settings of the upstreams are longer than <see cref="UpstreamBytesMax"/>.</summary>
+    /// <summary>Null if the settings of the upstreams are longer than <see cref="SizeLimits.Proxies.CentralUpstreamBytes"/>.</summary>
     public static ServiceConfigResponse? Resolve(StateView view, WatchSet? watch, ServiceConfigRequest request)
     {
         var (index, global) = view.ConfigEntry(watch, ConfigEntryKinds.ProxyDefaults, ProxyDefaults.Global);
@@ -35,7 +33,7 @@ internal static class ServiceConfigResolution
         var protocols = new Dictionary<string, string>(NameCase.Comparer);
         return
             Upstreams(request, reply, service.UpstreamConfig, ProtocolOf) is { } upstreams
-            && MergedBytes(request, upstreams) <= UpstreamBytesMax
+            && MergedBytes(request, upstreams) <= SizeLimits.Proxies.CentralUpstreamBytes
             ? reply with
             {
                 UpstreamConfigs = upstreams.Count > 0 ? upstreams : null,
@@ -144,7 +142,7 @@ internal static class ServiceConfigResolution
                 bytes += WireRecords.Encode(all[^1]).Length;
             }
 
-            if (bytes > UpstreamBytesMax)
+            if (bytes > SizeLimits.Proxies.CentralUpstreamBytes)
             {
                 return null;
             }

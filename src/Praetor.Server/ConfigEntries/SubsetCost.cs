@@ -1,4 +1,5 @@
 using Praetor.Foundation.Filters;
+using Praetor.Foundation.Limits;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
 
@@ -7,14 +8,11 @@ namespace Praetor.Server.ConfigEntries;
 /// <summary>What the subsets of a resolver count in <see cref="EntryLimits"/>. Each is a cluster in every mesh gateway, and its filter a query that every change of the instances repeats.</summary>
 internal static class SubsetCost
 {
-    /// <summary>Enough for a subset for each version or shard of a service.</summary>
-    public const int Max = 128;
-
     // Sixteen turns of costly filters take ten seconds or so at worst, in rotation with those of other services.
     private const int OfCostlyFilter = 8;
 
     public static string TooHigh =>
-        $"The resolver would have more than {Max} subsets, which needs mesh:write. One whose filter is long or has \"matches\" counts as {OfCostlyFilter}";
+        $"The resolver would have more than {SizeLimits.ConfigEntries.Subsets} subsets, which needs mesh:write. One whose filter is long or has \"matches\" counts as {OfCostlyFilter}";
 
     public static long Of(ConfigEntry entry)
     {

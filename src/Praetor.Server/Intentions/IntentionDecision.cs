@@ -1,5 +1,6 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Ids;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Mesh.Intentions;
@@ -8,7 +9,6 @@ using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
-using Praetor.Server.Catalog;
 using Praetor.State;
 
 namespace Praetor.Server.Intentions;
@@ -31,8 +31,8 @@ internal sealed class IntentionDecision(StateView view, Authorizer rights, GoTim
             asked.SourcePeer.Length > 0
                 ? "SourcePeer field is not supported on this endpoint. Use config entries instead"
             : asked.SourceSamenessGroup.Length > 0 ? IntentionEdit.GroupRefused
-            : asked.Permissions?.Sum(RecordsIn) > ConfigEntry.RecordsMax
-                ? $"The intention has more than {ConfigEntry.RecordsMax} records"
+            : asked.Permissions?.Sum(RecordsIn) > SizeLimits.ConfigEntries.Objects
+                ? SizeLimits.Reject($"The intention has more than {SizeLimits.ConfigEntries.Objects} records")
             : NameLength.FaultOf(("SourceName", asked.SourceName), ("DestinationName", asked.DestinationName));
         return op switch
         {

@@ -1,6 +1,7 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Tokens;
 using Praetor.Foundation.Bytes;
+using Praetor.Foundation.Limits;
 using Praetor.Model.Kv;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
@@ -14,9 +15,6 @@ namespace Praetor.Server.Kv;
 /// <summary>The key/value store: <c>KVS.*</c>.</summary>
 internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, LockDelays lockDelays, AclSettings acl)
 {
-    // Clients use one byte. The search costs the length of each key times that of the separator, so a longer one is refused.
-    private const int SeparatorBytesMax = 256;
-
     public void AddTo(MethodTable table)
     {
         table.Add(KvMethods.Apply, AnsweredBy.Leader, ApplyAsync);
@@ -107,9 +105,11 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
     ) =>
         caller.Rights.RequireKeyList(request.Prefix.Span, acl) is { } denial
             ? ValueTask.FromResult<RpcResult<IndexedKeyList>>(denial)
-        : request.Separator.Length > SeparatorBytesMax
+        : request.Separator.Length > SizeLimits.Requests.KvSeparatorBytes
             ? ValueTask.FromResult<RpcResult<IndexedKeyList>>(
-                RpcError.Invalid($"The separator is longer than {SeparatorBytesMax} bytes")
+                RpcError.Invalid(
+                    SizeLimits.Reject($"The separator is longer than {SizeLimits.Requests.KvSeparatorBytes} bytes")
+                )
             )
         : queries.RunAsync(
             request,

@@ -2,7 +2,6 @@ using Praetor.Foundation.Text;
 using Praetor.Mesh.Chains;
 using Praetor.Mesh.Spiffe;
 using Praetor.Model.Catalog;
-using Praetor.Server.Queries;
 using Praetor.State;
 using Praetor.State.Watches;
 
@@ -71,10 +70,8 @@ internal sealed class ExportPlan
 
     /// <summary>The content of a resource; null if it is not exported.</summary>
     public IReadOnlyList<CheckServiceNode>? InstancesOf(string id, StateView view, WatchSet? watch) =>
-        _proxies.TryGetValue(id, out var proxy)
-            ? Repetitions.BoundForPeer(ExportedInstances.ProxiesOf(proxy.Service, proxy.Identity, _gateways), view)
-        : Listed.Contains(id)
-            ? Repetitions.BoundForPeer(ExportedInstances.Of(view.CheckServiceNodes(watch, id).Value), view)
+        _proxies.TryGetValue(id, out var proxy) ? ExportedInstances.ProxiesOf(proxy.Service, proxy.Identity, _gateways)
+        : Listed.Contains(id) ? ExportedInstances.Of(view.CheckServiceNodes(watch, id).Value)
         : null;
 
     private static (long, ulong) EntriesVersionOf(StateView view) => (view.Version.Epoch, view.EntrySet(null).Index);

@@ -1,7 +1,7 @@
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
-using Praetor.Model.PeerStreams;
 using Praetor.State;
 
 namespace Praetor.Server.PeerStreams;
@@ -11,12 +11,12 @@ namespace Praetor.Server.PeerStreams;
 /// still change health and remove instances. Pure.
 /// </summary>
 /// <param name="peer">This cluster's name for the peer.</param>
-/// <param name="weightMax">In the unit of <see cref="PeerLimits.StoredBytesMax"/>.</param>
+/// <param name="weightMax">In the unit of <see cref="SizeLimits.Peers.StoredBytes"/>.</param>
 /// <param name="addressesMax">How many virtual addresses the peer's services may have.</param>
 internal sealed class ImportQuota(
     string peer,
-    long weightMax = PeerLimits.StoredBytesMax,
-    int addressesMax = PeerLimits.NamesMax
+    long weightMax = SizeLimits.Peers.StoredBytes,
+    int addressesMax = SizeLimits.Peers.Names
 )
 {
     // What a tag or a pair of a map takes in memory beside its text.
@@ -32,7 +32,7 @@ internal sealed class ImportQuota(
     {
         if (wanted.GroupBy(static it => it.Node.Name, NameCase.Comparer).Any(onNode => Overfills(view, [.. onNode])))
         {
-            return $"a node would have more than {PeerLimits.InstancesOfNodeMax} instances";
+            return SizeLimits.Reject($"a node would have more than {SizeLimits.Peers.InstancesOfNode} instances");
         }
 
         var stored = view.CheckServiceNodes(null, name, peer).Value;
@@ -47,7 +47,7 @@ internal sealed class ImportQuota(
 
             if (_measured + _unmeasured + after - before > weightMax + _unmeasuredMax)
             {
-                return $"the peer's instances would take more than {weightMax} bytes";
+                return SizeLimits.Reject($"the peer's instances would take more than {weightMax} bytes");
             }
         }
 
@@ -59,7 +59,7 @@ internal sealed class ImportQuota(
             && view.VirtualIPCountOf(peer) >= addressesMax
         )
         {
-            return $"the peer has used {addressesMax} virtual addresses";
+            return SizeLimits.Reject($"the peer has used {addressesMax} virtual addresses");
         }
 
         _unmeasured += Math.Abs(after - before);
@@ -68,7 +68,7 @@ internal sealed class ImportQuota(
 
     private bool Overfills(StateView view, List<ImportedInstance> onNode) =>
         onNode.Count(it => view.FindService(it.Node.Name, it.Service.ID, peer) is null) is > 0 and var added
-        && added + view.ServiceCountOn(onNode[0].Node.Name, peer) > PeerLimits.InstancesOfNodeMax;
+        && added + view.ServiceCountOn(onNode[0].Node.Name, peer) > SizeLimits.Peers.InstancesOfNode;
 
     /// <summary>An import that ends halfway can leave a node without instances, which counts too.</summary>
     private long Measure(StateView view) =>

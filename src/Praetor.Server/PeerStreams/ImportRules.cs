@@ -1,9 +1,9 @@
 using System.Buffers;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
-using Praetor.Model.PeerStreams;
 using Praetor.Model.Protos;
 using Praetor.Model.Proxies;
 using Praetor.Server.Catalog;
@@ -88,7 +88,7 @@ internal static class ImportRules
         : bundle.TrustDomain.AsSpan().Count('.') != 1 ? "the trust domain does not have exactly one dot"
         : bundle.ExportedPartition.Length > 0 && !IsHost(bundle.ExportedPartition) ? "the partition is no name"
         // Without roots a dialer would use no TLS.
-        : bundle.RootPems.Count is 0 or > PeerLimits.RootsMax ? $"a bundle needs 1 to {PeerLimits.RootsMax} roots"
+        : bundle.RootPems.Count is 0 or > SizeLimits.Peers.Roots ? $"a bundle needs 1 to {SizeLimits.Peers.Roots} roots"
         : RootsOfOwner(bundle, view) is { } owned && bundle.RootPems.Any(root => !owned.Contains(root.Trim()))
             ? "the trust domain is that of this cluster or of another peer, and the roots are not"
         : null;
@@ -96,8 +96,8 @@ internal static class ImportRules
     /// <summary>Why the list of exported names is refused. Each read of the peering repeats it in JSON, where an escaped character takes six bytes.</summary>
     public static string? FaultOfNames(IReadOnlyList<string> names) =>
         names.Sum(static name => name.Length * (name.AsSpan().ContainsAnyExcept(HostCharacters) ? 6L : 1))
-        > PeerLimits.NamesBytesMax
-            ? $"the names would take more than {PeerLimits.NamesBytesMax} bytes"
+        > SizeLimits.Peers.NamesBytes
+            ? SizeLimits.Reject($"the names would take more than {SizeLimits.Peers.NamesBytes} bytes")
             : null;
 
     /// <summary>Why the addresses of an acceptor are refused; null if they may be stored.</summary>

@@ -29,11 +29,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
 
     private static readonly RpcError Inactive = new(RpcErrorKind.NoLeader, "the peering has ended");
 
-    // A record takes two to three times its encoding, so one peer leaves most of the state's quota to this cluster.
-    private readonly ImportQuota _quota = new(
-        peering.Name,
-        Math.Min(PeerLimits.StoredBytesMax, parts.Settings.MemoryBytes / 32)
-    );
+    private readonly ImportQuota _quota = new(peering.Name, SizeLimits.Peers.StoredBytes);
 
     /// <summary>
     /// A message, a KiB of it, a log entry and an instance that an entry visits each count as one. The burst is for the first import of 20,000

@@ -18,7 +18,7 @@ namespace Praetor.Server.PeerStreams;
 internal sealed partial class StreamSession
 {
     // The peer's first import may have two resources for each name before it reads an answer. Then the session ends.
-    private const int UnsentMax = 4 * PeerLimits.NamesMax;
+    private const int UnsentMax = 4 * SizeLimits.Peers.Names;
 
     // So many answers are sent between two resources.
     private const int AnswersAtOnce = 256;
@@ -208,7 +208,7 @@ internal sealed partial class StreamSession
         var failure = _unsendable ?? await _stream.SendAsync(message, cancellationToken);
         if (failure == PeerLimits.TooLong && message is PeerResponse response)
         {
-            _parts.Logger.LogTooLong(_peering.Name, response.Id, PeerLimits.MessageBytesMax);
+            _parts.Logger.LogTooLong(_peering.Name, response.Id, SizeLimits.Peers.MessageBytes);
         }
         else
         {

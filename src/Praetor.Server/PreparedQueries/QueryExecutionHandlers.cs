@@ -52,34 +52,18 @@ internal sealed class QueryExecutionHandlers(
             return error;
         }
 
-        var result = await ExecuteFoundAsync(query);
-        return result.TryGet(out var executed, out _)
-            ? executed with
-            {
-                Nodes = Repetitions.Bound(executed.Nodes, state),
-            }
-            : result;
-
-        async ValueTask<RpcResult<PreparedQueryExecuteResponse>> ExecuteFoundAsync(PreparedQuery stored)
+        var found = lookup.NearestFirst(state, lookup.Execute(state, query, request.Connect, rights), query, request);
+        var reply = Limited(found, request.Limit) with
         {
-            var found = lookup.NearestFirst(
-                state,
-                lookup.Execute(state, stored, request.Connect, rights),
-                stored,
-                request
-            );
-            var reply = Limited(found, request.Limit) with
-            {
-                Index = Math.Max(found.Index, meta.Index),
-                KnownLeader = meta.KnownLeader,
-                LastContact = meta.LastContact,
-                ConsistencyLevel = meta.ConsistencyLevel,
-                ResultsFilteredByAcls = found.ResultsFilteredByAcls && !caller.Rights.IsAnonymous,
-            };
-            return reply.Nodes is { Count: > 0 } || stored.Service.SamenessGroup.Length > 0
-                ? reply
-                : await failover.RunAsync(reply, stored, request, caller.Token, ExecuteForPeer, cancellationToken);
-        }
+            Index = Math.Max(found.Index, meta.Index),
+            KnownLeader = meta.KnownLeader,
+            LastContact = meta.LastContact,
+            ConsistencyLevel = meta.ConsistencyLevel,
+            ResultsFilteredByAcls = found.ResultsFilteredByAcls && !caller.Rights.IsAnonymous,
+        };
+        return reply.Nodes is { Count: > 0 } || query.Service.SamenessGroup.Length > 0
+            ? reply
+            : await failover.RunAsync(reply, query, request, caller.Token, ExecuteForPeer, cancellationToken);
 
         PreparedQueryExecuteResponse ExecuteForPeer(PreparedQuery imported) =>
             Limited(lookup.Execute(state, imported, request.Connect, rights), request.Limit) with

@@ -1,4 +1,5 @@
 using Praetor.Foundation.Ids;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
@@ -11,9 +12,6 @@ internal static class QueryRules
 {
     /// <summary>What stands in place of a token's secret for those who may not see it.</summary>
     public const string HiddenToken = AclToken.HiddenSecret;
-
-    // An execution looks the service up for each target, and a session is enough to store a query. No estate fails over to so many.
-    private const int TargetsMax = 64;
 
     /// <summary>Why a definition is refused; null if it is not.</summary>
     public static string? FaultOf(PreparedQuery query) =>
@@ -37,7 +35,8 @@ internal static class QueryRules
         : service.Failover.NearestN < 0 ? $"Bad NearestN '{service.Failover.NearestN}', must be >= 0"
         : service.Failover is { Targets.Count: > 0 } and ({ NearestN: > 0 } or { Datacenters.Count: > 0 })
             ? "Targets cannot be populated with NearestN or Datacenters"
-        : service.Failover.Targets?.Count > TargetsMax ? $"Failover cannot have more than {TargetsMax} Targets"
+        : service.Failover.Targets?.Count > SizeLimits.Requests.QueryTargets
+            ? SizeLimits.Reject($"Failover cannot have more than {SizeLimits.Requests.QueryTargets} Targets")
         : FaultOfMeta(service.NodeMeta) ?? FaultOfMeta(service.ServiceMeta);
 
     private static string? FaultOfMeta(IReadOnlyDictionary<string, string>? meta) =>

@@ -187,7 +187,7 @@ internal sealed partial class BlockingQuery(
         }
 
         var view = store.View();
-        var reply = Repetitions.Bound(query(view, watch, rights), view);
+        var reply = query(view, watch, rights);
         return (TReply)(
             reply with
             {

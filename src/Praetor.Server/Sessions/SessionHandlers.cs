@@ -1,7 +1,9 @@
 using System.Text;
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Ids;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Model.Sessions;
@@ -24,8 +26,6 @@ internal sealed class SessionHandlers(
     IIdSource ids
 )
 {
-    // Each check of a session has a key in an index, with the name of the node. Room for 256 checks on a node whose name has 64 bytes.
-    private const int CheckKeysBytesMax = 32 * 1024;
     private const int CheckKeyBytes = 64;
 
     private static readonly TimeSpan TtlMax = TimeSpan.FromHours(24);
@@ -211,11 +211,12 @@ internal sealed class SessionHandlers(
     {
         var checks =
             (session.Checks?.Count ?? 0) + (session.NodeChecks?.Count ?? 0) + (session.ServiceChecks?.Count ?? 0);
-        var checksMax = CheckKeysBytesMax / (CheckKeyBytes + Encoding.UTF8.GetByteCount(session.Node));
+        var checksMax =
+            SizeLimits.Catalog.SessionCheckBytes / (CheckKeyBytes + Encoding.UTF8.GetByteCount(session.Node));
 
         // The leader parses the TTL of every session again when one is created or destroyed.
         return checks > checksMax
-            ? $"A session of this node cannot have more than {checksMax} checks"
+            ? SizeLimits.Reject($"A session of this node cannot have more than {checksMax} checks")
             : NameLength.FaultOf(("Session TTL", session.Ttl));
     }
 

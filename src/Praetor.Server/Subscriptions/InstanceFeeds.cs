@@ -1,6 +1,5 @@
 using Praetor.Model.Catalog;
 using Praetor.Model.Subscriptions;
-using Praetor.Server.Queries;
 using Praetor.State;
 
 namespace Praetor.Server.Subscriptions;
@@ -84,13 +83,7 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
         var (index, instances) = feed.Subject.IsConnect
             ? view.CheckConnectServiceNodes(null, feed.Subject.Service, feed.Subject.Peer)
             : view.CheckServiceNodes(null, feed.Subject.Service, feed.Subject.Peer);
-        var snapshot = new FeedSnapshot(
-            Math.Max(index, 1),
-            Repetitions.Bound(instances, view),
-            view.Version,
-            position,
-            time.GetTimestamp()
-        );
+        var snapshot = new FeedSnapshot(Math.Max(index, 1), instances, view.Version, position, time.GetTimestamp());
         lock (_gate)
         {
             feed.Snapshot = snapshot;

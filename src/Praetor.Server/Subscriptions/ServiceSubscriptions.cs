@@ -5,7 +5,6 @@ using Praetor.Acl.Tokens;
 using Praetor.Links;
 using Praetor.Model.Rpc;
 using Praetor.Model.Subscriptions;
-using Praetor.Server.Queries;
 using Praetor.Server.Requests;
 using Praetor.State;
 
@@ -181,10 +180,7 @@ internal sealed partial class ServiceSubscriptions(
         && await AfterAsync(position, watch, cancellationToken) is { } next
         && cursor.TryMoveTo(next)
         && position.NextChanges is { Count: > 0 } changes
-            ? new InstancesChanged(
-                next.Index,
-                known.Includes(next.Version) ? [] : Repetitions.Bound(Readable(changes, rights), store.View())
-            )
+            ? new InstancesChanged(next.Index, known.Includes(next.Version) ? [] : Readable(changes, rights))
             {
                 IsBatch = changes.Count > 1,
             }

@@ -1,4 +1,5 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Kv;
@@ -18,7 +19,6 @@ internal sealed class TxnHandlers(
     Proposals proposals,
     BlockingQuery queries,
     StateStore store,
-    CatalogLimits limits,
     RecordLocks locks,
     LockDelays lockDelays,
     ServerSettings settings
@@ -93,13 +93,12 @@ internal sealed class TxnHandlers(
             return new TxnResponse { Errors = [excess] };
         }
 
-        using var admission = Admit(operations, caller.Rights);
-        if (admission.Fault is { } fault)
+        if (FaultOfSize(view, operations) is { } fault)
         {
             return new TxnResponse { Errors = [new TxnError { OpIndex = operations.Count - 1, What = fault }] };
         }
 
-        // The admission lasts until the entry is applied, also if the caller disconnects.
+        // The records stay locked until the log entry is applied, even if the client disconnects.
         var result = await proposals.ProposeTxnAsync(request with { Ops = operations }, CancellationToken.None);
         return result.TryGet(out var response, out var error)
             ? response with
@@ -109,7 +108,7 @@ internal sealed class TxnHandlers(
             : error;
     }
 
-    private CatalogLimits.Admission Admit(IReadOnlyList<TxnOp> operations, Authorizer rights)
+    private static string? FaultOfSize(StateView view, IReadOnlyList<TxnOp> operations)
     {
         var services = new List<(string, NodeService)>();
         var checks = new List<HealthCheck>();
@@ -135,7 +134,7 @@ internal sealed class TxnHandlers(
             }
         }
 
-        return limits.Admit(services, checks, rights, nodes);
+        return CatalogLimits.FaultOf(view, services, checks, nodes);
     }
 
     private ValueTask<RpcResult<TxnReadResponse>> ReadAsync(
@@ -189,7 +188,9 @@ internal sealed class TxnHandlers(
     {
         if (operations.Count > OperationsMax)
         {
-            var excess = $"Transaction contains too many operations ({operations.Count} > {OperationsMax})";
+            var excess = SizeLimits.Reject(
+                $"Transaction contains too many operations ({operations.Count} > {OperationsMax})"
+            );
             return ([], [new TxnError { OpIndex = OperationsMax, What = excess }]);
         }
 

@@ -1,5 +1,6 @@
 using System.Threading.Channels;
 using Grpc.Core;
+using Praetor.Foundation.Limits;
 using Praetor.Model.Proxies;
 using Praetor.Rpc.Calls;
 using Praetor.Xds.Resources;
@@ -136,6 +137,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
 
         if (_session.Bytes > (_proxy is null ? UnnamedBytesMax : NameBytesMax))
         {
+            Rejections.Count(RejectionReason.SizeLimit);
             throw StreamEnds.TooManyNames;
         }
     }

@@ -2,6 +2,7 @@ using System.Globalization;
 using Envoy.Config.Core.V3;
 using Envoy.Config.Listener.V3;
 using Envoy.Config.Route.V3;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
 using Praetor.Xds.Resources;
@@ -26,8 +27,6 @@ internal sealed record FrontPort(
 /// <summary>Collects the resources of a gateway that lets traffic into the mesh, during one rendering: its ports, and the clusters behind them.</summary>
 internal sealed class Frontend(Snapshot snapshot, ProxyRegistration proxy)
 {
-    private const int RouteBytesMax = 8 * 1024 * 1024;
-
     private readonly Dictionary<string, RenderBudget> _routeBudgets = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Backend?> _backends = new(StringComparer.Ordinal);
     private readonly List<string> _hosts =
@@ -78,7 +77,7 @@ internal sealed class Frontend(Snapshot snapshot, ProxyRegistration proxy)
         var key = string.Join('\0', services);
         if (!_routeBudgets.TryGetValue(key, out var budget))
         {
-            _routeBudgets[key] = budget = new RenderBudget(RouteBytesMax, snapshot.Budget);
+            _routeBudgets[key] = budget = new RenderBudget(SizeLimits.Proxies.GatewayRouteBytes, snapshot.Budget);
         }
 
         return budget;

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Xds.EnvoyExtensions;
@@ -40,7 +41,7 @@ internal sealed record ProxyPlan(ProxyRegistration Proxy, Version? EnvoyVersion,
 {
     public override string Subject => $"the configuration of {GoQuote.Quote(Proxy.Service.ID)}";
 
-    public override long BytesMax => 2 * ProxyBytesMax;
+    public override long BytesMax => SizeLimits.Proxies.ConfigurationBytes;
 
     public override bool OmitsLateParts => IsOverdue;
 

@@ -1,3 +1,5 @@
+using Praetor.Foundation.Limits;
+
 namespace Praetor.Xds.Snapshots;
 
 /// <summary>
@@ -59,11 +61,11 @@ internal interface IPart
 internal abstract record Part<T> : Fact<T>, IPart
     where T : class
 {
-    /// <summary>For a whole proxy: some four thousand upstreams.</summary>
-    protected const long ProxyBytesMax = 64 * 1024 * 1024;
+    /// <summary>Half of the limit of a whole proxy. The other half is for resources that repeat its parts.</summary>
+    protected const long ProxyBytesMax = SizeLimits.Proxies.ConfigurationBytes / 2;
 
     /// <summary>Some four hundred clusters or ten thousand routes. So one upstream cannot use up what a whole proxy may have.</summary>
-    public virtual long BytesMax => 4 * 1024 * 1024;
+    public virtual long BytesMax => SizeLimits.Proxies.UpstreamBytes;
 
     public virtual bool OmitsLateParts => false;
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Praetor.Foundation.Limits;
 
 namespace Praetor.Xds.Snapshots;
 
@@ -27,7 +28,7 @@ internal sealed class RenderBudget(long bytesMax, RenderBudget? outer = null)
         if (IsUsedUp)
         {
             throw new TooLargeException(
-                string.Create(CultureInfo.InvariantCulture, $"larger than {bytesMax >> 20} MiB")
+                SizeLimits.Reject(string.Create(CultureInfo.InvariantCulture, $"larger than {bytesMax >> 20} MiB"))
             );
         }
     }

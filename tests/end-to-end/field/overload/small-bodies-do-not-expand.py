@@ -4,7 +4,7 @@ from field import *
 agent = Agent()
 for record in "{}", "null", "[]":
     got = agent.put("/v1/catalog/register", '{"Node":"x","Address":"x","Checks":[' + ",".join([record] * 300_000) + "]}")
-    check(got.status == 429, f"300,000 times {record} are not decoded", got)
+    check(got.status == 413, f"300,000 times {record} are not decoded", got)
 got = agent.put("/v1/config", {"Kind": "service-resolver", "Name": "web", "Failover": {"k" * 5000: {"Targets": [1] * 5000}}})
 check(got.status == 400 and len(got.body) < 300_000, "errors do not repeat a long key for each element", len(got.body))
 got = agent.put("/v1/agent/service/register", {"Name": "web", "ID": "w" * 100_000, "Checks": [{"TTL": "1m"}] * 100})

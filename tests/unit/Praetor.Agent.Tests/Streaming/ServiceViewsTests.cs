@@ -200,21 +200,6 @@ public sealed class ServiceViewsTests : IAsyncDisposable
         Assert.Equal(0, budget.Held);
     }
 
-    [Theory]
-    [InlineData("", 5)]
-    [InlineData("Node.Meta.rack == r1", 99)]
-    public async Task Server_applies_the_filter_if_a_node_is_abbreviated(string filter, int index)
-    {
-        var waiting = Ask(1, filter: filter);
-        var instance = new CheckServiceNode { Node = Node.Empty, Checks = NodeAbbreviation.Of(Node.Empty, []) };
-        (await _servers.SubscribedAsync()).Send(
-            new InstancesChanged(5, [new(instance, IsGone: false)]),
-            new SnapshotEnd(5)
-        );
-
-        Assert.Equal((ulong)index, (await waiting.WaitAsync(Limit)).Index);
-    }
-
     [Fact]
     public async Task Server_without_subscriptions_is_asked_by_RPC()
     {

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Limits;
 using Praetor.Grpc.Messages;
 using Praetor.Model.Catalog;
 using Praetor.Model.PeerStreams;
@@ -14,6 +15,6 @@ public sealed class PeerResourcesTests
 
         var encoded = PeerResources.Encode(new InstancesResource([.. Enumerable.Repeat(instance, 40)]));
 
-        Assert.InRange(encoded.Length, PeerLimits.MessageBytesMax + 1, 2 * PeerLimits.MessageBytesMax);
+        Assert.InRange(encoded.Length, SizeLimits.Peers.MessageBytes + 1, 2 * SizeLimits.Peers.MessageBytes);
     }
 }

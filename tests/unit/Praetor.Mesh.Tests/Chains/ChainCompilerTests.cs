@@ -1,3 +1,4 @@
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Mesh.Chains;
@@ -130,17 +131,17 @@ public sealed class ChainCompilerTests
     public void Splitters_nest_up_to_the_bound()
     {
         const string Split = "{'Weight':100,'Service':'NEXT'}";
-        Assert.Null(FaultOf(Splitters(ChainSplitters.DepthMax, Split)));
+        Assert.Null(FaultOf(Splitters(SizeLimits.DiscoveryChains.SplitterDepth, Split)));
         Assert.Equal(
             "discovery chain \"s0\" nests more than 100 splitters",
-            FaultOf(Splitters(ChainSplitters.DepthMax + 1, Split))
+            FaultOf(Splitters(SizeLimits.DiscoveryChains.SplitterDepth + 1, Split))
         );
     }
 
     [Fact]
     public void Splitters_that_double_at_each_level_end_at_the_bound_of_the_size() =>
         Assert.Equal(
-            $"discovery chain \"s0\" is larger than {Compilation.BytesMax} bytes",
+            $"discovery chain \"s0\" is larger than {SizeLimits.DiscoveryChains.Bytes} bytes",
             FaultOf(
                 Splitters(
                     60,

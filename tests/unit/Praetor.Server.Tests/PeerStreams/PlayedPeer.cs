@@ -46,19 +46,13 @@ internal sealed class PlayedPeer(SimWorld world) : IPeerDialer
 
     public CallStatus? End => (Received.LastOrDefault() as PeerStreamEnd)?.Status;
 
-    public static void Run(
-        Func<PlayedPeer, Task> test,
-        string datacenter = "dc1",
-        string cluster = "",
-        long memoryBytes = 1L << 34
-    )
+    public static void Run(Func<PlayedPeer, Task> test, string datacenter = "dc1", string cluster = "")
     {
         var world = new SimWorld(seed: 1);
         var settings = RunningServer.Settings with
         {
             Datacenter = datacenter,
             HasGrpcTls = true,
-            MemoryBytes = memoryBytes,
             Authority = new() { Provider = "consul", ClusterID = cluster },
         };
         world.Run(

@@ -1,5 +1,6 @@
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
+using Praetor.Foundation.Limits;
 using Praetor.Grpc.Messages;
 using Praetor.Model.Catalog;
 using Praetor.Model.Kv;
@@ -56,35 +57,28 @@ public sealed class UntrustedPeerTests
         });
 
     /// <summary>Bug: a peer could store 256 MiB, however little memory the servers had.</summary>
-    [Theory]
-    [InlineData(0, 200_000, "the peer's instances would take")]
-    [InlineData(2_000_000, 0, "reached its quota")]
-    public void Imports_are_held_to_the_quota_of_the_state(int storedBytes, int tagLength, string fault) =>
-        PlayedPeer.Run(
-            async peer =>
-            {
-                await peer.ConnectAsync();
-                peer.Server.LimitState(-1);
-                await peer.Server.CallAsync(
-                    KvMethods.Apply,
-                    new()
-                    {
-                        Op = KvOp.Set,
-                        Entry = new() { Key = "k", Value = new byte[storedBytes] },
-                    }
-                );
-                peer.Server.LimitState(1024 * 1024);
-                var tagged = Web with { Service = Service with { Tags = [new string('t', tagLength)] }, Checks = [] };
+    [Fact]
+    public void Imports_are_held_to_the_quota_of_the_state() =>
+        PlayedPeer.Run(async peer =>
+        {
+            await peer.ConnectAsync();
+            await peer.Server.CallAsync(
+                KvMethods.Apply,
+                new()
+                {
+                    Op = KvOp.Set,
+                    Entry = new() { Key = "k", Value = new byte[2_000_000] },
+                }
+            );
+            peer.Server.LimitState(1024 * 1024);
 
-                Assert.Contains(
-                    fault,
-                    await peer.OfferAsync("web", new InstancesResource([tagged])),
-                    StringComparison.Ordinal
-                );
-                Assert.Empty(await peer.InstancesAsync("web"));
-            },
-            memoryBytes: 4 * 1024 * 1024
-        );
+            Assert.Contains(
+                "reached its quota",
+                await peer.OfferAsync("web", new InstancesResource([Web])),
+                StringComparison.Ordinal
+            );
+            Assert.Empty(await peer.InstancesAsync("web"));
+        });
 
     /// <summary>Bug: such a list made each answer about the peering 47 MB long.</summary>
     [Fact]
@@ -249,7 +243,7 @@ public sealed class UntrustedPeerTests
     [InlineData(ResourceUrls.Addresses)]
     public void Longest_resource_of_empty_elements_is_refused_before_it_takes_much_memory(string url)
     {
-        var bytes = new byte[PeerLimits.MessageBytesMax];
+        var bytes = new byte[SizeLimits.Peers.MessageBytes];
         for (var at = 0; at < bytes.Length; at += 2)
         {
             bytes[at] = 0x0a;

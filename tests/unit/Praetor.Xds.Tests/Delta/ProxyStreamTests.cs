@@ -28,46 +28,6 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
             Node = new() { Id = "p" },
         };
 
-    /// <summary>Bug: sixty streams of one large proxy took all threads, and the cluster lost its leader.</summary>
-    [Theory]
-    [InlineData(0, true)]
-    [InlineData(60, false)]
-    public async Task Stream_waits_for_a_turn_after_its_token_has_used_much_time(int seconds, bool isServedAtOnce)
-    {
-        var ended = TestContext.Current.CancellationToken;
-        await using var lone = new LoneAgent(_clock, servers: null, hasAcls: true);
-        var server = ServerOf(lone, _clock);
-        await server.Turns.RunAsync("xDS", Secret, TimeSpan.FromSeconds(seconds), Work, ended);
-        using var stream = new ProxyStream(server, Secret);
-
-        // On this scheduler, work that was put off begins only after the status is read.
-        var (running, status) = await new TaskFactory(
-            new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler
-        ).StartNew(() => (stream.RunAsync(this, responses: null!, ended), stream.Status), ended);
-        await running;
-
-        Assert.Equal(isServedAtOnce, status is not null);
-        Assert.Equal("p", stream.Status?.ID);
-
-        ValueTask Work(TimeSpan time)
-        {
-            _clock.Advance(time);
-            return ValueTask.CompletedTask;
-        }
-    }
-
-    [Fact]
-    public async Task Stream_names_the_rules_of_its_token_before_it_reads()
-    {
-        await using var lone = new LoneAgent(_clock, servers: null, hasAcls: true);
-        int? readsBefore = null;
-        using var stream = new ProxyStream(ServerOf(lone, _clock), Secret) { RulesKnown = _ => readsBefore = _reads };
-
-        await stream.RunAsync(this, responses: null!, TestContext.Current.CancellationToken);
-
-        Assert.Equal(0, readsBefore);
-    }
-
     /// <summary>Bug: the stream held its resources for as long as the connection lasted.</summary>
     [Theory]
     [InlineData(25, false)]

@@ -1,21 +1,19 @@
 using System.Text;
+using Praetor.Foundation.Limits;
 
-namespace Praetor.Server.Catalog;
+namespace Praetor.Model.Catalog;
 
 /// <summary>Limits the names, IDs and addresses of a write. They become parts of keys, often of those of many other records.</summary>
-internal static class NameLength
+public static class NameLength
 {
-    // Twice an ID made of two DNS names of the greatest length, such as those of a pod and its service.
-    private const int BytesMax = 1024;
-
     /// <summary>The error text for the first field that is too long in UTF-8; null if none is.</summary>
     public static string? FaultOf(params ReadOnlySpan<(string Field, string Text)> fields)
     {
         foreach (var (field, text) in fields)
         {
-            if (Encoding.UTF8.GetByteCount(text) > BytesMax)
+            if (Encoding.UTF8.GetByteCount(text) > SizeLimits.Catalog.NameBytes)
             {
-                return $"{field} is longer than {BytesMax} bytes";
+                return SizeLimits.Reject($"{field} is longer than {SizeLimits.Catalog.NameBytes} bytes");
             }
         }
 

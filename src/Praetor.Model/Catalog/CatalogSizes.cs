@@ -1,0 +1,79 @@
+using System.Text;
+using Praetor.Foundation.Limits;
+using Praetor.Foundation.Text;
+
+namespace Praetor.Model.Catalog;
+
+/// <summary>The checks of <see cref="SizeLimits.Catalog"/> that both an agent and the leader make. Each returns an error text, or null.</summary>
+public static class CatalogSizes
+{
+    /// <summary>More than the longest name of DNS. Longer names leave room for fewer checks.</summary>
+    private const int UsualNameBytesMax = 256;
+
+    // About so many keys with the names are built to write one check.
+    private const int KeysPerCheck = 16;
+
+    // What a check takes beside the names and tags, in a snapshot; and a tag beside its text, in an agent that has decoded it.
+    private const int CheckBytes = 128;
+    private const int TagBytes = 24;
+
+    /// <summary>
+    /// What one check repeats in every response and snapshot: the names of its node and service, and the tags of the service.
+    /// The service is null for a check of the node itself.
+    /// </summary>
+    public static long BytesPerCheck(string node, NodeService? service)
+    {
+        var names = BytesOf(node) + BytesOf(service?.ID) + BytesOf(service?.Service);
+        var usual = Math.Min(names, UsualNameBytesMax);
+        return CheckBytes
+            + usual
+            + (KeysPerCheck * (names - usual))
+            + (service?.Tags?.Sum(static tag => TagBytes + BytesOf(tag)) ?? 0);
+    }
+
+    /// <summary>Checks the sum of <see cref="BytesPerCheck"/> for one service instance, or for the node itself if the ID is empty.</summary>
+    public static string? FaultOfChecks(string node, long bytes, string serviceId)
+    {
+        if (bytes <= SizeLimits.Catalog.RepeatedByChecksBytes)
+        {
+            return null;
+        }
+
+        return RejectChecks(
+            serviceId.Length > 0 ? $"service {GoQuote.Quote(serviceId)}" : $"node {GoQuote.Quote(node)}"
+        );
+    }
+
+    /// <summary>Checks the sum of <see cref="BytesPerCheck"/> for one request.</summary>
+    public static string? FaultOfChecksInRequest(long bytes) =>
+        bytes > SizeLimits.Catalog.RepeatedByChecksBytes ? RejectChecks("one request") : null;
+
+    /// <summary>Checks the encoded length of the service instances in one request.</summary>
+    public static string? FaultOfServices(long bytes) =>
+        bytes > SizeLimits.Catalog.ServiceBytes
+            ? SizeLimits.Reject($"The services of one request are longer than {SizeLimits.Catalog.ServiceBytes} bytes")
+            : null;
+
+    public static string? FaultOfNames(NodeService service) =>
+        NameLength.FaultOf(
+            ("Service name", service.Service),
+            ("Service ID", service.ID),
+            ("Service kind", service.Kind),
+            ("Service address", service.Address),
+            ("Destination service name", service.Proxy.DestinationServiceName)
+        );
+
+    public static string? FaultOfNames(HealthCheck check) =>
+        NameLength.FaultOf(
+            ("Check ID", check.CheckID),
+            ("Check status", check.Status),
+            ("Service name", check.ServiceName)
+        );
+
+    private static string RejectChecks(string owner) =>
+        SizeLimits.Reject(
+            $"The checks of {owner} would repeat names and tags for more than {SizeLimits.Catalog.RepeatedByChecksBytes} bytes"
+        );
+
+    private static long BytesOf(string? text) => Encoding.UTF8.GetByteCount(text ?? "");
+}
