@@ -282,11 +282,11 @@ internal sealed partial class AgentNode : IAsyncDisposable
         _overload = new OverloadMonitor(
             role.Queue,
             interfaces.DropCaches,
+            new OverloadMetrics(role.Queue, _telemetry.Metrics),
             PreciseClock.Instance,
             _loggers.CreateLogger<OverloadMonitor>()
         );
         _overload.Apply(_config.Limits);
-        OverloadMetrics.Observe(role.Queue, _telemetry.Metrics);
         _background.Run(
             "overload",
             stopping => new DedicatedThreads().RunAsync("overload", _overload.RunAsync, stopping),

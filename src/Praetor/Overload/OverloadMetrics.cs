@@ -5,16 +5,18 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Overload;
 
 /// <summary>The metrics of the limits, the fair queue and the memory pressure.</summary>
-internal static class OverloadMetrics
+internal sealed class OverloadMetrics
 {
-    public static void Observe(FairQueue queue, IMeterFactory meters)
+    private static readonly RejectionReason[] Reasons = Enum.GetValues<RejectionReason>();
+
+    private readonly Counter<long> _rejected;
+    private readonly long[] _counted = new long[Reasons.Length];
+
+    public OverloadMetrics(FairQueue queue, IMeterFactory meters)
     {
         var meter = meters.Create("praetor.overload");
-        meter.CreateObservableCounter(
+        _rejected = meter.CreateCounter<long>(
             "praetor.overload.rejected",
-            static () =>
-                Enum.GetValues<RejectionReason>()
-                    .Select(static it => new Measurement<double>(Rejections.TotalOf(it), LabelOf("reason", it))),
             "{request}",
             "Requests that a limit has rejected or closed, by reason"
         );
@@ -37,6 +39,19 @@ internal static class OverloadMetrics
         );
         var levels = Enum.GetValues<ClientLevel>().Select(static it => LabelOf("level", it)).ToArray();
         queue.Waited = (level, wait) => waits.Record(wait.TotalSeconds, levels[(int)level]);
+    }
+
+    /// <summary>Adds the rejections since the previous call to the counter. For one loop.</summary>
+    public void CountRejections()
+    {
+        foreach (var reason in Reasons)
+        {
+            if (Rejections.TotalOf(reason) - _counted[(int)reason] is > 0 and var added)
+            {
+                _counted[(int)reason] += added;
+                _rejected.Add(added, LabelOf("reason", reason));
+            }
+        }
     }
 
     /// <summary>The name in metrics, in the log and in the status, such as <c>state_quota</c>.</summary>

@@ -9,6 +9,7 @@ namespace Praetor.Overload;
 internal sealed partial class OverloadMonitor(
     FairQueue queue,
     Action dropCaches,
+    OverloadMetrics metrics,
     TimeProvider time,
     ILogger<OverloadMonitor> logger
 )
@@ -46,6 +47,7 @@ internal sealed partial class OverloadMonitor(
                 ActOnRise();
             }
 
+            metrics.CountRejections();
             if (time.GetElapsedTime(periodBegan) >= Period)
             {
                 _reportedSince = periodTotals;

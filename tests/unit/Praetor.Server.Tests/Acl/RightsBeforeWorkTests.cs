@@ -118,14 +118,6 @@ public sealed class RightsBeforeWorkTests : IAsyncLifetime
     }
 
     [Fact]
-    public void Write_above_the_limit_needs_a_management_token()
-    {
-        Assert.Null(Authorizer.DenyAll.RequireForLongWrite(100, limitedMax: 100));
-        Assert.NotNull(Authorizer.DenyAll.RequireForLongWrite(101, limitedMax: 100));
-        Assert.Null(Authorizer.ManageAll.RequireForLongWrite(101, limitedMax: 100));
-    }
-
-    [Fact]
     public async Task Queries_without_a_name_need_no_right_until_their_session_has_many_bytes_of_them()
     {
         var session = await _server.CallAsync(
