@@ -91,9 +91,10 @@ public sealed class XdsServer
     internal long ProxiesVersion => Interlocked.Read(ref _statusChanges) + _agent.Local.View.Version;
 
     /// <summary>Starts the loops; they run until stopping.</summary>
-    public void Run(Background background, CancellationToken stopping)
+    public void Run(FairQueue queue, Background background, CancellationToken stopping)
     {
-        background.Run("xds-queries", Facts.RunAsync, stopping);
+        // One write can wake thousands of these queries, so together they are one client of the fair queue.
+        background.Run("xds-queries", token => queue.RunLoopAsync(Facts.RunAsync, token), stopping);
         background.Run("proxy-reports", _reporter.RunAsync, stopping);
         if (Sessions is { } sessions)
         {

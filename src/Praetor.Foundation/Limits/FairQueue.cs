@@ -76,6 +76,14 @@ public sealed class FairQueue(int processors, long requestBytes, TimeProvider ti
     public QueueClient ClientOf(ClientId id) =>
         _clients.GetOrAdd(id, static (key, queue) => new QueueClient(key, queue, queue.SeatsFor(key.Level)), this);
 
+    /// <summary>Runs a loop that works for many clients, and all tasks that it starts, in the seats of one further client.</summary>
+    public async Task RunLoopAsync(Func<CancellationToken, Task> loop, CancellationToken stopping)
+    {
+        var client = new QueueClient(new ClientId(loop, ClientLevel.Normal), this, SeatsFor(ClientLevel.Normal));
+        using var context = RequestContext.Enter(client);
+        await loop(stopping);
+    }
+
     /// <summary>Halves the processor time that each client is remembered for, and forgets idle clients. Call it periodically.</summary>
     public void Age()
     {

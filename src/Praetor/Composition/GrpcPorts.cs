@@ -83,7 +83,7 @@ internal sealed class GrpcPorts : IDisposable
 
         _plain.Bind();
         _secured.Bind();
-        Xds.Run(background, stopping);
+        Xds.Run(_queue, background, stopping);
         background.Run("grpc-port", token => _plain.RunAsync(_server.ServeAsync, token), stopping);
         background.Run("grpc-tls-port", token => _secured.RunAsync(ServeSecuredAsync, token), stopping);
     }

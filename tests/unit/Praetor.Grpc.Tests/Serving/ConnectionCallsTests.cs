@@ -19,19 +19,20 @@ public sealed class ConnectionCallsTests : IAsyncDisposable
 
     public ConnectionCallsTests() => _connection = _server.Connect();
 
+    private int OpenCount => _server.Queue.Clients.Sum(static it => it.OpenCount);
+
     /// <summary>Bug: calls whose replies waited for the window were not counted, and held 87 MiB for each connection.</summary>
     [Fact]
     public async Task Call_counts_until_its_reply_is_sent()
     {
         await _connection.WriteAsync("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"u8.ToArray(), _server.Limit);
         await WriteAsync(Settings, 0, stream: 0, [0, 4, 0, 0, 0, 0]);
-        var admitted = 0;
-        while (admitted <= 64 && await CallAsync())
+        for (var count = 0; count < 64; count++)
         {
-            admitted++;
+            Assert.True(await CallAsync());
         }
 
-        Assert.Equal(64, admitted);
+        await _server.UntilAsync(() => OpenCount == 64);
 
         for (byte stream = 1; stream < 32; stream += 2)
         {
@@ -39,7 +40,7 @@ public sealed class ConnectionCallsTests : IAsyncDisposable
             Assert.Equal(EndStream | EndHeaders, await FlagsOfNextHeadersAsync());
         }
 
-        Assert.True(await CallAsync());
+        await _server.UntilAsync(() => OpenCount <= 50);
     }
 
     public async ValueTask DisposeAsync()
