@@ -4,7 +4,7 @@ using Praetor.State;
 namespace Praetor.Server.Snapshots;
 
 /// <summary>Reads a <c>state.bin</c> into the store, record by record: memory holds the largest record, never the whole file.</summary>
-internal static class StateArchive
+public static class StateArchive
 {
     // Above the largest command the log takes, so that every record that was ever applied can be read back.
     private const int RecordLengthMax = 128 * 1024 * 1024;

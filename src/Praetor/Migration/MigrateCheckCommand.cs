@@ -18,6 +18,7 @@ internal sealed class MigrateCheckCommand : AgentAskingCommand
     private readonly INetworkFacts _network;
     private readonly TableFormat _format;
     private readonly GoFlag<IReadOnlyList<string>> _fragments;
+    private readonly GoFlag<ulong> _memory;
 
     public MigrateCheckCommand(IConfigFiles files, INetworkFacts network)
         : base(HttpFlagKinds.Client)
@@ -25,6 +26,12 @@ internal sealed class MigrateCheckCommand : AgentAskingCommand
         _files = new ReadableFiles(files);
         _network = network;
         _format = new TableFormat(Flags);
+        _memory = Flags.AddUnsigned(
+            "server-memory-mb",
+            0,
+            "The memory limit of each server, in MiB. With this option, the command downloads a snapshot and checks "
+                + "that the state fits into the default quota of such servers."
+        );
         _fragments = Flags.AddList(
             "hcl",
             "A setting in HCL that the agent gets from a flag and not from its files, such as 'data_dir = \"/opt/consul\"'. "
@@ -61,10 +68,17 @@ internal sealed class MigrateCheckCommand : AgentAskingCommand
             async client =>
             {
                 var cluster = await new ClusterReader(client.Transport, context.Clock, cancellationToken).ReadAsync();
-                var report = new MigrationReport(
-                    MigrationCheck.Of(cluster, local, JoinDiscovery.FaultOf),
-                    hasFiles: arguments.Count > 0
-                );
+                var findings = MigrationCheck.Of(cluster, local, JoinDiscovery.FaultOf);
+                var memory = int.CreateSaturating(_memory.Value);
+                if (
+                    memory > 0
+                    && await StateSizeCheck.RunAsync(client.Snapshots, memory, cancellationToken) is { } size
+                )
+                {
+                    findings = [.. findings.Append(size).OrderBy(static it => it.Severity)];
+                }
+
+                var report = new MigrationReport(findings, hasFiles: arguments.Count > 0);
                 if (_format.IsJson)
                 {
                     report.WriteJson(context.Output);

@@ -27,6 +27,7 @@ internal static class Areas
     public const string Catalog = "catalog";
     public const string ConfigEntries = "config-entries";
     public const string Intentions = "intentions";
+    public const string State = "state";
     public const string CA = "ca";
     public const string Configuration = "configuration";
 }

@@ -27,7 +27,11 @@ internal sealed record NotCheckable(string Subject, string Advice, string Page)
             "Go runtime metrics change or are missing, and followers report consul.autopilot.healthy as NaN.",
             "metrics.md"
         ),
-        new("Size and rate of requests", "Praetor has limits and quotas where Consul has none.", "http.md"),
+        new(
+            "Size and rate of requests",
+            "Praetor has limits where Consul has none. To check the quota of the state, add -server-memory-mb.",
+            "http.md"
+        ),
         new(
             "Clients and scripts",
             "Cross-origin writes from browsers and some malformed requests are rejected. Some commands and DNS responses differ.",
