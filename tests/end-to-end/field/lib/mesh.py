@@ -87,11 +87,11 @@ def decode(name, bytes_):
 class Envoy:
     """Follows a proxy's resources, and acknowledges all. `clusters`, `endpoints`, `listeners` and `routes` have them by name."""
 
-    def __init__(self, agent, proxy, node="", token=""):
+    def __init__(self, agent, proxy, node="", token="", source=""):
         self.clusters, self.endpoints, self.listeners, self.routes = {}, {}, {}, {}
         self.received, self.wanted = [], {"endpoints": set(), "routes": set()}
         self.node = text_field(1, text_field(1, proxy) + text_field(3, text_field(1, text_field(1, "node_name") + text_field(2, text_field(3, node)))))
-        self.connection = socket.create_connection((agent.host, 8502))
+        self.connection = socket.create_connection((agent.host, 8502), source_address=(source, 0))
         call = {":method": "POST", ":scheme": "http", ":authority": "x",
                 ":path": "/envoy.service.discovery.v3.AggregatedDiscoveryService/DeltaAggregatedResources", "content-type": "application/grpc"}
         call |= {"x-consul-token": token} if token else {}
@@ -102,7 +102,8 @@ class Envoy:
 
     def ask(self, kind, names=(), dropped=(), nonce=b""):
         listed = b"".join(text_field(3, it) for it in names) + b"".join(text_field(4, it) for it in dropped)
-        self.connection.sendall(data(message(self.node + text_field(2, URLS[kind]) + listed + text_field(6, nonce))))
+        request = message(self.node + text_field(2, URLS[kind]) + listed + text_field(6, nonce))
+        self.connection.sendall(b"".join(data(request[at:at + 16384]) for at in range(0, len(request), 16384)))
 
     def follow(self):
         body = b""
