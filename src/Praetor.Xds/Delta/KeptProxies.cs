@@ -22,7 +22,7 @@ internal sealed class KeptProxies(TimeProvider time)
         Replace(id, (lease, timer), expected: null);
     }
 
-    /// <summary>Releases all leases.</summary>
+    /// <summary>Releases the leases of all disconnected proxies.</summary>
     public void Clear()
     {
         List<(string Id, FactLease Lease)> all;

@@ -67,7 +67,7 @@ public sealed class BatchTests
         {
             await Task.WhenAll(Register(registrar, Service("a"), Service("b")));
             _disk.BytesLeft = 2000;
-            var large = Service("a", "new") with { Address = new string('x', 2000) };
+            var large = Service("a", "new") with { Tags = [new string('x', 2000)] };
             Assert.All(await Task.WhenAll(Register(registrar, large, Service("c"))), Assert.NotNull);
             Assert.Null(await registrar.DeregisterServiceAsync("b", CancellationToken.None));
         });
