@@ -183,6 +183,13 @@ stage_containers() {
   done
 }
 
+# The acceptance test for overload. It measures latencies, so it runs only when it is named.
+stage_overload() {
+  eng/setup.sh clients
+  use_executable
+  suite tests/end-to-end/overload/run "$PRAETOR_BINARY"
+}
+
 stage_mutants() {
   eng/setup.sh clients
   suite eng/mutants.sh
