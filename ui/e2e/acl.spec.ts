@@ -61,7 +61,7 @@ test('a token is checked, shows what it may read, and outlasts signing out', asy
   await expect(main(page)).not.toContainText('payments');
   await link(page, 'Overview').press('Enter');
   await expect(main(page)).toContainText('Every visible check passes');
-  await link(page, 'Access control').press('Enter');
+  await link(page, 'ACLs').press('Enter');
   await expect(main(page)).toContainText("lacks permission 'acl:read'");
   await press(page, 'Signed in: Web deployments');
   await press(page, 'Sign out');

@@ -52,7 +52,7 @@ test("another's edit of a key is found, undone and purged", async ({ page, estat
   await expect(card(page, 'Events')).toContainText('by Web deployments');
   await button(page, 'Show change').click();
   await expect(page.locator('dialog del')).toHaveText('size = 40');
-  await button(page, 'Restore the version before').click();
+  await button(page, 'Restore the previous version').click();
   await expect(page.locator('dialog ins')).toHaveText('size = 40');
   await submit(page).click();
   await expect(button(page, 'Show change')).toHaveCount(2);

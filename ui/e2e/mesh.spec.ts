@@ -37,7 +37,7 @@ test('see the traffic that a deny would refuse', ({ page, estate: { mesh } }) =>
     await page.goto('intentions');
     await row(page, 'web → api').getByRole('button', { name: 'Edit' }).click();
     await page.getByLabel('Decision').selectOption('deny');
-    await expect(page.locator('dialog')).toContainText(/would have refused [\d.]+ requests? a second from web to api/);
+    await expect(page.locator('dialog')).toContainText(/would have denied [\d.]+ requests? per second from web to api/);
     await expect(row(page, 'web → api')).toContainText(/Allowed[\d,]+\d{4}-\d\d-\d\d/);
   }));
 
@@ -135,7 +135,7 @@ test('find a proxy of another agent that refuses its configuration', { tag: '@fu
   await page.goto('entries?name=api');
   await button(page, 'Delete').click();
   await submit(page).click();
-  await expect(page.getByText('No entries of this kind')).toBeVisible();
+  await expect(page.getByText('No config entries of this kind')).toBeVisible();
 });
 
 test('a topology says that it is truncated', async ({ page }) => {

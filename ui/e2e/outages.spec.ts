@@ -2,7 +2,7 @@ import { until, urlOf } from './estate/Estate';
 import { expect, expectAccessible, test } from './fixtures';
 import { button, card, connection, link, row, submit } from './locators';
 
-const lastQuorum = /^2 of 3 servers: one more failure stops dc1/;
+const lastQuorum = /^2 of 3 servers: one more failure will cause an outage of dc1/;
 
 // These tests kill agents, so they run after all others.
 

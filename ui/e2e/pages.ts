@@ -15,7 +15,7 @@ export const pages = [
   { name: 'maintenance', path: 'dc1/nodes/server-1', button: 'Start maintenance', text: 'Reason' },
   { name: 'restore', path: 'dc1/servers', button: 'Restore', text: 'Snapshot file' },
   { name: 'services', path: 'dc1/services', text: 'payments' },
-  { name: 'service', path: 'dc1/services/payments', text: 'Requests a second' },
+  { name: 'service', path: 'dc1/services/payments', text: 'Requests per second' },
   { name: 'instance', path: 'dc1/services/payments/instances/app-3/payments-2', text: 'connection refused' },
   { name: 'nodes', path: 'dc1/nodes', text: 'db-1' },
   { name: 'node', path: 'dc1/nodes/app-1', text: 'Heartbeat' },

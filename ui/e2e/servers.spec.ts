@@ -32,7 +32,7 @@ test('a restore compares the file with the present state, and saves that state f
   await estate.put('/v1/kv/release?dc=dc2', '2');
 
   await button(page, 'Restore').press('Enter');
-  await expect(page.locator('dialog')).toContainText('the timeline begins anew');
+  await expect(page.locator('dialog')).toContainText('the timeline is cleared');
   await page
     .getByLabel('Snapshot file')
     .setInputFiles({ name: 'broken.snap', mimeType: 'text/plain', buffer: Buffer.from('not a snapshot') });
@@ -43,7 +43,7 @@ test('a restore compares the file with the present state, and saves that state f
 
   const buffer = Buffer.from(await (await fetch(`${estate.url}/v1/snapshot`)).arrayBuffer());
   await page.getByLabel('Snapshot file').setInputFiles({ name: 'dc1.snap', mimeType: 'application/gzip', buffer });
-  await expect(dialog.getByRole('alert')).toHaveText('This snapshot is of dc1, not of dc2.');
+  await expect(dialog.getByRole('alert')).toHaveText('This snapshot is from dc1, not from dc2.');
 
   await estate.put('/v1/kv/later?dc=dc2', '1');
   await page.getByLabel('Snapshot file').setInputFiles(await saved.path());

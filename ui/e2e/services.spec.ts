@@ -65,9 +65,9 @@ test('a service has the configured dashboard link, and charts through the metric
     'href',
     'https://grafana.example.com/d/1?service=payments&dc=dc1',
   );
-  await expect(page.getByRole('img', { name: 'Requests a second' })).toBeVisible();
+  await expect(page.getByRole('img', { name: 'Requests per second' })).toBeVisible();
   await page.goto('dc1/services/redis');
-  await expect(card(page, 'Requests a second')).toContainText('no samples');
+  await expect(card(page, 'Requests per second')).toContainText('no samples');
 });
 
 for (const owner of ['agent', 'catalog']) {

@@ -95,5 +95,5 @@ test('a remembered token that one tab forgets is forgotten in the others', async
 test('access control is in the navigation only when the agent has it', async ({ page }) => {
   await page.goto('dc1/acls/tokens');
   await expect(page.locator('h1')).toHaveText('Page not found');
-  await expect(link(page, 'Access control')).toHaveCount(0);
+  await expect(link(page, 'ACLs')).toHaveCount(0);
 });

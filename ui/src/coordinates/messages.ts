@@ -8,7 +8,7 @@ export const useText = defineMessages(
     relative: 'Compared with the longest',
     median: (time: string) => `Median ${time}`,
     farthest: 'Servers and the farthest nodes',
-    none: 'No estimates yet. They need at least two agents, and appear within a minute after these join.',
+    none: 'No estimates yet. Estimates need at least two agents, and appear within a minute after the agents join.',
   },
   {
     title: '估算的往返时间',

@@ -3,11 +3,11 @@ import { defineMessages } from '../i18n/messages';
 export const useText = defineMessages(
   {
     title: 'Datacenters',
-    summary: 'Each has its own servers, catalog and keys.',
+    summary: 'Each datacenter has its own servers, catalog and KV store.',
     datacenter: 'Datacenter',
     switch: 'Switch datacenter',
     state: 'State',
-    asking: 'Asking…',
+    asking: 'Checking…',
     reachable: 'Reachable',
     noLeader: 'No leader',
     unreachable: 'Unreachable',

@@ -7,7 +7,7 @@ export const useText = defineMessages(
     working: 'Working…',
     copy: 'Copy',
     copied: 'Copied',
-    copyFailed: 'The browser refused to copy. Select the text and copy it by hand.',
+    copyFailed: 'The browser blocked access to the clipboard. Select the text and copy it manually.',
     breadcrumbs: 'Breadcrumbs',
     typeToConfirm: (word: string) => `Type “${word}” to confirm`,
     all: (label: string) => `${label}: all`,

@@ -18,7 +18,7 @@ export const useText = defineMessages(
     degraded: 'Degraded',
     unknown: 'Unknown: the agent is down',
     onlyWorst: (count: number) =>
-      `The first ${formatNumber(count)} are listed and filtered here, the worst first. The search finds the others.`,
+      `The list and its filters cover only the first ${formatNumber(count)} results, least healthy first. Search to find the others.`,
   },
   {
     state: '状态',

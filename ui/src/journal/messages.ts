@@ -3,7 +3,7 @@ import { defineMessages } from '../i18n/messages';
 export const useText = defineMessages(
   {
     timeline: 'Timeline',
-    purpose: (dc: string) => `What has changed in ${dc}, as the servers remember it`,
+    purpose: (dc: string) => `Changes in ${dc} that the servers have recorded`,
     current: 'Current',
     history: 'History',
     events: 'Events',
@@ -25,7 +25,7 @@ export const useText = defineMessages(
     keys: 'Keys',
     others: 'All but keys',
     mesh: 'Config entries and intentions',
-    access: 'Access control',
+    access: 'ACLs',
     cluster: 'Members and elections',
     check: 'Check',
     member: 'Member',
@@ -58,24 +58,25 @@ export const useText = defineMessages(
     ordered: 'Requested',
     showChange: 'Show change',
     forgotten: 'The servers no longer have these values.',
-    restoreBefore: 'Restore the version before',
+    restoreBefore: 'Restore the previous version',
     restoreTitle: (name: string) => `Restore ${name}?`,
     restore: 'Restore',
     fromPresent: 'Difference from the current version',
-    changedMeanwhile: 'Somebody has changed the entry meanwhile. Nothing was written.',
+    changedMeanwhile: 'Someone else has changed the entry. Nothing was written.',
     notKept: 'Old values of this key are not kept',
     purge: 'Purge',
     purgeTitle: (name: string) => `Purge the old values of ${name}?`,
     purgeAdvice:
-      'They cannot be shown or restored afterwards. Times and authors stay. If the current value is a secret too, overwrite it first.',
+      'Purged values cannot be shown or restored. The times and authors of the changes are kept. If the current value is also a secret, overwrite it first.',
     oldValues: 'Old values',
     prefixesTitle: (dc: string) => `Old values of keys in ${dc}`,
     prefixesAdvice:
-      'Where old values are kept, a change can be shown and undone. A token that may read a key may read its old values, so leave out secrets.',
+      'Keeping old values lets you view and undo changes. A token that can read a key can also read its old values, so exclude keys that hold secrets.',
     keepAll: 'Keep for all keys',
     keep: 'Keep under these prefixes, one on each line',
     except: 'Except under these prefixes',
-    longestDecides: 'The longest matching prefix decides. Values that are no longer included are forgotten at once.',
+    longestDecides:
+      'The longest matching prefix applies. Old values of keys that are no longer included are deleted immediately.',
     save: 'Save',
   },
   {

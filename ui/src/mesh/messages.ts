@@ -11,7 +11,7 @@ export const useText = defineMessages(
     certificates: 'Certificates',
     proxies: 'Proxies',
     peers: 'Peers',
-    source: 'Caller',
+    source: 'Source',
     destination: 'Destination',
     service: 'Service',
     search: 'Search',

@@ -3,8 +3,8 @@ import { defineMessages } from '../i18n/messages';
 export const useText = defineMessages(
   {
     dashboard: 'Dashboard',
-    requests: 'Requests a second',
-    errors: 'Server errors a second',
+    requests: 'Requests per second',
+    errors: 'Server errors per second',
     period: 'Last 15 minutes',
     noSamples: 'Prometheus has no samples from a sidecar proxy of this service.',
   },

@@ -13,7 +13,7 @@ export const useText = defineMessages(
     noVisibleAttention: 'Every visible check passes',
     changes: 'Recent changes',
     share: (count: number, all: number) => `${formatNumber(count)} of ${formatNumber(all)}`,
-    lastQuorum: (dc: string, share: string) => `${share} servers: one more failure stops ${dc}`,
+    lastQuorum: (dc: string, share: string) => `${share} servers: one more failure will cause an outage of ${dc}`,
     serviceDown: (name: string, share: string) => `${name} is down: ${share} passing`,
     datacenterDown: (name: string) => `Datacenter ${name} is unreachable or has no leader`,
     nodeDown: (name: string) => `Node ${name} is failing`,

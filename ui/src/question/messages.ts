@@ -2,9 +2,10 @@ import { defineMessages } from '../i18n/messages';
 
 export const useText = defineMessages(
   {
-    title: 'Ask the same from a script or a program',
-    noDns: 'DNS cannot answer this. It answers for one service or node whose name is valid in DNS.',
-    dnsOff: 'DNS is switched off on this agent (ports.dns).',
+    title: 'Get this data from a script or a program',
+    noDns:
+      'This data is not available through DNS. A DNS query looks up one service or node whose name is valid in DNS.',
+    dnsOff: 'DNS is disabled on this agent (ports.dns).',
   },
   {
     title: '在脚本或程序中执行相同的查询',

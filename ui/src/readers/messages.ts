@@ -4,12 +4,13 @@ export const useText = defineMessages(
   {
     key: 'Who reads this key',
     service: 'Who looks this service up',
-    scope: 'In the last 15 minutes. The console of a client agent also names the programs on its machine.',
-    incomplete: 'Some may be missing: there were too many, or a server did not answer this token.',
+    scope: 'This list covers the last 15 minutes. The web UI of a client agent also lists the programs on its host.',
+    incomplete:
+      'The list may be incomplete, because there were too many readers or a server returned no data for this token.',
     agent: 'A client of this agent',
     watches: 'Watches',
     socket: 'Unix socket',
-    empty: 'No such request.',
+    empty: 'No requests were recorded.',
   },
   {
     key: '谁在读取此键',

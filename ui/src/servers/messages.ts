@@ -27,7 +27,7 @@ export const useText = defineMessages(
       count ? `Tolerates the failure of ${plural(count, 'server')}` : 'Tolerates no failure of a server',
     quorum: (count: number) =>
       `There is no leader. To elect one, ${count} of these servers must run and reach each other.`,
-    notBootstrapped: 'There is no leader yet. Start and join as many servers as “bootstrap_expect” says.',
+    notBootstrapped: 'There is no leader yet. Start and join the number of servers that “bootstrap_expect” specifies.',
     gossip: 'Gossip pool',
     seenBy: (node: string) => `As ${node} sees it`,
     alive: 'Members alive',
@@ -37,7 +37,7 @@ export const useText = defineMessages(
     suspected: 'Suspected',
     failed: 'Failed',
     noSuspects: 'No member is suspected or has failed.',
-    otherPool: (dc: string) => `Only its members see a gossip pool. Open the console of an agent in ${dc}.`,
+    otherPool: (dc: string) => `A gossip pool is visible only to its members. Open the web UI of an agent in ${dc}.`,
   },
   {
     servers: '服务器',

@@ -2,7 +2,7 @@ import { defineMessages } from '../i18n/messages';
 
 export const useText = defineMessages(
   {
-    title: 'Access token',
+    title: 'ACL token',
     token: 'Token',
     tokenInUse: 'Token in use',
     signIn: 'Sign in',
@@ -17,7 +17,7 @@ export const useText = defineMessages(
       `Created by a login with “${method}”. Signing out or entering another secret destroys it.`,
     notDestroyed: (reason: string) => `This browser has forgotten the token, but it is still valid: ${reason}`,
     loginFailed: 'The login failed.',
-    unknown: 'No token has this secret. It may have expired, or be an accessor ID.',
+    unknown: 'No token has this secret. The token may have expired, or you may have entered an accessor ID.',
     ended: 'Your token has expired or was deleted.',
     continueWithout: 'Continue without a token',
     anonymous: 'You are not signed in. Pages show only what may be read without a token.',

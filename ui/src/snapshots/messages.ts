@@ -4,8 +4,9 @@ import { defineMessages } from '../i18n/messages';
 export const useText = defineMessages(
   {
     title: 'Snapshots',
-    explanation: (dc: string) => `One file with everything that the servers of ${dc} store, secrets included.`,
-    stale: 'Without a leader it may lack the latest writes.',
+    explanation: (dc: string) =>
+      `A snapshot is one file with everything that the servers of ${dc} store, including secrets.`,
+    stale: 'Without a leader, the snapshot may lack the latest writes.',
     noBackup: 'No automatic backup has been taken.',
     lastBackup: (minutes: number) =>
       `The last good backup is ${minutes < 120 ? plural(minutes, 'minute') : plural(Math.floor(minutes / 60), 'hour')} old.`,
@@ -18,11 +19,11 @@ export const useText = defineMessages(
     file: 'Snapshot file',
     upload: 'Upload',
     restoreEffect: (dc: string) =>
-      `All keys, services, sessions and tokens of ${dc} are replaced by those in the file, and the timeline begins anew. A snapshot of the present state is downloaded first.`,
+      `All KV entries, services, sessions and ACL tokens of ${dc} are replaced by those in the file, and the timeline is cleared. A snapshot of the current state is downloaded first.`,
     restored: (dc: string) => `${dc} is restored.`,
     comparing: 'Comparing',
     unreadable: 'This file is not a snapshot, or is too large for the browser. Try “praetor snapshot inspect”.',
-    foreign: (other: string, dc: string) => `This snapshot is of ${other}, not of ${dc}.`,
+    foreign: (other: string, dc: string) => `This snapshot is from ${other}, not from ${dc}.`,
     now: 'Now',
     inFile: 'In the file',
     datacenter: 'Datacenter',

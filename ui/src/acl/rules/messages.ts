@@ -13,13 +13,14 @@ export const useText = defineMessages(
     repeated: (text: string) => `${text} is set more than once. Keep only one.`,
     unknown: (text: string) => `${text} is not known here. It neither allows nor denies anything.`,
     star: (text: string) => `The * in ${text} is not a wildcard. Use a _prefix rule without it.`,
-    exact: (text: string) => `This matches only the name ${text}. A _prefix rule matches all names that begin so.`,
+    exact: (text: string) =>
+      `This matches only the name ${text}. Use a _prefix rule to match all names with this prefix.`,
     slash: (text: string) => `${text} matches only keys whose name begins with a slash.`,
     noProblem: 'No problem found.',
     example: 'HCL or JSON, such as key_prefix "app/" { policy = "read" }.',
-    completion: 'Ctrl-Space shows what can follow.',
+    completion: 'Press Ctrl-Space for suggestions.',
     matches: 'Matching names',
-    matchesIn: (dc: string) => `Of those that you can read in ${dc}`,
+    matchesIn: (dc: string) => `Among the names that you can read in ${dc}`,
     noRules: 'Rules about keys, services and nodes appear here with what they match.',
     matchCount: (count: number) => plural(count, 'name'),
     beside: (count: number, prefix: string, example: string) =>

@@ -27,7 +27,7 @@ export const useText = defineMessages(
     replace: (count: number) => `Replace ${plural(count, 'key')} already there. Otherwise existing keys are skipped.`,
     importTitle: (dc: string) => `Import keys into ${dc}`,
     file: 'File from “Export” or “consul kv export”',
-    prefix: 'Into folder (empty keeps the names of the file)',
+    prefix: 'Into folder (leave empty to keep the key names in the file)',
     fileTooLarge: (size: string) => `The file is larger than ${size}. Use “praetor kv import”.`,
     noExport: (detail: string) => `This file is not a valid export. Check: ${detail}`,
     progress: 'Progress',

@@ -14,9 +14,9 @@ export const useText = defineMessages(
     leave: 'Leave without saving?',
     saveTitle: (name: string) => `Save ${name}?`,
     removeTitle: (name: string) => `Delete ${name}?`,
-    removeAdvice: 'Proxies follow at once.',
+    removeAdvice: 'Proxies apply the change immediately.',
     conflict: 'Nothing was changed: someone else has created or changed this entry meanwhile. Reload it.',
-    empty: 'No entries of this kind.',
+    empty: 'No config entries of this kind.',
   },
   {
     kind: '类型',

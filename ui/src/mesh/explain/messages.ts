@@ -3,8 +3,9 @@ import { defineMessages } from '../../i18n/messages';
 export const useText = defineMessages(
   {
     prompt: 'Why can one service not reach another?',
-    promptAdvice: 'Name both. The agent examines the upstream, route, intentions, instances, certificates and proxies.',
-    critical: (source: string, destination: string) => `The way from ${source} to ${destination} is broken`,
+    promptAdvice:
+      'Enter a source and a destination. The agent checks the upstream, route, intentions, instances, certificates and proxies.',
+    critical: (source: string, destination: string) => `A problem blocks calls from ${source} to ${destination}`,
     warning: (source: string, destination: string) => `${source} may reach ${destination}; check the warnings`,
     passing: (source: string, destination: string) => `Nothing keeps ${source} from reaching ${destination}`,
     steps: 'What the call depends on',

@@ -8,7 +8,8 @@ export const useText = defineMessages(
     imported: 'Imported services',
     exported: 'Exported services',
     empty: 'No peers',
-    emptyAdvice: 'Make a token here, and give it to “peering establish” in the other cluster.',
+    emptyAdvice:
+      'Generate a peering token in this cluster, and pass it to “praetor peering establish” in the other cluster.',
   },
   {
     heartbeat: '最近心跳',

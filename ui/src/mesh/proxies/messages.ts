@@ -9,7 +9,8 @@ export const useText = defineMessages(
     renewing: 'Waiting for a new certificate',
     current: 'Up to date',
     inStep: (current: number, all: number) => `${current} of ${all} proxies are up to date`,
-    empty: 'No proxy is visible. Agents of Praetor report theirs within 30 seconds; the token needs agent:read.',
+    empty:
+      'No proxy is visible. Praetor agents report their proxies within 30 seconds. Your ACL token needs agent:read.',
     rotation: 'Rotation',
     renewed: (renewed: number, all: number) => `${renewed} of ${all} sidecars have a certificate from the active key`,
     noneBehind: 'No sidecar is waiting for a new certificate.',

@@ -10,7 +10,7 @@ export const useText = defineMessages(
     healthy: (healthy: number, all: number) => `${healthy} of ${all} healthy`,
     noInstance: 'No instance',
     observed: (share: string, rate: string) => `Observed: ${share}, ${rate}`,
-    shadowed: (route: number) => `Never used: route ${route} takes its requests`,
+    shadowed: (route: number) => `Never used: route ${route} matches these requests first`,
     shares: 'Shift traffic',
     share: (name: string) => `Percent for ${name}`,
     noneHealthy: (name: string) =>

@@ -15,7 +15,7 @@ export const useText = defineMessages(
     failed: (share: string) => `${share} failed`,
     denied: (share: string) => `${share} denied`,
     legend:
-      'Width: rate. Amber, red: errors. Grey: no traffic seen. Dashed: denied. Dotted: intention only. 2/3: healthy sidecars.',
+      'Line width shows the traffic rate. Amber and red lines have errors, and grey lines have no observed traffic. Dashed lines are denied, and dotted lines have only an intention. 2/3 means that two of three sidecars are healthy.',
     truncated: 'There are too many connections, and some are left out.',
     empty: 'No service of the mesh is visible',
     emptyAdvice: 'Register a service with connect.sidecar_service, or sign in with a token that may read one.',
