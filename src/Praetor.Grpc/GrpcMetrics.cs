@@ -34,12 +34,12 @@ internal sealed class GrpcMetrics : IDisposable
             _streamsOpened = _meter.CreateCounter<long>(
                 "grpc.server.stream.count",
                 "{stream}",
-                "Streams of messages that clients asked for, such as subscriptions"
+                "gRPC streams that clients opened, such as subscriptions"
             );
             _streams = _meter.CreateUpDownCounter<long>(
                 "grpc.server.streams",
                 "{stream}",
-                "Streams of messages that are open"
+                "gRPC streams that are currently open"
             );
         }
     }

@@ -21,7 +21,7 @@ public static class CallDeadline
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return new RpcError(RpcErrorKind.Unavailable, "did not answer in time");
+            return new RpcError(RpcErrorKind.Unavailable, "did not respond in time");
         }
     }
 }

@@ -79,7 +79,7 @@ public static class WatchedCalls
 
     /// <summary>What the caller is told when a server has failed, has left, or is unreachable. A write may have been done.</summary>
     public static string Lost(ServerAddress server) =>
-        $"lost contact with server {server.Name} at {server.Address} before it answered";
+        $"lost contact with server {server.Name} at {server.Address} before it responded";
 
     private sealed class Watch : IAsyncDisposable
     {

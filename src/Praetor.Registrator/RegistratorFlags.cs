@@ -27,17 +27,17 @@ public sealed class RegistratorFlags(GoFlagSet flags)
     private readonly GoFlag<string> _label = flags.AddString(
         "useIpFromLabel",
         "",
-        "The label of containers that has their address."
+        "The name of the container label that holds the address to register."
     );
     private readonly GoFlag<string> _network = flags.AddString(
         "network",
         "",
-        "The network whose address counts for a container that is in several."
+        "The network whose address is registered when a container is attached to several networks."
     );
     private readonly GoFlag<string> _tags = flags.AddString(
         "tags",
         "",
-        "Tags for all services, with commas; a Go template over the inspected container."
+        "Comma-separated tags for all services. The value is a Go template that receives the inspected container."
     );
     private readonly GoFlag<string> _deregister = flags.AddString(
         "deregister",
@@ -47,12 +47,12 @@ public sealed class RegistratorFlags(GoFlagSet flags)
     private readonly GoFlag<string> _owner = flags.AddString(
         "owner",
         "",
-        "Marks the services, if several registrators share an engine and an agent."
+        "A name that marks this registrator's services. Set it if several registrators share an engine and an agent."
     );
     private readonly GoFlag<long> _resync = flags.AddInteger(
         "resync",
         0,
-        "Seconds between inspections of all containers; 0 for 60."
+        "Seconds between inspections of all containers. 0 means 60 seconds."
     );
     private readonly GoFlag<bool> _cleanup = flags.AddBool(
         "cleanup",
@@ -64,12 +64,12 @@ public sealed class RegistratorFlags(GoFlagSet flags)
     private readonly GoFlag<long> _retryAttempts = flags.AddInteger(
         "retry-attempts",
         -1,
-        "How often to try the agent again at the start; -1 for no end."
+        "How many times to retry connecting to the agent at startup. -1 retries forever."
     );
     private readonly GoFlag<long> _retryInterval = flags.AddInteger(
         "retry-interval",
         2000,
-        "Milliseconds between these attempts."
+        "Milliseconds between attempts to connect to the agent at startup."
     );
 
     /// <summary>The settings, once the flags are parsed.</summary>
@@ -87,7 +87,7 @@ public sealed class RegistratorFlags(GoFlagSet flags)
 
         if (_ttl.Value > 0)
         {
-            warn("-ttl and -ttl-refresh have no effect with Consul; SERVICE_CHECK_TTL makes a TTL check");
+            warn("-ttl and -ttl-refresh have no effect with Consul. Use SERVICE_CHECK_TTL to create a TTL check");
         }
 
         var engineTls = EngineTlsOf(variable);
@@ -143,7 +143,7 @@ public sealed class RegistratorFlags(GoFlagSet flags)
             "consulkv" or "consulkv-unix" or "etcd" or "skydns2" or "zookeeper" => throw new FormatException(
                 $"the back end {parts[0]} is not supported: only consul://, consul-tls:// and consul-unix:// are"
             ),
-            _ => throw new FormatException($"{uri} is no URI with consul://, consul-tls:// or consul-unix://"),
+            _ => throw new FormatException($"{uri} is not a consul://, consul-tls:// or consul-unix:// URI"),
         };
     }
 

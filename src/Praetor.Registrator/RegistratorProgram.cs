@@ -56,7 +56,7 @@ public sealed class RegistratorProgram(IWebClient web, TimeProvider time, Action
             }
             catch (ApiException failure) when (left > 0)
             {
-                log($"The agent does not answer: {failure.Message}");
+                log($"The agent does not respond: {failure.Message}");
                 await Task.Delay(settings.RetryInterval, time, stopping);
             }
         }

@@ -46,7 +46,7 @@ internal sealed class TagTemplate
                 var answer = await web.SendAsync(new WebCall(new Uri(url)), cancellationToken);
                 answers.ByUrl[url] = answer.IsSuccess
                     ? GoString.FromBytes(answer.Body)
-                    : throw new IOException($"httpGet: the answer has the status {answer.Status}");
+                    : throw new IOException($"httpGet: the response has the status {answer.Status}");
             }
         }
     }
@@ -139,7 +139,7 @@ internal sealed class TagTemplate
         {
             if (!Uri.TryCreate(url, UriKind.Absolute, out var parsed) || parsed.Scheme is not ("http" or "https"))
             {
-                throw new TemplateException("the address is no URL with http or https");
+                throw new TemplateException("the address is not an HTTP or HTTPS URL");
             }
 
             Missing = ByUrl.TryGetValue(url, out var answer) ? null : url;

@@ -251,7 +251,7 @@ public sealed record ServerSeams
 
     /// <summary>The report of the agent in which the server runs, for the member with this name. From any thread.</summary>
     public Func<string, CancellationToken, ValueTask<RpcResult<AgentReport>>> MakeReport { get; init; } =
-        static (_, _) => new(RpcError.Invalid("this server runs in no agent"));
+        static (_, _) => new(RpcError.Invalid("this server is not running inside an agent"));
 
     /// <summary>The key of the servers' authority in PEM, for servers that join; null if join tokens are refused.</summary>
     public string? AuthorityKey { get; init; }

@@ -81,7 +81,7 @@ internal sealed partial class ProxyLog(TimeProvider time, ILogger logger)
     [LoggerMessage(
         EventId = 16005,
         Level = LogLevel.Warning,
-        Message = "The xDS stream of a proxy was ended: proxy={Proxy} cause={Cause} suppressed={Suppressed}"
+        Message = "The xDS stream of a proxy was closed: proxy={Proxy} cause={Cause} suppressed={Suppressed}"
     )]
     private static partial void LogEnded(ILogger logger, string proxy, string cause, long suppressed);
 }

@@ -95,7 +95,7 @@ internal sealed partial class ProxyReporter(LocalAgent agent, XdsServer server, 
     [LoggerMessage(
         EventId = 16006,
         Level = LogLevel.Warning,
-        Message = "Could not report this agent's proxies, so the console lacks them; will retry: error={Error}"
+        Message = "Could not report this agent's proxies to the leader, so the web UI does not show them. The agent will retry: error={Error}"
     )]
     private static partial void LogNotReported(ILogger logger, string error);
 }

@@ -24,12 +24,13 @@ internal sealed class XdsMetrics
             "xds.server.idealStreamsMax",
             limit,
             "{stream}",
-            "How many streams of proxies of the catalog this server takes; 0 before the first"
+            "Maximum number of xDS streams that this server accepts from proxies in the catalog. "
+                + "The value is 0 until the first such stream opens"
         );
         _drained = meter.CreateCounter<long>(
             "xds.server.streamDrained",
             "{stream}",
-            "Streams that were ended so that their proxies connect to another server"
+            "xDS streams that were closed so that their proxies reconnect to another server"
         );
         _start = meter.CreateHistogram<double>(
             "xds.server.streamStart",

@@ -82,7 +82,7 @@ test('see where requests go, and a route that none reaches', { tag: '@full' }, a
   await page.goto('routing?service=api');
   await withTraffic(mesh, '/new/cart', () =>
     expect(card(page, 'Where requests go')).toContainText(
-      /v2\.api.*Observed: 100%.*route 1 takes.*v3\.api.*Observed: 0%/,
+      /v2\.api.*Observed: 100%.*route 1 matches.*v3\.api.*Observed: 0%/,
     ),
   );
   await mesh.send('DELETE', '/v1/config/service-router/api');

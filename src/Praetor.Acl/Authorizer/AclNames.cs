@@ -33,7 +33,8 @@ public static class AclNames
 
     /// <summary>Sentences for an error about an invalid name.</summary>
     public static string Choices =>
-        $"The resources are {string.Join(", ", Resources)}. The access is read or write, and for key also list.";
+        $"Valid resources are {string.Join(", ", Resources)}. Valid access levels are read and write. "
+        + "The key resource also accepts list.";
 
     public static AclResource? ResourceOf(string name) =>
         Array.IndexOf(Resources, name) is >= 0 and var at ? (AclResource)at : null;

@@ -29,7 +29,7 @@ public static class Explanations
                 rules.Find(rule => rule.Decides) is { } first
                     ? $"The rule {first.Rule} ({first.Level}) of {OriginOf(first)} {verdict}."
                 : rights.Token is null ? $"The built-in identity {GoQuote.Quote(rights.AccessorId)} {verdict}."
-                : $"No rule of the token decides in this datacenter, and the default policy {verdict}.",
+                : $"None of the token's rules applies in this datacenter, and the default policy {verdict}.",
             Rules = [.. rules.Where(rule => rule.Decides), .. rules.Where(rule => !rule.Decides)],
         };
 

@@ -21,7 +21,7 @@ public sealed class VerificationKey(AsymmetricSecurityKey key, string id = "", s
     public static List<VerificationKey> SetOf(ForeignJson set) =>
         set["keys"].Value is IReadOnlyList<object?> { Count: <= KeysMax }
             ? [.. set["keys"].Items.Select(OfJwk).OfType<VerificationKey>()]
-            : throw new AuthMethodException($"the answer is not a set of at most {KeysMax} keys");
+            : throw new AuthMethodException($"the response is not a set of at most {KeysMax} keys");
 
     /// <summary>The key in the PEM text of a public key or a certificate; null if there is none.</summary>
     public static VerificationKey? OfPem(string pem)

@@ -18,16 +18,20 @@ internal sealed class TokenMetrics : IDisposable
     {
         _meter = meters?.Create(MeterName) ?? new Meter(MeterName);
         _time = time;
-        _hits = _meter.CreateCounter<long>("acl.token.cache_hit", "{token}", "Tokens whose rights were in the cache");
+        _hits = _meter.CreateCounter<long>(
+            "acl.token.cache_hit",
+            "{token}",
+            "ACL token lookups that were served from the cache"
+        );
         _misses = _meter.CreateCounter<long>(
             "acl.token.cache_miss",
             "{token}",
-            "Tokens that had to be looked up in the state or at a server"
+            "ACL token lookups that missed the cache and went to the state store or to a server"
         );
         _resolution = _meter.CreateHistogram<double>(
             "acl.ResolveToken",
             "s",
-            "How long it took to resolve a token whose rights were not in the cache"
+            "How long it took to resolve an ACL token that was not in the cache"
         );
     }
 

@@ -228,7 +228,7 @@ internal sealed partial class AntiEntropyLoop(
             && CatalogComparison.IsOfAnotherAgent(node, remoteChecks.HealthChecks, facts())
         )
         {
-            return RpcError.Invalid($"Node name {node.Name} is in use by a living agent at {node.Address}");
+            return RpcError.Invalid($"Node name {node.Name} is in use by a running agent at {node.Address}");
         }
 
         local.Change(view =>
@@ -321,7 +321,7 @@ internal sealed partial class AntiEntropyLoop(
     [LoggerMessage(
         EventId = 11206,
         Level = LogLevel.Warning,
-        Message = "Cannot read this node's records in the catalog, so the agent writes its own again: method={Method} error={Fault}"
+        Message = "Cannot read this node's records in the catalog, so the agent registers its local state again: method={Method} error={Fault}"
     )]
     private static partial void LogTooLong(ILogger logger, string method, string fault);
 }

@@ -253,14 +253,15 @@ internal sealed partial class CatalogWriter(
     [LoggerMessage(
         EventId = 11203,
         Level = LogLevel.Warning,
-        Message = "Update of the catalog blocked by ACLs; it is sent again after the next comparison: {What} error={Fault}"
+        Message = "Update of the catalog blocked by ACLs. The agent will retry at the next anti-entropy sync. "
+            + "Check the ACL token's permissions: {What} error={Fault}"
     )]
     private static partial void LogRefused(ILogger logger, string what, string fault);
 
     [LoggerMessage(
         EventId = 11205,
         Level = LogLevel.Error,
-        Message = "The catalog refuses the registration; it is sent again after the next comparison: {What} error={Fault}"
+        Message = "The catalog rejected the registration. The agent will retry at the next anti-entropy sync: {What} error={Fault}"
     )]
     private static partial void LogItemFailed(ILogger logger, string what, string fault);
 }

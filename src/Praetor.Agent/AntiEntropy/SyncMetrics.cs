@@ -9,27 +9,27 @@ internal sealed class SyncMetrics(Meter meter)
     private readonly Counter<long> _node = meter.CreateCounter<long>(
         "acl.blocked.node.registration",
         "{request}",
-        "Denied registrations of nodes"
+        "Node registrations that ACLs denied"
     );
     private readonly Counter<long> _service = meter.CreateCounter<long>(
         "acl.blocked.service.registration",
         "{request}",
-        "Denied registrations of services"
+        "Service registrations that ACLs denied"
     );
     private readonly Counter<long> _check = meter.CreateCounter<long>(
         "acl.blocked.check.registration",
         "{request}",
-        "Denied registrations of checks"
+        "Check registrations that ACLs denied"
     );
     private readonly Counter<long> _serviceRemoval = meter.CreateCounter<long>(
         "acl.blocked.service.deregistration",
         "{request}",
-        "Denied deregistrations of services"
+        "Service deregistrations that ACLs denied"
     );
     private readonly Counter<long> _checkRemoval = meter.CreateCounter<long>(
         "acl.blocked.check.deregistration",
         "{request}",
-        "Denied deregistrations of checks"
+        "Check deregistrations that ACLs denied"
     );
 
     public void Denied(SyncStep step) => CounterOf(step).Add(1);

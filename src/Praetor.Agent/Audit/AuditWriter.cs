@@ -65,14 +65,14 @@ public sealed partial class AuditWriter(
             logger,
             name,
             Interlocked.Read(ref _dropped) + _queue.Reader.Count,
-            "the agent stops while a write hangs"
+            "the agent stopped while a write was blocked"
         );
 
     internal void Add(DateTimeOffset at, AuditEvent audited)
     {
         if (!_queue.Writer.TryWrite((at, audited)))
         {
-            Drop(1, "the sink is slower than the requests");
+            Drop(1, "the sink cannot keep up with the request rate");
         }
     }
 

@@ -153,28 +153,28 @@ public sealed partial class Enrollment
     [LoggerMessage(
         EventId = 11553,
         Level = LogLevel.Error,
-        Message = "No server has given this agent its certificate, will retry: error={Error}"
+        Message = "Failed to get this agent's certificate from any server, will retry: error={Error}"
     )]
     private static partial void LogNotEnrolled(ILogger logger, string error);
 
     [LoggerMessage(
         EventId = 11554,
         Level = LogLevel.Information,
-        Message = "This agent uses a certificate of the mesh's authority: serial={Serial} expires={Expires:u}"
+        Message = "This agent uses a certificate issued by the service mesh CA: serial={Serial} expires={Expires:u}"
     )]
     private static partial void LogCertificate(ILogger logger, string serial, DateTimeOffset expires);
 
     [LoggerMessage(
         EventId = 11555,
         Level = LogLevel.Error,
-        Message = "The answer of the servers cannot be kept, so the next start may need the intro token: error={Error}"
+        Message = "Failed to save the auto_config response, so the next start may need the intro token: error={Error}"
     )]
     private static partial void LogNotKept(ILogger logger, string error);
 
     [LoggerMessage(
         EventId = 11556,
         Level = LogLevel.Warning,
-        Message = "The kept answer of the servers is damaged or for another node name, so they are asked again: file={File}"
+        Message = "The saved auto_config response is damaged or belongs to another node name. The agent will request a new response: file={File}"
     )]
     private static partial void LogFileIgnored(ILogger logger, string file);
 }

@@ -114,6 +114,6 @@ internal sealed class FirstCertificate(AgentConfig config, EnrollmentSeams seams
                 CARoots = AutoConfigForms.Of(roots),
                 Certificate = AutoConfigForms.Of(leaf),
             }
-            : RpcError.Invalid("the answer of the server has no certificate");
+            : RpcError.Invalid("the server's response has no certificate");
     }
 }

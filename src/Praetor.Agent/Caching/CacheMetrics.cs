@@ -15,10 +15,14 @@ internal sealed class CacheMetrics
     public CacheMetrics(IMeterFactory meters)
     {
         _meter = meters.Create("praetor.agent.cache");
-        _fetched = Count("cache.fetch_success", "{reply}", "Replies that the cache got from servers");
-        _failed = Count("cache.fetch_error", "{reply}", "Errors that the cache got instead of replies");
-        _dropped = Count("cache.evict_expired", "{reply}", "Replies that were dropped because no client used them");
-        _bypassed = Count("cache.bypass", "{request}", "Requests with ?cached that the cache had nothing for");
+        _fetched = Count("cache.fetch_success", "{reply}", "Cache fetches from servers that succeeded");
+        _failed = Count("cache.fetch_error", "{reply}", "Cache fetches from servers that failed");
+        _dropped = Count(
+            "cache.evict_expired",
+            "{reply}",
+            "Cache entries that were evicted because no client used them"
+        );
+        _bypassed = Count("cache.bypass", "{request}", "Requests with ?cached that missed the cache");
 
         Counter<long> Count(string name, string unit, string description) =>
             _meter.CreateCounter<long>(name, unit, description);
@@ -26,7 +30,12 @@ internal sealed class CacheMetrics
 
     /// <summary>Reports how many replies the cache has.</summary>
     public void Observe(Func<int> entries) =>
-        _meter.CreateObservableGauge("cache.entries_count", () => (long)entries(), "{reply}", "Replies in the cache");
+        _meter.CreateObservableGauge(
+            "cache.entries_count",
+            () => (long)entries(),
+            "{reply}",
+            "Entries in the agent's cache"
+        );
 
     public void Fetched(bool isError) => (isError ? _failed : _fetched).Add(1);
 

@@ -172,7 +172,10 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
     {
         if (target.Peer.Length > 0)
         {
-            return CallSteps.Unexamined(target.Service, $"the intentions of the peer {target.Peer} decide");
+            return CallSteps.Unexamined(
+                target.Service,
+                $"the call is authorized by intentions in the peer {target.Peer}"
+            );
         }
 
         var request = new IntentionQueryRequest

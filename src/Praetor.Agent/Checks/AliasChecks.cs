@@ -34,7 +34,8 @@ internal sealed class AliasChecks(
     // Four times the usual output of a check; more is cut. Two nodes whose checks alias each other add to the output in every round.
     private const int RemoteOutputMax = 16 * 1024;
 
-    private const string HiddenOutput = "An aliased check is failing. The token of this check may not read it.";
+    private const string HiddenOutput =
+        "An aliased check is failing. The ACL token of this check lacks permission to read the details.";
 
     // For all tokens of a round. While no server answers, the statuses must not wait longer.
     private static readonly TimeSpan TokensWaitMax = TimeSpan.FromSeconds(1);

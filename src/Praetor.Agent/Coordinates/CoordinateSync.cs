@@ -56,7 +56,7 @@ internal sealed partial class CoordinateSync(
     [LoggerMessage(
         EventId = 11501,
         Level = LogLevel.Warning,
-        Message = "Coordinate update blocked by ACLs: the agent's token may not write its node: error={Fault}"
+        Message = "Coordinate update blocked by ACLs. The agent token needs node:write for this node: error={Fault}"
     )]
     private static partial void LogDenied(ILogger logger, string fault);
 

@@ -72,14 +72,14 @@ internal static class ClusterFindings
         var answering = agents.Count(static it => it is { Voter: true, Failure: "", EntriesBehind: 0 });
         var quorum = status.Voters / 2 + 1;
         var count = Invariant(
-            $"{answering} of {Math.Max(status.Voters, status.VotersExpected)} servers vote and answer"
+            $"{answering} of {Math.Max(status.Voters, status.VotersExpected)} voting servers are healthy"
         );
         if (!agents.Any(static it => it is { Server: true, Failure: "" }))
         {
             return Critical(
                 "no-server",
-                "This agent reaches no server",
-                "Check that the servers run, and this agent's retry_join and gossip key"
+                "This agent cannot reach any server",
+                "Check that the servers are running. Then check this agent's retry_join setting and gossip key"
             );
         }
 
@@ -87,8 +87,8 @@ internal static class ClusterFindings
         {
             return Critical(
                 "no-leader",
-                "The servers have not formed a group yet",
-                "Start and join as many servers as bootstrap_expect says"
+                "The servers have not formed a cluster yet",
+                "Start and join the number of servers that bootstrap_expect specifies"
             );
         }
 
@@ -99,14 +99,14 @@ internal static class ClusterFindings
                 Invariant($"{status.Datacenter} has no leader: {count}, and {quorum} are needed"),
                 answering < quorum
                     ? "Start the missing servers. If they are lost, follow docs/howto/recover-a-cluster.md"
-                    : "An election takes some seconds. If this lasts, repair the other findings and read the servers' logs"
+                    : "An election takes a few seconds. If no leader is elected, fix the other findings and read the servers' logs"
             );
         }
 
         return answering <= quorum
                 ? Warning(
                     "quorum",
-                    $"{count}: one more failure stops {status.Datacenter}",
+                    $"{count}: one more failure will cause an outage of {status.Datacenter}",
                     "Start the missing servers, or add servers until there are three or five"
                 )
             : answering < status.VotersExpected ? Warning("quorum", count, "Start or replace the missing servers")
@@ -117,28 +117,30 @@ internal static class ClusterFindings
         server.Failure.Length > 0
             ? Critical(
                 "server-down",
-                $"The server {server.Node} does not answer: {server.Failure}",
-                $"Start it, or read its log. If it is gone for good: praetor operator raft remove-peer -address={server.Address}"
+                $"The server {server.Node} does not respond: {server.Failure}",
+                "Start the server, or read its log. If it is permanently lost, run: "
+                    + $"praetor operator raft remove-peer -address={server.Address}"
             )
         : server.EntriesBehind > 0
             ? Warning(
                 "server-behind",
                 Invariant($"The server {server.Node} is {server.EntriesBehind} log entries behind the leader"),
-                "After a start it catches up by itself. If this lasts, check its disk and read its log"
+                "A server that has just started catches up automatically. If it stays behind, check its disk and read its log"
             )
         : server.ReportError.Length > 0
             ? Warning(
                 "not-examined",
-                $"The server {server.Node} gave no report: {server.ReportError}",
-                "Use a token with operator:read, and upgrade an older server"
+                $"The server {server.Node} did not return a status report: {server.ReportError}",
+                "Use an ACL token with operator:read. If the server runs an older version, upgrade it"
             )
         : null;
 
     private static Finding OfUnknownToken() =>
         Critical(
             "agent-token",
-            "The servers do not know this agent's own token",
-            "After `machine revoke`, empty its folders and join again. Otherwise: praetor acl set-agent-token agent TOKEN"
+            "The servers do not recognize this agent's ACL token",
+            "If the node was revoked with `machine revoke`, empty its directories and join again. Otherwise run: "
+                + "praetor acl set-agent-token agent TOKEN"
         );
 
     private static IEnumerable<Finding> OfPorts(List<Reported> reports) =>
@@ -147,13 +149,14 @@ internal static class ClusterFindings
         group it.Agent by port into closed
         select Warning(
             "port",
-            $"{closed.Key.Node} does not answer at {closed.Key.Address} from {NamesOf(closed)}",
-            "If it runs, open the port in the firewalls between them. UDP must pass in both directions, with the same gossip key"
+            $"{closed.Key.Node} is not reachable at {closed.Key.Address} from {NamesOf(closed)}",
+            "If the agent is running, open the port in the firewalls between these nodes. "
+                + "UDP must pass in both directions, and the nodes need the same gossip key"
         );
 
     private static Finding? OfDisk(Reported it)
     {
-        const string Remedy = "Free some space, or enlarge the disk: an agent cannot write to a full one";
+        const string Remedy = "Free some space, or enlarge the disk. The agent cannot save data when the disk is full";
         var (free, total) = (it.Report.DiskBytesFree, it.Report.DiskBytes);
         var problem = Invariant($"The data directory of {it.Agent.Node} has {free >> 20} of {total >> 20} MiB free");
         return total == 0 ? null
@@ -222,18 +225,18 @@ internal static class ClusterFindings
         where end.Status != HealthStatus.Passing
         let name = $"The certificate {end.Subject} on {it.Agent.Node}"
         let renewal = end.Subject == OwnReport.IssuedSubject
-            ? "Check the clock, and read in the agent's log why it is not renewed"
+            ? "Check the clock, and look in the agent's log for the reason why the certificate was not renewed"
             : null
         select end.Status == HealthStatus.Warning
             ? Warning(
                 "certificate",
                 $"{name} expires at {end.NotAfter}",
-                renewal ?? "Replace its file; the agent loads it by itself"
+                renewal ?? "Replace the certificate file. The agent reloads the file automatically"
             )
             : Critical(
                 "certificate",
-                $"{name} is not valid now; its end is {end.NotAfter}",
-                renewal ?? "Replace its file, or correct the clock"
+                $"{name} has expired or is not yet valid (expiry time: {end.NotAfter})",
+                renewal ?? "Replace the certificate file, or correct the clock"
             );
 
     /// <summary>Compares with the median, since the wrong clock may be that of the agent that asked.</summary>
@@ -250,7 +253,7 @@ internal static class ClusterFindings
             select Warning(
                 "clock",
                 Invariant($"The clock of {it.Agent.Node} is {offset.Duration().TotalSeconds:F0} s {side} the others"),
-                "Synchronize it by NTP: certificates and tokens begin and end by the clock"
+                "Synchronize the clock with NTP. The validity of certificates and ACL tokens depends on the clock"
             );
     }
 
@@ -259,7 +262,7 @@ internal static class ClusterFindings
             ? Warning(
                 "agent-down",
                 $"Client agents have failed: {names}",
-                "Start them. For one that is gone for good: praetor force-leave -prune NODE"
+                "Start these agents. If a node is permanently lost, run: praetor force-leave -prune NODE"
             )
             : null;
 
@@ -268,14 +271,18 @@ internal static class ClusterFindings
         var versions = agents.Where(static it => it.Failure.Length == 0).ToLookup(static it => it.Version);
         var list = string.Join("; ", versions.Select(static it => $"{it.Key} on {NamesOf(it)}"));
         return versions.Count > 1
-            ? Warning("versions", $"The versions differ: {list}", "Finish the upgrade: docs/howto/upgrade-a-cluster.md")
+            ? Warning(
+                "versions",
+                $"The agents run different versions: {list}",
+                "Finish the upgrade: docs/howto/upgrade-a-cluster.md"
+            )
             : null;
     }
 
     private static Finding? OfBackups(List<Reported> reports)
     {
         const string Remedy =
-            "The log of the leader or of the snapshot agent has the cause: docs/howto/take-backups.md";
+            "Look for the cause in the log of the leader or of the snapshot agent. See docs/howto/take-backups.md";
         var newest = reports
             .Where(static it => it.Report.BackupInterval.Nanoseconds > 0)
             .MaxBy(static it => (it.Report.LastBackup, it.Agent.Leader))
@@ -286,7 +293,7 @@ internal static class ClusterFindings
             > 2 * newest.BackupInterval.ToTimeSpan()
                 ? Warning(
                     "backup",
-                    $"The last backup is from {newest.LastBackup}, and one is due every {newest.BackupInterval}",
+                    $"The last backup is from {newest.LastBackup}, but the backup interval is {newest.BackupInterval}",
                     Remedy
                 )
             : null;
@@ -299,7 +306,7 @@ internal static class ClusterFindings
         select Warning(
             "open",
             $"{OpenSettings.RiskWithout(open.Key)}: {NamesOf(open)}",
-            $"Set {open.Key}; SECURITY.md leads to the steps"
+            $"Set {open.Key}. See docs/howto/prepare-for-production.md"
         );
 
     private static string NamesOf(IEnumerable<AgentStatus> agents)

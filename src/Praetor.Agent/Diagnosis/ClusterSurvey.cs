@@ -109,7 +109,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
                 Address = address,
                 Server = true,
                 Voter = true,
-                Failure = "it is in the Raft group, but not in the gossip pool",
+                Failure = "it is a Raft peer, but not in the gossip pool",
             });
         return [.. known.Concat(unknown).OrderBy(static it => it.Node, StringComparer.Ordinal)];
     }

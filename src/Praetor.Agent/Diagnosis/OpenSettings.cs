@@ -10,22 +10,22 @@ public static class OpenSettings
     [
         new(
             "encrypt, with encrypt_verify_incoming and encrypt_verify_outgoing",
-            "Strangers can read or forge gossip",
+            "Anyone on the network can read or forge gossip",
             static (config, hasKey) => hasKey && config.Encryption is { VerifyIncoming: true, VerifyOutgoing: true }
         ),
         new(
             "tls.internal_rpc.verify_incoming = true",
-            "The server port accepts callers without a certificate",
+            "The server port accepts clients without a certificate",
             static (config, _) => !config.Node.Server || config.Tls.Rpc.VerifiesIncoming
         ),
         new(
             "tls.internal_rpc.verify_server_hostname = true",
-            "Tokens can be sent to a false server",
+            "ACL tokens can be sent to a host that impersonates a server",
             static (config, _) => config.Tls.Rpc.VerifiesServerName
         ),
         new(
             "acl { enabled = true, default_policy = \"deny\" }",
-            "Callers without a token may read and write",
+            "Clients without an ACL token can read and write",
             static (config, _) => config.Acl is { Enabled: true, Settings.DefaultPolicy: "deny" }
         ),
         new(
@@ -36,7 +36,7 @@ public static class OpenSettings
         ),
         new(
             "enable_local_script_checks instead of enable_script_checks",
-            "A caller that may register a check can run commands",
+            "A client with permission to register a check can run commands",
             static (config, _) => !config.Checks.EnableScripts
         ),
     ];
@@ -47,7 +47,7 @@ public static class OpenSettings
 
     /// <summary>A sentence without its end. A newer server may name a setting that this agent does not know.</summary>
     internal static string RiskWithout(string setting) =>
-        Array.Find(Rules, it => it.Setting == setting)?.Risk ?? "A setting for security is missing";
+        Array.Find(Rules, it => it.Setting == setting)?.Risk ?? "A security setting is missing";
 
     private sealed record Rule(string Setting, string Risk, Func<AgentConfig, bool, bool> IsSet);
 }

@@ -349,7 +349,8 @@ public sealed partial class LeafCache
     [LoggerMessage(
         EventId = 11558,
         Level = LogLevel.Warning,
-        Message = "a new leaf certificate is not valid by this agent's clock; compare that clock with the leader's: service={Service} begins={Begins} expires={Expires}"
+        Message = "a new leaf certificate is not valid according to this agent's clock. "
+            + "Compare this agent's clock with the leader's clock: service={Service} begins={Begins} expires={Expires}"
     )]
     private static partial void LogClocksDiffer(ILogger logger, string service, GoTime begins, GoTime expires);
 }

@@ -112,7 +112,7 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
     {
         if ((isWan ? Wan : Lan) is not { } pool)
         {
-            return "This agent is not in the pool between datacenters: it is no server, or ports.serf_wan is off";
+            return "This agent is not in the WAN gossip pool, because it is not a server or because ports.serf_wan is disabled";
         }
 
         var result = await pool.JoinAsync([address], ignoresOldEvents: true, cancellationToken);

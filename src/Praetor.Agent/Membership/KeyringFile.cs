@@ -86,13 +86,15 @@ internal static partial class KeyringFile
         {
             using var json = JsonDocument.Parse(bytes.AsMemory(0, read));
             byte[][] keys = [.. json.RootElement.EnumerateArray().Select(static key => key.GetBytesFromBase64())];
-            return keys.Length > 0 ? keys : throw new StorageException($"{disk.Description}/{path} holds no key");
+            return keys.Length > 0
+                ? keys
+                : throw new StorageException($"{disk.Description}/{path} contains no gossip key");
         }
         catch (Exception malformed) when (malformed is JsonException or InvalidOperationException or FormatException)
         {
             throw new StorageException(
-                $"{disk.Description}/{path} is no keyring: {malformed.Message.TrimEnd('.')}. Restore it from another agent of the pool, or "
-                    + "remove it to begin with the configured key"
+                $"{disk.Description}/{path} is not a valid keyring: {malformed.Message.TrimEnd('.')}. "
+                    + "Restore it from another agent in the gossip pool, or remove it to start with the configured key"
             );
         }
     }
@@ -106,14 +108,15 @@ internal static partial class KeyringFile
     [LoggerMessage(
         EventId = 11606,
         Level = LogLevel.Warning,
-        Message = "The configured gossip key is not in {Path}, whose keys are used instead; change keys with the keyring command"
+        Message = "The configured gossip key is not in {Path}. The agent uses the keys in that file instead. "
+            + "To change keys, use `praetor keyring`"
     )]
     private static partial void LogOtherKeys(ILogger logger, string path);
 
     [LoggerMessage(
         EventId = 11640,
         Level = LogLevel.Warning,
-        Message = "{Key} = true has no effect without a gossip key: gossip is not encrypted; set encrypt"
+        Message = "{Key} = true has no effect without a gossip key, so gossip is not encrypted. Set encrypt to a key from `praetor keygen`"
     )]
     private static partial void LogNoKey(ILogger logger, string key);
 }

@@ -83,7 +83,7 @@ internal sealed partial class OrderLoop(
             _ when isMaintenance => (
                 starts ? await FaultOfTokenAsync(token, it => it.ChangeService(id), stopping) : null
             ) ?? await registrar.SetServiceMaintenanceAsync(id, starts, order.Reason, token, stopping),
-            _ => RegistrationFault.Invalid("The agent does not know the action"),
+            _ => RegistrationFault.Invalid("The agent does not support the action"),
         };
     }
 
@@ -126,7 +126,7 @@ internal sealed partial class OrderLoop(
         (await agent.TokenResolver.ResolveAsync(token, stopping)).TryGet(out var rights, out _)
         && faultOf(new RegistrationRights(rights, agent.Local.View, agent.Config.Node.Name)) is null
             ? null
-            : RegistrationFault.Refused("The agent has no token that may write this service to the catalog");
+            : RegistrationFault.Refused("The agent has no ACL token that may write this service to the catalog");
 
     [LoggerMessage(
         EventId = 11751,

@@ -158,7 +158,7 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
 
         if (FileBatch.Read(disk, path, FileLengthMax) is not { } bytes)
         {
-            LogUnreadable(logger, path, "it is larger than any definition");
+            LogUnreadable(logger, path, "the file is too large to be a definition");
             return null;
         }
 

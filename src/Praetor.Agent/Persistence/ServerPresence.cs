@@ -31,7 +31,7 @@ public sealed partial class ServerPresence(IDisk disk, TimeProvider time, ILogge
 
         if (LastSeen() is not { } last)
         {
-            return $"error reading server metadata: {disk.Description}/{FileName} has no time; delete it if this server may start";
+            return $"error reading server metadata: {disk.Description}/{FileName} has no timestamp. Delete the file to allow this server to start";
         }
 
         return TimeSpan.FromSeconds(time.GetUtcNow().ToUnixTimeSeconds() - last) <= absenceMax.ToTimeSpan()
@@ -92,7 +92,7 @@ public sealed partial class ServerPresence(IDisk disk, TimeProvider time, ILogge
     [LoggerMessage(
         EventId = 11991,
         Level = LogLevel.Warning,
-        Message = "Failed to note that this server runs, for server_rejoin_age_max: {Failure}"
+        Message = "Failed to save the timestamp that server_rejoin_age_max is checked against: {Failure}"
     )]
     private static partial void LogNotWritten(ILogger logger, string failure);
 }

@@ -28,7 +28,8 @@ internal static partial class MeshNames
     [LoggerMessage(
         EventId = 11327,
         Level = LogLevel.Warning,
-        Message = "The built-in proxy cannot call a service with so long a name; shorten it, or use Envoy: name={Name} proxy={Proxy} bytes_max={BytesMax}"
+        Message = "The built-in proxy cannot call this service, because its name is too long. Shorten the name, "
+            + "or use Envoy: name={Name} proxy={Proxy} bytes_max={BytesMax}"
     )]
     private static partial void LogTooLong(ILogger logger, string name, string proxy, int bytesMax);
 }

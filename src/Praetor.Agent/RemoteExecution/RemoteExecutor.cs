@@ -130,14 +130,14 @@ internal sealed partial class RemoteExecutor(
     [LoggerMessage(
         EventId = 11901,
         Level = LogLevel.Information,
-        Message = "A remote execution is refused, because disable_remote_exec is set: event_id={Id}"
+        Message = "Rejected a remote execution, because disable_remote_exec is set: event_id={Id}"
     )]
     private static partial void LogDisabled(ILogger logger, string id);
 
     [LoggerMessage(
         EventId = 11902,
         Level = LogLevel.Warning,
-        Message = "A remote execution is refused, because {Max} others wait: event_id={Id}"
+        Message = "Rejected a remote execution, because {Max} others are already queued: event_id={Id}"
     )]
     private static partial void LogTooMany(ILogger logger, string id, int max);
 
@@ -161,8 +161,8 @@ internal sealed partial class RemoteExecutor(
     [LoggerMessage(
         EventId = 11906,
         Level = LogLevel.Warning,
-        Message = "A remote execution is ended, because its reports cannot be written; the operator has probably ended consul exec: "
-            + "session={Session}"
+        Message = "Terminated a remote execution, because its results cannot be written. "
+            + "The operator has probably stopped `praetor exec`: session={Session}"
     )]
     private static partial void LogNotReported(ILogger logger, string session);
 

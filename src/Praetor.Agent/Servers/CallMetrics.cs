@@ -17,7 +17,7 @@ internal sealed class CallMetrics : IDisposable
         _meter = meters?.Create(Name) ?? new Meter(Name);
         _calls = Count("client.rpc", "Requests that this agent sent to servers");
         _exceeded = Count("client.rpc.exceeded", "Requests that were refused because of limits.rpc_rate");
-        _failed = Count("client.rpc.failed", "Requests that a server did not answer, each attempt");
+        _failed = Count("client.rpc.failed", "RPC attempts that got no response from a server");
 
         Counter<long> Count(string name, string description) =>
             _meter.CreateCounter<long>(name, "{request}", description);

@@ -270,7 +270,7 @@ public sealed partial class RemoteServerLink(
     [LoggerMessage(
         EventId = 11801,
         Level = LogLevel.Warning,
-        Message = "RPC failed to server, the next one is called: server={Server} error={Error} failed_since_last_line={Suppressed}"
+        Message = "RPC failed to server, trying the next server: server={Server} error={Error} failed_since_last_line={Suppressed}"
     )]
     private static partial void LogServerFailed(ILogger logger, string server, string error, long suppressed);
 

@@ -17,12 +17,13 @@ public sealed class SharingMetrics : IDisposable
         _shared = _meter.CreateCounter<long>(
             "praetor.agent.reads.shared",
             "{request}",
-            "Reads that got the result of the call of an equal read"
+            "Reads that shared the RPC result of an identical read"
         );
         _age = _meter.CreateHistogram<double>(
             "praetor.agent.reads.age",
             "s",
-            "The greatest possible age of an answer from a subscription; above two seconds, its server has not heard from a leader"
+            "Maximum possible age of a response served from a subscription. "
+                + "A value above two seconds means that the server has not heard from a leader"
         );
     }
 

@@ -99,7 +99,7 @@ public sealed partial class MetricSender
         }
         catch (OperationCanceledException) when (!stopping.IsCancellationRequested)
         {
-            Report(destination, "it does not answer in time");
+            Report(destination, "the server did not respond in time");
         }
     }
 

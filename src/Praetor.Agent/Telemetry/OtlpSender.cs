@@ -36,7 +36,7 @@ public sealed class OtlpSender(Func<byte[]> take, SendMetrics send, TimeProvider
         }
         catch (OperationCanceledException) when (!stopping.IsCancellationRequested)
         {
-            failures.Report("it does not answer in time");
+            failures.Report("the collector did not respond in time");
         }
     }
 }

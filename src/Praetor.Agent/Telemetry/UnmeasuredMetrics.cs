@@ -8,7 +8,8 @@ namespace Praetor.Agent.Telemetry;
 /// </summary>
 internal static class UnmeasuredMetrics
 {
-    private const string Description = "Not measured: this agent does not have the feature, or not in its role";
+    private const string Description =
+        "Not measured, because this agent lacks the feature or does not use it in its role";
 
     private static readonly string[] Gauges =
     [

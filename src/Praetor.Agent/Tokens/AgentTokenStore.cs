@@ -137,21 +137,22 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
     [LoggerMessage(
         EventId = 11852,
         Level = LogLevel.Warning,
-        Message = "A token is both configured and persisted, the persisted one is used: token={Kind}"
+        Message = "An ACL token is both configured and persisted. The agent uses the persisted token: token={Kind}"
     )]
     private static partial void LogOverridden(ILogger logger, AgentTokenKind kind);
 
     [LoggerMessage(
         EventId = 11853,
         Level = LogLevel.Error,
-        Message = "The persisted tokens cannot be read, only those of the configuration are used: file={File}"
+        Message = "The persisted tokens cannot be read. The agent uses only the ACL tokens in its configuration: file={File}"
     )]
     private static partial void LogDamaged(ILogger logger, string file);
 
     [LoggerMessage(
         EventId = 11854,
         Level = LogLevel.Warning,
-        Message = "The reload drops a token that was set through the API; acl.enable_token_persistence would keep it: token={Kind}"
+        Message = "The reload discarded an ACL token that was set through the API. "
+            + "Set acl.enable_token_persistence to keep such tokens: token={Kind}"
     )]
     private static partial void LogDropped(ILogger logger, AgentTokenKind kind);
 }

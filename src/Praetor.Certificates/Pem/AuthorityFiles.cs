@@ -53,6 +53,6 @@ public static class AuthorityFiles
 
         return paths.Count > 0
             ? CertificateTrust.Union([.. paths.Select(TrustOfFile)])
-            : throw new CryptographicException("the folder is empty");
+            : throw new CryptographicException("the directory is empty");
     }
 }

@@ -22,13 +22,14 @@ internal static class Redirects
 
         var fault =
             !Uri.TryCreate(from, location, out var to) || to.Scheme is not ("http" or "https")
-                ? "that is no address of HTTP"
-            : from.Scheme == "https" && to.Scheme == "http" ? "a request with TLS is not repeated without TLS"
+                ? "the target is not an HTTP or HTTPS URL"
+            : from.Scheme == "https" && to.Scheme == "http" ? "redirects from HTTPS to HTTP are not followed"
             : followed >= (followsStandby ? 1 : FollowedMax) ? "too many redirects"
             : followsStandby ? null
             // A server redirects "a/../b" to "b", where the write would change another key.
-            : method != HttpMethod.Get ? "writes are not repeated there, and nothing was changed"
-            : !IsSameServer(from, to) ? "requests are not repeated at another server, which would get the token"
+            : method != HttpMethod.Get ? "redirects of writes are not followed, and nothing was changed"
+            : !IsSameServer(from, to)
+                ? "redirects to another server are not followed, because that server would receive the token"
             : null;
         return fault is null
             ? to

@@ -34,7 +34,7 @@ public sealed class HttpHandler(WatchWebhook settings, HttpMessageInvoker networ
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return new HandlerOutcome($"no answer within {settings.Timeout.TotalSeconds:0.###} s");
+            return new HandlerOutcome($"no response within {settings.Timeout.TotalSeconds:0.###} s");
         }
     }
 

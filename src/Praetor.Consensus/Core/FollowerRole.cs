@@ -274,11 +274,12 @@ internal sealed class FollowerRole : RoleState
             _core.Effects.Refusals.Add(
                 (
                     append.From,
-                    $"its entry {index} contradicts the snapshot here, which ends with entry {_core.Commit}: the group has continued "
-                        + "without a restore that this server received. This server stores no entries until the leader sends a newer "
-                        + "snapshot, and the leader needs a majority without this server for that. If writes fail, start the servers that are down, "
-                        + "with their data. If that is impossible, or the leader is a server of Consul, see \"A restore was interrupted\" in "
-                        + "docs/howto/recover-a-cluster.md"
+                    $"its entry {index} contradicts this server's snapshot, which ends with entry {_core.Commit}. "
+                        + "This server received a snapshot restore, but the cluster continued without that restore. "
+                        + "This server stores no entries until the leader sends a newer snapshot, "
+                        + "which requires a quorum without this server. If writes fail, start the servers that are down, "
+                        + "with their data. If that is impossible, or the leader runs Consul, "
+                        + "see \"A restore was interrupted\" in docs/howto/recover-a-cluster.md"
                 )
             );
             _core.Send(Refusal(_core, append) with { ContradictedTerm = _core.Log.PreviousTerm });

@@ -24,7 +24,7 @@ internal readonly record struct LeaderClaim(ServerId From, Term Term)
     {
         if (IsTooFarAhead(Term, own))
         {
-            return $"it names term {Term}, and this server is in term {own}";
+            return $"its term {Term} is too far ahead of this server's term {own}";
         }
 
         // A leader that is known by its address only, because the configuration does not have it yet, may come with its ID next.
@@ -33,9 +33,9 @@ internal readonly record struct LeaderClaim(ServerId From, Term Term)
             return null;
         }
 
-        return Term == own ? $"it claims to lead in term {Term}, and {known} leads in that term"
+        return Term == own ? $"it claims to be the leader in term {Term}, but {known} is the leader in that term"
             : group.Find(From) is null
-                ? $"it claims to lead in term {Term} and is not in the Raft configuration, and this server has the leader {known}"
+                ? $"it claims to be the leader in term {Term} but is not in the Raft configuration, and this server follows the leader {known}"
             : null;
     }
 }

@@ -121,7 +121,7 @@ internal sealed class LeaderRole : RoleState
                 MessageCheck.Refuse(
                     _core,
                     reply,
-                    $"it has entry {reply.Index}, and the log ends with {_core.Log.Last}"
+                    $"it acknowledges entry {reply.Index}, but the leader's log ends with entry {_core.Log.Last}"
                 );
                 break;
             case RaftMessage.AppendReply { IsSuccess: true } reply:

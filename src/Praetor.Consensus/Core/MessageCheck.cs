@@ -15,9 +15,9 @@ internal static class MessageCheck
             RaftMessage.AppendEntries or RaftMessage.Heartbeat => FaultOfLeader(core, message.From, message.Term),
             // Servers with an old version of HashiCorp Raft do not name themselves in it.
             RaftMessage.TimeoutNow when message.From.Value.Length > 0 && IsUnknown(core, message.From) =>
-                "it asks this server to campaign, and is not in the Raft configuration",
+                "it asks this server to start an election, but is not in the Raft configuration",
             _ when LeaderClaim.IsTooFarAhead(message.Term, core.Term) =>
-                $"it names term {message.Term}, and this server is in term {core.Term}",
+                $"its term {message.Term} is too far ahead of this server's term {core.Term}",
             _ => null,
         };
         if (reason is not null)

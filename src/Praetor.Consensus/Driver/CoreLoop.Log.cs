@@ -30,7 +30,7 @@ internal sealed partial class CoreLoop
     [LoggerMessage(
         EventId = 2005,
         Level = LogLevel.Warning,
-        Message = "The disk has not completed a write to the Raft log for {Seconds:F1} s; writes wait for it"
+        Message = "The disk has not completed a write to the Raft log for {Seconds:F1} s. Writes are blocked until the disk responds"
     )]
     private static partial void LogDiskStalled(ILogger logger, double seconds);
 
@@ -44,17 +44,18 @@ internal sealed partial class CoreLoop
     [LoggerMessage(
         EventId = 2027,
         Level = LogLevel.Warning,
-        Message = "A Raft message of server {From} was refused: {Reason}. Further refusals are logged every 10 s at most"
+        Message = "Rejected a Raft message from server {From}: {Reason}. Further rejections are logged at most every 10 s"
     )]
     private static partial void LogRefused(ILogger logger, ServerId from, string reason);
 
     [LoggerMessage(
         EventId = 2030,
         Level = LogLevel.Error,
-        Message = "This leader steps down: server {Follower} holds an interrupted restore and stores no entries, and the others that answer "
-            + "are no majority. Start the servers that are down, with their data. If that is impossible and this message keeps repeating, recover "
-            + "with a raft/peers.json that names only this server, which has all acknowledged writes: see \"A restore was interrupted\" in "
-            + "docs/howto/recover-a-cluster.md"
+        Message = "This leader steps down: server {Follower} holds an interrupted restore and stores no entries, "
+            + "and the other reachable servers do not form a quorum. Start the servers that are down, with their data. "
+            + "If that is impossible and this message keeps repeating, "
+            + "recover with a raft/peers.json that lists only this server, which has all acknowledged writes. "
+            + "See \"A restore was interrupted\" in docs/howto/recover-a-cluster.md"
     )]
     private static partial void LogBlockedByRestore(ILogger logger, ServerId follower);
 }

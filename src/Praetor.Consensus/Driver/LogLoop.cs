@@ -70,7 +70,7 @@ internal sealed partial class LogLoop(
     [LoggerMessage(
         EventId = 2028,
         Level = LogLevel.Error,
-        Message = "The disk is full: {Reason}. Writes wait until there is space again; nothing that was acknowledged is lost"
+        Message = "The disk is full: {Reason}. Writes are blocked until you free some space. No acknowledged write is lost"
     )]
     private static partial void LogFull(ILogger logger, string reason);
 }

@@ -33,25 +33,31 @@ internal sealed class RaftMetrics : IDisposable
     {
         const string Name = "praetor.raft";
         (_meter, _time) = (meters?.Create(Name) ?? new Meter(Name), time);
-        _accepted = Count("raft.apply", "Entries that this server accepted as the leader");
+        _accepted = Count("raft.apply", "Raft log entries that this server accepted as the leader");
         _acceptedAtOnce = Level("raft.leader.dispatchNumLogs", "Entries in the last batch that the leader accepted");
-        _barriers = Count("raft.barrier", "Barriers: waits until everything before them is applied");
-        _reads = Count("raft.verify_leader", "How often a majority was asked whether this server still leads");
-        _writeTime = Time("raft.leader.dispatchLog", "How long a write to the log took, until it was durable");
+        _barriers = Count(
+            "raft.barrier",
+            "Raft barriers, each of which waits until all earlier log entries are applied"
+        );
+        _reads = Count("raft.verify_leader", "How often this server verified its leadership with a quorum");
+        _writeTime = Time("raft.leader.dispatchLog", "How long it took to write to the Raft log and sync it to disk");
         _commitTime = Time(
             "raft.commitTime",
-            "How long the oldest proposal of a batch took from its place in the log until it was committed"
+            "How long it took to commit the oldest entry of a batch after it was appended to the Raft log"
         );
         _committedAtOnce = Level("raft.commitNumLogs", "Entries in the last batch that was committed");
-        _handOverTime = Time("raft.fsm.enqueue", "How long committed entries waited for room before the state machine");
+        _handOverTime = Time(
+            "raft.fsm.enqueue",
+            "How long committed entries waited to enter the state machine's queue"
+        );
         _applyTime = Time("raft.fsm.apply", "How long the state machine took for a batch of committed entries");
-        _applied = Count("praetor.raft.apply.entries", "Entries that the state machine has seen");
+        _applied = Count("praetor.raft.apply.entries", "Raft log entries that were applied to the state machine");
         _coreBusy = _meter.CreateCounter<double>(
             "praetor.raft.core.busy",
             "s",
-            "How long the core's loop was busy; its rate is the loop's saturation"
+            "How long the main Raft loop was busy. The rate of this metric is the loop's saturation"
         );
-        _snapshotTime = Time("raft.snapshot.persist", "How long a snapshot took from its request until it was durable");
+        _snapshotTime = Time("raft.snapshot.persist", "How long it took to create a snapshot and sync it to disk");
         _installTime = Time(
             "raft.rpc.installSnapshot",
             "How long it took to receive and store a snapshot of the leader"
@@ -62,11 +68,11 @@ internal sealed class RaftMetrics : IDisposable
             "How long it took to load the last snapshot into the state machine"
         );
         _followed = Count("raft.state.follower", "How often this server became a follower");
-        _campaigned = Count("raft.state.candidate", "How often this server asked for votes");
+        _campaigned = Count("raft.state.candidate", "How often this server became a candidate and requested votes");
         _led = Count("raft.state.leader", "How often this server became the leader");
         _leaderMissed = Count(
             "raft.transition.heartbeat_timeout",
-            "How often this server heard nothing of a leader for too long"
+            "How often this server timed out waiting for a heartbeat from the leader"
         );
     }
 
@@ -77,11 +83,19 @@ internal sealed class RaftMetrics : IDisposable
             "raft.leader.oldestLogAge",
             () => node.View.IsLeader && oldest.Age is { } age ? age.TotalMilliseconds : double.NaN,
             "ms",
-            "How long ago the oldest entry in the leader's log was written: a follower that was away for longer needs a snapshot"
+            "Age of the oldest entry in the leader's Raft log. A follower that was offline for longer needs a snapshot"
         );
-        Add("raft.applied_index", "The last entry that the state machine has seen", () => node.Applied.Value);
-        Add("raft.last_index", "The last entry of the log", () => node.View.LastLog.Value);
-        Add("raft.peers", "The servers of the group", () => (ulong)node.View.Configuration.Servers.Count);
+        Add(
+            "raft.applied_index",
+            "Index of the last entry that was applied to the state machine",
+            () => node.Applied.Value
+        );
+        Add("raft.last_index", "Index of the last entry in the Raft log", () => node.View.LastLog.Value);
+        Add(
+            "raft.peers",
+            "Number of servers in the Raft configuration",
+            () => (ulong)node.View.Configuration.Servers.Count
+        );
 
         void Add(string name, string description, Func<ulong> level) =>
             _meter.CreateObservableGauge(name, () => (long)level(), unit: null, description);

@@ -7,31 +7,31 @@ public sealed partial class RaftNode
     [LoggerMessage(
         EventId = 2002,
         Level = LogLevel.Warning,
-        Message = "The last write to the log was incomplete, as a crash leaves it: {File} was truncated at offset {Offset}, "
-            + "{Bytes} bytes were removed"
+        Message = "The last write to the Raft log was incomplete, which is normal after a crash: "
+            + "{File} was truncated at offset {Offset}, and {Bytes} bytes were removed"
     )]
     private static partial void LogTailCut(ILogger logger, string file, long offset, long bytes);
 
     [LoggerMessage(
         EventId = 2003,
         Level = LogLevel.Warning,
-        Message = "Skipped while opening the Raft data; nothing is lost, the newest snapshot and the log behind it are whole: "
-            + "{What}"
+        Message = "Skipped an item while opening the Raft data. No data is lost, "
+            + "because the newest snapshot and the log after it are intact: {What}"
     )]
     private static partial void LogSkipped(ILogger logger, string what);
 
     [LoggerMessage(
         EventId = 2004,
         Level = LogLevel.Warning,
-        Message = "This server starts without data that was durable, as its operator has accepted: {What}"
+        Message = "This server starts with missing Raft data, because the operator has accepted the loss: {What}"
     )]
     private static partial void LogLossAccepted(ILogger logger, string what);
 
     [LoggerMessage(
         EventId = 2007,
         Level = LogLevel.Warning,
-        Message = "This server, {Id}, is not in the Raft group that {Folder} belongs to: {Servers}. It takes part again when the "
-            + "leader has added it"
+        Message = "This server, {Id}, is not in the Raft configuration stored in {Folder}: {Servers}. "
+            + "It will participate again after the leader adds it"
     )]
     private static partial void LogNotInGroup(ILogger logger, ServerId id, string folder, string servers);
 

@@ -353,8 +353,9 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
         if (group.Servers is [var only] && only.Address == options.LocalAddress)
         {
             throw new StorageException(
-                $"{folder} is the data of server {only.Id} at {only.Address}, and the ID of this server is {options.LocalId}. "
-                    + $"A server keeps its ID: start this one with -node-id {only.Id}"
+                $"{folder} contains the data of server {only.Id} at {only.Address}, "
+                    + $"but the ID of this server is {options.LocalId}. A server must keep its ID. "
+                    + $"Start this server with -node-id {only.Id}"
             );
         }
 
@@ -470,6 +471,6 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     private sealed class NoDialer : IRaftDialer
     {
         public ValueTask<Stream> DialAsync(string address, CancellationToken cancellationToken) =>
-            throw new IOException("This server has no way to reach others");
+            throw new IOException("This server has no Raft transport to reach other servers");
     }
 }

@@ -56,7 +56,7 @@ internal sealed class RequestReceiver(
 
         if (new LeaderClaim(head.From, term).FaultOf(now.Configuration, now.Term, now.Leader?.Id) is { } reason)
         {
-            throw new IOException($"The snapshot of server {head.From} was refused: {reason}");
+            throw new IOException($"The snapshot from server {head.From} was rejected: {reason}");
         }
 
         try

@@ -161,14 +161,14 @@ internal sealed partial class SnapshotLoop(
     [LoggerMessage(
         EventId = 2011,
         Level = LogLevel.Warning,
-        Message = "No snapshot could be written, so the log keeps growing: {Reason}"
+        Message = "Failed to write a snapshot, so the Raft log keeps growing: {Reason}"
     )]
     private static partial void LogSnapshotFailed(ILogger logger, string reason);
 
     [LoggerMessage(
         EventId = 2010,
         Level = LogLevel.Information,
-        Message = "Snapshot {Id} of {Size} bytes is written, in {Seconds} s"
+        Message = "Wrote snapshot {Id} of {Size} bytes in {Seconds} s"
     )]
     private static partial void LogSnapshotTaken(ILogger logger, string id, long size, double seconds);
 }

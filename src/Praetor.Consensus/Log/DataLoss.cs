@@ -43,7 +43,11 @@ internal sealed record DataLoss(string What, CutTail? Cut)
         var last = LogIndex.Max(segments.Last, snapshot.Index);
         return durable > last
             ? new DataLoss(
-                Missing(last.Next, durable, $"the log was durable up to {durable}, and ends with {last}"),
+                Missing(
+                    last.Next,
+                    durable,
+                    $"the log had been synced to disk up to entry {durable}, but now ends with entry {last}"
+                ),
                 null
             )
             : null;
@@ -59,16 +63,18 @@ internal sealed record DataLoss(string What, CutTail? Cut)
         var path = $"{disk.Description}/{folder}";
         var others =
             group.Servers.Count == 0
-                ? "It is not known any more whether the Raft group has other servers. If it has"
-                : $"The Raft group has {group.Servers.Count} servers, and the others may still have this data";
+                ? "This server no longer knows whether the cluster has other servers. If there are other servers"
+                : $"The cluster has {group.Servers.Count} servers, and the others may still have this data";
         var advice = IsAcceptable(group)
-            ? $"To start without what is lost, create the file {path}/{AcceptanceFile} and start again"
+            ? $"To start without the lost data, create the file {path}/{AcceptanceFile} and start again"
             // With its old ID the server would be a voter before it has the data, and could elect a leader that lacks committed entries.
-            : $"{others}: start the other servers first, then delete the folder {path} of this server and the file node-id "
-                + "beside it, and start it without the option bootstrap. It joins as a new server and gets everything from the leader. "
-                + "If no other server is "
-                + $"left, create {path}/peers.json with this server alone (the format is in peers.info beside it) and the file "
-                + $"{path}/{AcceptanceFile}, and start again: the data that is lost here is then lost for good";
+            : $"{others}: start the other servers first. "
+                + $"Then delete the directory {path} of this server and the file node-id beside it, "
+                + "and start this server without the bootstrap option. "
+                + "It joins as a new server and receives all data from the leader. If no other server is left, "
+                + $"create {path}/peers.json with only this server (peers.info in that directory describes the format), "
+                + $"create the file {path}/{AcceptanceFile}, and start again. "
+                + "In that case the missing data is lost permanently";
         return new StorageException(
             $"{path} has lost data that was durable: {What}. If you have the missing files, put them back. {advice}"
         )

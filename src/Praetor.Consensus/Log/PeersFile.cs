@@ -73,7 +73,7 @@ internal static class PeersFile
         {
             // The reader's own text counts lines and bytes from 0.
             var fault = malformed is JsonException { LineNumber: var line, BytePositionInLine: var position }
-                ? $"it is no JSON: line {line + 1}, byte {position + 1}"
+                ? $"invalid JSON: line {line + 1}, byte {position + 1}"
                 : malformed.Message;
             throw new StorageException(
                 $"recovery failed to parse {disk.Description}/{path}: {fault}. See {InfoName} beside it for the format"
@@ -140,7 +140,7 @@ internal static class PeersFile
 
         return value.ValueKind == JsonValueKind.String && value.GetString() is { Length: > 0 } text
             ? text
-            : throw new FormatException($"\"{key}\" of entry {number} must be a text that is not empty");
+            : throw new FormatException($"\"{key}\" of entry {number} must be a non-empty string");
     }
 
     private static void Check(ServerConfiguration group)

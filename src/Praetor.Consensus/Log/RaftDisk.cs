@@ -80,11 +80,13 @@ internal sealed class RaftDisk : IDisposable
             {
                 throw new StorageException(
                     $"{disk.Description}/{folder}/{name} is a Consul server's log, which Praetor does not read. "
-                        + $"Move the folder {folder} and the file node-id out of {disk.Description}, and start again. If other servers of "
-                        + "the datacenter run, this server joins them and gets everything from the leader: then restore no snapshot, "
-                        + "because that replaces the state of the whole cluster. If none runs, take the state from a snapshot: "
-                        + "`consul snapshot save state.snap` while the old server runs, and `consul snapshot restore state.snap` when "
-                        + "this one leads"
+                        + $"Move the directory {folder} and the file node-id out of {disk.Description}, and start again. "
+                        + "If other servers of the datacenter are running, "
+                        + "this server joins them and receives all data from the leader. In that case do not restore a snapshot, "
+                        + "because a restore replaces the state of the whole cluster. If no other server is running, "
+                        + "transfer the state with a snapshot: "
+                        + "run `consul snapshot save state.snap` while the old server is running, "
+                        + "and `consul snapshot restore state.snap` after this server has become the leader"
                 );
             }
         }

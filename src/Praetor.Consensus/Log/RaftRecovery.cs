@@ -107,7 +107,7 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
     {
         // Recovery leaves a whole segment out only if its head cannot be read.
         var damage = segments.Torn is { Offset: 0 } torn
-            ? $"the head of {disk.Description}/{torn.Path} is damaged"
+            ? $"the header of {disk.Description}/{torn.Path} is damaged"
             : null;
         if (DataLoss.Find(segments, snapshot, durable) is { } loss)
         {

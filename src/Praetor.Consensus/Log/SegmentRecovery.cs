@@ -126,7 +126,7 @@ internal sealed class SegmentReader(
 
         if (previousTerm is null)
         {
-            AddGap(first, 0, "the segment's head is damaged");
+            AddGap(first, 0, "the segment's header is damaged");
         }
         else if (found.Segments.Count == 0)
         {

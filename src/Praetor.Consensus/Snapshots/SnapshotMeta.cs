@@ -59,7 +59,7 @@ public sealed record SnapshotMeta
             var meta = FromJson(json);
             return meta.Index.Value <= ArchiveIndexMax
                 ? meta
-                : throw new JsonException($"the index {meta.Index} is larger than that of any log");
+                : throw new JsonException($"the index {meta.Index} is too large for a Raft log");
         }
         catch (JsonException malformed)
         {

@@ -62,9 +62,7 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
             }
 
             _damaged.Add(meta.Id);
-            skipped.Add(
-                $"{disk.Description}/{StatePath(meta)} does not have the size and checksum that meta.json names"
-            );
+            skipped.Add($"{disk.Description}/{StatePath(meta)} does not match the size and checksum in meta.json");
         }
 
         return null;

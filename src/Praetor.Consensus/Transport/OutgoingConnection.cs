@@ -211,15 +211,15 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
     [LoggerMessage(
         EventId = 2031,
         Level = LogLevel.Warning,
-        Message = "Server {Peer} is not at {Address}: {Reason}. Its replies do not count. Look in `consul members` for an agent "
-            + "that claims the ID or the address of a server"
+        Message = "Server {Peer} is not at {Address}: {Reason}. Replies from that address are ignored. "
+            + "Look in `praetor members` for an agent that claims the ID or the address of a server"
     )]
     private static partial void LogWrongServer(ILogger logger, ServerId peer, string address, string reason);
 
     [LoggerMessage(
         EventId = 2022,
         Level = LogLevel.Warning,
-        Message = "Server {Peer} at {Address} refused a Raft message: {Error}"
+        Message = "Server {Peer} at {Address} rejected a Raft message: {Error}"
     )]
     private static partial void LogRefused(ILogger logger, ServerId peer, string address, string error);
 }

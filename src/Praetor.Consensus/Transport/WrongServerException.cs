@@ -5,4 +5,4 @@ namespace Praetor.Consensus.Transport;
 /// one, and a server that is reached under several IDs would make a majority that does not exist.
 /// </summary>
 internal sealed class WrongServerException(string answerer)
-    : IOException($"the server that answers there has the ID {answerer}");
+    : IOException($"the server at that address has the ID {answerer}");

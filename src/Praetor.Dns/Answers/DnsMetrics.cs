@@ -21,21 +21,25 @@ internal sealed class DnsMetrics : IDisposable
         const string Name = "praetor.dns";
         _meter = meters?.Create(Name) ?? new Meter(Name);
         _node = KeyValuePair.Create<string, object?>("node", node);
-        _queries = _meter.CreateCounter<long>("dns.query", "{query}", "Queries for names of ours, by type");
+        _queries = _meter.CreateCounter<long>(
+            "dns.query",
+            "{query}",
+            "DNS queries for names in the agent's domain, by type"
+        );
         _stale = _meter.CreateCounter<long>(
             "dns.stale_queries",
             "{query}",
-            "Queries whose answer is from a server that had not heard from the leader for more than five seconds"
+            "DNS queries that were served by a server that had not heard from the leader for more than five seconds"
         );
         _names = _meter.CreateHistogram<double>(
             "dns.domain_query",
             "s",
-            "How long an answer about a name of ours took"
+            "How long it took to respond to a DNS query for a name in the agent's domain"
         );
         _addresses = _meter.CreateHistogram<double>(
             "dns.ptr_query",
             "s",
-            "How long an answer about the name of an address took"
+            "How long it took to respond to a reverse (PTR) DNS query"
         );
     }
 

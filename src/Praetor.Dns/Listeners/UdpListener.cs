@@ -166,7 +166,11 @@ internal sealed partial class UdpListener(
         return copy;
     }
 
-    [LoggerMessage(EventId = 10001, Level = LogLevel.Debug, Message = "A DNS packet was not received or not answered")]
+    [LoggerMessage(
+        EventId = 10001,
+        Level = LogLevel.Debug,
+        Message = "Failed to receive a DNS query or to send its response"
+    )]
     private static partial void LogPacketFailed(ILogger logger, SocketException failure);
 
     [LoggerMessage(

@@ -27,7 +27,7 @@ public static class MulticastLookup
         CancellationToken cancellationToken
     )
     {
-        var name = DnsName.FromText(service) ?? throw new FormatException($"{service} is no DNS name");
+        var name = DnsName.FromText(service) ?? throw new FormatException($"{service} is not a valid DNS name");
         var question = QuestionMessage.Of(name, RecordType.Ptr);
         // From any other port than 5353, the question is answered to this socket alone.
         using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);

@@ -88,6 +88,6 @@ internal static class RecursorExchange
         await stream.ReadExactlyAsync(answer, cancellationToken);
         return ReplyMessage.Answers(answer.Span, question.Span)
             ? answer.ToArray()
-            : throw new IOException("the answer belongs to another question");
+            : throw new IOException("the response does not match the query");
     }
 }

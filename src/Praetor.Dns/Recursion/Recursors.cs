@@ -128,17 +128,17 @@ internal sealed partial class Recursors(DnsSeams seams)
     [LoggerMessage(
         EventId = 10008,
         Level = LogLevel.Debug,
-        Message = "Recursor {Server} did not answer within {Timeout}"
+        Message = "Recursor {Server} did not respond within {Timeout}"
     )]
     private static partial void LogTimedOut(ILogger logger, EndPoint server, TimeSpan timeout);
 
-    [LoggerMessage(EventId = 10009, Level = LogLevel.Debug, Message = "Recursor {Server} cannot be asked: {Reason}")]
+    [LoggerMessage(EventId = 10009, Level = LogLevel.Debug, Message = "Failed to query recursor {Server}: {Reason}")]
     private static partial void LogFailed(ILogger logger, EndPoint server, string reason);
 
     [LoggerMessage(
         EventId = 10010,
         Level = LogLevel.Warning,
-        Message = "No recursor answered {Count} DNS queries; the debug log has the reasons"
+        Message = "No recursor responded to {Count} DNS queries. Set the log level to debug to see the reasons"
     )]
     private static partial void LogUnanswered(ILogger logger, long count);
 }

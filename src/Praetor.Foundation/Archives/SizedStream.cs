@@ -48,7 +48,9 @@ internal sealed class SizedStream(Stream inner, long size) : Stream
         _read += count;
         if (_read > size || (count == 0 && asked > 0 && _read < size))
         {
-            throw new InvalidDataException($"the state has not the {size} bytes that its description says");
+            throw new InvalidDataException(
+                $"the state does not have the {size} bytes that the snapshot metadata specifies"
+            );
         }
 
         return count;

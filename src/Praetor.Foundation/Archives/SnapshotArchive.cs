@@ -178,7 +178,9 @@ public static class SnapshotArchive
         {
             if (zeros + read > RecordBytes || buffer.AsSpan(0, read).ContainsAnyExcept((byte)0))
             {
-                throw new SnapshotArchiveException("failed to read snapshot file: there is data behind its end");
+                throw new SnapshotArchiveException(
+                    "failed to read snapshot file: unexpected data after the end of the archive"
+                );
             }
         }
     }

@@ -60,7 +60,7 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
 
         // A failure to clean up must not stand in the way of a backup.
         await TryAsync(
-            "Unfinished backups are not removed",
+            "Failed to remove unfinished backups",
             () => store.DeleteUnfinishedAsync(abandonedBefore, ended.Token)
         );
         if (!await TryAsync("The backup has failed", () => WriteAndVerifyAsync(name, ended.Token)))
@@ -70,10 +70,10 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
 
         var good = new GoodBackup(plan.Place.AddressOf(name), began, plan.Interval);
         await TryAsync(
-            $"The backup is good, but {GoodBackup.Key} is not written",
+            $"The backup succeeded, but {GoodBackup.Key} could not be written",
             () => source.ReportAsync(good, ended.Token)
         );
-        await TryAsync("Old backups are not removed", () => DeleteOldestAsync(name, ended.Token));
+        await TryAsync("Failed to remove old backups", () => DeleteOldestAsync(name, ended.Token));
         return good;
 
         async Task<bool> TryAsync(string effect, Func<Task> step)
@@ -132,7 +132,9 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
             }
             catch (Exception kept) when (kept is IOException or OperationCanceledException)
             {
-                source.Warn($"{plan.Place.AddressOf(name)} is not verified, and not removed: {kept.Message}");
+                source.Warn(
+                    $"{plan.Place.AddressOf(name)} could not be verified, and removing it failed: {kept.Message}"
+                );
             }
 
             throw;
@@ -167,7 +169,8 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
         if (isLater[true].Any(name => BackupName.TimeOf(name) > time.GetUtcNow()))
         {
             source.Warn(
-                $"{plan.Place} has backups with a time in the future, which a restore would take for the newest: check the clocks, and remove them"
+                $"{plan.Place} has backups with a time in the future. A restore would treat them as the newest backups. "
+                    + "Check the clocks, and remove those backups"
             );
         }
 

@@ -52,12 +52,12 @@ public sealed record BackupPlace
 
     /// <summary>What contradicts itself; null if nothing does.</summary>
     public string? Fault() =>
-        Folder.Length > 0 && Bucket.Length > 0 ? "name either a local path or a bucket of S3"
-        : Folder.Length + Bucket.Length == 0 ? "name a local path or a bucket of S3"
+        Folder.Length > 0 && Bucket.Length > 0 ? "specify either a local path or an S3 bucket, not both"
+        : Folder.Length + Bucket.Length == 0 ? "specify a local path or an S3 bucket"
         : Bucket.Length == 0 && (IsEncrypted || KmsKey.Length + Endpoint.Length > 0)
-            ? "the settings of S3 need a bucket"
+            ? "the S3 settings require a bucket"
         : AccessKeyId.Length > 0 != SecretAccessKey.Length > 0 ? "an access key needs both its ID and its secret"
-        : Endpoint.Length > 0 && EndpointUrl() is null ? "the endpoint of S3 is no URL of HTTP or HTTPS"
+        : Endpoint.Length > 0 && EndpointUrl() is null ? "the S3 endpoint is not an HTTP or HTTPS URL"
         : null;
 
     /// <summary>Null for AWS itself, and if the endpoint is no URL.</summary>

@@ -95,22 +95,22 @@ public sealed partial class Background(ILogger<Background> logger, Action<string
     [LoggerMessage(
         EventId = 1001,
         Level = LogLevel.Critical,
-        Message = "Unexpected exception in the loop {Name}; the process ends. This is a bug, please report it"
+        Message = "Unexpected exception in the loop {Name}. The process will exit. This is a bug, please report it"
     )]
     private static partial void LogLoopDied(ILogger logger, string name, Exception unexpected);
 
     [LoggerMessage(
         EventId = 1002,
         Level = LogLevel.Error,
-        Message = "The disk failed or is full: {Reason}. The process ends (loop {Name}); nothing that was acknowledged "
-            + "is lost. Free space or repair the disk, and start it again"
+        Message = "The disk failed or is full: {Reason}. The process will exit (loop {Name}). "
+            + "No acknowledged write is lost. Free space or repair the disk, and start the process again"
     )]
     private static partial void LogDiskFailed(ILogger logger, string reason, string name);
 
     [LoggerMessage(
         EventId = 1003,
         Level = LogLevel.Error,
-        Message = "The data on the disk is corrupt: {Reason}. The process ends (loop {Name})"
+        Message = "The data on the disk is corrupt: {Reason}. The process will exit (loop {Name})"
     )]
     private static partial void LogDiskCorrupt(ILogger logger, string reason, string name);
 }

@@ -56,7 +56,7 @@ public sealed class MemoryDisk : IDisk
             var slash = path.LastIndexOf('/');
             if (slash >= 0 && !_entries.ContainsKey(path[..slash]))
             {
-                throw new StorageException($"opening {path}: its folder is not there") { IsMissing = true };
+                throw new StorageException($"opening {path}: its directory does not exist") { IsMissing = true };
             }
 
             if (!_entries.TryGetValue(path, out var file) || file is null)
@@ -125,7 +125,7 @@ public sealed class MemoryDisk : IDisk
         {
             return _locks.Add(path)
                 ? new HeldLock(this, path)
-                : throw new StorageException($"locking {path}: another holds it");
+                : throw new StorageException($"locking {path}: the file is already locked");
         }
     }
 

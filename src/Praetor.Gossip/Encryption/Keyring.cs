@@ -103,7 +103,7 @@ public sealed class Keyring
             KeyringOutcome.WrongSize => "key size must be 16, 24 or 32 bytes",
             KeyringOutcome.NotInstalled => "Requested key is not in the keyring",
             KeyringOutcome.IsPrimary => "Removing the primary key is not allowed",
-            _ => $"The keyring holds {KeysMax} keys and takes no more",
+            _ => $"The keyring already holds the maximum of {KeysMax} keys. Remove an unused key first",
         };
 
     private static bool IsKey(byte[] key) => key.Length is 16 or 24 or 32;

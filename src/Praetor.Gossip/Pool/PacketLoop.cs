@@ -90,7 +90,7 @@ internal sealed partial class PacketLoop(
     [LoggerMessage(
         EventId = 3011,
         Level = LogLevel.Warning,
-        Message = "serf: {Pool}: a packet from {From} was refused: {Reason} (and {Before} before it)"
+        Message = "serf: {Pool}: a packet from {From} was rejected: {Reason} ({Before} similar messages suppressed)"
     )]
     private static partial void LogPacketRefused(
         ILogger logger,
@@ -103,7 +103,7 @@ internal sealed partial class PacketLoop(
     [LoggerMessage(
         EventId = 3012,
         Level = LogLevel.Warning,
-        Message = "serf: {Pool}: handler queue full, dropping packets (and {Before} before this); the machine is overloaded"
+        Message = "serf: {Pool}: handler queue full, dropping packets ({Before} similar messages suppressed). The host is overloaded"
     )]
     private static partial void LogQueueFull(ILogger logger, string pool, long before);
 }

@@ -112,29 +112,32 @@ internal sealed partial class PoolLoop
     [LoggerMessage(
         EventId = 3008,
         Level = LogLevel.Warning,
-        Message = "memberlist: {Pool}: Refuting {Claim} (from: {Member}); packets between that member and this one are lost, "
-            + "or one of the machines is overloaded"
+        Message = "memberlist: {Pool}: Refuting {Claim} (from: {Member}). "
+            + "Packets between that member and this agent are being lost, or one of the two hosts is overloaded"
     )]
     private static partial void LogRefuted(ILogger logger, string pool, string claim, string member);
 
     [LoggerMessage(
         EventId = 3090,
         Level = LogLevel.Warning,
-        Message = "memberlist: {Pool}: Refuting {Claim} about this member in the state of another; that is usual after a restart or a partition"
+        Message = "memberlist: {Pool}: Refuting {Claim} about this agent in another member's state. "
+            + "This is normal after a restart or a network partition"
     )]
     private static partial void LogRefutedOldState(ILogger logger, string pool, string claim);
 
     [LoggerMessage(
         EventId = 3009,
         Level = LogLevel.Warning,
-        Message = "memberlist: {Pool}: {Member} answers over TCP but not over UDP; check that the firewall allows both to its port"
+        Message = "memberlist: {Pool}: {Member} responds over TCP but not over UDP. "
+            + "Check that the firewall allows both protocols on its gossip port"
     )]
     private static partial void LogOnlyStreamsPass(ILogger logger, string pool, string member);
 
     [LoggerMessage(
         EventId = 3062,
         Level = LogLevel.Warning,
-        Message = "memberlist: {Pool}: {Member} does not answer packets, so their connection is opened again; a mesh gateway may hang"
+        Message = "memberlist: {Pool}: {Member} does not respond to gossip packets, so the agent reopens the connection. "
+            + "A mesh gateway may be unresponsive"
     )]
     private static partial void LogTunnelReplaced(ILogger logger, string pool, string member);
 
@@ -149,7 +152,7 @@ internal sealed partial class PoolLoop
     [LoggerMessage(
         EventId = 3013,
         Level = LogLevel.Warning,
-        Message = "memberlist: {Pool}: a push/pull sync was refused: {Reason}"
+        Message = "memberlist: {Pool}: a push/pull sync was rejected: {Reason}"
     )]
     private static partial void LogMergeRefused(ILogger logger, string pool, string reason);
 
@@ -163,23 +166,23 @@ internal sealed partial class PoolLoop
     [LoggerMessage(
         EventId = 3015,
         Level = LogLevel.Error,
-        Message = "serf: {Pool}: the keyring file cannot be written: {Reason}. The change is lost when this agent "
-            + "restarts, and the operator's request failed; repair the disk and repeat the request"
+        Message = "serf: {Pool}: the keyring file cannot be written: {Reason}. The keyring request failed, "
+            + "and the change will be lost when this agent restarts. Repair the disk and repeat the request"
     )]
     private static partial void LogKeysNotKept(ILogger logger, string pool, string reason);
 
     [LoggerMessage(
         EventId = 3016,
         Level = LogLevel.Error,
-        Message = "serf: {Pool}: an event was dropped because the event queue is full (and {Before} before it)"
+        Message = "serf: {Pool}: an event was dropped because the event queue is full ({Before} similar messages suppressed)"
     )]
     private static partial void LogEventsLost(ILogger logger, string pool, long before);
 
     [LoggerMessage(
         EventId = 3091,
         Level = LogLevel.Warning,
-        Message = "memberlist: {Pool}: Member '{Member}' has conflicting node ID {Detail}, and is not admitted. If its machine is a copy, "
-            + "stop its agent and delete its data directory"
+        Message = "memberlist: {Pool}: Member '{Member}' has conflicting node ID {Detail}, and is not admitted. "
+            + "If its host was cloned from another node, stop its agent and delete its data directory"
     )]
     private static partial void LogIdConflict(ILogger logger, string pool, string member, string detail);
 }

@@ -48,30 +48,42 @@ internal sealed class PoolMetrics : IDisposable
         const string Name = "praetor.gossip";
         (_meter, _time) = (meters?.Create(Name) ?? new Meter(Name), time);
         _network = KeyValuePair.Create<string, object?>("network", pool);
-        _bytesReceived = Count("memberlist.udp.received", "By", "Bytes of packets that arrived");
-        _bytesSent = Count("memberlist.udp.sent", "By", "Bytes of packets that were sent");
-        _alive = Count("memberlist.msg.alive", "{message}", "Messages in packets that say that a member is alive");
-        _suspect = Count("memberlist.msg.suspect", "{message}", "Messages in packets that suspect a member");
+        _bytesReceived = Count("memberlist.udp.received", "By", "Bytes received in gossip packets");
+        _bytesSent = Count("memberlist.udp.sent", "By", "Bytes sent in gossip packets");
+        _alive = Count("memberlist.msg.alive", "{message}", "Gossip messages in packets that report a member as alive");
+        _suspect = Count(
+            "memberlist.msg.suspect",
+            "{message}",
+            "Gossip messages in packets that report a member as suspect"
+        );
         _dead = Count(
             "memberlist.msg.dead",
             "{message}",
-            "Messages in packets that say that a member has failed or left"
+            "Gossip messages in packets that report a member as failed or left"
         );
-        _streamsAccepted = Count("memberlist.tcp.accept", "{stream}", "Streams that other members opened");
-        _streamsOpened = Count("memberlist.tcp.connect", "{stream}", "Streams that this member opened");
+        _streamsAccepted = Count(
+            "memberlist.tcp.accept",
+            "{stream}",
+            "Gossip TCP connections that other members opened"
+        );
+        _streamsOpened = Count("memberlist.tcp.connect", "{stream}", "Gossip TCP connections that this member opened");
         _packetsDropped = Count(
             "praetor.gossip.packet.dropped",
             "{packet}",
             "Packets that were dropped because the loop's queue was full"
         );
-        _refused = Count("praetor.gossip.refused", "{message}", "Packets and streams that were refused, by reason");
+        _refused = Count(
+            "praetor.gossip.refused",
+            "{message}",
+            "Gossip packets and TCP connections that were rejected, by reason"
+        );
         _streamsRefused = Count(
             "praetor.gossip.stream.refused",
             "{stream}",
-            "Streams that were closed unread: too many open, or from a network that is not allowed"
+            "Gossip TCP connections that were closed because too many were open or their source network is not allowed"
         );
         _elsewhere = Count("praetor.gossip.packet.elsewhere", "{packet}", "Packets from a network that is not allowed");
-        _events = Count("praetor.gossip.events", "{event}", "Events that were given to the agent");
+        _events = Count("praetor.gossip.events", "{event}", "Gossip events that were delivered to the agent");
         _eventsDropped = Count(
             "praetor.gossip.events.dropped",
             "{event}",
@@ -80,7 +92,7 @@ internal sealed class PoolMetrics : IDisposable
         _busy = _meter.CreateCounter<double>(
             "praetor.gossip.busy",
             "s",
-            "How long the pool's loop was busy; its rate is the loop's utilization"
+            "How long the gossip loop was busy. The rate of this metric is the loop's utilization"
         );
         _rounds = Duration("memberlist.gossip", "How long a round of probes and gossip took");
         _snapshotWrites = Duration(
@@ -89,9 +101,9 @@ internal sealed class PoolMetrics : IDisposable
         );
         _memberChanges = new SortedList<MemberChange, Counter<long>>
         {
-            [MemberChange.Joined] = Count("serf.member.join", "{member}", "Members that joined, or came back"),
+            [MemberChange.Joined] = Count("serf.member.join", "{member}", "Members that joined or rejoined"),
             [MemberChange.Left] = Count("serf.member.left", "{member}", "Members that left"),
-            [MemberChange.Failed] = Count("serf.member.failed", "{member}", "Members that stopped answering"),
+            [MemberChange.Failed] = Count("serf.member.failed", "{member}", "Members that were marked as failed"),
             [MemberChange.Updated] = Count("serf.member.update", "{member}", "Members that changed their tags"),
         };
         Protocol = new ProtocolMetrics(_meter, _network);
@@ -114,7 +126,7 @@ internal sealed class PoolMetrics : IDisposable
             "memberlist.health.score",
             () => new Measurement<long>(pool.View.Numbers.HealthScore, _network),
             unit: null,
-            "How slow this member is to answer, by its own probes; 0 is healthy"
+            "This member's health score, based on its own probes. 0 is healthy, and higher values mean that the member is slow"
         );
     }
 

@@ -335,7 +335,7 @@ internal sealed partial class PoolStreams(
     [LoggerMessage(
         EventId = 3021,
         Level = LogLevel.Warning,
-        Message = "serf: {Pool}: a stream from {From} was refused: {Reason} (and {Before} before it)"
+        Message = "serf: {Pool}: a stream from {From} was rejected: {Reason} ({Before} similar messages suppressed)"
     )]
     private static partial void LogStreamRefused(
         ILogger logger,
@@ -358,7 +358,8 @@ internal sealed partial class PoolStreams(
     [LoggerMessage(
         EventId = 3025,
         Level = LogLevel.Warning,
-        Message = "serf: {Pool}: too many open streams, one from {From} is closed (and {Before} before it); check what opens them"
+        Message = "serf: {Pool}: too many open streams, closed a stream from {From} ({Before} similar messages suppressed). "
+            + "Check which clients connect to the gossip port"
     )]
     private static partial void LogCrowded(ILogger logger, string pool, IPAddress from, long before);
 

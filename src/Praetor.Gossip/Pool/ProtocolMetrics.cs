@@ -36,7 +36,10 @@ internal sealed class ProtocolMetrics
     {
         (_meter, _network) = (meter, network);
         _probes = Time("memberlist.probeNode", "How long it took to probe a member");
-        _slowProbes = Count("memberlist.degraded.probe", "Probes that waited longer because this member seems slow");
+        _slowProbes = Count(
+            "memberlist.degraded.probe",
+            "Probes that used a longer timeout because this member appears to be slow"
+        );
         _unconfirmedDeaths = Count(
             "memberlist.degraded.timeout",
             "Members that were declared dead although few others had confirmed it"
@@ -48,17 +51,25 @@ internal sealed class ProtocolMetrics
             "How far a ping moved this member's network coordinate"
         );
         _rejectedCoordinates = Count("serf.coordinate.rejected", "Pings with an invalid time or coordinate");
-        _zeroRoundTrips = Count("serf.coordinate.zero-rtt", "Pings that took no time by the clock");
-        _exchanges = Time("memberlist.pushPullNode", "How long an exchange of the whole state with a member took");
-        _localState = Level("memberlist.size.local", "By", "The state that was last sent to another member");
-        _remoteState = Level("memberlist.size.remote", "By", "The state that another member sent last");
-        _bytesSent = meter.CreateCounter<long>("memberlist.tcp.sent", "By", "Bytes that were sent over streams");
+        _zeroRoundTrips = Count("serf.coordinate.zero-rtt", "Pings with a measured round-trip time of zero");
+        _exchanges = Time("memberlist.pushPullNode", "How long a push/pull state sync with another member took");
+        _localState = Level("memberlist.size.local", "By", "Size of the state that was last sent to another member");
+        _remoteState = Level(
+            "memberlist.size.remote",
+            "By",
+            "Size of the state that was last received from another member"
+        );
+        _bytesSent = meter.CreateCounter<long>("memberlist.tcp.sent", "By", "Bytes sent over gossip TCP connections");
         _messagesReceived = Sizes("serf.msgs.received", "By", "Sizes of Serf's messages that arrived in packets");
         _messagesSent = Sizes("serf.msgs.sent", "By", "Sizes of Serf's messages that were sent in packets");
-        _broadcasts = Sizes("memberlist.queue.broadcasts", "{message}", "Claims about members that wait to be sent");
-        _intents = Sizes("serf.queue.Intent", "{message}", "Joins and leaves that wait to be sent");
-        _events = Sizes("serf.queue.Event", "{message}", "Events that wait to be sent");
-        _queries = Sizes("serf.queue.Query", "{message}", "Queries that wait to be sent");
+        _broadcasts = Sizes(
+            "memberlist.queue.broadcasts",
+            "{message}",
+            "Membership messages that are queued for broadcast"
+        );
+        _intents = Sizes("serf.queue.Intent", "{message}", "Join and leave messages that are queued for broadcast");
+        _events = Sizes("serf.queue.Event", "{message}", "Events that are queued for broadcast");
+        _queries = Sizes("serf.queue.Query", "{message}", "Queries that are queued for broadcast");
     }
 
     /// <summary>Reports how many members are in each state.</summary>

@@ -137,7 +137,9 @@ internal sealed class SnapshotFile : IDisposable
         using var file = disk.OpenRead(path);
         if (file.Length > BytesMax)
         {
-            throw new StorageException($"{path} in {disk.Description} is no Serf snapshot: it has {file.Length} bytes");
+            throw new StorageException(
+                $"{path} in {disk.Description} is not a valid Serf snapshot: it has {file.Length} bytes"
+            );
         }
 
         var bytes = new byte[file.Length];

@@ -106,7 +106,7 @@ internal sealed class StateExchange
                 End(exchange, $"remote error: {error.Text}");
                 break;
             default:
-                End(exchange, "the answer is to something else");
+                End(exchange, "the response does not match the request");
                 break;
         }
     }

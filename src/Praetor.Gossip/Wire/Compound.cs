@@ -50,7 +50,7 @@ internal static class Compound
             var length = BinaryPrimitives.ReadUInt16BigEndian(packet[(HeaderBytes + PartBytes * i)..]);
             if (length > packet.Length - at)
             {
-                throw new GossipFormatException(GossipFault.Malformed, $"part {i} of a compound packet is cut off");
+                throw new GossipFormatException(GossipFault.Malformed, $"part {i} of a compound packet is truncated");
             }
 
             messages.Add(SwimMessageCodec.Decode(packet.Slice(at, length)));

@@ -33,11 +33,11 @@ internal static class Label
 
         if (bytes.Length < 2 || bytes[1] == 0 || bytes.Length < 2 + bytes[1])
         {
-            throw new GossipFormatException(GossipFault.Malformed, "a label that is cut off or empty");
+            throw new GossipFormatException(GossipFault.Malformed, "a truncated or empty label");
         }
 
         return bytes.Slice(2, bytes[1]).SequenceEqual(label)
             ? bytes[(2 + bytes[1])..]
-            : throw new GossipFormatException(GossipFault.Label, "the label is another pool's");
+            : throw new GossipFormatException(GossipFault.Label, "the label belongs to another gossip pool");
     }
 }

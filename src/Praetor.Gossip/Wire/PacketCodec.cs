@@ -85,13 +85,13 @@ internal sealed class PacketCodec(LayerOptions options, IEntropy entropy)
     {
         if (packet.Length < ChecksumBytes)
         {
-            throw new GossipFormatException(GossipFault.Malformed, "a checksum that is cut off");
+            throw new GossipFormatException(GossipFault.Malformed, "a truncated checksum");
         }
 
         var rest = packet[ChecksumBytes..];
         return BinaryPrimitives.ReadUInt32BigEndian(packet[1..]) == Crc32.HashToUInt32(rest)
             ? rest
-            : throw new GossipFormatException(GossipFault.Checksum, "a checksum of other bytes");
+            : throw new GossipFormatException(GossipFault.Checksum, "a checksum mismatch");
     }
 
     private static byte[] WithChecksum(ReadOnlySpan<byte> body)

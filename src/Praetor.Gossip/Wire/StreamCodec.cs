@@ -91,7 +91,7 @@ internal sealed class StreamCodec(LayerOptions options, IEntropy entropy)
 
         if (frame.Length < FrameBytes)
         {
-            throw new GossipFormatException(GossipFault.Malformed, "an encrypted frame that is cut off");
+            throw new GossipFormatException(GossipFault.Malformed, "a truncated encrypted frame");
         }
 
         var associated = Associated(frame[..FrameBytes]);

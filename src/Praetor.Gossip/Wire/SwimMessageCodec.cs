@@ -126,5 +126,5 @@ internal static class SwimMessageCodec
     }
 
     private static GossipFormatException Unknown(byte kind) =>
-        new(GossipFault.Malformed, $"a message of kind {kind} that does not belong here");
+        new(GossipFault.Malformed, $"a message of unexpected kind {kind}");
 }

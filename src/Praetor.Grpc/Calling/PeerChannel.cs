@@ -104,7 +104,7 @@ internal sealed class PeerChannel : IDisposable
 
         var trust =
             CertificateTrust.FromPem(string.Join('\n', _target.Roots))
-            ?? throw new IOException("none of the peer's roots is a certificate");
+            ?? throw new IOException("the peer has no valid root certificate");
         var options = new TlsClient { Trust = trust }.Options(_target.ServerName);
         options.ApplicationProtocols = [SslApplicationProtocol.Http2];
         var secured = new SslStream(plain);

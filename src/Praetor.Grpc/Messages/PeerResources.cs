@@ -43,7 +43,7 @@ internal static class PeerResources
             return url switch
             {
                 _ when !ResourceUrls.IsKnown(url) => null,
-                _ when resource.TypeUrl != url => new MalformedResource("the resource is of another type"),
+                _ when resource.TypeUrl != url => new MalformedResource("the resource has an unexpected type"),
                 ResourceUrls.Instances => new InstancesResource(
                     Split(resource.Value, SizeLimits.Peers.InstancesOfService, InstanceOf)
                 ),

@@ -87,7 +87,7 @@ internal sealed partial class MetricsProxyEndpoints(ApiSettings settings, ApiAge
     [LoggerMessage(
         EventId = 9040,
         Level = LogLevel.Warning,
-        Message = "The metrics backend did not answer: error={Reason}"
+        Message = "The metrics backend did not respond: error={Reason}"
     )]
     private static partial void LogBackendFailed(ILogger logger, string reason);
 

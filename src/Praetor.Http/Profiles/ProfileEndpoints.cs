@@ -61,7 +61,7 @@ internal sealed class ProfileEndpoints(ApiAgent agent)
                 "symbol" => exchange.AnswerTextAsync(StatusCodes.Status200OK, "num_symbols: 0\n"),
                 "trace" => exchange.AnswerTextAsync(
                     StatusCodes.Status501NotImplemented,
-                    "Only Go's runtime records execution traces; /debug/pprof/profile says which threads work\n"
+                    "Execution traces require the Go runtime, which Praetor does not use. Use /debug/pprof/profile to see which threads are busy\n"
                 ),
                 "profile" => AnswerProcessorAsync(exchange),
                 "goroutine" or "threadcreate" => AnswerThreadsAsync(exchange),

@@ -20,7 +20,7 @@ internal static class AccessRules
 
         return Reads(exchange.Method) ? null
             : BrowserRules.IsFromOtherSite(exchange, settings)
-                ? "A page of another site may not write; see http_config.allowed_hosts if a proxy replaces the Host header"
+                ? "Cross-site write requests are not allowed. If a reverse proxy replaces the Host header, see http_config.allowed_hosts"
             : settings.WritersFrom.Count == 0 || IsWriter(exchange, settings) ? null
             : "Access is restricted";
     }

@@ -37,7 +37,7 @@ internal sealed class HttpMetrics : IDisposable
         _answerTime = _meter.CreateHistogram<double>(
             "api.http",
             "s",
-            "How long a request took, by method and path; blocking queries include the time for which they wait"
+            "How long an HTTP request took, by method and path. The time includes the wait of blocking queries"
         );
         foreach (var path in Counted)
         {
@@ -85,7 +85,7 @@ internal sealed class HttpMetrics : IDisposable
         };
         return new RequestCounts(
             Count($"client.api.{name}", $"Requests for {path}"),
-            Count($"client.api.success.{name}", $"Requests for {path} that were answered"),
+            Count($"client.api.success.{name}", $"Completed requests for {path}"),
             Count($"client.rpc.error.{name}", $"Requests for {path} that ended with an error"),
             // Consul has a second name for this one alone.
             name == "catalog_service_nodes"

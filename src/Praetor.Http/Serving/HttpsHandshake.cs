@@ -134,7 +134,8 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, Ha
         {
             _requesting = tls;
             _fault =
-                "the handshake ended early: the client has no certificate, does not trust ours, or has other versions of TLS";
+                "the handshake ended early: the client has no certificate, does not trust this agent's certificate, "
+                + "or supports only other TLS versions";
         }
         else
         {

@@ -88,7 +88,8 @@ public sealed class RemoteSnapshots(
             {
                 return new RpcError(
                     RpcErrorKind.Unavailable,
-                    $"the snapshot may have been restored, or may still be: {broken.Message}. If that server hangs, kill it before you restore again"
+                    $"the snapshot may have been restored, or the restore may still be in progress: {broken.Message}. "
+                        + "If that server hangs, kill it before you restore again"
                 );
             }
         }

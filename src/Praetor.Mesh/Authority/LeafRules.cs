@@ -71,14 +71,14 @@ public sealed record LeafRules(string TrustDomain, string Datacenter, string Dom
 
         if (asked.Dns.FirstOrDefault(static name => !IsHostName(name)) is { } odd)
         {
-            return RpcError.Invalid($"CSR SAN contains a DNS name that is no host name: {GoQuote.Quote(odd)}");
+            return RpcError.Invalid($"CSR SAN contains a DNS name that is not a valid host name: {GoQuote.Quote(odd)}");
         }
 
         var own = id is ServerSpiffeId ? $"server.{Datacenter}.peering.{TrustDomain}" : null;
         if (asked.Dns.FirstOrDefault(name => !NameCase.Same(name, own) && IsReserved(name)) is { } reserved)
         {
             return RpcError.Invalid(
-                $"CSR SAN contains a DNS name that could be that of a server: {GoQuote.Quote(reserved)}"
+                $"CSR SAN contains a DNS name that is reserved for servers: {GoQuote.Quote(reserved)}"
             );
         }
 

@@ -12,7 +12,7 @@ public static class VaultSettings
     private const string DefaultAddress = "https://127.0.0.1:8200";
 
     private const string OnlyFromFiles =
-        "this server uses files or the identity of its machine for Vault only if its connect.ca_config has the same Address and";
+        "this server uses local files or its host's identity for Vault only if its connect.ca_config has the same Address and";
 
     /// <summary>The settings, whichever provider the configuration names. Paths have no slash at either end, and each mount has its namespace.</summary>
     public static RpcResult<VaultConfig> Of(CAConfiguration configuration)

@@ -8,33 +8,33 @@ internal static class StepKinds
 {
     public static readonly CallStep CallerMissing = Critical(
         "caller-missing",
-        "The caller has no sidecar in the catalog that the token may read",
-        "Register it with connect.sidecar_service, and start the proxy"
+        "The source service has no sidecar in the catalog that the ACL token can read",
+        "Register the service with connect.sidecar_service, and start the proxy"
     );
     public static readonly CallStep CallerUndeclared = Critical(
         "caller-undeclared",
-        "A sidecar of the caller has no upstream for the destination",
-        "Add the destination to proxy.upstreams in the caller's registration"
+        "A sidecar of the source service has no upstream for the destination",
+        "Add the destination to proxy.upstreams in the source service's registration"
     );
     public static readonly CallStep CallerDeclared = Passing(
         "caller-declared",
-        "The caller has the destination as an upstream, or needs none"
+        "The source service has the destination as an upstream, or does not need an upstream"
     );
     public static readonly CallStep CallerGateway = Warning(
         "caller-gateway",
-        "The caller is a gateway, whose listeners and routes are not examined",
-        "Check that its config entry or a route names the destination"
+        "The source is a gateway. Its listeners and routes were not checked",
+        "Check that the gateway's config entry or one of its routes lists the destination"
     );
     public static readonly CallStep RouteFound = Passing("route-found", "The route leads to these targets");
     public static readonly CallStep IntentionAllows = Passing("intention-allows", "An intention allows the call");
     public static readonly CallStep IntentionDefaultAllows = Passing(
         "intention-default-allows",
-        "No intention applies, and the default allows the call"
+        "No intention applies, and the default policy allows the call"
     );
     public static readonly CallStep IntentionConditional = Warning(
         "intention-conditional",
-        "An intention decides each request by its path, method, headers or JWT",
-        "Compare the request with the service-intentions entry"
+        "An intention allows or denies each request by its path, method, headers or JWT",
+        "Compare the request with the service-intentions config entry"
     );
     public static readonly CallStep IntentionDenies = Critical(
         "intention-denies",
@@ -43,14 +43,14 @@ internal static class StepKinds
     );
     public static readonly CallStep IntentionDefaultDenies = Critical(
         "intention-default-denies",
-        "No intention applies, and the default denies the call",
+        "No intention applies, and the default policy denies the call",
         "Allow the call with an intention that names both services"
     );
-    public static readonly CallStep InstancesHealthy = Passing("instances-healthy", "Healthy instances take the call");
+    public static readonly CallStep InstancesHealthy = Passing("instances-healthy", "Healthy instances are available");
     public static readonly CallStep InstancesMissing = Critical(
         "instances-missing",
-        "The service has no instance in the mesh that the token may read",
-        "Register it with connect.sidecar_service, and start the proxy"
+        "The service has no instance in the mesh that the ACL token can read",
+        "Register the service with connect.sidecar_service, and start the proxy"
     );
     public static readonly CallStep InstancesSubsetEmpty = Critical(
         "instances-subset-empty",
@@ -60,7 +60,7 @@ internal static class StepKinds
     public static readonly CallStep InstancesUnhealthy = Critical(
         "instances-unhealthy",
         "No instance is healthy",
-        "Repair what the failing check reports"
+        "Fix the problem that the failing check reports"
     );
     public static readonly CallStep CertificateValid = Passing(
         "certificate-valid",
@@ -69,7 +69,7 @@ internal static class StepKinds
     public static readonly CallStep CertificateExpired = Critical(
         "certificate-expired",
         "The certificate of a sidecar has expired",
-        "Look in its agent's log for why the servers sign no new one"
+        "Look in the log of the sidecar's agent for the reason why the certificate was not renewed"
     );
     public static readonly CallStep ProxyCurrent = Passing(
         "proxy-current",
@@ -78,22 +78,23 @@ internal static class StepKinds
     public static readonly CallStep ProxyRejecting = Critical(
         "proxy-rejecting",
         "A proxy rejects its configuration",
-        "Remove what the proxy names from the config entry or the registration"
+        "Remove the rejected setting from the config entry or the registration"
     );
     public static readonly CallStep ProxyDisconnected = Warning(
         "proxy-disconnected",
         "A proxy has no xDS stream to its agent",
-        "Check that it runs, and that it can reach the agent's gRPC port"
+        "Check that the proxy is running and can reach the agent's gRPC port"
     );
     public static readonly CallStep ProxyBehind = Warning(
         "proxy-behind",
         "A proxy is waiting for its current configuration",
-        "If this lasts, look in its agent's log"
+        "If the proxy keeps waiting, read the log of its agent"
     );
     public static readonly CallStep ProxyUnreported = Warning(
         "proxy-unreported",
         "The state of a proxy is not known",
-        "It needs agent:read, and an agent and servers of Praetor; a new leader knows it after 30 seconds"
+        "Use an ACL token with agent:read, and check that the agent and the servers run Praetor. "
+            + "After a leader election, wait 30 seconds"
     );
     public static readonly CallStep Unexamined = Warning("unexamined", "A part of the call could not be examined", "");
 

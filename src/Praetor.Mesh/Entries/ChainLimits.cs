@@ -68,7 +68,7 @@ public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers
         {
             if (HasConsulServers && chain.StopsConsul && (chain.DependsOn(changed) || IsFirstIntention(chain)))
             {
-                return $"discovery chain {GoQuote.Quote(chain.Service)} has nested splitters with header changes that would stop the servers of Consul in this cluster";
+                return $"discovery chain {GoQuote.Quote(chain.Service)} has nested splitters with header changes that would crash the Consul servers in this cluster";
             }
 
             if (

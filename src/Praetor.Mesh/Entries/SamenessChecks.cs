@@ -31,7 +31,7 @@ internal static class SamenessChecks
             .Kinds.SelectMany(entries.OfKind)
             .FirstOrDefault(it => SamenessUses.In(it).Contains(group, NameCase.Comparer))
             is { } user
-            ? $"cannot delete sameness group {GoQuote.Quote(group)}: {user.Kind} {GoQuote.Quote(user.Name)} names it"
+            ? $"cannot delete sameness group {GoQuote.Quote(group)}: {user.Kind} {GoQuote.Quote(user.Name)} refers to it"
             : null;
 
     private static string? MissingIn(EntrySet entries, ConfigEntry entry) =>

@@ -32,7 +32,7 @@ public sealed partial record AuditFilter
             ? "endpoints may have a * only at their end"
         : Operations?.All(IsOperation) == false ? "operations must be HTTP methods in upper case, \"read\" or \"write\""
         : this is { Type: "", Endpoints: null, Operations: null, Stages: null }
-            ? "a filter without keys would leave out every event"
+            ? "an empty filter would exclude every event"
         : null;
 
     private static bool IsOperation(string name) =>

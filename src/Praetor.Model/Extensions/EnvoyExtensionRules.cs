@@ -66,7 +66,7 @@ public static partial class EnvoyExtensionRules
 
     internal static string? FaultOfFormats(string field, IEnumerable<string>? formats) =>
         formats?.All(EnvoyFormats.DescribesOnlyTraffic) == false
-            ? $"{field} may have only operators that describe the request or the connection; a percent sign is written %%"
+            ? $"{field} may contain only operators that describe the request or the connection. Write a percent sign as %%"
             : null;
 
     /// <summary>The text continues the position of the extension.</summary>

@@ -23,7 +23,7 @@ public sealed partial record JournalPrefixes
         || (Keep ?? []).Concat(Except ?? []).Any(static it => Encoding.UTF8.GetByteCount(it) > BytesMax)
             ? $"at most {CountMax} prefixes of {BytesMax} bytes each can be named"
         : (Keep ?? []).Concat(Except ?? []).Any(static it => it.StartsWith('/'))
-            ? "a prefix of keys does not begin with a slash"
+            ? "a KV prefix must not begin with a slash"
         : null;
 }
 

@@ -42,11 +42,11 @@ public sealed partial record JournalRequest : QueryOptions, IServerRequest
 
     public string? Fault() =>
         Kinds is { } kinds && (kinds.Count > JournalKinds.All.Count || !kinds.All(JournalKinds.All.Contains))
-            ? $"kind must be among {string.Join(", ", JournalKinds.All)}"
+            ? $"kind must be one of {string.Join(", ", JournalKinds.All)}"
         : Math.Max(Node.Length, Service.Length) > NameLengthMax
             ? $"node and service must have at most {NameLengthMax} characters"
         : Since < GoDuration.Zero ? "since cannot be negative"
-        : Position() is null ? "before must be an index, or Next of an earlier answer"
+        : Position() is null ? "before must be an index, or the Next value of an earlier response"
         : null;
 
     /// <summary>What <see cref="Before"/> says; null if it is malformed.</summary>

@@ -58,7 +58,7 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new AutoJoinException("no AWS credentials: their source did not answer in time");
+            throw new AutoJoinException("no AWS credentials: the credential source did not respond in time");
         }
     }
 
@@ -83,7 +83,7 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
         var roles = await EC2InstanceMetadata.GetIAMSecurityCredentialsAsync();
         return roles?.Values.FirstOrDefault() is { AccessKeyId.Length: > 0, SecretAccessKey.Length: > 0 } role
             ? new SessionAWSCredentials(role.AccessKeyId, role.SecretAccessKey, role.Token)
-            : throw new AutoJoinException("the machine has no role, or its metadata service does not answer");
+            : throw new AutoJoinException("the instance has no IAM role, or its metadata service does not respond");
     }
 
     /// <summary>The SDK takes no handler for these services, so it would decide itself which certificate to trust.</summary>
@@ -91,7 +91,7 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
     {
         if (url is not null && new Uri(url).Scheme != "http")
         {
-            throw new AutoJoinException($"{url}: credentials of containers and machines are fetched only over HTTP");
+            throw new AutoJoinException($"{url}: container and instance credentials can be fetched only over HTTP");
         }
     }
 

@@ -41,7 +41,7 @@ internal sealed class AwsInstances(CloudApi api, AutoJoinSeams seams) : IJoinPro
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new AutoJoinException($"discover-aws: no answer within {CloudApi.AnswerTimeMax.TotalSeconds} s");
+            throw new AutoJoinException($"discover-aws: no response within {CloudApi.AnswerTimeMax.TotalSeconds} s");
         }
     }
 

@@ -92,7 +92,7 @@ internal sealed class AwsProfiles : ICredentialProfileSource
             else if (line.Split(['=', ':'], 2, StringSplitOptions.TrimEntries) is not [var key, var value])
             {
                 // The line is not shown: it may have a secret.
-                throw new AutoJoinException($"a file with profiles has a malformed line: {file}");
+                throw new AutoJoinException($"an AWS profile file has a malformed line: {file}");
             }
             else if (profile is not null)
             {

@@ -28,7 +28,7 @@ internal sealed class AwsTokenService(HttpMessageInvoker network, string region,
             },
             cancellationToken
         );
-        return answer.Credentials ?? throw new AutoJoinException("the answer of STS has no keys");
+        return answer.Credentials ?? throw new AutoJoinException("the STS response contains no credentials");
     }
 
     /// <param name="caller">Signs the request.</param>
@@ -49,7 +49,7 @@ internal sealed class AwsTokenService(HttpMessageInvoker network, string region,
                 cancellationToken
             )
             .WaitAsync(cancellationToken);
-        return answer.Credentials ?? throw new AutoJoinException("the answer of STS has no keys");
+        return answer.Credentials ?? throw new AutoJoinException("the STS response contains no credentials");
     }
 
     private AmazonSecurityTokenServiceClient ClientOf(AWSCredentials caller)

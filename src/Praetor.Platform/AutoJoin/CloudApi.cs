@@ -37,7 +37,7 @@ internal sealed class CloudApi(HttpMessageInvoker network)
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new AutoJoinException($"{target}: no answer within {AnswerTimeMax.TotalSeconds} s");
+            throw new AutoJoinException($"{target}: no response within {AnswerTimeMax.TotalSeconds} s");
         }
     }
 

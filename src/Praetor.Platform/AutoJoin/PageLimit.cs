@@ -13,7 +13,7 @@ internal struct PageLimit
     {
         if (++_pages > PagesMax)
         {
-            throw new AutoJoinException($"discover: the answer has more than {PagesMax} pages");
+            throw new AutoJoinException($"discover: the response has more than {PagesMax} pages");
         }
     }
 }

@@ -44,7 +44,7 @@ public static partial class FileLinks
         var bytes = resolved.AsSpan(0, Array.IndexOf(resolved, (byte)0));
         return Utf8.IsValid(bytes)
             ? Encoding.UTF8.GetString(bytes)
-            : throw new IOException($"{path} leads to a name that is no UTF-8");
+            : throw new IOException($"{path} resolves to a name that is not valid UTF-8");
     }
 
     /// <summary>The resolved path of an open file, whatever links led to it. Null except on Linux, which alone tells it.</summary>

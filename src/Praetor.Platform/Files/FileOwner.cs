@@ -70,7 +70,7 @@ public readonly partial record struct FileOwner(uint? User, uint? Group)
             }
         }
 
-        throw new IOException($"unknown {kind} {name}: {table} does not name it");
+        throw new IOException($"unknown {kind} {name}: not found in {table}");
     }
 
     [LibraryImport("libc", EntryPoint = "chown", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]

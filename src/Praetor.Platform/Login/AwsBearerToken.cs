@@ -104,7 +104,7 @@ public static class AwsBearerToken
     {
         var answer = await new SocketWebClient(TimeProvider.System).SendAsync(request, cancellationToken);
         return AwsPrincipal.Of(AwsAnswer.Read(answer.Body)?.ResultOf("GetCallerIdentity")?.Text("Arn") ?? "")
-            ?? throw new IOException($"STS names no role or user for the credentials (status {answer.Status})");
+            ?? throw new IOException($"STS returned no role or user for the credentials (status {answer.Status})");
     }
 
     private static string HeadersJson(WebCall request) =>

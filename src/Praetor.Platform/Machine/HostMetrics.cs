@@ -23,11 +23,11 @@ public sealed class HostMetrics : IDisposable
     public HostMetrics(IMeterFactory meters, string disk)
     {
         (_meter, _disk) = (meters.Create("praetor.host"), disk);
-        AddDisk("size", "Bytes of the disk", static disk => disk.BytesTotal);
+        AddDisk("size", "Total size of the disk in bytes", static disk => disk.BytesTotal);
         AddDisk("used", "Bytes in use on the disk", static disk => disk.BytesUsed);
         AddDisk("available", "Bytes that are free on the disk", static disk => disk.BytesAvailable);
         AddDisk("used_percent", "Percent of the disk in use", static disk => disk.PercentUsed);
-        AddDisk("inodes_percent", "Percent of the disk's files in use", static disk => disk.PercentOfFiles);
+        AddDisk("inodes_percent", "Percent of the disk's inodes in use", static disk => disk.PercentOfFiles);
         if (OperatingSystem.IsLinux())
         {
             AddKernelGauges();
@@ -41,16 +41,16 @@ public sealed class HostMetrics : IDisposable
         // The first of them reads the times, for the others too: gauges are read in the order in which they were created.
         Add(
             "host.cpu.total",
-            "Percent of the time in which the processors worked",
+            "Percent of CPU time spent neither idle nor waiting for I/O",
             () => ReadProcessors() ? 100 - _parts[Idle] - _parts[IOWait] : 0
         );
-        Add("host.cpu.user", "Percent of the time in which they ran programs", () => _parts[User] + _parts[Nice]);
-        Add("host.cpu.system", "Percent of the time in which they ran the kernel", () => _parts[System]);
-        Add("host.cpu.idle", "Percent of the time in which they had nothing to do", () => _parts[Idle]);
-        Add("host.cpu.iowait", "Percent of the time in which they waited for a disk", () => _parts[IOWait]);
-        AddMemory("total", "Bytes of memory", static memory => memory("MemTotal"));
-        AddMemory("free", "Bytes of memory that nothing uses", static memory => memory("MemFree"));
-        AddMemory("available", "Bytes of memory that programs can get", static memory => memory("MemAvailable"));
+        Add("host.cpu.user", "Percent of CPU time spent in user mode", () => _parts[User] + _parts[Nice]);
+        Add("host.cpu.system", "Percent of CPU time spent in the kernel", () => _parts[System]);
+        Add("host.cpu.idle", "Percent of CPU time spent idle", () => _parts[Idle]);
+        Add("host.cpu.iowait", "Percent of CPU time spent waiting for I/O", () => _parts[IOWait]);
+        AddMemory("total", "Total bytes of memory on the host", static memory => memory("MemTotal"));
+        AddMemory("free", "Bytes of free memory", static memory => memory("MemFree"));
+        AddMemory("available", "Bytes of memory available to programs", static memory => memory("MemAvailable"));
         AddMemory(
             "used",
             "Bytes of memory that programs use",
@@ -63,7 +63,7 @@ public sealed class HostMetrics : IDisposable
         );
         Add(
             "host.uptime",
-            "Seconds since the machine was started",
+            "Seconds since the host booted",
             static () => KernelFile.Number(KernelFile.Text("/proc/uptime"))
         );
     }

@@ -47,12 +47,12 @@ public sealed class ProcessMetrics : IDisposable
         var started = new DateTimeOffset(Process.GetCurrentProcess().StartTime).ToUnixTimeMilliseconds() / 1000.0;
         Count(
             "process_cpu_seconds_total",
-            "User and system time",
+            "User and system CPU time of the process",
             static () => Environment.CpuUsage.TotalTime.TotalSeconds
         );
         Level(
             "process_max_fds",
-            "Most file descriptors that it may open",
+            "Maximum number of file descriptors that the process can open",
             static () => OpenFileLimit.Current ?? double.NaN
         );
         Level(
@@ -60,15 +60,23 @@ public sealed class ProcessMetrics : IDisposable
             "Open file descriptors",
             static () => OnLinux(KernelFile.Entries("/proc/self/fd").Length)
         );
-        Level("process_resident_memory_bytes", "Memory in use", static () => Environment.WorkingSet);
-        Level("process_start_time_seconds", "When it started, in seconds since 1970", () => started);
+        Level("process_resident_memory_bytes", "Resident memory of the process", static () => Environment.WorkingSet);
+        Level(
+            "process_start_time_seconds",
+            "Start time of the process, in seconds since the Unix epoch",
+            () => started
+        );
         // The first number of the file is the size in pages.
         Level(
             "process_virtual_memory_bytes",
-            "Address space in use",
+            "Virtual memory size of the process",
             static () => OnLinux(KernelFile.Number(KernelFile.Text("/proc/self/statm"))) * Environment.SystemPageSize
         );
-        Level("process_virtual_memory_max_bytes", "Most address space that it may use", static () => double.NaN);
+        Level(
+            "process_virtual_memory_max_bytes",
+            "Maximum virtual memory size of the process",
+            static () => double.NaN
+        );
     }
 
     private void AddRuntime()
@@ -81,19 +89,19 @@ public sealed class ProcessMetrics : IDisposable
                     KeyValuePair.Create<string, object?>("version", RuntimeInformation.FrameworkDescription)
                 ),
             unit: null,
-            "The runtime, which is .NET"
+            "Information about the .NET runtime"
         );
         var pauses = new CollectorPauses(
             _meter.CreateHistogram<double>(
                 "go_gc_duration_seconds",
                 unit: null,
-                "How long a collection stopped the process"
+                "How long a garbage collection paused the process"
             ),
             static it => it.TotalSeconds
         );
         Level(
             "go_goroutines",
-            "Threads of the pool",
+            "Threads in the .NET thread pool",
             () =>
             {
                 // Gauges are read when the metrics are: the time to look at the collector too.
@@ -112,50 +120,50 @@ public sealed class ProcessMetrics : IDisposable
     {
         Level(
             "go_memstats_alloc_bytes",
-            "Bytes of objects",
+            "Bytes of allocated heap objects",
             static () => GC.GetTotalMemory(forceFullCollection: false)
         );
         Level(
             "go_memstats_heap_alloc_bytes",
-            "Bytes of objects",
+            "Bytes of allocated heap objects",
             static () => GC.GetTotalMemory(forceFullCollection: false)
         );
         Count(
             "go_memstats_alloc_bytes_total",
-            "Bytes of all objects that were ever created",
+            "Total bytes allocated on the heap since the process started",
             static () => GC.GetTotalAllocatedBytes()
         );
         Level(
             "go_memstats_heap_inuse_bytes",
-            "Bytes of the heap after the last collection",
+            "Heap size in bytes after the last garbage collection",
             static () => GC.GetGCMemoryInfo().HeapSizeBytes
         );
         Level(
             "go_memstats_heap_idle_bytes",
-            "Bytes that the heap has from the system and does not use",
+            "Heap bytes obtained from the operating system but not in use",
             static () =>
                 GC.GetGCMemoryInfo() is var heap ? Math.Max(0, heap.TotalCommittedBytes - heap.HeapSizeBytes) : 0
         );
         Level(
             "go_memstats_heap_sys_bytes",
-            "Bytes that the heap has from the system",
+            "Heap bytes obtained from the operating system",
             static () => GC.GetGCMemoryInfo().TotalCommittedBytes
         );
         Level(
             "go_memstats_sys_bytes",
-            "Bytes that the heap has from the system",
+            "Heap bytes obtained from the operating system",
             static () => GC.GetGCMemoryInfo().TotalCommittedBytes
         );
         foreach (var name in OnlyInGo)
         {
-            Level(name, "Only the runtime of Go has this number", static () => double.NaN);
+            Level(name, "Not measured, because this metric is specific to the Go runtime", static () => double.NaN);
         }
 
         foreach (
             var name in new[] { "go_memstats_frees_total", "go_memstats_lookups_total", "go_memstats_mallocs_total" }
         )
         {
-            Count(name, "Only the runtime of Go has this number", static () => double.NaN);
+            Count(name, "Not measured, because this metric is specific to the Go runtime", static () => double.NaN);
         }
     }
 

@@ -16,27 +16,31 @@ public sealed class RuntimeMetrics : IDisposable
         var pauses = _meter.CreateHistogram<double>(
             "runtime.gc_pause_ns",
             "ns",
-            "How long a collection stopped the process; the mean of those between two readings"
+            "Mean duration of the garbage collection pauses between two samples"
         );
         Level(
             "runtime.num_goroutines",
-            "Threads of the pool: they run what goroutines run in Consul",
+            "Threads in the .NET thread pool, which do the work that goroutines do in Consul",
             static () => ThreadPool.ThreadCount
         );
-        Level("runtime.alloc_bytes", "Bytes of objects", static () => GC.GetTotalMemory(forceFullCollection: false));
+        Level(
+            "runtime.alloc_bytes",
+            "Bytes of allocated heap objects",
+            static () => GC.GetTotalMemory(forceFullCollection: false)
+        );
         Level(
             "runtime.sys_bytes",
-            "Bytes that the heap has from the system",
+            "Heap bytes obtained from the operating system",
             static () => GC.GetGCMemoryInfo().TotalCommittedBytes
         );
         Level(
             "runtime.total_gc_pause_ns",
-            "How long collections have stopped the process since its start",
+            "Total duration of garbage collection pauses since the process started",
             static () => (long)GC.GetTotalPauseDuration().TotalNanoseconds
         );
         Level(
             "runtime.total_gc_runs",
-            "Collections since the start",
+            "Garbage collections since the process started",
             new CollectorPauses(pauses, static it => it.TotalNanoseconds).Read
         );
     }

@@ -37,11 +37,11 @@ public sealed class SocketWebClient(TimeProvider time) : IWebClient
         catch (Exception failure) when (failure is UriFormatException or ArgumentOutOfRangeException)
         {
             // .NET follows a redirect of any scheme, and then finds no host or no port.
-            throw new IOException("a redirect leads to no HTTP or HTTPS URL", failure);
+            throw new IOException("the target of a redirect is not an HTTP or HTTPS URL", failure);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new IOException($"no answer within {AnswerTimeMax.TotalSeconds} s");
+            throw new IOException($"no response within {AnswerTimeMax.TotalSeconds} s");
         }
     }
 
@@ -86,7 +86,7 @@ public sealed class SocketWebClient(TimeProvider time) : IWebClient
 
         if (request.ServerName.Length > 0 && Uri.CheckHostName(request.ServerName) == UriHostNameType.Unknown)
         {
-            throw new IOException("the server's name is no host name");
+            throw new IOException("the server name is not a valid host name");
         }
 
         var method = HttpMethod.Parse(request.Method ?? (request.Body is null ? "GET" : "POST"));

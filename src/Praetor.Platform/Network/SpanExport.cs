@@ -45,7 +45,7 @@ public sealed class SpanExport : IDisposable
             _meter.CreateCounter<long>(
                 "praetor.traces.dropped",
                 "{span}",
-                "Spans that were dropped because the collector of OpenTelemetry is too slow, or gone"
+                "Spans that were dropped because the OpenTelemetry collector is too slow or unreachable"
             )
         );
         // The timeout is that of OpenTelemetry's own client.
@@ -127,7 +127,7 @@ public sealed class SpanExport : IDisposable
             {
                 failed(
                     cancellationToken.IsCancellationRequested
-                        ? "it does not answer in time"
+                        ? "the collector did not respond in time"
                         : $"POST {request.RequestUri}: {failure.Message}"
                 );
                 throw;

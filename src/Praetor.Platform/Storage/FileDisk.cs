@@ -17,7 +17,7 @@ public sealed class FileDisk : IDisk
 
     public string Description => _root;
 
-    public void CreateDirectory(string path) => Do("creating the folder", path, CreatePrivateDirectory);
+    public void CreateDirectory(string path) => Do("creating the directory", path, CreatePrivateDirectory);
 
     public bool FileExists(string path) => File.Exists(FullPath(path));
 
@@ -31,12 +31,12 @@ public sealed class FileDisk : IDisk
 
     public void Delete(string path) => Do("deleting", path, DeleteIfThere);
 
-    public void DeleteDirectory(string path) => Do("deleting the folder", path, DeleteDirectoryIfThere);
+    public void DeleteDirectory(string path) => Do("deleting the directory", path, DeleteDirectoryIfThere);
 
     public void Rename(string source, string destination) =>
         Do($"renaming to {destination}", source, full => RenameOver(full, FullPath(destination)));
 
-    public void SyncDirectory(string path) => Do("syncing the folder", path, DurableWrites.SyncDirectory);
+    public void SyncDirectory(string path) => Do("syncing the directory", path, DurableWrites.SyncDirectory);
 
     public IDisposable Lock(string path) => Do("locking", path, OpenLocked);
 
@@ -75,8 +75,8 @@ public sealed class FileDisk : IDisk
         catch (IOException failure) when (DiskFailure.IsHeldByAnother(failure))
         {
             throw new StorageException(
-                $"locking {full}: another process is using the data directory {_root}; "
-                    + "stop it, or give this one a data directory of its own",
+                $"locking {full}: another process is using the data directory {_root}. Stop that process, "
+                    + "or give this agent its own data directory",
                 failure
             );
         }

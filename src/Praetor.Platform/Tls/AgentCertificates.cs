@@ -172,28 +172,30 @@ public sealed partial class AgentCertificates(
     [LoggerMessage(
         EventId = 15002,
         Level = LogLevel.Error,
-        Message = "The files of the TLS certificates changed and cannot be used. The old certificates stay in use; correct the files: error={Error}"
+        Message = "The TLS certificate files changed and cannot be used. "
+            + "The old certificates stay in use until you correct the files: error={Error}"
     )]
     private static partial void LogNotReloaded(ILogger logger, string error);
 
     [LoggerMessage(
         EventId = 15003,
         Level = LogLevel.Warning,
-        Message = "A TLS certificate of this agent or of its authority will expire soon; replace its file: subject={Subject} valid={Valid}"
+        Message = "A TLS certificate of this agent or of its CA will expire soon. Replace the certificate file: subject={Subject} valid={Valid}"
     )]
     private static partial void LogExpiresSoon(ILogger logger, string subject, string valid);
 
     [LoggerMessage(
         EventId = 15004,
         Level = LogLevel.Error,
-        Message = "A TLS certificate of this agent or of its authority has expired or is not yet valid, so new connections fail; replace its file, or correct the clock: subject={Subject} valid={Valid}"
+        Message = "A TLS certificate of this agent or of its CA has expired or is not yet valid, so new connections fail. "
+            + "Replace the certificate file, or correct the clock: subject={Subject} valid={Valid}"
     )]
     private static partial void LogNotValid(ILogger logger, string subject, string valid);
 
     [LoggerMessage(
         EventId = 15005,
         Level = LogLevel.Warning,
-        Message = "A damaged certificate in the file of the authorities is skipped; remove or replace it: error={Error}"
+        Message = "Skipped a damaged certificate in the CA file. Remove or replace that certificate: error={Error}"
     )]
     private static partial void LogAuthoritySkipped(ILogger logger, string error);
 }

@@ -94,7 +94,9 @@ public sealed class X509Issuer : ICertificateIssuer
     public string? FaultOfChain(string certificate, string root, DateTimeOffset now)
     {
         using var loaded = MeshCertificates.FromPem(certificate);
-        var trust = CertificateTrust.FromPem(root) ?? throw new CryptographicException("the root is no certificate");
+        var trust =
+            CertificateTrust.FromPem(root)
+            ?? throw new CryptographicException("the root certificate is not a valid certificate");
         return trust.FaultOf(loaded, [], CertificatePurpose.Server, host: null, now);
     }
 
@@ -108,7 +110,7 @@ public sealed class X509Issuer : ICertificateIssuer
     {
         if (terms.NotAfter < terms.NotBefore)
         {
-            throw new CryptographicException("the certificate would end before it begins");
+            throw new CryptographicException("the certificate would expire before it becomes valid");
         }
 
         using var issuer = issuerPem is null ? null : MeshCertificates.FromPem(issuerPem);

@@ -92,7 +92,8 @@ internal sealed class DockerEngine(DockerHost host) : IDisposable
         }
     }
 
-    private static IOException NotJson() => new("the engine's answer is not JSON");
+    private static IOException NotJson() => new("the container engine's response is not JSON");
 
-    private static IOException Missing(string member) => new($"the engine's answer has no {GoQuote.Quote(member)}");
+    private static IOException Missing(string member) =>
+        new($"the container engine's response has no {GoQuote.Quote(member)}");
 }

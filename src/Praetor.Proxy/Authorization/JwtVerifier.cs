@@ -78,7 +78,7 @@ internal sealed class JwtVerifier
 
             if (!await IsSignedAsync(token, cancellationToken))
             {
-                return "no key of the provider has signed the JWT";
+                return "the JWT is not signed by any of the provider's keys";
             }
 
             (request.Claims ??= [])[_provider.PayloadInMetadata] = claims;
@@ -135,11 +135,11 @@ internal sealed class JwtVerifier
         return (claims["nbf"].Value, claims["exp"].Value) switch
         {
             _ when _provider.Issuer.Length > 0 && claims["iss"].Text != _provider.Issuer =>
-                "the JWT has another issuer",
+                "the JWT has an unexpected issuer",
             _ when _provider.Audiences.Count > 0
                     && !claims["aud"].Items.Any(it => _provider.Audiences.Contains(it.Text)) =>
                 "the JWT is for another audience",
-            (not (null or double), _) or (_, not (null or double)) => "the times of the JWT are no numbers",
+            (not (null or double), _) or (_, not (null or double)) => "the time claims of the JWT are not numbers",
             (double start, _) when now + skew < start => "the JWT is not valid yet",
             (_, double end) when now - skew > end => "the JWT has expired",
             _ => null,

@@ -264,7 +264,7 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
                 _
             ) => (null, null),
             (ForwarderError.RequestBodyClient or ForwarderError.RequestCreation, _) => (
-                LocalReply.Malformed.Because("a request's body or one of its fields is malformed"),
+                LocalReply.Malformed.Because("a request's body or one of its headers is malformed"),
                 null
             ),
             (_, { InnerException: DialException unreachable }) => (
@@ -287,19 +287,19 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
                 }
             ) => (
                 LocalReply.NoHttp.Because(
-                    $"the answer of {upstream} is no valid HTTP, or too large; check the protocol of the service"
+                    $"the response from {upstream} is not valid HTTP, or is too large. Check the protocol of the service"
                 ),
                 AttemptFailure.Reset
             ),
             _ when IsRefusal(failure?.GetBaseException()) => (
                 LocalReply.Terminated.Because(
-                    $"{upstream} has refused a stream, as a server does that stops or is at its limit"
+                    $"{upstream} refused an HTTP/2 stream. It may be shutting down or at its stream limit"
                 ),
                 AttemptFailure.Refused
             ),
             _ => (
                 LocalReply.Terminated.Because(
-                    $"{upstream} has ended the connection before its answer was complete: {failure?.GetBaseException().Message}"
+                    $"{upstream} closed the connection before its response was complete: {failure?.GetBaseException().Message}"
                 ),
                 AttemptFailure.Reset
             ),

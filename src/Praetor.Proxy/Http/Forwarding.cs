@@ -43,7 +43,7 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
         call.Denial is { } denial ? LocalReply.Denied.Because(denial)
         : call.Deadline.IsOver
             ? LocalReply.TimedOut.Because(
-                $"{call.Cluster?.Destination.Description} has not answered within {call.Route?.Timeout.TotalSeconds} s"
+                $"{call.Cluster?.Destination.Description} did not respond within {call.Route?.Timeout.TotalSeconds} s"
             )
         : null;
 
@@ -59,7 +59,7 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
         if (!TryChangeFields())
         {
             return new LocalReply(500, "", "").Because(
-                $"the fields that a route to {cluster.Destination.Description} adds are too long"
+                $"the headers that a route to {cluster.Destination.Description} adds are too long"
             );
         }
 
@@ -167,7 +167,7 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
         if (request?.IsAcquired != true)
         {
             return LocalReply.Overflow.Because(
-                $"{host.Cluster.Destination.Description} has its limit of open and waiting requests"
+                $"{host.Cluster.Destination.Description} has reached its limit of concurrent and pending requests"
             );
         }
 

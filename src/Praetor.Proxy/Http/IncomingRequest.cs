@@ -63,18 +63,18 @@ internal static class IncomingRequest
 
     private static LocalReply? RefusalOfHead(HttpRequest request, RequestFacts facts) =>
         HttpProtocol.IsHttp10(request.Protocol)
-            ? new LocalReply(426, "Upgrade Required", "DPE").Because("a client speaks HTTP/1.0")
+            ? new LocalReply(426, "Upgrade Required", "DPE").Because("a client uses HTTP/1.0, which is not supported")
         : !Methods.Contains(facts.Method) ? LocalReply.Malformed.Because("a request has an unknown method")
         : request.Headers.Host is not [{ Length: > 0 }] ? LocalReply.Malformed.Because("a request has no host")
         : facts.Target.AsSpan().ContainsAnyExceptInRange('!', '~')
         || facts.Target.Contains('#', StringComparison.Ordinal)
-            ? LocalReply.Malformed.Because("a request's target has a character that no URL may have")
+            ? LocalReply.Malformed.Because("a request's target contains a character that is not allowed in a URL")
         : facts.Method == "CONNECT" || !facts.Target.StartsWith('/')
             ? LocalReply.NoRoute.Because("a request has no path")
         : request.Headers.TransferEncoding is not { Count: > 0 } codings ? null
         // Kestrel has renamed the length.
         : request.Headers.ContainsKey("X-Content-Length") || request.ContentLength is not null
-            ? LocalReply.Malformed.Because("a request has both a length and chunks")
+            ? LocalReply.Malformed.Because("a request has both Content-Length and chunked Transfer-Encoding")
         : "chunked".Equals(codings, StringComparison.OrdinalIgnoreCase) ? null
         : new LocalReply(501, "Not Implemented", "DPE").Because("a request has an unknown transfer coding");
 
@@ -103,7 +103,7 @@ internal static class IncomingRequest
         // Offers that clients make unasked, and that they expect a server to ignore. Apache's HttpClient 5.4 offers TLS (RFC 2817).
         return tunnel is null && (protocol is "" or "h2c" || protocol.StartsWith("TLS/", StringComparison.Ordinal))
             ? null
-            : new LocalReply(403, "", "").Because("a request asks for an upgrade to another protocol than WebSocket");
+            : new LocalReply(403, "", "").Because("a request asks for an upgrade to a protocol other than WebSocket");
     }
 
     /// <summary>Gives each field the one value that the application will read. HTTP/2 keeps the blanks around a value, and HTTP/1.1 does not.</summary>
@@ -121,7 +121,7 @@ internal static class IncomingRequest
                     .TrimEnd(' ');
             if (value.AsSpan().ContainsAny(Controls))
             {
-                return LocalReply.Malformed.Because("the value of a request's field has a control character");
+                return LocalReply.Malformed.Because("the value of a request header contains a control character");
             }
 
             if (values != value)
@@ -152,7 +152,7 @@ internal static class IncomingRequest
             if (!HeaderChanges.IsToken(name) || (hasUnderscore && underscores == UnderscoreAction.RejectRequest))
             {
                 return LocalReply.Malformed.Because(
-                    "the name of a request's field has a character that is not allowed"
+                    "the name of a request header contains a character that is not allowed"
                 );
             }
 

@@ -80,7 +80,7 @@ internal sealed class RequestHandler(
             {
                 return call.Route?.Reply
                     ?? LocalReply.NoRoute.Because(
-                        $"no route of {call.Downstream.Listener} takes a request for the host {call.Request.Headers.Host}"
+                        $"no route of {call.Downstream.Listener} matches a request for the host {call.Request.Headers.Host}"
                     );
             }
 

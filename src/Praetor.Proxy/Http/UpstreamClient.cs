@@ -107,7 +107,7 @@ internal sealed class UpstreamClient(TimeProvider time) : IDisposable
             {
                 if (time.GetElapsedTime(since) > DropTimeMax)
                 {
-                    throw new IOException("it was closed during the request");
+                    throw new IOException("the connection was closed during the request");
                 }
 
                 return;
@@ -140,7 +140,7 @@ internal sealed class UpstreamClient(TimeProvider time) : IDisposable
             var count = await connection.Stream.ReadAsync(buffer, cancellationToken);
             if (count == 0)
             {
-                return !buffer.IsEmpty && _awaitsAnswer ? throw new IOException("it was closed") : 0;
+                return !buffer.IsEmpty && _awaitsAnswer ? throw new IOException("the connection was closed") : 0;
             }
 
             count = _hasAnswered ? count : TakeFirstAnswer(buffer.Span[..count]);

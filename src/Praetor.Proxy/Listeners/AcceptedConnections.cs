@@ -46,7 +46,7 @@ internal sealed class AcceptedConnections(DescriptorLimit descriptors, ProxyLog 
     public Task CloseAsync()
     {
         List<Downstream> open = [.. All];
-        open.ForEach(static it => it.Close("the proxy stops"));
+        open.ForEach(static it => it.Close("the proxy is shutting down"));
         return Task.WhenAll(open.Select(static it => it.Served));
     }
 

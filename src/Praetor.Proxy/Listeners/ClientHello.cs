@@ -92,7 +92,8 @@ internal static class ClientHello
         && BinaryPrimitives.ReadUInt16BigEndian(bytes.AsSpan(^2)) is var length and <= RecordLengthMax
         && length >= lengthMin
             ? length
-            : throw new AuthenticationException("a record of its hello is malformed");
+            : throw new AuthenticationException("a record of its TLS ClientHello is malformed");
 
-    private static AuthenticationException TooLong() => new($"its hello is longer than {HelloLengthMax} bytes");
+    private static AuthenticationException TooLong() =>
+        new($"its TLS ClientHello is longer than {HelloLengthMax} bytes");
 }

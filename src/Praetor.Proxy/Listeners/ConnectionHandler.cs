@@ -83,7 +83,7 @@ internal sealed class ConnectionHandler(
             {
                 var name = downstream.ServerName?.Length > 0 ? $" with the SNI {downstream.ServerName}" : "";
                 return LocalReply.NoRoute.Because(
-                    $"no service at {downstream.Destination} takes a connection from {(downstream.Remote as IPEndPoint)?.Address}{name}"
+                    $"no service at {downstream.Destination} matches a connection from {(downstream.Remote as IPEndPoint)?.Address}{name}"
                 );
             }
 
@@ -108,7 +108,7 @@ internal sealed class ConnectionHandler(
         }
         catch (OperationCanceledException) when (timeout.IsOver)
         {
-            return HandshakeFailed(downstream, $"it did not end within {HandshakeTimeMax.TotalSeconds} s");
+            return HandshakeFailed(downstream, $"it did not complete within {HandshakeTimeMax.TotalSeconds} s");
         }
         catch (Exception ended) when (Connection.HasEnded(ended) && downstream.CloseReason == Displaced)
         {
@@ -136,7 +136,7 @@ internal sealed class ConnectionHandler(
                 return;
             }
 
-            traffic.Failure = LocalReply.Overflow.Because($"{listener} has its limit of {limit} connections");
+            traffic.Failure = LocalReply.Overflow.Because($"{listener} has reached its limit of {limit} connections");
             reports.Ended(traffic, chain.Logs);
         }
         finally

@@ -92,7 +92,7 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
                 // The intentions for a peer go with its roots, so the default would decide from now on.
                 if (before.Tls?.HasDomainOf(Caller) == true && chain.Tls?.HasDomainOf(Caller) == false)
                 {
-                    return "the service is no longer exported to the caller's cluster";
+                    return "the service is no longer exported to the client's cluster";
                 }
 
                 _chain = chain;
@@ -107,7 +107,7 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
             // Without a chain of its kind, no later deny could reach it. A connection of the application itself has none to expect.
             if (before.IsGuarded || chain?.IsGuarded == true || (first is not null && chain is null))
             {
-                return "its listener was removed, or has changed its protocol or its TLS";
+                return "its listener was removed, or the listener's protocol or TLS settings changed";
             }
         }
 

@@ -37,7 +37,7 @@ internal sealed class FilterChainTable
             {
                 case not null when Tcp is not null || Http is not null:
                     throw new RefusedResourceException(
-                        $"{filter.Descriptor.Name} stands after the last filter of its chain"
+                        $"{filter.Descriptor.Name} comes after the terminal filter of its chain"
                     );
                 case RBAC { Rules: var rules }:
                     _rules.AddRange(rules is null ? [] : [new AccessRules(rules)]);
@@ -98,7 +98,7 @@ internal sealed class FilterChainTable
     /// <summary>Why a connection of the caller is denied; null if it is allowed.</summary>
     public string? DenialOf(Caller caller) =>
         caller == Caller.Anonymous && Tls?.RequiresCertificate == true
-            ? "denied: the client has shown no certificate"
+            ? "denied: the client presented no certificate"
             : _rules.Select(it => it.DenialOf(caller, Service, RequestFacts.None)).OfType<string>().FirstOrDefault();
 
     private static IPNetwork NetworkOf(CidrRange range) =>

@@ -26,7 +26,7 @@ internal sealed class ListenerTable
     {
         Address = EnvoyValues.EndPointOf(listener.Address) is not DnsEndPoint and var address
             ? address
-            : throw new RefusedResourceException("a listener's address is no IP address");
+            : throw new RefusedResourceException("a listener's address is not an IP address");
         SocketMode = listener.Address.Pipe is { Mode: > 0 and var mode } ? Convert.ToString(mode, 8) : "";
         var filters = listener.ListenerFilters.Select(static it => ResourceReader.Unpack(it.TypedConfig)).ToList();
 

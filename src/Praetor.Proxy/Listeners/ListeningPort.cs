@@ -191,7 +191,7 @@ internal sealed class ListeningPort(
 
         if (new FileInfo(path) is { Exists: true, Length: > 0 })
         {
-            throw new IOException("a file with content has this name");
+            throw new IOException("a non-empty file already exists at this path");
         }
 
         if (File.Exists(path) && !PortClaim.Exists(proxy, address) && HasListener())

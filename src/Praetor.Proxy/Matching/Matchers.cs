@@ -79,7 +79,7 @@ internal static class Matchers
                 var whole = PatternOf($"^(?:{matcher.SafeRegex.Regex})$");
                 return (text, request) => request is null ? whole.IsMatch(text) : whole.IsMatch(text, request.Steps);
             default:
-                throw new RefusedResourceException("a condition on a text is empty");
+                throw new RefusedResourceException("a string matcher is empty");
         }
     }
 

@@ -28,7 +28,7 @@ internal sealed class AccessLogWriter(ProxyLog log)
         )
         {
             Interlocked.Add(ref _waitingLength, -line.Length);
-            log.LostAccessLog("they are written more slowly than they come");
+            log.LostAccessLog("the log output cannot keep up with the traffic");
         }
     }
 

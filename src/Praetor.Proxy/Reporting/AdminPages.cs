@@ -35,7 +35,8 @@ internal sealed class AdminPages(IReadOnlyList<MeshProxy> proxies, TrafficMetric
             ? AnswerAsync(
                 context,
                 200,
-                "/ready    200 if all listeners are open, else why not\n/config   the resources in force\n/metrics  for Prometheus\n"
+                "/ready    200 if all listeners are open, "
+                    + "otherwise the reason\n/config   the active xDS resources\n/metrics  metrics in Prometheus format\n"
             )
         : ServeMetricsAsync(context);
 

@@ -27,7 +27,7 @@ internal sealed class KestrelLog(ProxyLog log) : ILoggerFactory, ILogger
             && eventId.Name is "ConnectionBadRequest" or "Http2ConnectionError" or "Http2StreamError"
         )
         {
-            log.Failed("malformed", $"a client's HTTP is refused: {exception.Message}");
+            log.Failed("malformed", $"rejected an HTTP request from a client: {exception.Message}");
         }
     }
 

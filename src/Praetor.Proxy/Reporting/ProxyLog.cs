@@ -31,14 +31,14 @@ internal sealed partial class ProxyLog(string proxy, ILogger logger, TimeProvide
     }
 
     public void CannotListen(EndPoint address, string reason) =>
-        Failed("listen", $"cannot listen on {address}, and tries again: {reason}");
+        Failed("listen", $"cannot listen on {address}, will retry: {reason}");
 
-    public void LostAccessLog(string reason) => Failed("access log", $"lines of an access log are lost: {reason}");
+    public void LostAccessLog(string reason) => Failed("access log", $"access log lines were dropped: {reason}");
 
     public void Ejected(string host, string cluster, TimeSpan duration) =>
         Failed(
             "ejected",
-            $"{cluster} at {host} has failed too often in a row, and gets no traffic for {duration.TotalSeconds:0.#} s"
+            $"{cluster} at {host} had too many consecutive failures, and gets no traffic for {duration.TotalSeconds:0.#} s"
         );
 
     public void Ignored(string field) => Note($"the built-in proxy ignores the setting {field}");
@@ -100,7 +100,7 @@ internal sealed partial class ProxyLog(string proxy, ILogger logger, TimeProvide
     [LoggerMessage(
         EventId = 22004,
         Level = LogLevel.Error,
-        Message = "Refused {Resource}, whose traffic now fails: {Reason}. Change the configuration, or run Envoy for this proxy: proxy={Proxy}"
+        Message = "Rejected {Resource}, so its traffic now fails: {Reason}. Change the configuration, or run Envoy for this proxy: proxy={Proxy}"
     )]
     private static partial void LogRefused(ILogger logger, string resource, string reason, string proxy);
 
@@ -114,7 +114,8 @@ internal sealed partial class ProxyLog(string proxy, ILogger logger, TimeProvide
     [LoggerMessage(
         EventId = 22006,
         Level = LogLevel.Warning,
-        Message = "Another process listens on {Address} with the same proxy ID, and gets a share of the connections. Stop the older process: proxy={Proxy}"
+        Message = "Another process listens on {Address} with the same proxy ID, and receives some of the connections. "
+            + "Stop the older process: proxy={Proxy}"
     )]
     private static partial void LogSharesPort(ILogger logger, EndPoint address, string proxy);
 

@@ -66,15 +66,19 @@ internal sealed class TrafficMetrics
             all.FindAll(static it => it.Status is null)
         );
         var text = new StringBuilder();
-        Family("requests_total", "counter", "HTTP requests that have ended.");
+        Family("requests_total", "counter", "Completed HTTP requests.");
         requests.ForEach(it => Sample("requests_total", it.Labels, it.Counts.Buckets.Sum()));
-        Family("request_duration_seconds", "histogram", "From the head of a request to the end of its answer.");
+        Family(
+            "request_duration_seconds",
+            "histogram",
+            "Time from receiving the request headers to the end of the response."
+        );
         requests.ForEach(it => Histogram("request_duration_seconds", it.Labels, it.Counts));
-        Family("connections_total", "counter", "TCP connections that have ended, and any that were refused.");
+        Family("connections_total", "counter", "TCP connections that have closed or were rejected.");
         connections.ForEach(it => Sample("connections_total", it.Labels, it.Counts.Buckets.Sum()));
-        Family("received_bytes_total", "counter", "Bytes from the clients of TCP connections that have ended.");
+        Family("received_bytes_total", "counter", "Bytes received from clients on TCP connections that have closed.");
         connections.ForEach(it => Sample("received_bytes_total", it.Labels, it.Counts.BytesReceived));
-        Family("sent_bytes_total", "counter", "Bytes to the clients of TCP connections that have ended.");
+        Family("sent_bytes_total", "counter", "Bytes sent to clients on TCP connections that have closed.");
         connections.ForEach(it => Sample("sent_bytes_total", it.Labels, it.Counts.BytesSent));
         Family("open_connections", "gauge", "Accepted connections that are open.");
         return text.Append(CultureInfo.InvariantCulture, $"praetor_proxy_open_connections {openCount}\n").ToString();

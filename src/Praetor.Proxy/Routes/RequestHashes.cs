@@ -62,6 +62,6 @@ internal sealed class RequestHashes(IEnumerable<HashPolicy> policies)
     private static string? AttributesOf(HashPolicy.Types.Cookie? cookie) =>
         cookie?.Ttl is not { } time ? null
         : (cookie.Name + cookie.Path).AsSpan().ContainsAnyExceptInRange(' ', '~')
-            ? throw new RefusedResourceException("a cookie has a character that no header may have")
+            ? throw new RefusedResourceException("a cookie contains a character that is not allowed in a header")
         : $"{(time.Seconds > 0 ? $"; Max-Age={time.Seconds}" : "")}{(cookie.Path.Length > 0 ? $"; Path={cookie.Path}" : "")}; HttpOnly";
 }

@@ -32,7 +32,7 @@ internal sealed class RequestRewrite(RouteMatch match, RouteAction action)
     private static string Checked(string text) =>
         text.AsSpan().ContainsAnyExceptInRange('!', '~')
             ? throw new RefusedResourceException(
-                $"the rewrite {GoQuote.Quote(text)} has a character that no URL may have"
+                $"the rewrite {GoQuote.Quote(text)} contains a character that is not allowed in a URL"
             )
             : text;
 

@@ -56,8 +56,10 @@ public sealed class ApiSource(ApiClient client, AgentService sidecar, bool isReg
     {
         log.Configured("the HTTP API");
         log.Note(
-            "without xDS the proxy passes whole TCP connections straight to healthy instances. It applies no routers, splitters or resolvers, uses no "
-                + "gateways and no transparent mode, and denies callers whose intentions have permissions or a JWT. For those, register the proxy and set ports.grpc"
+            "without xDS the proxy forwards TCP connections directly to healthy instances. It ignores routers, "
+                + "splitters, resolvers, gateways and transparent mode, "
+                + "and denies sources whose intentions have permissions or a JWT. To use these features, "
+                + "register the proxy and set ports.grpc"
         );
         for (var current = sidecar; ; )
         {
@@ -97,7 +99,7 @@ public sealed class ApiSource(ApiClient client, AgentService sidecar, bool isReg
             {
                 log.Failed(
                     "source",
-                    $"cannot read the proxy's registration, and traffic goes on with the last: {failure.Message}"
+                    $"cannot read the proxy's registration, so the proxy keeps using the last known registration: {failure.Message}"
                 );
             }
 

@@ -53,7 +53,7 @@ internal sealed class ApiWatch<T>(string subject, Func<ReadOptions, Cancellation
             {
                 log.Failed(
                     "source",
-                    $"cannot read {subject}, and traffic goes on with what is known: {failure.Message}"
+                    $"cannot read {subject}, so the proxy keeps using the last known data: {failure.Message}"
                 );
                 return RpcError.Invalid(failure.Message);
             }

@@ -34,7 +34,7 @@ internal sealed class DeltaSession(ProxyTables tables)
         var type = response.TypeUrl;
         var faults = ResourceTypes.All.Contains(type)
             ? tables.Apply(type, response.Resources, response.RemovedResources)
-            : [$"{type} was not asked for"];
+            : [$"the proxy did not subscribe to {type}"];
         var answer = new DeltaDiscoveryRequest
         {
             TypeUrl = type,

@@ -50,7 +50,10 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
             var began = time.GetTimestamp();
             var reason = await StreamAsync(tables, log, time, stopping);
             stopping.ThrowIfCancellationRequested();
-            log.Failed("source", $"no configuration comes from {Agent}, and traffic goes on with the last: {reason}");
+            log.Failed(
+                "source",
+                $"cannot get configuration from {Agent}, so the proxy keeps using its last configuration: {reason}"
+            );
             failures = time.GetElapsedTime(began) > AnswerTimeMax ? 1 : failures;
             await Task.Delay(Retries.After(failures), time, stopping);
         }
@@ -72,7 +75,7 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
         try
         {
             await ExchangeAsync(call, new DeltaSession(tables), log, time, stopping);
-            return "the agent has ended the stream";
+            return "the agent closed the stream";
         }
         catch (RpcException ended)
         {

@@ -36,7 +36,9 @@ internal sealed class TcpRelay(Traffic traffic, TcpTable table, TrafficReports r
         using var lease = host.Cluster.Breaker.AdmitConnection();
         if (!lease.IsAcquired)
         {
-            return LocalReply.Overflow.Because($"{cluster.Destination.Description} has its limit of connections");
+            return LocalReply.Overflow.Because(
+                $"{cluster.Destination.Description} has reached its limit of connections"
+            );
         }
 
         host.Enter();

@@ -27,12 +27,12 @@ internal sealed class DownstreamTls
             is not DownstreamTlsContext { CommonTlsContext: { } common } context
         )
         {
-            throw new RefusedResourceException("the transport socket of a listener is no DownstreamTlsContext");
+            throw new RefusedResourceException("the transport socket of a listener is not a DownstreamTlsContext");
         }
 
         if (common.ValidationContext is { MatchSubjectAltNames.Count: > 0 } or { MatchTypedSubjectAltNames.Count: > 0 })
         {
-            throw RefusedResourceException.Unsupported("a list of the names that clients must have");
+            throw RefusedResourceException.Unsupported("matching the subject alternative names of clients");
         }
 
         var own =
@@ -43,7 +43,7 @@ internal sealed class DownstreamTls
                 ? null
                 : materials.TrustOf(common)
                     ?? domains?.Values.FirstOrDefault()
-                    ?? throw new RefusedResourceException("a listener with mutual TLS has no roots");
+                    ?? throw new RefusedResourceException("an mTLS listener has no root certificates");
         _server = new TlsServer
         {
             Certificate = own.Certificate,

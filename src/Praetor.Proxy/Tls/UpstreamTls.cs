@@ -24,7 +24,7 @@ internal sealed class UpstreamTls
     {
         if (ResourceReader.Unpack(socket.TypedConfig) is not UpstreamTlsContext context)
         {
-            throw new RefusedResourceException("the transport socket of a cluster is no UpstreamTlsContext");
+            throw new RefusedResourceException("the transport socket of a cluster is not an UpstreamTlsContext");
         }
 
         var common = context.CommonTlsContext ?? new CommonTlsContext();
@@ -47,12 +47,16 @@ internal sealed class UpstreamTls
                 .Select(static it =>
                     it is { HasExact: true }
                         ? it.Exact
-                        : throw RefusedResourceException.Unsupported("a pattern for the names of an upstream")
+                        : throw RefusedResourceException.Unsupported(
+                            "a pattern for the subject alternative names of an upstream"
+                        )
                 ),
         ];
         if (_expected.Length > 0 && _client.Trust is null)
         {
-            throw new RefusedResourceException("a cluster expects names, and has no roots to verify them with");
+            throw new RefusedResourceException(
+                "a cluster matches subject alternative names, but has no root certificates to verify them with"
+            );
         }
 
         // RFC 1035, section 2.3.4, which .NET enforces.
@@ -81,7 +85,7 @@ internal sealed class UpstreamTls
         }
         catch (ArgumentException invalid)
         {
-            throw new AuthenticationException($"the SNI {_serverName} is no host name", invalid);
+            throw new AuthenticationException($"the SNI {_serverName} is not a valid host name", invalid);
         }
 
         var uris = stream.RemoteCertificate is X509Certificate2 shown ? CertificateTrust.UrisOf(shown) : [];

@@ -59,7 +59,7 @@ internal sealed class AgentWriter(AgentApi agent, TimeProvider time, Action<stri
         }
         catch (OperationCanceledException) when (limit.IsOver)
         {
-            throw new ApiException("no answer in time");
+            throw new ApiException("the request timed out");
         }
     }
 
@@ -105,7 +105,7 @@ internal sealed class AgentWriter(AgentApi agent, TimeProvider time, Action<stri
     }
 
     private static string NotKept(ServiceChange change) =>
-        $"register failed: {change.Container} {change.Id}: the agent does not keep the service or its check as they were sent";
+        $"register failed: {change.Container} {change.Id}: the agent did not store the service or its check as they were sent";
 
     private sealed record Attempt(bool IsAccepted, string? Note, int Count, long At);
 }

@@ -50,7 +50,7 @@ internal sealed class ContainerReader(
     public async Task<List<string>> ListAsync(CancellationToken stopping) =>
         await engine.GetAsync("/containers/json", stopping) is { Value: IReadOnlyList<object?> } list
             ? [.. list.Items.Select(static it => it["Id"].Text).Where(static id => id.Length > 0)]
-            : throw new IOException("GET /containers/json: the answer is no list");
+            : throw new IOException("GET /containers/json: the response is not a list");
 
     /// <summary>Inspects the stale containers. One that fails stays stale, with a line in the notes, and rests for longer than it took.</summary>
     public async Task InspectAsync(KnownContainers containers, List<string> notes, CancellationToken stopping)
@@ -100,7 +100,7 @@ internal sealed class ContainerReader(
         var container = Container.Of(answer);
         if (container.Id.Length == 0)
         {
-            throw new IOException("the answer has no Id");
+            throw new IOException("the response has no Id");
         }
 
         if (container is not { IsRunning: true, Ports.Count: > 0 } || known.SameRunAs(container) is not null)

@@ -115,7 +115,7 @@ internal sealed class EngineClient(DockerHost host, ClientTlsSettings? tls, Time
 
             if (read.IsCompleted || read.Buffer.Length > EventLengthMax)
             {
-                throw new IOException(read.IsCompleted ? "the stream of events has ended" : "an event is too long");
+                throw new IOException(read.IsCompleted ? "the event stream was closed" : "an event is too long");
             }
 
             lines.AdvanceTo(read.Buffer.Start, read.Buffer.End);
@@ -125,7 +125,7 @@ internal sealed class EngineClient(DockerHost host, ClientTlsSettings? tls, Time
     private static IOException FailureOf(string path, Exception failure)
     {
         var reason =
-            failure is OperationCanceledException ? "no answer in time"
+            failure is OperationCanceledException ? "the request timed out"
             : failure.InnerException is DialException dial ? dial.Message
             : TlsFailure.ReasonOf(failure) ?? failure.GetBaseException().Message;
         return new IOException($"GET {path}: {reason}", failure);

@@ -51,14 +51,14 @@ internal sealed class RegistratorLoop(
         {
             await WaitAsync(inbox, stopping);
             Take(inbox);
-            List<string> notes = _engineFault is null ? [] : [$"The engine does not answer: {_engineFault}"];
+            List<string> notes = _engineFault is null ? [] : [$"The container engine does not respond: {_engineFault}"];
             try
             {
                 await RoundAsync(notes, stopping);
             }
             catch (ApiException failure)
             {
-                notes.Add($"The agent does not answer: {failure.Message}");
+                notes.Add($"The agent does not respond: {failure.Message}");
                 // A list takes the place of the inspections, which would otherwise pile up while the agent is away.
                 _containers.ForgetStale();
                 _listAt = TimeSpan.Zero;
@@ -147,7 +147,7 @@ internal sealed class RegistratorLoop(
         }
         catch (IOException failure)
         {
-            notes.Add($"The engine does not answer: {failure.Message}");
+            notes.Add($"The container engine does not respond: {failure.Message}");
             return false;
         }
 

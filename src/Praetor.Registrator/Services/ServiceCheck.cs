@@ -84,7 +84,7 @@ internal sealed record ServiceCheck(JsonObject Definition, CheckResult? Result)
     private static CheckResult ResultOf(Container container) =>
         container.Health switch
         {
-            "" => new(HealthStatus.Passing, "The container runs, and has no health check"),
+            "" => new(HealthStatus.Passing, "The container is running and has no health check"),
             "healthy" => new(HealthStatus.Passing, "The container is healthy"),
             var other => new(HealthStatus.Critical, $"The container is {other}"),
         };

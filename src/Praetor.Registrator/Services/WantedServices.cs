@@ -55,7 +55,7 @@ internal sealed class WantedServices
             }
             else if (!IsRemovable(service.Id))
             {
-                Ignore(container, $"port {port.Number}: the agent could not remove a service with this ID");
+                Ignore(container, $"port {port.Number}: a service with this ID could not be deregistered later");
             }
             else if (!ById.TryAdd(service.Id, service))
             {
@@ -80,8 +80,8 @@ internal sealed class WantedServices
         if (address.Length == 0)
         {
             Notes.Add(
-                $"The host name {_machine.HostName} does not give the address of the engine's machine. "
-                    + "Published ports get the address of the agent's node; -ip sets another."
+                $"The host name {_machine.HostName} does not resolve to the address of the container host. "
+                    + "Published ports are registered with the address of the agent's node. Use -ip to set another address."
             );
         }
 

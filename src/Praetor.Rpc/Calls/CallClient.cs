@@ -58,7 +58,7 @@ internal sealed class CallClient(Stream stream)
         var (error, sequence, _) = ReplyHeader.Read(header.Span);
         return sequence == _sequence
             ? error
-            : throw new WireFormatException(0, $"an answer to call {sequence} instead of {_sequence}");
+            : throw new WireFormatException(0, $"received a response to call {sequence} instead of {_sequence}");
     }
 
     private async ValueTask<RpcResult<TReply>> DecodeAsync<TRequest, TReply>(

@@ -91,7 +91,7 @@ public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time, IPAddress
             }
 
             return kind != ConnectionKind.TlsInsecure ? stream
-                : secure is null ? throw new IOException("a first certificate is asked for only with TLS")
+                : secure is null ? throw new IOException("requesting the agent's first certificate requires TLS")
                 : await secure(stream, server.Datacenter, cancellationToken);
         }
         catch

@@ -47,10 +47,10 @@ internal sealed class ServerSession : IAsyncDisposable
 
             var cause =
                 _connection is SslStream
-                    ? "It may refuse this agent's certificate (tls.internal_rpc.cert_file); the log of the server has the reason"
-                    : "It may demand TLS (tls.internal_rpc.verify_incoming), which this agent did not use: set ca_file, cert_file "
-                        + "and key_file in tls.defaults here too";
-            return $"the server closed the connection before it answered anything. {cause}";
+                    ? "The server may have rejected this agent's certificate (tls.internal_rpc.cert_file). The server's log has the reason"
+                    : "The server may require TLS (tls.internal_rpc.verify_incoming), which this agent did not use. "
+                        + "Set ca_file, cert_file and key_file in this agent's tls.defaults";
+            return $"the server closed the connection before it sent any response. {cause}";
         }
     }
 

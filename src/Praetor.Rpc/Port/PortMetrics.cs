@@ -21,12 +21,12 @@ internal sealed class PortMetrics : IDisposable
             "{connection}",
             "Connections that agents and servers opened to this server"
         );
-        _raft = Count("rpc.raft_handoff", "{connection}", "Connections of other servers for Raft");
-        _requests = Count("rpc.request", "{request}", "Requests of other agents and servers");
+        _raft = Count("rpc.raft_handoff", "{connection}", "Raft connections that other servers opened to this server");
+        _requests = Count("rpc.request", "{request}", "RPC requests received from other agents and servers");
         _errors = Count(
             "rpc.request_error",
             "{request}",
-            "Requests of other agents and servers that ended with an error"
+            "RPC requests from other agents and servers that returned an error"
         );
 
         Counter<long> Count(string name, string unit, string description) =>

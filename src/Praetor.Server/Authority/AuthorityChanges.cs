@@ -252,7 +252,7 @@ internal sealed partial class AuthorityChanges(
     [LoggerMessage(
         EventId = 5503,
         Level = LogLevel.Warning,
-        Message = "could not delete the mount of the old intermediate in Vault; delete it by hand: error={Error}"
+        Message = "could not delete the Vault mount of the old intermediate certificate. Delete the mount manually: error={Error}"
     )]
     private static partial void LogNotCleanedUp(ILogger logger, string error);
 }

@@ -122,7 +122,8 @@ internal sealed partial class AuthorityDuty(
     [LoggerMessage(
         EventId = 5512,
         Level = LogLevel.Warning,
-        Message = "the certificate authority uses its stored configuration and not connect.ca_config; change it, also its token, with `connect ca set-config`"
+        Message = "the certificate authority uses its stored configuration and not connect.ca_config. "
+            + "To change the configuration or its token, run `praetor connect ca set-config`"
     )]
     private static partial void LogFileDoesNotCount(ILogger logger);
 }

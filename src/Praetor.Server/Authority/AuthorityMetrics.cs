@@ -13,13 +13,14 @@ internal static class AuthorityMetrics
             "mesh.active-root-ca.expiry",
             () => SecondsUntil(RootEnd(store.Read())),
             "s",
-            "Seconds until the active root of the mesh expires, which is never renewed by itself; not a number without one"
+            "Seconds until the active root certificate of the mesh expires, or NaN if there is none. "
+                + "The root certificate is not renewed automatically"
         );
         meter.CreateObservableGauge(
             "mesh.active-signing-ca.expiry",
             () => SecondsUntil(SignerEnd(store.Read(), issuer)),
             "s",
-            "Seconds until the certificate that signs this datacenter's leaves expires; not a number without one"
+            "Seconds until the certificate that signs this datacenter's leaf certificates expires, or NaN if there is none"
         );
 
         double SecondsUntil(DateTimeOffset? end) => (end - time.GetUtcNow())?.TotalSeconds ?? double.NaN;

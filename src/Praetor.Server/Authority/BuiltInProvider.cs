@@ -28,7 +28,8 @@ internal sealed class BuiltInProvider(
 
     public string Name => ProviderSettings.BuiltIn;
 
-    private Signer Signer => signer ?? throw new AuthorityException("the state has no key for the active root");
+    private Signer Signer =>
+        signer ?? throw new AuthorityException("the state store has no private key for the active root certificate");
 
     public ValueTask<bool> IsInUseAsync(AuthorityState state, CancellationToken cancellationToken) =>
         ValueTask.FromResult(signer is not null);

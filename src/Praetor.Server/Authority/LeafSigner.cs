@@ -102,7 +102,7 @@ internal sealed class LeafSigner(
         )
         {
             throw new AuthorityException(
-                "error issuing cert: Vault signs with another intermediate than the stored one"
+                "error issuing cert: Vault signed with an intermediate certificate that differs from the stored one"
             );
         }
 

@@ -39,7 +39,10 @@ internal sealed class PrimaryAuthority(AuthorityStore store, AuthorityProviders 
         var isInUse = await provider.IsInUseAsync(state, cancellationToken);
         if (provider is not VaultProvider vault)
         {
-            Require(isInUse, $"the state has no key for the active root ({active.ID}); {ByForce}");
+            Require(
+                isInUse,
+                $"the state store has no private key for the active root certificate ({active.ID}); {ByForce}"
+            );
         }
         else if (!isInUse || !_intermediates.IsYoung(state))
         {

@@ -51,7 +51,7 @@ internal sealed class SecondaryAuthority(
     {
         var root =
             roots.Roots?.FirstOrDefault(it => it.ID == roots.ActiveRootID)
-            ?? throw new AuthorityException("the primary datacenter has no active root");
+            ?? throw new AuthorityException("the primary datacenter has no active root certificate");
         var names = AuthorityNames.OfSecondary(provider.Name, roots.TrustDomain, seams.Ids);
         var pending = await provider.NewIntermediateAsync(state, names, cancellationToken);
         var request = new CASignRequest

@@ -136,7 +136,7 @@ internal sealed partial class AutopilotDuty(
     [LoggerMessage(
         EventId = 5421,
         Level = LogLevel.Information,
-        Message = "autopilot changes the vote of a server: id={Id} address={Address} suffrage={Suffrage}"
+        Message = "autopilot is changing the voting status of a server: id={Id} address={Address} suffrage={Suffrage}"
     )]
     private static partial void LogChangesSuffrage(ILogger logger, ServerId id, string address, Suffrage suffrage);
 
@@ -150,14 +150,14 @@ internal sealed partial class AutopilotDuty(
     [LoggerMessage(
         EventId = 5423,
         Level = LogLevel.Information,
-        Message = "removing stale server, which is no member of the cluster and does not answer: id={Id} address={Address}"
+        Message = "removing stale server, which is not a member of the cluster and does not respond: id={Id} address={Address}"
     )]
     private static partial void LogRemovesStale(ILogger logger, ServerId id, string address);
 
     [LoggerMessage(
         EventId = 5424,
         Level = LogLevel.Warning,
-        Message = "autopilot failed to change the Raft group, will retry: id={Id} address={Address} status={Status}"
+        Message = "autopilot failed to change the Raft configuration, will retry: id={Id} address={Address} status={Status}"
     )]
     private static partial void LogNotChanged(ILogger logger, ServerId id, string address, GroupStatus status);
 }

@@ -15,6 +15,7 @@ internal static class BackupMetrics
                     ? [new Measurement<double>((time.GetUtcNow() - last.Time).Duration().TotalSeconds)]
                     : [],
             "s",
-            "The time since the last backup that was verified; absent before the first. Above twice the interval, backups fail"
+            "Time since the last verified backup. The metric is absent before the first backup. "
+                + "A value above twice the interval means that backups are failing"
         );
 }

@@ -76,7 +76,7 @@ internal sealed partial class LeaderBackups(
     [LoggerMessage(
         EventId = 5972,
         Level = LogLevel.Warning,
-        Message = "{Failure}. It is tried again; see docs/howto/take-backups.md"
+        Message = "{Failure}. The leader will retry. See docs/howto/take-backups.md"
     )]
     private static partial void LogFailed(ILogger logger, string failure);
 }

@@ -131,7 +131,8 @@ internal sealed partial class MemberReconciler(
     private RpcError? FaultOfTakeover(Node external, SerfMember? member) =>
         member?.Status == MemberStatus.Alive && MemberRegistration.IsAgentOf(member, settings.Datacenter)
             ? RpcError.Invalid(
-                $"node {GoQuote.Quote(external.Name)} was registered without an agent; an agent takes it over only with a token that may write it"
+                $"node {GoQuote.Quote(external.Name)} was registered without an agent. To take the node over, "
+                    + "the agent needs an ACL token with node:write for it"
             )
             : null;
 

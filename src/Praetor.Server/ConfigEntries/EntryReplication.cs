@@ -126,7 +126,10 @@ internal sealed partial class EntryReplication(
     [LoggerMessage(
         EventId = 5902,
         Level = LogLevel.Warning,
-        Message = "the replication token may not read all config entries, and this datacenter deletes those that it cannot read; it needs operator:write, and read on all services and their intentions: primary_datacenter={Datacenter}"
+        Message = "the replication token lacks permission to read all config entries, "
+            + "and this datacenter deletes the config entries that the token cannot read. "
+            + "Grant the token operator:write, and read access to all services and their intentions: "
+            + "primary_datacenter={Datacenter}"
     )]
     private static partial void LogFiltered(ILogger logger, string datacenter);
 }

@@ -53,7 +53,7 @@ internal sealed partial class CoordinateLoop(
     [LoggerMessage(
         EventId = 5201,
         Level = LogLevel.Warning,
-        Message = "Discarded coordinate updates: more nodes sent one than a period writes: number_discarded={Count}"
+        Message = "Discarded coordinate updates, because more arrived than the server writes in one update period: number_discarded={Count}"
     )]
     private static partial void LogDiscarded(ILogger logger, int count);
 

@@ -168,7 +168,7 @@ internal sealed partial class GroupBootstrap(
     [LoggerMessage(
         EventId = 5408,
         Level = LogLevel.Information,
-        Message = "Existing Raft peers reported by {Server}, disabling bootstrap mode. It has added this server to them"
+        Message = "Existing Raft peers reported by {Server}, disabling bootstrap mode. This server is already one of those peers"
     )]
     private static partial void LogAddedToGroup(ILogger logger, string server);
 
@@ -185,8 +185,8 @@ internal sealed partial class GroupBootstrap(
     [LoggerMessage(
         EventId = 5406,
         Level = LogLevel.Error,
-        Message = "Failed to confirm peer status for server, will retry once the other servers have answered: "
-            + "server={Server} error={Error}. Its server port must be reachable from here"
+        Message = "Failed to confirm peer status for server, will retry once the other servers have responded: "
+            + "server={Server} error={Error}. Its server port must be reachable from this server"
     )]
     private static partial void LogGaveUp(ILogger logger, string server, string error);
 

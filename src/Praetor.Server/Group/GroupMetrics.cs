@@ -32,20 +32,20 @@ internal sealed class GroupMetrics
             "server.isLeader",
             () => raft.View.IsLeader ? 1L : 0,
             unit: null,
-            "Whether this server leads: 1 or 0"
+            "1 if this server is the leader, otherwise 0"
         );
         // Only the leader knows these two.
         meter.CreateObservableGauge(
             "autopilot.healthy",
             () => autopilot.Health is { } health ? (health.IsHealthy ? 1 : 0) : double.NaN,
             unit: null,
-            "Whether all servers are healthy: 1 or 0; not a number on servers that do not lead"
+            "1 if all servers are healthy, otherwise 0. Servers other than the leader report NaN"
         );
         meter.CreateObservableGauge(
             "autopilot.failure_tolerance",
             () => autopilot.Health?.FailureTolerance ?? double.NaN,
             unit: null,
-            "How many healthy servers can fail before there is no majority; not a number on servers that do not lead"
+            "How many healthy servers can fail without the loss of quorum. Servers other than the leader report NaN"
         );
     }
 

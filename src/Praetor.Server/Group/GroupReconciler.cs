@@ -192,43 +192,44 @@ internal sealed partial class GroupReconciler(
     [LoggerMessage(
         EventId = 5410,
         Level = LogLevel.Error,
-        Message = "Server {Name} belongs to another Raft group, with the servers {Peers}, and is not added to this one: its data would "
-            + "be lost. Remove it from this cluster, or stop it, delete its data directory and start it again"
+        Message = "Server {Name} belongs to another Raft cluster, with the servers {Peers}. It is not added as a Raft peer, "
+            + "because its data would be lost. Remove it from this cluster, or stop it, "
+            + "delete its data directory and start it again"
     )]
     private static partial void LogOtherGroup(ILogger logger, string name, string peers);
 
     [LoggerMessage(
         EventId = 5411,
         Level = LogLevel.Information,
-        Message = "adding server to the Raft group, or changing its address: id={Id} address={Address} reason={Reason}"
+        Message = "adding server to the Raft configuration, or changing its address: id={Id} address={Address} reason={Reason}"
     )]
     private static partial void LogPuts(ILogger logger, ServerId id, string address, string reason);
 
     [LoggerMessage(
         EventId = 5412,
         Level = LogLevel.Information,
-        Message = "removing server from the Raft group: id={Id} address={Address} reason={Reason}"
+        Message = "removing server from the Raft configuration: id={Id} address={Address} reason={Reason}"
     )]
     private static partial void LogRemoves(ILogger logger, ServerId id, string address, string reason);
 
     [LoggerMessage(
         EventId = 5413,
         Level = LogLevel.Warning,
-        Message = "failed to change the Raft group, will retry: id={Id} address={Address} status={Status}"
+        Message = "failed to change the Raft configuration, will retry: id={Id} address={Address} status={Status}"
     )]
     private static partial void LogNotChanged(ILogger logger, ServerId id, string address, GroupStatus status);
 
     [LoggerMessage(
         EventId = 5415,
         Level = LogLevel.Warning,
-        Message = "Server {Name} at {Address} is not added to the Raft group before it answers, will retry: {Error}"
+        Message = "Server {Name} at {Address} cannot be added to the Raft configuration until it responds, will retry: {Error}"
     )]
     private static partial void LogNoAnswer(ILogger logger, string name, string address, string error);
 
     [LoggerMessage(
         EventId = 5414,
         Level = LogLevel.Error,
-        Message = "{Conflict}. Neither is changed in the Raft group until one of them is stopped or reconfigured"
+        Message = "{Conflict}. The Raft configuration is not changed for either server until you stop or reconfigure one of them"
     )]
     private static partial void LogConflict(ILogger logger, string conflict);
 }

@@ -196,9 +196,9 @@ internal sealed class OperatorHandlers(
                 "leadership lost while committing the configuration"
             ),
             GroupStatus.Busy => RpcError.Invalid(
-                "another change of the Raft group or of its leader is not finished yet, try again"
+                "another Raft configuration change or leadership transfer is not finished yet, try again"
             ),
-            GroupStatus.Refused => RpcError.Invalid("the Raft group would have no voter, or would not change"),
+            GroupStatus.Refused => RpcError.Invalid("the Raft configuration would have no voter, or would not change"),
             GroupStatus.Stopped => new RpcError(RpcErrorKind.NoLeader, "raft is already shutdown"),
             _ => throw new Foundation.InvariantException($"Unknown status {status}."),
         };

@@ -76,7 +76,7 @@ internal sealed partial class JournalFile(IDisk disk, ILogger<JournalFile> logge
     [LoggerMessage(
         EventId = 5042,
         Level = LogLevel.Warning,
-        Message = "The journal cannot be read, and begins anew: error={Error}"
+        Message = "The journal cannot be read, so the server starts with an empty journal: error={Error}"
     )]
     private static partial void LogNotLoaded(ILogger logger, string error);
 }

@@ -19,25 +19,28 @@ internal sealed class LeaderMetrics
     {
         _time = time;
         _barrier = Create("leader.barrier", "How long a new leader took to apply what earlier leaders had committed");
-        _reconciliation = Create("leader.reconcile", "How long it took to compare all members with the catalog");
+        _reconciliation = Create(
+            "leader.reconcile",
+            "How long it took to reconcile all gossip members with the catalog"
+        );
         _memberReconciliation = Create(
             "leader.reconcileMember",
-            "How long it took to compare a member with the catalog"
+            "How long it took to reconcile one gossip member with the catalog"
         );
-        _tombstones = Create("leader.reapTombstones", "How long it took to remove the expired tombstones of keys");
+        _tombstones = Create("leader.reapTombstones", "How long it took to remove expired KV tombstones");
         _invalidation = Create(
             "session_ttl.invalidate",
-            "How long it took to destroy a session whose time to live was over"
+            "How long it took to invalidate a session whose TTL had expired"
         );
         _contact = Create(
             "raft.leader.lastContact",
-            "How long ago a follower had heard the leader, right after a heartbeat: the delay between them"
+            "Time since a follower's last contact with the leader, measured right after a heartbeat"
         );
         meter.CreateObservableGauge(
             "session_ttl.active",
             () => (long)Volatile.Read(ref _sessions),
             "{session}",
-            "Sessions with a time to live, on the leader"
+            "Sessions with a TTL that the leader is tracking"
         );
 
         Histogram<double> Create(string name, string description) =>

@@ -21,7 +21,7 @@ internal sealed class ReplicationMetrics
             $"leader.replication.{table.Name}.index",
             () => Volatile.Read(ref _index),
             unit: null,
-            $"The index of the primary datacenter up to which this one has its {table.Content}"
+            $"The index in the primary datacenter up to which this datacenter has replicated {table.Content}"
         );
     }
 

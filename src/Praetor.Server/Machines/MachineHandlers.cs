@@ -24,7 +24,7 @@ internal sealed partial class MachineHandlers(
     private const int NameLengthMax = 63;
 
     private static readonly RpcError TurnedOff = RpcError.Invalid(
-        "this server admits no machines: it lacks machines.ca_key_file or a gossip key"
+        "this server cannot accept join tokens, because it lacks machines.ca_key_file or a gossip key"
     );
 
     private readonly ILogger _logger = seams.Loggers.CreateLogger<MachineHandlers>();
@@ -102,7 +102,7 @@ internal sealed partial class MachineHandlers(
         if (admitted >= MachineTokens.CountOf(join, request.IsServer))
         {
             return RpcError.Invalid(
-                $"this join token has admitted {admitted} machines; make another with `praetor machine invite`"
+                $"this join token has admitted {admitted} machines and is used up. Create a new join token with `praetor machine invite`"
             );
         }
 
@@ -132,7 +132,9 @@ internal sealed partial class MachineHandlers(
     /// <summary>The new token may write the node of this name, so no other machine may have it, however that one has joined.</summary>
     private RpcError? FaultOfName(string node, StateView view) =>
         node.Length > NameLengthMax || !ObjectNames.IsIdentity(node)
-            ? RpcError.Invalid($"a machine's name has up to {NameLengthMax} lowercase letters, digits, '-' and '_'")
+            ? RpcError.Invalid(
+                $"a node name must consist of up to {NameLengthMax} lowercase letters, digits, '-' and '_'"
+            )
         : view.AclTokenByAccessor(MachineTokens.AccessorOfMachine(node)) is not null
         || view.Node(watch: null, node).Value is not null
         || seams.Lan.View.Members.Any(it => NameCase.Same(it.Name, node))
@@ -141,7 +143,7 @@ internal sealed partial class MachineHandlers(
             )
         : IsGranted(node, view)
             ? RpcError.Invalid(
-                $"a token, role or policy names the node {node}: choose another name with -node, or remove that"
+                $"an ACL token, role or policy already refers to the node {node}. Choose another name with -node, or remove that reference"
             )
         : null;
 

@@ -46,7 +46,7 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
 
         if (lan.View.Find(report.Node) is null)
         {
-            return RpcError.Invalid("The node is no member of the gossip pool");
+            return RpcError.Invalid("The node is not a member of the gossip pool");
         }
 
         // Only servers configure the proxies of other nodes. Any member can call itself a server in gossip, but cannot become a voter.

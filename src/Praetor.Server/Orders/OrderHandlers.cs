@@ -126,7 +126,8 @@ internal sealed class OrderHandlers(
         }
 
         // The console recognizes the second text, and then shows the command to run on the node.
-        return isLeave ? RpcError.Invalid("The agent on the node is running, and would join again")
+        return isLeave
+                ? RpcError.Invalid("The agent on the node is still running and would rejoin. Stop the agent first")
             : MemberVersion.IsPraetor(member.Tags) ? null
             : RpcError.Invalid("An agent of Consul takes no orders");
     }
@@ -163,7 +164,7 @@ internal sealed class OrderHandlers(
             cancellationToken.ThrowIfCancellationRequested();
         }
 
-        return "The agent has not confirmed the order. Check that it is running, and that its own token may write its node";
+        return "The agent has not confirmed the order. Check that it is running, and that its agent token has node:write for its node";
     }
 
     // 3.

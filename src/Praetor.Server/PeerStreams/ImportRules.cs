@@ -83,14 +83,15 @@ internal static class ImportRules
 
     /// <summary>Why a bundle is refused, apart from the content of its certificates; null if it may be stored.</summary>
     public static string? FaultOf(PeeringTrustBundle bundle, StateView view) =>
-        !IsHost(bundle.TrustDomain) ? "the trust domain is no host name"
+        !IsHost(bundle.TrustDomain) ? "the trust domain is not a valid host name"
         // In the patterns of intentions a dot matches any character, so with another number of dots a domain could pass for another.
         : bundle.TrustDomain.AsSpan().Count('.') != 1 ? "the trust domain does not have exactly one dot"
-        : bundle.ExportedPartition.Length > 0 && !IsHost(bundle.ExportedPartition) ? "the partition is no name"
+        : bundle.ExportedPartition.Length > 0 && !IsHost(bundle.ExportedPartition) ? "the partition name is invalid"
         // Without roots a dialer would use no TLS.
-        : bundle.RootPems.Count is 0 or > SizeLimits.Peers.Roots ? $"a bundle needs 1 to {SizeLimits.Peers.Roots} roots"
+        : bundle.RootPems.Count is 0 or > SizeLimits.Peers.Roots
+            ? $"a trust bundle needs 1 to {SizeLimits.Peers.Roots} root certificates"
         : RootsOfOwner(bundle, view) is { } owned && bundle.RootPems.Any(root => !owned.Contains(root.Trim()))
-            ? "the trust domain is that of this cluster or of another peer, and the roots are not"
+            ? "the trust domain belongs to this cluster or to another peer, but the root certificates differ"
         : null;
 
     /// <summary>Why the list of exported names is refused. Each read of the peering repeats it in JSON, where an escaped character takes six bytes.</summary>
@@ -108,11 +109,11 @@ internal static class ImportRules
 
     private static string? FaultOfNode(Node node) =>
         NameLength.FaultOf(("Node name", node.Name), ("Node address", node.Address))
-        ?? (node.ID.Length == 0 || Guid.TryParseExact(node.ID, "D", out _) ? null : "a node ID is no UUID");
+        ?? (node.ID.Length == 0 || Guid.TryParseExact(node.ID, "D", out _) ? null : "a node ID is not a UUID");
 
     private static string? FaultOfService(string name, NodeService service) =>
         NameLength.FaultOf(("Service name", name), ("Service ID", service.ID), ("Service address", service.Address))
-        ?? (name.Length > 0 && NameCase.Same(service.Service, name) ? null : "an instance is of another service")
+        ?? (name.Length > 0 && NameCase.Same(service.Service, name) ? null : "an instance belongs to another service")
         ?? MetadataRules.FaultOfService(service.Kind, service.Meta)
         ?? service.Kind switch
         {
@@ -120,14 +121,15 @@ internal static class ImportRules
             ServiceKinds.ConnectProxy
                 when ExportedInstances.DestinationOf(name) is { Length: > 0 } destination
                     && NameCase.Same(destination, service.Proxy.DestinationServiceName) => null,
-            _ => "an instance is neither an ordinary one nor a proxy of the service that the resource names",
+            _ => "an instance is neither a typical instance nor a proxy of the exported service",
         };
 
     private static string? FaultOfCheck(HealthCheck check, NodeService service) =>
         check.CheckID.Length == 0 ? "a check has no ID"
-        : !NameCase.Same(check.ServiceID, service.ID) ? "a check is not of its instance"
+        : !NameCase.Same(check.ServiceID, service.ID) ? "a check does not belong to its instance"
         // It would reserve the node's name, so that the state refuses some entries of an import and applies the others.
-        : NameCase.Same(check.CheckID, MemberRegistration.SerfHealth) ? "a check has the ID of gossip's check"
+        : NameCase.Same(check.CheckID, MemberRegistration.SerfHealth)
+            ? "a check uses the ID that is reserved for the gossip health check"
         : check.CheckID.Length > CheckIdLengthMax ? "the ID of a check is too long"
         : null;
 

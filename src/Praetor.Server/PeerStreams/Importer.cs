@@ -27,7 +27,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
 
     private const string PemStart = "-----BEGIN";
 
-    private static readonly RpcError Inactive = new(RpcErrorKind.NoLeader, "the peering has ended");
+    private static readonly RpcError Inactive = new(RpcErrorKind.NoLeader, "the peering is no longer active");
 
     private readonly ImportQuota _quota = new(peering.Name, SizeLimits.Peers.StoredBytes);
 
@@ -181,7 +181,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
         }
         catch (CryptographicException damaged)
         {
-            return $"a root is no certificate: {damaged.Message}";
+            return $"a root certificate is invalid: {damaged.Message}";
         }
     }
 
@@ -198,7 +198,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
 
         var fault = record.IsDialer
             ? ImportRules.FaultOfAddresses(addresses) ?? AllowedNetworks.FaultOfAddresses(record, addresses)
-            : "only a dialer takes addresses";
+            : "only the dialing cluster accepts server addresses";
         if (fault is not null)
         {
             return RpcError.Invalid(fault);

@@ -151,7 +151,7 @@ internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
     /// <summary>Anyone who knows the ID can cause a refusal, so it does not change the state that is shown.</summary>
     private void NoteRefusal(Peering peering, CallStatus refusal, CancellationToken term)
     {
-        var reason = $"a dialer was refused: {refusal.Text}";
+        var reason = $"a dialing cluster was rejected: {refusal.Text}";
         parts.Note(
             peering,
             (facts, now) => facts.IsConnected || !peering.IsActive ? facts : facts.Ended(reason, isError: false, now),
@@ -204,7 +204,7 @@ internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
 
             if (isNewSecret || present.IsSilent)
             {
-                present.End(StreamOutcome.Of(CallCode.Aborted, "the dialer has opened another stream"));
+                present.End(StreamOutcome.Of(CallCode.Aborted, "the dialing cluster has opened another stream"));
             }
 
             await Task.Delay(LookInterval, parts.Time, CancellationToken.None);

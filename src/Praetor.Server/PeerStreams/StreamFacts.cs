@@ -39,7 +39,7 @@ internal sealed record StreamFacts
         !IsConnected ? (Failure, FailingSince)
         : Refused is [var first, ..] ? (first.Reason, first.Since)
         : (
-            RefusedByPeerSince is null ? "" : "the peer has refused the last update; the log has its reason",
+            RefusedByPeerSince is null ? "" : "the peer rejected the last update. The leader's log has the reason",
             RefusedByPeerSince
         );
 

@@ -5,11 +5,7 @@ namespace Praetor.Server.PeerStreams;
 /// <summary>What the streams of peerings log. A text that a peer has chosen has passed <see cref="StreamOutcome.Printable"/>.</summary>
 internal static partial class StreamLog
 {
-    [LoggerMessage(
-        EventId = 5960,
-        Level = LogLevel.Information,
-        Message = "the stream of a peering is open: peer={Peer}"
-    )]
+    [LoggerMessage(EventId = 5960, Level = LogLevel.Information, Message = "peering stream connected: peer={Peer}")]
     public static partial void LogConnected(this ILogger logger, string peer);
 
     [LoggerMessage(
@@ -29,24 +25,24 @@ internal static partial class StreamLog
     [LoggerMessage(
         EventId = 5963,
         Level = LogLevel.Warning,
-        Message = "refused a resource that a peer has sent, and keeps what it had: peer={Peer} error={Error}"
+        Message = "rejected a resource from a peer. The previously imported data stays in use: peer={Peer} error={Error}"
     )]
     public static partial void LogRefused(this ILogger logger, string peer, string error);
 
     [LoggerMessage(
         EventId = 5964,
         Level = LogLevel.Warning,
-        Message = "a peer has refused an exported resource; it is sent again when it changes: peer={Peer} error={Error}"
+        Message = "a peer rejected an exported resource. The resource will be sent again when it changes: peer={Peer} error={Error}"
     )]
     public static partial void LogRefusedByPeer(this ILogger logger, string peer, string error);
 
     [LoggerMessage(
         EventId = 5965,
         Level = LogLevel.Warning,
-        Message = "refused the stream of a peering; if the dialer is the peer, establish the peering with a new token: peer={Peer} error={Error}"
+        Message = "rejected a peering stream. If it came from the real peer, establish the peering with a new token: peer={Peer} error={Error}"
     )]
     public static partial void LogDialerRefused(this ILogger logger, string peer, string error);
 
-    [LoggerMessage(EventId = 5966, Message = "a peering has no stream: peer={Peer} reason={Reason}")]
+    [LoggerMessage(EventId = 5966, Message = "peering stream is not connected: peer={Peer} reason={Reason}")]
     public static partial void LogEnded(this ILogger logger, LogLevel level, string peer, string reason);
 }

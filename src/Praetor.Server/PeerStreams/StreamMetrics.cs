@@ -11,12 +11,13 @@ internal static class StreamMetrics
     {
         Add(
             "peering.healthy",
-            "1 unless the stream of the peering was never open, or has been down or has had only refusals for two minutes",
+            "0 if the peering stream has never connected, "
+                + "or has been disconnected or had only rejected updates for two minutes. Otherwise 1",
             facts => facts.IsHealthyAt(parts.Time.GetUtcNow()) ? 1 : 0
         );
         Add(
             "peering.exported_services",
-            "Names of services that are exported to the peer",
+            "Number of services that are exported to the peer",
             static facts => facts.Exported.Count
         );
 

@@ -13,7 +13,7 @@ internal sealed record StreamOutcome(CallStatus Status)
     public static StreamOutcome Deleted { get; } = new(new CallStatus(CallCode.Ok, "the peering was deleted"));
 
     public static StreamOutcome Terminated { get; } =
-        new(new CallStatus(CallCode.Ok, "the peer has ended the peering"));
+        new(new CallStatus(CallCode.Ok, "the peer has terminated the peering"));
 
     public static StreamOutcome NotLeader { get; } =
         Of(CallCode.FailedPrecondition, "node is not a leader anymore; cannot continue streaming");

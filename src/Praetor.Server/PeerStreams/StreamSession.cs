@@ -220,7 +220,7 @@ internal sealed partial class StreamSession
     {
         if (_outbox.Writer.TryWrite(work) && _outbox.Reader.Count > UnsentMax)
         {
-            End(StreamOutcome.Of(CallCode.ResourceExhausted, "the peer sends and does not read"));
+            End(StreamOutcome.Of(CallCode.ResourceExhausted, "the peer keeps sending but does not read the replies"));
         }
     }
 
@@ -229,7 +229,7 @@ internal sealed partial class StreamSession
         // An import that waits for the disk keeps an ended session from returning. It still counts as connected: no removal may begin.
         if (IsOver && Silence >= HeartbeatTimeout)
         {
-            const string Reason = "an import waits for a write to the log; see the disks of the servers";
+            const string Reason = "an import is blocked on a write to the Raft log. Check the disks of the servers";
             Note(
                 static (facts, now) =>
                     facts.IsConnected ? facts.Ended(Reason, isError: true, now) with { IsConnected = true } : facts
@@ -238,7 +238,7 @@ internal sealed partial class StreamSession
 
         var fault =
             Volatile.Read(ref _unsendable)
-            ?? (WasConnected ? null : new CallStatus(CallCode.Unavailable, "the server does not answer"))
+            ?? (WasConnected ? null : new CallStatus(CallCode.Unavailable, "the server does not respond"))
             ?? (Silence < HeartbeatTimeout ? null : new CallStatus(CallCode.Unknown, "heartbeat timeout"));
         if (fault is not null)
         {

@@ -35,7 +35,10 @@ internal sealed partial class PeeringRemoval(
     private static readonly QueryRate Rate = new(PerSecond: 10, BurstMax: 5);
     private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(50), TimeSpan.FromSeconds(5));
 
-    private static readonly RpcError StreamIsOpen = new(RpcErrorKind.Unavailable, "the stream has not ended yet");
+    private static readonly RpcError StreamIsOpen = new(
+        RpcErrorKind.Unavailable,
+        "the peering stream has not closed yet"
+    );
 
     private readonly RateLimitedLog _failures = new(time, TimeSpan.FromMinutes(1));
 

@@ -87,6 +87,9 @@ internal sealed class SecretExchange(IPeerDialer? dialer, Peering peering, strin
         return given is not null && Guid.TryParseExact(given, "D", out _) ? given
             : status.Code == CallCode.PermissionDenied
                 ? new RpcError(RpcErrorKind.PermissionDenied, $"a new peering token must be generated: {reason}")
-            : new RpcError(RpcErrorKind.Unavailable, given is null ? reason : "the secret in the answer is no UUID");
+            : new RpcError(
+                RpcErrorKind.Unavailable,
+                given is null ? reason : "the secret in the response is not a UUID"
+            );
     }
 }

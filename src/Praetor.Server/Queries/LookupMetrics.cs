@@ -55,7 +55,7 @@ internal sealed class LookupMetrics(Meter meter)
             meter.CreateCounter<long>(
                 $"catalog.{kind}.query-tag",
                 "{query}",
-                "Queries of old agents, which can name one tag, for the instances of a service with it"
+                "Queries for the instances of a service that use the single-tag filter of older agents"
             );
 
         public Counter<long> TaggedQueries { get; } =

@@ -9,7 +9,7 @@ internal sealed class QueryMetrics(Meter meter, TimeProvider time)
     private readonly Counter<long> _queries = meter.CreateCounter<long>(
         "rpc.query",
         "{query}",
-        "Reads that this server answered"
+        "Read requests that this server handled"
     );
 
     private readonly UpDownCounter<long> _waiting = meter.CreateUpDownCounter<long>(
@@ -27,7 +27,8 @@ internal sealed class QueryMetrics(Meter meter, TimeProvider time)
     private readonly Histogram<double> _consistent = meter.CreateHistogram<double>(
         "rpc.consistentRead",
         "s",
-        "How long it took to confirm with a majority that the leader still leads, for ?consistent; on a follower also to apply its read index"
+        "How long it took to verify leadership with a quorum for a ?consistent read. On a follower, "
+            + "this includes applying the log up to the read index"
     );
 
     public void Asked() => _queries.Add(1);

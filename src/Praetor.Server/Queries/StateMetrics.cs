@@ -17,11 +17,11 @@ internal sealed class StateMetrics
         _store = store;
         _datacenter = KeyValuePair.Create<string, object?>("datacenter", datacenter);
         Add("state.nodes", "Nodes", _ => Count().Usage.Nodes);
-        Add("state.services", "Names of services", static counts => counts.Usage.Services);
-        Add("state.service_instances", "Instances of services", static counts => counts.Usage.ServiceInstances);
+        Add("state.services", "Number of distinct service names", static counts => counts.Usage.Services);
+        Add("state.service_instances", "Number of service instances", static counts => counts.Usage.ServiceInstances);
         Add(
             "state.billable_service_instances",
-            "Instances of services beside those of Consul and of the mesh",
+            "Number of service instances, excluding the consul service, mesh proxies and gateways",
             static counts => counts.Usage.BillableServiceInstances
         );
         Add("state.kv_entries", "Keys", static counts => counts.Keys);
@@ -31,7 +31,7 @@ internal sealed class StateMetrics
             "Instances that are part of the mesh, by kind",
             static counts => counts.Usage.ConnectServiceInstances
         );
-        AddByKind("state.config_entries", "Configuration entries, by kind", static counts => counts.ConfigEntries);
+        AddByKind("state.config_entries", "Config entries, by kind", static counts => counts.ConfigEntries);
 
         void Add(string name, string description, Func<Counts, int> count) =>
             meter.CreateObservableGauge(

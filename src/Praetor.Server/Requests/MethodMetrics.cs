@@ -33,30 +33,39 @@ internal sealed class MethodMetrics(Meter meter, TimeProvider time)
         [AclMethods.TokenDelete.Name] = ("acl.token.delete", "How long it took to delete an ACL token"),
         [AclMethods.TokenClone.Name] = ("acl.token.clone", "How long it took to clone an ACL token"),
         [CatalogMethods.Register.Name] = ("catalog.register", "How long it took to register a node, service or check"),
-        [CatalogMethods.Deregister.Name] = ("catalog.deregister", "How long it took to deregister one"),
-        [ConfigEntryMethods.Apply.Name] = ("config_entry.apply", "How long it took to write a configuration entry"),
-        [ConfigEntryMethods.Delete.Name] = ("config_entry.delete", "How long it took to delete one"),
-        [ConfigEntryMethods.Get.Name] = ("config_entry.get", "How long it took to read one"),
-        [ConfigEntryMethods.List.Name] = ("config_entry.list", "How long it took to list those of a kind"),
-        [ConfigEntryMethods.ListAll.Name] = ("config_entry.listAll", "How long it took to list those of all kinds"),
+        [CatalogMethods.Deregister.Name] = (
+            "catalog.deregister",
+            "How long it took to deregister a node, service or check"
+        ),
+        [ConfigEntryMethods.Apply.Name] = ("config_entry.apply", "How long it took to write a config entry"),
+        [ConfigEntryMethods.Delete.Name] = ("config_entry.delete", "How long it took to delete a config entry"),
+        [ConfigEntryMethods.Get.Name] = ("config_entry.get", "How long it took to read a config entry"),
+        [ConfigEntryMethods.List.Name] = (
+            "config_entry.list",
+            "How long it took to list the config entries of one kind"
+        ),
+        [ConfigEntryMethods.ListAll.Name] = (
+            "config_entry.listAll",
+            "How long it took to list the config entries of all kinds"
+        ),
         [ConfigEntryMethods.ResolveServiceConfig.Name] = (
             "config_entry.resolve_service_config",
-            "How long it took to find what configuration entries say about a service"
+            "How long it took to resolve a service's configuration from config entries"
         ),
         [FederationMethods.Apply.Name] = ("federation_state.apply", "How long it took to write a federation state"),
-        [FederationMethods.Get.Name] = ("federation_state.get", "How long it took to read one"),
-        [FederationMethods.List.Name] = ("federation_state.list", "How long it took to list them"),
+        [FederationMethods.Get.Name] = ("federation_state.get", "How long it took to read a federation state"),
+        [FederationMethods.List.Name] = ("federation_state.list", "How long it took to list the federation states"),
         [FederationMethods.ListMeshGateways.Name] = (
             "federation_state.list_mesh_gateways",
-            "How long it took to list their gateways"
+            "How long it took to list the mesh gateways in the federation states"
         ),
         [IntentionMethods.Apply.Name] = ("intention.apply", "How long a change of an intention took"),
-        [KvMethods.Apply.Name] = ("kvs.apply", "How long a write of a key took"),
+        [KvMethods.Apply.Name] = ("kvs.apply", "How long it took to write a KV entry"),
         [PreparedQueryMethods.Apply.Name] = ("prepared-query.apply", "How long a change of a prepared query took"),
         [PreparedQueryMethods.Execute.Name] = ("prepared-query.execute", "How long a prepared query took"),
         [PreparedQueryMethods.ExecuteRemote.Name] = (
             "prepared-query.execute_remote",
-            "How long a prepared query took that another datacenter has sent"
+            "How long it took to execute a prepared query for another datacenter"
         ),
         [PreparedQueryMethods.Explain.Name] = (
             "prepared-query.explain",
@@ -64,8 +73,8 @@ internal sealed class MethodMetrics(Meter meter, TimeProvider time)
         ),
         [SessionMethods.Apply.Name] = ("session.apply", "How long it took to create or destroy a session"),
         [SessionMethods.Renew.Name] = ("session.renew", "How long it took to renew a session"),
-        [TxnMethods.Apply.Name] = ("txn.apply", "How long a transaction took that writes"),
-        [TxnMethods.Read.Name] = ("txn.read", "How long a transaction took that only reads"),
+        [TxnMethods.Apply.Name] = ("txn.apply", "How long it took to apply a transaction with writes"),
+        [TxnMethods.Read.Name] = ("txn.read", "How long it took to run a read-only transaction"),
     };
 
     /// <summary>The method's code, with a measurement around it if there is a metric for it.</summary>

@@ -149,8 +149,9 @@ internal sealed class SnapshotHandlers(
                 + (
                     raft.KnowsLeader
                         ? ". Try again in a moment"
-                        : ", because there is no leader. Start the other servers. If they are lost for good, recover the group with "
-                            + "raft/peers.json in this server's data directory; raft/peers.info beside it explains how"
+                        : ", because there is no leader. Start the other servers. If they are permanently lost, "
+                            + "recover the cluster with raft/peers.json in this server's data directory. "
+                            + "The file raft/peers.info explains how"
                 )
         );
 

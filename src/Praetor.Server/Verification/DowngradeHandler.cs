@@ -40,7 +40,7 @@ internal static class DowngradeHandler
             .. EntryChecks
                 .ChainsThatStopConsul(view.EntrySet(null).Value)
                 .Select(static name =>
-                    (ConfigEntryKinds.ServiceSplitter, name, "nested header changes, at which Consul stops")
+                    (ConfigEntryKinds.ServiceSplitter, name, "nested header changes, which crash Consul")
                 ),
             .. view.PreparedQueries(null)
                 .Value.Where(static it => it.Service.SamenessGroup.Length > 0)

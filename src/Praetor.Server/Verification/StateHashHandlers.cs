@@ -50,7 +50,7 @@ internal sealed class StateHashHandlers(
             // Consul's servers have no such hash.
             if (directory.Find(server) is { Server.IsPraetor: false } other)
             {
-                return RpcError.Invalid($"{other.Server.Name} is a server of Consul, which cannot hash its state");
+                return RpcError.Invalid($"{other.Server.Name} runs Consul, which cannot hash its state");
             }
         }
 
@@ -77,7 +77,7 @@ internal sealed class StateHashHandlers(
 
         return await hashes.WaitAsync(request.Index, cancellationToken) is { } hash
             ? hash
-            : RpcError.Invalid("this server has restored a later state");
+            : RpcError.Invalid("this server has restored a snapshot that is newer than the requested index");
     }
 
     private async Task<ServerState> AskAsync(

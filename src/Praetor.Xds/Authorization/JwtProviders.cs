@@ -199,7 +199,9 @@ internal sealed record JwtProviders : Part<KnownProviders>
         {
             "STRICT_DNS" => Cluster.Types.DiscoveryType.StrictDns,
             "LOGICAL_DNS" => Cluster.Types.DiscoveryType.LogicalDns,
-            "EDS" or "ORIGINAL_DST" => throw new RenderException($"no keys can be fetched by {settings.DiscoveryType}"),
+            "EDS" or "ORIGINAL_DST" => throw new RenderException(
+                $"keys cannot be fetched with the discovery type {settings.DiscoveryType}"
+            ),
 
             // Envoy rejects a static cluster with a host name, and with it the clusters of every proxy.
             _ => Basics.IPOf(uri.IdnHost) is null

@@ -20,7 +20,7 @@ internal static class StreamEnds
     public static RpcException TooManyNames =>
         Of(StatusCode.ResourceExhausted, "the xDS stream has subscribed to too many resource names");
 
-    public static RpcException Stalled => Of(StatusCode.DeadlineExceeded, "the proxy has not taken a response in time");
+    public static RpcException Stalled => Of(StatusCode.DeadlineExceeded, "the proxy did not read a response in time");
 
     public static RpcException LongName => Of(StatusCode.InvalidArgument, "the node's ID or name is too long");
 

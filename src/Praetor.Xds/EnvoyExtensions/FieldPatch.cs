@@ -54,7 +54,7 @@ internal static class FieldPatch
     {
         if (!HasFields(field))
         {
-            throw new RenderException($"a patch cannot lead into {field.FullName}");
+            throw new RenderException($"a patch cannot address fields inside {field.FullName}");
         }
 
         var inner =

@@ -44,5 +44,5 @@ internal static class VersionConstraints
     }
 
     private static RenderException Malformed(string constraint) =>
-        new($"malformed constraint of versions {GoQuote.Quote(constraint)}");
+        new($"malformed version constraint {GoQuote.Quote(constraint)}");
 }

@@ -58,7 +58,7 @@ internal sealed class ApiCertificates(Snapshot snapshot, Frontend frontend, IRea
             )
             {
                 snapshot.Note(
-                    $"the certificate {GoQuote.Quote(certificate.Name)} is not served: earlier ones have all its names"
+                    $"the certificate {GoQuote.Quote(certificate.Name)} is not served, because earlier certificates cover all of its host names"
                 );
                 continue;
             }

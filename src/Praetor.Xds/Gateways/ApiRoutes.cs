@@ -86,7 +86,7 @@ internal sealed class ApiRoutes(Snapshot snapshot, Frontend frontend, JwtPolicie
             foreach (var match in rule.Matches is { Count: > 0 } matches ? matches : [AllRequests])
             {
                 var consequence =
-                    requirements.Count > 0 ? "answers 500 for all that no earlier one takes" : "is left out";
+                    requirements.Count > 0 ? "returns 500 for all requests that match no earlier route" : "is left out";
                 var condition = snapshot.Attempt($"a match of {subject} {consequence}", () => ConditionOf(match));
                 if (condition is not null || requirements.Count > 0)
                 {

@@ -53,7 +53,7 @@ internal sealed record BindAddress(string Name, string Host, int Port)
             if (!isUsable)
             {
                 snapshot.Note(
-                    $"the bind address {GoQuote.Quote(address.Name)} is left out: it is no IP address and port"
+                    $"the bind address {GoQuote.Quote(address.Name)} is left out: it is not an IP address and port"
                 );
             }
 

@@ -137,7 +137,7 @@ internal static class MeshProxy
             if (Service.Contains(ChainNames.ExportedPrefix, StringComparison.Ordinal))
             {
                 snapshot.Note(
-                    $"{Subject} is left out, because its name could be that of an exported service's cluster"
+                    $"{Subject} is left out, because its name could conflict with the cluster of an exported service"
                 );
                 return resources;
             }

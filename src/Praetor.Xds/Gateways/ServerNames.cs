@@ -34,7 +34,7 @@ internal static class ServerNames
 
     /// <summary>The note for a service that a gateway does not serve under one of its names.</summary>
     public static string TakenNote(string service, string name) =>
-        $"the service {GoQuote.Quote(service)} is not served as {GoQuote.Quote(name)}: that name is taken, or has a star";
+        $"the service {GoQuote.Quote(service)} is not served as {GoQuote.Quote(name)}: that name is taken, or contains a wildcard";
 
     /// <summary>Envoy rejects a listener that matches a name with a star anywhere but in a first label of its own.</summary>
     public static bool CanBeMatched(string name) =>

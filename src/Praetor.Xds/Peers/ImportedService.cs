@@ -57,7 +57,9 @@ internal sealed record ImportedService(PeerService Service) : Part<Import>
 
         if (bundles is not null)
         {
-            snapshot.Note($"the peer {GoQuote.Quote(peer)} has sent no usable roots: see \"peering read\"");
+            snapshot.Note(
+                $"the peer {GoQuote.Quote(peer)} has sent no usable root certificates. Check the peering with \"praetor peering read\""
+            );
         }
 
         return null;

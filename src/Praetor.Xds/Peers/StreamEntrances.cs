@@ -43,7 +43,7 @@ internal sealed class StreamEntrances(Snapshot snapshot, Gateway gateway, Resour
             )
             {
                 snapshot.Note(
-                    $"the stream to {GoQuote.Quote(peer.Key)} is not passed on: that is no name of a peer's servers"
+                    $"the peering stream to {GoQuote.Quote(peer.Key)} is not forwarded, because that is not a valid server name for a peer"
                 );
                 continue;
             }

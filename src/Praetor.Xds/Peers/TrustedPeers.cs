@@ -32,9 +32,9 @@ internal sealed record TrustedPeers(IReadOnlyList<PeerBundle> All)
                 ),
             ];
             var fault =
-                !IsUsable(bundle) ? "it has sent no roots, or no valid trust domain"
+                !IsUsable(bundle) ? "it has sent no root certificates, or no valid trust domain"
                 : NameCase.Same(bundle.TrustDomain, own.TrustDomain) ? "it has the trust domain of this cluster"
-                : roots.Length == 0 ? "another peer has its trust domain, and other roots"
+                : roots.Length == 0 ? "another peer has the same trust domain with different root certificates"
                 : null;
             if (fault is null)
             {
@@ -42,7 +42,9 @@ internal sealed record TrustedPeers(IReadOnlyList<PeerBundle> All)
             }
             else
             {
-                snapshot.Note($"the roots of the peer {GoQuote.Quote(bundle.Peer)} are not trusted: {fault}");
+                snapshot.Note(
+                    $"the root certificates of the peer {GoQuote.Quote(bundle.Peer)} are not trusted: {fault}"
+                );
             }
         }
 

@@ -34,7 +34,7 @@ internal static class EnvoyJson
         }
         catch (Exception malformed) when (IsMalformed(malformed))
         {
-            throw new RenderException($"the JSON is no {new T().Descriptor.Name} of Envoy: {malformed.Message}");
+            throw new RenderException($"the JSON is not a valid Envoy {new T().Descriptor.Name}: {malformed.Message}");
         }
     }
 
@@ -48,7 +48,7 @@ internal static class EnvoyJson
         }
         catch (Exception malformed) when (IsMalformed(malformed))
         {
-            throw new RenderException($"the format is no JSON object: {malformed.Message}");
+            throw new RenderException($"the format is not a JSON object: {malformed.Message}");
         }
     }
 

@@ -38,7 +38,7 @@ internal static class EnvoyRules
             case Duration duration:
                 return
                     Math.Abs(duration.Seconds) > Duration.MaxSeconds || duration.Nanos >= Duration.NanosecondsPerSecond
-                    ? ": is no duration"
+                    ? ": is not a valid duration"
                     : null;
             case Struct:
                 return null;
@@ -109,7 +109,7 @@ internal static class EnvoyRules
         (ulong)list.Count < rules?.MinItems ? ": has too few items"
         : list.Count == 0 ? null
         : rules is { HasMaxItems: true } && (ulong)list.Count > rules.MaxItems ? ": has too many items"
-        : rules is { Unique: true } && list.Cast<object>().Distinct().Count() < list.Count ? ": has an item twice"
+        : rules is { Unique: true } && list.Cast<object>().Distinct().Count() < list.Count ? ": has a duplicate item"
         : FaultOfItems(list, rules?.Items, unpacks);
 
     private static string? FaultOfItems(ICollection items, FieldRules? rules, bool unpacks)

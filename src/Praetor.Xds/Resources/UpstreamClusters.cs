@@ -183,7 +183,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
         LoadAssignment? assignment;
         if (IsExported && target.Datacenter != snapshot.Site.Datacenter)
         {
-            snapshot.Note($"{Subject}: peers do not reach {GoQuote.Quote(target.ID)}, which is not in this datacenter");
+            snapshot.Note($"{Subject}: peers cannot reach {GoQuote.Quote(target.ID)}, which is not in this datacenter");
             return false;
         }
 

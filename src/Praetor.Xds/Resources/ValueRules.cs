@@ -48,8 +48,7 @@ internal static class ValueRules
                 Seconds(it.Lt),
                 Seconds(it.Lte)
             ),
-            (bool flag, { Bool: { HasConst: true } it }) when flag != it.Const =>
-                "has the only value that is not allowed",
+            (bool flag, { Bool: { HasConst: true } it }) when flag != it.Const => "does not have the required value",
             (ByteString bytes, { Bytes: { } it })
                 when (ulong)bytes.Length < it.MinLen || (it.HasMaxLen && (ulong)bytes.Length > it.MaxLen) =>
                 "has a wrong length",

@@ -31,7 +31,7 @@ server=(-server -bootstrap -config-file=server.hcl -config-file=authorization.hc
 
 run token -config-file=auto-encrypt.hcl -config-file=secrets.hcl -https-port=8501
 run jwt -config-file=auto-config.hcl -https-port=8501
-eventually "an agent says why it waits" grep -q 'No server has given.*10.0.0.11:8300' "$work/token.log"
+eventually "an agent says why it waits" grep -q 'certificate from any server.*10.0.0.11:8300' "$work/token.log"
 run server "${server[@]}"
 run_consul old -config-file=secrets.hcl -retry-join=10.0.0.11 -hcl 'ca_file = "consul-agent-ca.pem", verify_outgoing = true, auto_encrypt { tls = true }'
 for host in token jwt old; do eventually "$host writes" writes "$host"; done

@@ -83,7 +83,7 @@ eventually "the server is back with a renewed certificate" admin s2 kv put a c
 at c2 bash -c 'kill -9 $(cat /run/consul.pid)'
 follow s2 'revoke c2'
 eventually "the revoked machine is no member" count 0 '^c2 ' admin s2 members
-output 'No server has given.*ACL not found' fails at c2 timeout 20 praetor agent -config-dir /etc/consul.d
+output 'certificate from any server.*ACL not found' fails at c2 timeout 20 praetor agent -config-dir /etc/consul.d
 at c2 bash -c 'rm -r /etc/consul.d/* /opt/consul/*'
 join c2 "$late"
 eventually "its name is given again" output '^c2 ' admin c2 catalog nodes

@@ -37,7 +37,7 @@ output 'with -config-dir' fails on c1 consul machine invite
 for port in "s2 udp 8301" "s3 tcp 8301" "c1 tcp 8301" "s3 tcp 8300"; do
   read -r host protocol number <<<"$port"
   drop "$host" "ip saddr 10.0.0.11 $protocol dport $number"
-  eventually "a firewall between s1 and $port" finds "port: $host does not answer at .*:$number/$protocol from s1$"
+  eventually "a firewall between s1 and $port" finds "port: $host is not reachable at .*:$number/$protocol from s1$"
   on "$host" nft delete table inet planted
 done
 fallocate -l 300m data-s2/filler
@@ -62,13 +62,13 @@ eventually "a missing agent is named" output 'Start one with' terminal consul me
 eventually "a lock is listed" output 'job/.lock .* c1' on c1 consul lock job consul locks
 
 on s1 consul machine revoke c3
-eventually "a machine is revoked" output "CRITICAL .*this agent's own token" fails on c3 consul status
+eventually "a machine is revoked" output "CRITICAL .*this agent's ACL token" fails on c3 consul status
 stop c3 TERM
 stop c2 KILL
 eventually "a client agent has failed" finds 'agent-down: .*c2'
 eventually "health lists its check" output 'critical .*c2 +serfHealth' terminal consul health
 stop s3 KILL
-eventually "a server is lost" finds 'quorum: 2 of 3 .* one more failure stops dc1'
+eventually "a server is lost" finds 'quorum: 2 of 3 .* one more failure will cause an outage of dc1'
 LD_PRELOAD=$(faketime -f +0 printenv LD_PRELOAD) FAKETIME=+40 FAKETIME_DONT_FAKE_MONOTONIC=1 run s3 -enable-script-checks -client=0.0.0.0
 eventually "a clock is ahead" finds 'clock: The clock of s3 is (3.|40) s ahead'
 eventually "script checks are open" finds 'open: .*can run commands: s3$'

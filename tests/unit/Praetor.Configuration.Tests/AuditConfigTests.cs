@@ -35,7 +35,7 @@ public sealed class AuditConfigTests
     [InlineData("sink 'a' { path = 'a' rotate_duration = 86400 }", "rotate_duration must be at least a second")]
     [InlineData("sink 'a' { path = 'a' rotate_duration = 24 }", "rotate_duration must be at least a second")]
     [InlineData("sink 'a' { path = 'p' } sink 'b' { path = 'p' }", "more than one sink has the path 'p'")]
-    [InlineData("filter 'f' { }", "would leave out every event")]
+    [InlineData("filter 'f' { }", "would exclude every event")]
     [InlineData("filter 'f' { endpoints = ['/v1/*/k'] }", "only at their end")]
     [InlineData("filter 'f' { operations = ['put'] }", "in upper case")]
     public void Block_that_would_not_do_what_it_says_is_refused(string block, string expected) =>

@@ -33,12 +33,12 @@ public sealed class BackupBuildTests
     }
 
     [Theory]
-    [InlineData("""{"retain": 5}""", "name a local path or a bucket")]
-    [InlineData("""{"local_path": "/b", "s3": {"bucket": "b"}}""", "name either")]
-    [InlineData("""{"local_path": "/b", "s3": {"server_side_encryption": true}}""", "need a bucket")]
+    [InlineData("""{"retain": 5}""", "specify a local path or an S3 bucket")]
+    [InlineData("""{"local_path": "/b", "s3": {"bucket": "b"}}""", "specify either")]
+    [InlineData("""{"local_path": "/b", "s3": {"server_side_encryption": true}}""", "require a bucket")]
     [InlineData("""{"local_path": "/b", "interval": "0s"}""", "at least 1s")]
     [InlineData("""{"s3": {"bucket": "b", "access_key_id": "i"}}""", "both its ID and its secret")]
-    [InlineData("""{"s3": {"bucket": "b", "endpoint": "ftp://e"}}""", "no URL")]
+    [InlineData("""{"s3": {"bucket": "b", "endpoint": "ftp://e"}}""", "not an HTTP or HTTPS URL")]
     public void Block_that_would_not_give_backups_is_refused(string block, string error) =>
         Assert.Contains(Load(block).Problems, problem => problem.Text.Contains(error, StringComparison.Ordinal));
 

@@ -20,7 +20,7 @@ public sealed class RegistratorFlagsTests
     [Theory]
     [InlineData("etcd://host:2379/services", "-cleanup", "etcd is not supported")]
     [InlineData("consulkv://host:8500/services", "-cleanup", "consulkv is not supported")]
-    [InlineData("localhost:8500", "-cleanup", "is no URI")]
+    [InlineData("localhost:8500", "-cleanup", "is not a consul://")]
     [InlineData("consul://", "-deregister=often", "-deregister must be")]
     [InlineData("consul://", "-ttl=10", "together")]
     [InlineData("consul://", "-ttl=2 -ttl-refresh=2", "greater")]

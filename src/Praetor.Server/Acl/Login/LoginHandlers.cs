@@ -33,7 +33,7 @@ internal sealed partial class LoginHandlers(
 
     // For OIDC only: the other logins keep Consul's exact text.
     private static readonly RpcError NoBinding = RpcError.Of(
-        $"{WellKnownErrors.PermissionDenied}: no binding rule of the auth method gives this user a right"
+        $"{WellKnownErrors.PermissionDenied}: no binding rule of the auth method grants this user any permission"
     );
 
     public void AddTo(LoginMethodTable table)

@@ -45,7 +45,7 @@ internal sealed class ProviderClient(LoginSeams seams, string authorities)
         var answer = await SendAsync(request, cancellationToken);
         return answer.IsSuccess
             ? ForeignJson.Read(answer.Body)
-            : throw new AuthMethodException($"{PlaceOf(request)} answers with status {answer.Status}");
+            : throw new AuthMethodException($"{PlaceOf(request)} returned status {answer.Status}");
     }
 
     /// <exception cref="AuthMethodException">There is no answer.</exception>
@@ -59,7 +59,7 @@ internal sealed class ProviderClient(LoginSeams seams, string authorities)
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new AuthMethodException($"{PlaceOf(request)}: no answer within {AnswerTimeMax.TotalSeconds} s");
+            throw new AuthMethodException($"{PlaceOf(request)}: no response within {AnswerTimeMax.TotalSeconds} s");
         }
     }
 

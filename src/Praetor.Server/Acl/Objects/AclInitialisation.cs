@@ -157,7 +157,7 @@ internal sealed partial class AclInitialisation(
     [LoggerMessage(
         EventId = 5814,
         Level = LogLevel.Warning,
-        Message = "could not initialise access control, will retry: error={Error}"
+        Message = "could not initialize the ACL system, will retry: error={Error}"
     )]
     private static partial void LogFailed(ILogger logger, string error);
 }

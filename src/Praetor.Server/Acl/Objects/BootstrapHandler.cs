@@ -91,7 +91,7 @@ internal sealed partial class BootstrapHandler(
                 return index;
             }
 
-            LogResetFileFailed(logger, "it must hold one number");
+            LogResetFileFailed(logger, "the file must contain a single number");
         }
         catch (StorageException failure)
         {

@@ -62,7 +62,7 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
     /// <exception cref="AuthorityException">It cannot be read.</exception>
     public string TextOf(string path)
     {
-        var reason = "this server reads no files";
+        var reason = "this server has no file access";
         return seams.Files?.Read(path, out reason)?.Trim() ?? throw new AuthorityException($"open {path}: {reason}");
     }
 
@@ -86,7 +86,7 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
         }
     }
 
-    private static string PlaceOf(VaultCall call) => $"Vault fails {call.Method} /v1/{call.Path}";
+    private static string PlaceOf(VaultCall call) => $"Vault request failed: {call.Method} /v1/{call.Path}";
 
     private static WebAnswer Without(string token, WebAnswer answer)
     {
@@ -121,7 +121,7 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
 
     private string Authorities()
     {
-        var reason = "this server reads no files";
+        var reason = "this server has no file access";
         IReadOnlyList<string> files =
             config.CAFile.Length > 0 ? [config.CAFile]
             : config.CAPath.Length == 0 ? []

@@ -39,7 +39,7 @@ internal sealed class VaultLogin(VaultAuthMethod method, VaultApi api, ServerSea
         }
         catch (Exception failure) when (failure is IOException or AuthMethodException)
         {
-            throw new AuthorityException($"error reading the identity of this machine for Vault: {failure.Message}");
+            throw new AuthorityException($"error reading the identity of this host for Vault: {failure.Message}");
         }
     }
 
@@ -66,7 +66,7 @@ internal sealed class VaultLogin(VaultAuthMethod method, VaultApi api, ServerSea
                 "gcp" when Text("type", "gce") == "gce" => await OfGoogleAsync(cancellationToken),
                 "azure" => await OfAzureAsync(cancellationToken),
                 _ => throw new AuthorityException(
-                    $"Praetor cannot make this kind of {method.Type} login from the identity of its machine; put the credential into Params"
+                    $"Praetor cannot use the host's identity for this kind of {method.Type} login. Put the credential into Params"
                 ),
             };
 
@@ -83,7 +83,7 @@ internal sealed class VaultLogin(VaultAuthMethod method, VaultApi api, ServerSea
             SecretAccessKey = Text("secret_key"),
             SessionToken = Text("session_token"),
         };
-        var sign = seams.AwsLogin ?? throw new IOException("this server has no credentials of AWS");
+        var sign = seams.AwsLogin ?? throw new IOException("this server has no AWS credentials");
         var signed = ForeignJson.Read(Encoding.UTF8.GetBytes(await sign(options, cancellationToken)));
         return [("role", Text("role")), .. MembersOf(signed)];
     }
@@ -126,7 +126,9 @@ internal sealed class VaultLogin(VaultAuthMethod method, VaultApi api, ServerSea
         var answer = await seams.Web.SendAsync(new WebCall(new Uri(url)) { Headers = [header] }, cancellationToken);
         return answer.IsSuccess
             ? answer.Body
-            : throw new IOException(FormattableString.Invariant($"the metadata service answers {answer.Status}"));
+            : throw new IOException(
+                FormattableString.Invariant($"the metadata service returned status {answer.Status}")
+            );
     }
 
     private string Text(string key, string fallback = "") => _given[key].Text is { Length: > 0 } text ? text : fallback;

@@ -156,7 +156,9 @@ internal sealed class VaultProvider : IAuthorityProvider
                 ValidAfter = GoTime.From(facts.Terms.NotBefore),
                 ValidBefore = GoTime.From(facts.Terms.NotAfter),
             }
-            : throw new AuthorityException("error issuing cert: Vault has signed other names than it was asked for");
+            : throw new AuthorityException(
+                "error issuing cert: the names that Vault signed differ from the requested names"
+            );
     }
 
     /// <summary>Deletes the mount of the intermediate with its key, unless the next configuration uses it. The root's mount always stays.</summary>

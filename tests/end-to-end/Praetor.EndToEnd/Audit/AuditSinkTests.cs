@@ -34,7 +34,7 @@ public sealed class AuditSinkTests
         await StopAsync(agent);
 
         Assert.Contains(
-            "a write hangs",
+            "a write was blocked",
             await File.ReadAllTextAsync($"{agent.Folder}/pipe.out"),
             StringComparison.Ordinal
         );

@@ -205,7 +205,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
     }
 
     [Theory]
-    [InlineData("service:read:other", "may not read it")]
+    [InlineData("service:read:other", "lacks permission to read the details")]
     [InlineData("service:read:ledger", "confidential")]
     public async Task Alias_check_shows_the_output_of_a_local_service_only_to_a_token_that_may_read_it(
         string right,

@@ -14,7 +14,7 @@ public sealed class OrderTests(GuardedEstate estate)
         var own = await estate.Server.IssueAsync("service:write:kiosk");
         var stranger = await estate.Server.IssueAsync("service:write:other", "node:read:gamma");
 
-        Assert.True((await OrderAsync(Management, "register", Kiosk)).Has("has no token"));
+        Assert.True((await OrderAsync(Management, "register", Kiosk)).Has("has no ACL token"));
         await SucceedsAsync("register", $"{Kiosk},'ServiceToken':'{own.Secret}'");
         Assert.True(
             (await OrderAsync(stranger.Secret, "deregister", "'ServiceID':'kiosk-1','ServiceName':'other'")).Has(

@@ -36,5 +36,5 @@ for port, state in ((80, "passing"), (81, "critical")):
                                        "Check": {"CheckID": "up", "ServiceID": "web", "Status": state, "Output": "connection\nrefused"}})
 says("history -since=10m -service=web -limit=2", r"up +box +critical +connection refused\n.*address: :80 -> :81\nFor older events")
 says("history -kind=leader -format=json", '"Action": "elected"')
-says("history -kind=keys", "400 .*kind must be among", 1)
+says("history -kind=keys", "400 .*kind must be one of", 1)
 done()

@@ -27,7 +27,7 @@ check(state() == before and members(head)["APP"] == 1, "3122: neither its start 
 data = temp()
 shutil.copy(f"{first.data}/node-id", data)
 whole = client(7, node="APP", data=data, wait=False)
-check(until(lambda: "in use by a living agent" in whole.output()), "a copy with both the name and the ID waits", whole.output()[-500:])
+check(until(lambda: "in use by a running agent" in whole.output()), "a copy with both the name and the ID waits", whole.output()[-500:])
 whole.stop(signal.SIGINT)
 copy = client(3, data=data, wait=False)
 check(until(lambda: "conflicting node ID" in copy.output() and "conflicting node ID" in head.output()), "8720: both logs say why a copy is refused")

@@ -39,7 +39,7 @@ check(sorted(it["Node"] for it in peers(head)) == ["n0", "n1", "n2"], "the group
 
 background(lambda port=socket.create_server((address(20), 8300)): relay(port))
 pose(20, "00000000-0000-4000-8000-000000000020")
-check(until(lambda: "that answers there has the ID" in head.output()), "the leader says that another server answers", head.output()[-2000:])
+check(until(lambda: "at that address has the ID" in head.output()), "the leader says that another server answers", head.output()[-2000:])
 # Three rounds of autopilot, of which one would be enough for a vote. Nothing marks their end.
 time.sleep(6)
 check(voters(head) == sorted(it.host for it in servers), "the relay has no vote", peers(head))

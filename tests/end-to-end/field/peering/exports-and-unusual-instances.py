@@ -105,7 +105,7 @@ external = issue("external", "external", AUTHORITY)
 chain = issue("primary", "primary", f"{AUTHORITY}\nsubjectAltName=URI:spiffe://{domain}", issuer="external") + external
 must(far.put("/v1/connect/ca/configuration", {"Provider": "consul", "Config": {"PrivateKey": openssl("ec", "-in", "primary.key"), "RootCert": chain}}))
 check(until(lambda: chain in home.get("/v1/peering/far").json["PeerCAPems"]), "11910: a root that is a chain reaches the peer",
-      [line for line in home.output().splitlines() if "refus" in line][-1:])
+      [line for line in home.output().splitlines() if "reject" in line][-1:])
 
 must(far.request("DELETE", "/v1/peering/home"))
 expect("the deletion terminates the dialer's peering", lambda: (state(home, "far"), state(far, "home"), nodes("web")), ("TERMINATED", None, []))

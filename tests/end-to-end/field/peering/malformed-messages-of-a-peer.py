@@ -31,7 +31,7 @@ def failure(name):
 
 
 def ends_logged(name):
-    return agent.output().count(f"a peering has no stream: peer={name}")
+    return agent.output().count(f"peering stream is not connected: peer={name}")
 
 
 agent = Agent(config={"connect": {"enabled": True}, "ports": {"grpc": 8502}})

@@ -48,7 +48,7 @@ check(agent.get("/v1/catalog/service/first").json[0]["ServiceAddress"] == "10.0.
 del running[first]
 events.put(None)
 check(has("other", "second"), "325: the service of a container that ended unseen is removed")
-check(until(lambda: "does not keep the service or its check" in open(log).read()), "a check that the agent drops is reported")
+check(until(lambda: "did not store the service or its check" in open(log).read()), "a check that the agent drops is reported")
 registrator.terminate()
 check(registrator.wait(WAIT_MAX) == 0 and has("other", "second"), "SIGTERM ends it, and the services stay")
 registrator = subprocess.Popen([link, "-resync", "1", f"consul://{agent.host}:8500"], env={**os.environ, "DOCKER_HOST": f"tcp://{address(1)}:2375"})

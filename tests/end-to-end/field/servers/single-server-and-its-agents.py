@@ -24,6 +24,6 @@ check(until(lambda: ask(agent, "/v1/catalog/service/web")), "7208: a server that
 only.stop()
 write(f"{only.data}/server_metadata.json", "")
 only.start(wait=False)
-check(until(lambda: only.process.poll() is not None or ask(only, "/v1/catalog/nodes")) and (only.process.poll() is None or "delete it" in only.output()),
+check(until(lambda: only.process.poll() is not None or ask(only, "/v1/catalog/nodes")) and (only.process.poll() is None or "Delete the file" in only.output()),
       "20722: with an empty server_metadata.json it starts, or says what to do", only.output()[-400:])
 done()

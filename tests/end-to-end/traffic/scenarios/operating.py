@@ -199,7 +199,7 @@ def without_grpc_port(t):
     too_long = {"DestinationName": "shop", "LocalBindSocketPath": "/" + "a" * 200}
     web.register(["api", {"DestinationType": "prepared_query", "DestinationName": "any"}, too_long])
     t.reaches(web.to("any"), "b")
-    t.until(lambda: "Refused shop:/aaa" in t.text("web-sidecar-dc1.log"), "an upstream with an invalid address is refused alone")
+    t.until(lambda: "Rejected shop:/aaa" in t.text("web-sidecar-dc1.log"), "an upstream with an invalid address is refused alone")
     agent.intentions("api", {"*": "allow", "web": "deny"})
     t.reaches(web.to("api"), 0)
     t.reaches(api.called_by("shop"), "a")

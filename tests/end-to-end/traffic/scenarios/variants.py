@@ -60,7 +60,7 @@ def application_resets(t):
     t.reaches(api.called_by("web"), "api")
     api.backend.answer = lambda request: reset(request.sock) or "close"
     t.equal(api.called_by("web").who(), 503, "a reset before the answer")
-    says(t, api, "has ended the connection before its answer was complete")
+    says(t, api, "closed the connection before its response was complete")
     api.backend.answer = lambda request: request.sock.sendall(b"HTTP/1.1 200 OK\r\n\r\nthe first half") or reset(request.sock) or "close"
     t.check((reply := api.called_by("web").get()).error or reply.status == 503, "a reset in an answer without a length", reply)
 
@@ -98,7 +98,7 @@ def limit_concurrent_requests(t):
     [client.start("/post.Office/Hang", GRPC, "POST", frame(b"")) for _ in range(2)]
     t.until(lambda: len(api.backend.seen("/post.Office/Hang")), "two calls are open", 2)
     t.equal(status(), "14", "a third")
-    says(t, web, "service api has its limit")
+    says(t, web, "service api has reached its limit")
     client.sock.close()
     t.until(status, "a call after they have ended", "0")
 
@@ -142,7 +142,7 @@ def expose_checks(t):
     t.until(lambda: agent.api("GET", "/v1/agent/checks")["alive"]["Status"], "it passes", "passing")
     port = Target((api.ip, agent.api("GET", "/v1/agent/checks")["alive"]["ExposedPort"]))
     t.equal([port.who("/alive"), port.who("/"), port.but(source="10.77.9.9").who("/alive")], ["health", 404, 0], "its path, another one, and another client")
-    says(t, api, "takes a connection from 10.77.9.9")
+    says(t, api, "matches a connection from 10.77.9.9")
 
 
 @scenario
@@ -194,7 +194,7 @@ def hostile_slow_heads(t):
             sock.sendall(b"a")
             return not ended(sock, 0.01)
     t.until(lambda: sum(1 for sock in socks if drips(sock)), "all are ended", 0, times=3)
-    says(t, web, "a client's HTTP is refused")
+    says(t, web, "rejected an HTTP request from a client")
 
 
 @scenario

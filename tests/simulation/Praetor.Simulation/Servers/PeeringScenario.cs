@@ -150,7 +150,7 @@ public sealed class PeeringScenario
             .Running.SelectMany(static it => it.Log.Lines)
             .FirstOrDefault(static it =>
                 it.Text.Contains("peer=", StringComparison.Ordinal)
-                && (it.Level == LogLevel.Error || it.Text.StartsWith("refused a resource", StringComparison.Ordinal))
+                && (it.Level == LogLevel.Error || it.Text.StartsWith("rejected a resource", StringComparison.Ordinal))
             );
         Require(alarm is null, $"{alarm}");
     }

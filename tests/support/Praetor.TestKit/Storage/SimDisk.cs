@@ -125,7 +125,7 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
         var folder = FolderOf(path);
         if (folder.Length > 0 && !_names.ContainsKey(folder))
         {
-            throw new StorageException($"opening {path}: its folder is not there") { IsMissing = true };
+            throw new StorageException($"opening {path}: its directory does not exist") { IsMissing = true };
         }
 
         if (!FileExists(path))
@@ -187,7 +187,7 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
         BeforeDirectorySync?.Invoke(path);
         if (FailsDirectorySyncs)
         {
-            throw new StorageException($"syncing the folder {path}: input/output error");
+            throw new StorageException($"syncing the directory {path}: input/output error");
         }
 
         // As a journal does: what came before the last change of this folder is kept with it.
@@ -203,7 +203,7 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
     public IDisposable Lock(string path) =>
         _locks.Add(path)
             ? new HeldLock(this, path, _life)
-            : throw new StorageException($"locking {path}: another holds it");
+            : throw new StorageException($"locking {path}: the file is already locked");
 
     private static string FolderOf(string path) => path.LastIndexOf('/') is >= 0 and var slash ? path[..slash] : "";
 

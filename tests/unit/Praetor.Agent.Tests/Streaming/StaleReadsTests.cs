@@ -69,7 +69,7 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
             async link =>
             {
                 await ReadOftenAsync(link, Web);
-                _refusal = new RpcError(RpcErrorKind.Unavailable, "did not answer in time");
+                _refusal = new RpcError(RpcErrorKind.Unavailable, "did not respond in time");
 
                 Assert.Equal(responds, (await ReadOftenAsync(link, Web)).Backend == StreamedHealth.Streaming);
             },
@@ -87,7 +87,7 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
         Run(async link =>
         {
             await ReadOftenAsync(link, Web);
-            _refusal = new RpcError(RpcErrorKind.Unavailable, "did not answer in time");
+            _refusal = new RpcError(RpcErrorKind.Unavailable, "did not respond in time");
 
             // The server was 3 s behind its leader, and the reads take 4.5 s.
             var reply = await ReadOftenAsync(link, Web);

@@ -37,7 +37,7 @@ public sealed class RedirectTests : IDisposable
         await answering;
         Assert.Equal(["DELETE /v1/kv/x/..?recurse= HTTP/1.1"], _requests);
         Assert.Equal(
-            "Unexpected response code: 301 (redirected to /v1/kv/b; writes are not repeated there, and nothing was changed)",
+            "Unexpected response code: 301 (redirected to /v1/kv/b; redirects of writes are not followed, and nothing was changed)",
             refused.Message
         );
     }

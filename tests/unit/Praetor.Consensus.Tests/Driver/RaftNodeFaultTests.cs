@@ -220,8 +220,8 @@ public sealed class RaftNodeFaultTests
                 await LiveBrieflyAsync(world, disk, log);
                 var line = Assert.Single(log.Lines, line => line.Level == LogLevel.Warning);
                 Assert.Equal(
-                    $"The last write to the log was incomplete, as a crash leaves it: {disk.Description}/{Segment} was truncated at "
-                        + $"offset {end}, 13 bytes were removed",
+                    $"The last write to the Raft log was incomplete, which is normal after a crash: {disk.Description}/{Segment} was truncated at "
+                        + $"offset {end}, and 13 bytes were removed",
                     line.Text
                 );
             },
@@ -284,7 +284,7 @@ public sealed class RaftNodeFaultTests
                 TimeSpan.FromMinutes(1)
             )
         );
-        Assert.Contains("start this one with -node-id before", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("Start this server with -node-id before", failure.Message, StringComparison.Ordinal);
     }
 
     private static async Task LiveAsync(SimWorld world, SimDisk disk, SortedDictionary<ulong, string> told)

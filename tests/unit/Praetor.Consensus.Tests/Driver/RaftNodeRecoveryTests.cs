@@ -98,7 +98,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
 
         // The configuration is lost too, so there may be other servers, which this one would contradict.
         Accept();
-        Assert.Contains("It is not known any more whether", Refused(), StringComparison.Ordinal);
+        Assert.Contains("This server no longer knows whether", Refused(), StringComparison.Ordinal);
         WritePeersFile();
         Assert.Equal(["after"], Live(["after"]).Commands);
         Live([]);
@@ -125,7 +125,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
 
         var refusal = Refused();
         Assert.Contains(what, refusal, StringComparison.Ordinal);
-        Assert.Contains($"the head of {_disk.Description}/{segment} is damaged", refusal, StringComparison.Ordinal);
+        Assert.Contains($"the header of {_disk.Description}/{segment} is damaged", refusal, StringComparison.Ordinal);
         Assert.DoesNotContain("no segment", refusal, StringComparison.Ordinal);
     }
 
@@ -135,13 +135,13 @@ public sealed class RaftNodeRecoveryTests : IDisposable
     [InlineData("""["127.0.0.1:8300"]""", "entry 1 is not an object")]
     [InlineData("""[{"id": "one", "address": "a:1"}, {"address": "b:1"}]""", "entry 2 has no \"id\"")]
     [InlineData("""[{"id": "one", "adress": "a:1"}]""", "entry 1 has no \"address\"")]
-    [InlineData("""[{"id": 1, "address": "a:1"}]""", "\"id\" of entry 1 must be a text that is not empty")]
-    [InlineData("""[{"id": "one", "address": ""}]""", "\"address\" of entry 1 must be a text that is not empty")]
+    [InlineData("""[{"id": 1, "address": "a:1"}]""", "\"id\" of entry 1 must be a non-empty string")]
+    [InlineData("""[{"id": "one", "address": ""}]""", "\"address\" of entry 1 must be a non-empty string")]
     [InlineData(
         """[{"id": "one", "address": "a:1", "non_voter": "no"}]""",
         "\"non_voter\" of entry 1 must be true or false"
     )]
-    [InlineData("[{]", "it is no JSON: line 1, byte 3")]
+    [InlineData("[{]", "invalid JSON: line 1, byte 3")]
     public void Error_of_a_wrong_peers_file_names_the_entry_and_the_key(string content, string fault)
     {
         _disk.CreateDirectory("raft");
@@ -198,7 +198,7 @@ public sealed class RaftNodeRecoveryTests : IDisposable
         _disk.Delete($"raft/log/{_disk.List("raft/log")[^1]}");
         Accept();
         var refusal = Refused();
-        Assert.Matches("start the other servers first, then delete the folder .* and the file node-id", refusal);
+        Assert.Matches("start the other servers first. Then delete the directory .* and the file node-id", refusal);
         Assert.Contains("peers.json", refusal, StringComparison.Ordinal);
         Assert.Equal(refusal, Refused());
 

@@ -235,8 +235,8 @@ public sealed class RaftNodeTests
         var failure = Assert.Throws<StorageException>(() => Run(_ => Task.CompletedTask));
         Assert.Contains("raft/raft.db", failure.Message, StringComparison.Ordinal);
         Assert.Matches(
-            "If other servers .* run, .* gets everything from the leader: then restore no snapshot.* "
-                + "If none runs, .*consul snapshot save.*consul snapshot restore",
+            "If other servers .* are running, .* from the leader. In that case do not restore a snapshot.* "
+                + "If no other server is running, .*consul snapshot save.*consul snapshot restore",
             failure.Message
         );
     }

@@ -111,7 +111,7 @@ public sealed class SnapshotArchiveTests
         }
 
         unpacked.Write("more"u8);
-        await RefusedAsync(Gzip(unpacked.ToArray()), "there is data behind its end");
+        await RefusedAsync(Gzip(unpacked.ToArray()), "unexpected data after the end of the archive");
     }
 
     /// <summary>Bug: the leader adopted such an archive, followers refused its snapshot, and no write was committed any more.</summary>

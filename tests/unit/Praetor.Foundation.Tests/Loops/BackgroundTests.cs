@@ -33,8 +33,8 @@ public sealed class BackgroundTests : IDisposable
         Assert.Equal(
             new RecordedLine(
                 LogLevel.Error,
-                "The disk failed or is full: writing to /data/raft/log/1.log: No space left on device. The process ends "
-                    + "(loop raft); nothing that was acknowledged is lost. Free space or repair the disk, and start it again",
+                "The disk failed or is full: writing to /data/raft/log/1.log: No space left on device. The process will exit "
+                    + "(loop raft). No acknowledged write is lost. Free space or repair the disk, and start the process again",
                 null
             ),
             Assert.Single(_log.Lines)
@@ -51,7 +51,7 @@ public sealed class BackgroundTests : IDisposable
             new RecordedLine(
                 LogLevel.Error,
                 "The data on the disk is corrupt: /data/raft/log/1.log is corrupt at offset 9. "
-                    + "The process ends (loop raft)",
+                    + "The process will exit (loop raft)",
                 null
             ),
             Assert.Single(_log.Lines)

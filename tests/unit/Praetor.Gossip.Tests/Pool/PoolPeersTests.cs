@@ -43,7 +43,7 @@ public sealed class PoolPeersTests
             Assert.Equal(110, member.Measurements["praetor.gossip.refused"]);
             Assert.Equal(
                 2,
-                member.Logs.Lines.Count(static line => line.Text.Contains("refused", StringComparison.Ordinal))
+                member.Logs.Lines.Count(static line => line.Text.Contains("rejected", StringComparison.Ordinal))
             );
         });
 

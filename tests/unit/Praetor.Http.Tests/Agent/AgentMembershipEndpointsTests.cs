@@ -31,7 +31,7 @@ public sealed class AgentMembershipEndpointsTests
     )]
     [InlineData(
         "join/127.0.0.1?wan=1",
-        "This agent is not in the pool between datacenters: it is no server, or ports.serf_wan is off"
+        "This agent is not in the WAN gossip pool, because it is not a server or because ports.serf_wan is disabled"
     )]
     [InlineData("force-leave/missing", "agent: No node found with name 'missing'")]
     [InlineData("force-leave/missing?wan&prune", "agent: No node found with name 'missing'")]

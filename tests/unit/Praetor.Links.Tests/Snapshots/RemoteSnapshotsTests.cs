@@ -134,7 +134,7 @@ public sealed class RemoteSnapshotsTests : ISnapshotDialer, IRemoteServers
         Pass(seconds: 2);
 
         Assert.Equal(
-            "the snapshot may have been restored, or may still be: server first failed or lost its leadership before it replied. "
+            "the snapshot may have been restored, or the restore may still be in progress: server first failed or lost its leadership before it replied. "
                 + "If that server hangs, kill it before you restore again",
             (await restoring)?.Text
         );

@@ -192,7 +192,7 @@ public sealed class ChainLimitsTests
 
         Assert.Null(EntryChecks.FaultOfWrite(SetOf(AllHttp, inner), outer, Bounded));
         Assert.Contains(
-            "would stop the servers of Consul",
+            "would crash the Consul servers",
             EntryChecks.FaultOfWrite(SetOf(AllHttp, inner), outer, new(BoundsCost: false, HasConsulServers: true)),
             StringComparison.Ordinal
         );

@@ -102,7 +102,7 @@ public sealed class SamenessGroupTests
         Assert.Equal(fault, EntryChecks.FaultOfWrite(SetOf(), entry));
         Assert.Null(EntryChecks.FaultOfWrite(SetOf(group), entry));
         Assert.Equal(
-            $"cannot delete sameness group \"g\": {kind} \"{name}\" names it",
+            $"cannot delete sameness group \"g\": {kind} \"{name}\" refers to it",
             EntryChecks.FaultOfDeletion(SetOf(group, entry), group)
         );
         Assert.Null(EntryChecks.FaultOfDeletion(SetOf(group), group));

@@ -106,7 +106,7 @@ public sealed class AwsCredentialSourceTests : IDisposable
 
     [Theory]
     [InlineData("", "there is no profile \"web\"")]
-    [InlineData("[profile web]\naws_secret_access_key hush", "a file with profiles has a malformed line")]
+    [InlineData("[profile web]\naws_secret_access_key hush", "an AWS profile file has a malformed line")]
     [InlineData($"[profile web]\nrole_arn={Role}\nsource_profile=web", "cyclical")]
     [InlineData($"[profile web]\nrole_arn={Role}\nsource_profile=other\nmfa_serial=1", "requires an MFA")]
     [InlineData("[profile web]\nlogin_session=s\nregion=eu-west-1", "sign in with a browser")]

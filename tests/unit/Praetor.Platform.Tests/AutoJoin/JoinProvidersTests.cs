@@ -79,7 +79,11 @@ public sealed class JoinProvidersTests : IDisposable
     [Theory]
     [InlineData("https://other/", "", "discover-aws: ")]
     [InlineData("https://ec2.", "<R><reservationSet><item>", "discover-aws: ")]
-    [InlineData("https://ec2.", "<R><nextToken>again</nextToken></R>", "discover: the answer has more than 100 pages")]
+    [InlineData(
+        "https://ec2.",
+        "<R><nextToken>again</nextToken></R>",
+        "discover: the response has more than 100 pages"
+    )]
     public async Task Aws_answer_that_is_an_error_or_broken_or_endless_fails_the_search(
         string url,
         string answer,

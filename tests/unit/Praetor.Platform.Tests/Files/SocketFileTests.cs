@@ -29,8 +29,8 @@ public sealed class SocketFileTests : IDisposable
     }
 
     [Theory]
-    [InlineData("no-such-name", "", "", "unknown user no-such-name: /etc/passwd does not name it")]
-    [InlineData("", "no-such-name", "", "unknown group no-such-name: /etc/group does not name it")]
+    [InlineData("no-such-name", "", "", "unknown user no-such-name: not found in /etc/passwd")]
+    [InlineData("", "no-such-name", "", "unknown group no-such-name: not found in /etc/group")]
     [InlineData("", "", "0898", "invalid mode 0898: it must be octal, such as 0770")]
     [InlineData("", "", "77777777777", "invalid mode 77777777777: it must be octal, such as 0770")]
     public void Unknown_user_group_or_mode_is_refused(string user, string group, string mode, string error)

@@ -34,7 +34,7 @@ public sealed class SocketWebClientTests : IDisposable
         var failure = await Assert.ThrowsAsync<IOException>(() =>
             ExchangeAsync("200 OK\r\nContent-Length: 1", TimeSpan.FromSeconds(15))
         );
-        Assert.Equal("no answer within 15 s", failure.Message);
+        Assert.Equal("no response within 15 s", failure.Message);
     }
 
     [Theory]

@@ -53,8 +53,8 @@ public sealed class FileDiskTests : DiskContract, IDisposable
         using var held = NewDisk().Lock("lock");
         var failure = Assert.Throws<StorageException>(() => NewDisk().Lock("lock").Dispose());
         Assert.Equal(
-            $"locking {Path.Join(_root, "lock")}: another process is using the data directory {_root}; "
-                + "stop it, or give this one a data directory of its own",
+            $"locking {Path.Join(_root, "lock")}: another process is using the data directory {_root}. "
+                + "Stop that process, or give this agent its own data directory",
             failure.Message
         );
     }

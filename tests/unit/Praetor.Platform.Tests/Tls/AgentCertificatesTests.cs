@@ -111,7 +111,7 @@ public sealed class AgentCertificatesTests : IDisposable
         Rounds();
 
         Assert.Contains(
-            "expire soon; replace its file: subject=CN=intermediate",
+            "expire soon. Replace the certificate file: subject=CN=intermediate",
             _log.Lines[^1].Text,
             StringComparison.Ordinal
         );

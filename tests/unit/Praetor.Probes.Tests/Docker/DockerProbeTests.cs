@@ -160,14 +160,14 @@ public sealed class DockerProbeTests
     }
 
     [Theory]
-    [InlineData("/exec ", "201 Created", "<html>", "the engine's answer is not JSON")]
-    [InlineData("/exec ", "201 Created", "null", "the engine's answer has no \"Id\"")]
-    [InlineData("/exec ", "201 Created", "{}", "the engine's answer has no \"Id\"")]
-    [InlineData("/exec ", "502 Bad Gateway", "<html>", "the engine's answer is not JSON")]
+    [InlineData("/exec ", "201 Created", "<html>", "the container engine's response is not JSON")]
+    [InlineData("/exec ", "201 Created", "null", "the container engine's response has no \"Id\"")]
+    [InlineData("/exec ", "201 Created", "{}", "the container engine's response has no \"Id\"")]
+    [InlineData("/exec ", "502 Bad Gateway", "<html>", "the container engine's response is not JSON")]
     [InlineData("/start ", "409 Conflict", """{"message":"paused"}""", "paused")]
-    [InlineData("/start ", "409 Conflict", "[]", "the engine's answer has no \"message\"")]
+    [InlineData("/start ", "409 Conflict", "[]", "the container engine's response has no \"message\"")]
     [InlineData("/start ", "200 OK", "\u0001\0\0", "EOF")]
-    [InlineData("/json ", "200 OK", """{"ExitCode":null}""", "the engine's answer has no \"ExitCode\"")]
+    [InlineData("/json ", "200 OK", """{"ExitCode":null}""", "the container engine's response has no \"ExitCode\"")]
     public async Task Unexpected_answer_is_critical(string request, string status, string body, string output)
     {
         await using var engine = new FakeEngine(Output, 0) { Replaced = (request, status, body) };

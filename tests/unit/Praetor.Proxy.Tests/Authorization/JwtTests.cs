@@ -12,7 +12,7 @@ namespace Praetor.Proxy.Tests.Authorization;
 public sealed class JwtTests : IDisposable
 {
     private const string Issuer = "https://issuer.example/okta";
-    private const string NotSigned = "no key of the provider";
+    private const string NotSigned = "not signed by any of the provider's keys";
 
     private static readonly long Now = StoppedClock.Start.ToUnixTimeSeconds();
 

@@ -60,7 +60,10 @@ public sealed class ProxyTablesTests
     public async Task Route_that_could_split_a_request_fails_and_the_others_go_on(string action)
     {
         Assert.Equal([500, null], await StatusesAsync($"{{'match':{{'prefix':'/bad'}},{action}}}", "/bad", "/good"));
-        Assert.Contains(_proxy.Log.Lines, static it => it.Text.StartsWith("Refused a route", StringComparison.Ordinal));
+        Assert.Contains(
+            _proxy.Log.Lines,
+            static it => it.Text.StartsWith("Rejected a route", StringComparison.Ordinal)
+        );
     }
 
     [Fact]

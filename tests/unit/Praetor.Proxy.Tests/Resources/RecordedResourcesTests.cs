@@ -64,7 +64,7 @@ public sealed class RecordedResourcesTests
         Assert.Equal(reasons.Count > 0, faults.Count > 0);
         Assert.DoesNotContain(
             proxy.Log.Lines,
-            static it => it.Text.StartsWith("Refused a route", StringComparison.Ordinal)
+            static it => it.Text.StartsWith("Rejected a route", StringComparison.Ordinal)
         );
     }
 

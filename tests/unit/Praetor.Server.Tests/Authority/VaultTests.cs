@@ -126,7 +126,7 @@ public sealed class VaultTests
 
             _vault.CopiesNames = true;
             Assert.Contains(
-                "other names",
+                "differ from the requested names",
                 (await server.TryAsync(CAMethods.Sign, request)).Error?.Text,
                 StringComparison.Ordinal
             );
@@ -147,7 +147,7 @@ public sealed class VaultTests
     public void Error_does_not_contain_the_token() =>
         Run(async server =>
             Assert.Equal(
-                "Vault fails GET /v1/leaves/ca/pem with status 403: permission denied to <token>",
+                "Vault request failed: GET /v1/leaves/ca/pem with status 403: permission denied to <token>",
                 (await server.TryAsync(CAMethods.ConfigurationSet, Set(Vault(("Token", "s3cret"))))).Error?.Text
             )
         );

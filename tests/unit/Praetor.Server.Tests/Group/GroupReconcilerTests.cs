@@ -34,7 +34,7 @@ public sealed class GroupReconcilerTests
             "it is logged",
             () =>
                 group.Log.Lines.Any(static it =>
-                    it.Text.StartsWith("Server b belongs to another Raft group", StringComparison.Ordinal)
+                    it.Text.StartsWith("Server b belongs to another Raft cluster", StringComparison.Ordinal)
                 )
         );
 
@@ -75,7 +75,7 @@ public sealed class GroupReconcilerTests
             "it is logged",
             () =>
                 group.Log.Lines.Any(static it =>
-                    it.Text.StartsWith("Server b at 127.0.0.1:8402 is not added", StringComparison.Ordinal)
+                    it.Text.StartsWith("Server b at 127.0.0.1:8402 cannot be added", StringComparison.Ordinal)
                 )
         );
         Assert.Single(first.Raft.Configuration.Servers);

@@ -77,7 +77,7 @@ public sealed class OidcValidatorTests : IDisposable
     [InlineData("'iss':'https://other.test'", "(iss)")]
     [InlineData("'exp':1", "(exp)")]
     [InlineData("'sub':null", "no subject")]
-    [InlineData("'sub':'bob'", "another subject")]
+    [InlineData("'sub':'bob'", "differs from the subject")]
     public Task An_id_token_that_is_not_for_this_login_is_refused(string claims, string refusal) =>
         EndsAsync(refusal, async () => await FinishAsync(await BeginAsync(), claims));
 
@@ -111,7 +111,7 @@ public sealed class OidcValidatorTests : IDisposable
     public Task A_login_fails_without_the_user_information()
     {
         _user = new WebAnswer(500, []);
-        return EndsAsync("idp.test/user answers with status 500", async () => await FinishAsync(await BeginAsync()));
+        return EndsAsync("idp.test/user returned status 500", async () => await FinishAsync(await BeginAsync()));
     }
 
     [Fact]

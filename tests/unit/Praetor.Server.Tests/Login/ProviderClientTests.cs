@@ -18,6 +18,6 @@ public sealed class ProviderClientTests
 
         world.Clock.Advance(TimeSpan.FromSeconds(15));
 
-        await Assert.AllAsync(calls, static call => EndsAsync("no answer within 15 s", () => call));
+        await Assert.AllAsync(calls, static call => EndsAsync("no response within 15 s", () => call));
     }
 }

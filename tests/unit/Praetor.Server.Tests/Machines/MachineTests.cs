@@ -82,7 +82,7 @@ public sealed class MachineTests : IAsyncLifetime
         );
 
         Assert.Contains(
-            "names the node",
+            "refers to the node",
             (await JoinAsync(ForClients, "absent")).Error?.Text,
             StringComparison.Ordinal
         );
@@ -130,7 +130,11 @@ public sealed class MachineTests : IAsyncLifetime
             );
         }
 
-        Assert.Contains("make another", (await JoinAsync(ForClients, "new")).Error?.Text, StringComparison.Ordinal);
+        Assert.Contains(
+            "Create a new join token",
+            (await JoinAsync(ForClients, "new")).Error?.Text,
+            StringComparison.Ordinal
+        );
     }
 
     /// <summary>Bug: a join token for servers handed out the CA's private key up to 1,000 times, and without a log line.</summary>

@@ -105,12 +105,15 @@ public sealed class UntrustedPeerTests
                 ("no node name", [Web with { Node = null }]),
                 ("no service ID", [Web with { Service = Service with { ID = "" } }]),
                 ("a check has no ID", [Web with { Checks = [new() { ServiceID = "web" }] }]),
-                ("not of its instance", [Web with { Checks = [new() { CheckID = "serfHealth" }] }]),
-                ("gossip's check", [Web with { Checks = [new() { CheckID = "serfhealth", ServiceID = "web" }] }]),
-                ("of another service", [Instance("n1", "db")]),
+                ("does not belong to its instance", [Web with { Checks = [new() { CheckID = "serfHealth" }] }]),
+                (
+                    "the gossip health check",
+                    [Web with { Checks = [new() { CheckID = "serfhealth", ServiceID = "web" }] }]
+                ),
+                ("belongs to another service", [Instance("n1", "db")]),
                 ("the same ID", [Web, Instance("N1", "web")]),
                 (
-                    "no UUID",
+                    "not a UUID",
                     [
                         Web with
                         {
@@ -119,11 +122,8 @@ public sealed class UntrustedPeerTests
                     ]
                 ),
                 ("longer than 1024", [Instance(new string('n', 1025), "web")]),
-                (
-                    "neither an ordinary",
-                    [Web with { Service = Service with { Kind = ServiceKinds.TerminatingGateway } }]
-                ),
-                ("neither an ordinary", [Web with { Service = Service with { Kind = ServiceKinds.ConnectProxy } }]),
+                ("neither a typical", [Web with { Service = Service with { Kind = ServiceKinds.TerminatingGateway } }]),
+                ("neither a typical", [Web with { Service = Service with { Kind = ServiceKinds.ConnectProxy } }]),
                 ("more than 8 checks", [Web with { Checks = [.. Enumerable.Repeat(HealthCheck.Empty, 9)] }]),
                 ("an instance is longer", [Web with { Service = Service with { Tags = [new string('t', 300_000)] } }]),
             ];

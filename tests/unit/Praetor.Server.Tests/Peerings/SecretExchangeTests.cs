@@ -39,7 +39,7 @@ public sealed class SecretExchangeTests : IPeerDialer
 
         Assert.StartsWith("2 errors occurred", text, StringComparison.Ordinal);
         Assert.Contains("address \"closed\": connection refused", text, StringComparison.Ordinal);
-        Assert.Contains("address \"odd\": the secret in the answer is no UUID", text, StringComparison.Ordinal);
+        Assert.Contains("address \"odd\": the secret in the response is not a UUID", text, StringComparison.Ordinal);
         Assert.InRange(_world.Now.TotalSeconds, 3, 3.5);
     }
 

@@ -135,7 +135,10 @@ public sealed class AclReplicationTests
                     () =>
                         Task.FromResult(
                             secondary.Leader.Running?.Log.Lines.Any(static line =>
-                                $"{line}".Contains("may not read all config entries", StringComparison.Ordinal)
+                                $"{line}".Contains(
+                                    "lacks permission to read all config entries",
+                                    StringComparison.Ordinal
+                                )
                             ) == true
                         )
                 );

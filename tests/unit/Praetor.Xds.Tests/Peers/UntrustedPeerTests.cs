@@ -185,7 +185,10 @@ public sealed class UntrustedPeerTests
         var sidecar = new RenderedSidecar("'Mode':''", Redirect);
 
         Assert.Empty(sidecar.ClusterOf("db.default.east").LoadAssignment.Endpoints);
-        Assert.Contains(sidecar.State.Notes, it => it.Contains("has sent no usable roots", StringComparison.Ordinal));
+        Assert.Contains(
+            sidecar.State.Notes,
+            it => it.Contains("has sent no usable root certificates", StringComparison.Ordinal)
+        );
         Assert.False(sidecar.State.IsPartial);
     }
 

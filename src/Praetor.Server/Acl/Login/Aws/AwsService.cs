@@ -85,7 +85,7 @@ internal sealed class AwsService(string name, Uri endpoint, AwsIamConfig config,
         return url.Authority == endpoint.Authority || (IsPublicName(url.Authority) && !IsPublicName(endpoint.Authority))
             ? url.Authority
             : throw new AuthMethodException(
-                $"the request is signed for another host than the auth method's {name} endpoint, {endpoint.Authority}"
+                $"the request is signed for a host other than the auth method's {name} endpoint, {endpoint.Authority}"
             );
     }
 

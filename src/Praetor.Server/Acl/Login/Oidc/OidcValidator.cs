@@ -93,7 +93,7 @@ internal sealed partial class OidcValidator : IValidator
             var user = await _provider.Client.JsonAsync(request, cancellationToken);
             AuthMethodException.ThrowIf(
                 user["sub"].Text != claims["sub"].Text,
-                "the user information is about another subject than the ID token"
+                "the subject of the UserInfo response differs from the subject of the ID token"
             );
             claims = new ForeignJson(WireMap.From(user.Members.Concat(claims.Members)));
         }
