@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace Praetor.Foundation.Flags;
 
 /// <summary>One declared flag of a <see cref="GoFlagSet"/>: its name, help, default, and what the command line said.</summary>
@@ -22,6 +24,9 @@ public abstract class GoFlag
     /// <summary>Whether the command line named this flag.</summary>
     public bool IsSet { get; private protected set; }
 
+    /// <summary>The default as a user would type it. Empty if the default is false, zero or empty.</summary>
+    internal string DefaultText { get; private protected init; } = "";
+
     /// <summary>Whether the flag stands alone and takes a value only after <c>=</c>.</summary>
     internal bool IsBoolean => Kind.Length == 0;
 
@@ -39,6 +44,10 @@ public sealed class GoFlag<T> : GoFlag
     {
         _reader = reader;
         Value = fallback;
+        if (fallback is string or ValueType && !EqualityComparer<T>.Default.Equals(fallback, default))
+        {
+            DefaultText = fallback is true ? "true" : string.Create(CultureInfo.InvariantCulture, $"{fallback}");
+        }
     }
 
     /// <summary>The last value given, all of them for lists and maps, or the default.</summary>

@@ -8,7 +8,7 @@ public static class GoFlagUsage
     private const int LineLengthMax = 80;
     private const string Indentation = "     ";
 
-    /// <summary>A titled block for the flags given, ordered by name.</summary>
+    /// <summary>A titled block for the flags given, ordered by name. It adds each default that the flag's help does not mention.</summary>
     public static string Describe(string title, IEnumerable<GoFlag> flags)
     {
         var text = new StringBuilder(title).Append("\n\n");
@@ -22,7 +22,8 @@ public static class GoFlagUsage
             }
 
             text.Append('\n');
-            AppendWrapped(text, help);
+            var addsDefault = flag.DefaultText.Length > 0 && !help.Contains("default", StringComparison.Ordinal);
+            AppendWrapped(text, addsDefault ? $"{help} The default is {flag.DefaultText}." : help);
             text.Append('\n');
         }
 

@@ -155,7 +155,7 @@ public sealed class GoFlagSetTests
             "Command Options\n\n"
                 + "  -name=<title>\n"
                 + "     The title of it. Long enough that the line has to be wrapped, or so it is\n"
-                + "     hoped.\n\n"
+                + "     hoped. The default is none.\n\n"
                 + "  -stale\n"
                 + "     Old is good enough.\n\n",
             usage
