@@ -21,10 +21,11 @@ public sealed class RendererProgram(Stream standardOutput, Stream standardError,
 
     /// <summary>The help text, with a line end.</summary>
     public static string Help =>
-        "Usage: consul template [options]\n\n"
+        "Usage: praetor template [options]\n\n"
         + "  Renders templates with data from Consul, Vault and Nomad, keeps the files up\n"
         + "  to date, and runs commands when they change. It replaces consul-template,\n"
         + "  and also runs through a link of that name.\n\n"
+        + "      $ praetor template -template \"nginx.tpl:nginx.conf:nginx -s reload\"\n\n"
         + GoFlagUsage.Describe("Options", new RendererFlags().All);
 
     /// <summary>The names of its flags, without dashes.</summary>

@@ -25,7 +25,7 @@ internal sealed record AclCall(CommandContext Context, AclApi Api, ReadOptions R
         var text = await LoadAsync(argument, failure, cancellationToken);
         return argument is "-" or ['@', ..] && string.IsNullOrWhiteSpace(text)
             ? throw new CommandException(
-                $"{failure}: The input is empty. To remove what is stored, pass \"\" instead of {argument}"
+                $"{failure}: The input is empty. To remove the stored value, pass \"\" instead of {argument}"
             )
             : text;
     }

@@ -13,7 +13,11 @@ internal static class AclCommands
 {
     public static IEnumerable<CommandEntry> All(GroupEntry group) =>
         [
-            group("acl", "Manages access control", "Manages tokens, policies, roles and auth methods."),
+            group(
+                "acl",
+                "Manages access control lists (ACLs)",
+                "Manages ACL tokens, policies, roles and auth methods."
+            ),
             group("acl auth-method", "Manages auth methods", "Creates, shows, changes and deletes auth methods."),
             new("acl auth-method create", "Creates an auth method", () => new AuthMethodCreateCommand()),
             new("acl auth-method delete", "Deletes an auth method", () => new AuthMethodDeleteCommand()),
@@ -27,7 +31,7 @@ internal static class AclCommands
             new("acl binding-rule read", "Shows a binding rule", () => new BindingRuleReadCommand()),
             new("acl binding-rule update", "Changes a binding rule", () => new BindingRuleUpdateCommand()),
             new("acl bootstrap", "Creates the first management token", () => new BootstrapCommand()),
-            new("acl explain", "Says why a token may or may not do something", () => new ExplainCommand()),
+            new("acl explain", "Explains why a token has or lacks a permission", () => new ExplainCommand()),
             group("acl policy", "Manages policies", "Creates, shows, changes and deletes policies."),
             new("acl policy create", "Creates a policy", () => new PolicyCreateCommand()),
             new("acl policy delete", "Deletes a policy", () => new PolicyDeleteCommand()),
@@ -40,21 +44,25 @@ internal static class AclCommands
             new("acl role list", "Lists roles", () => new RoleListCommand()),
             new("acl role read", "Shows a role", () => new RoleReadCommand()),
             new("acl role update", "Changes a role", () => new RoleUpdateCommand()),
-            new("acl set-agent-token", "Sets a token that an agent uses itself", () => new SetAgentTokenCommand()),
+            new(
+                "acl set-agent-token",
+                "Sets an ACL token that the agent itself uses",
+                () => new SetAgentTokenCommand()
+            ),
             group(
                 "acl templated-policy",
-                "Shows the templates of policies",
-                "Shows the built-in templates and the rules that they give."
+                "Shows templated policies",
+                "Shows the built-in templated policies and the ACL rules that they generate."
             ),
-            new("acl templated-policy list", "Lists the templates", () => new TemplatedPolicyListCommand()),
+            new("acl templated-policy list", "Lists templated policies", () => new TemplatedPolicyListCommand()),
             new(
                 "acl templated-policy preview",
-                "Shows the policy that a template gives",
+                "Shows the rules that a templated policy generates",
                 () => new TemplatedPolicyPreviewCommand()
             ),
-            new("acl templated-policy read", "Shows a template", () => new TemplatedPolicyReadCommand()),
+            new("acl templated-policy read", "Shows a templated policy", () => new TemplatedPolicyReadCommand()),
             group("acl token", "Manages tokens", "Creates, shows, changes and deletes tokens."),
-            new("acl token clone", "Creates a token with the permissions of another", () => new TokenCloneCommand()),
+            new("acl token clone", "Creates a copy of a token with a new secret", () => new TokenCloneCommand()),
             new("acl token create", "Creates a token", () => new TokenCreateCommand()),
             new("acl token delete", "Deletes a token", () => new TokenDeleteCommand()),
             new("acl token list", "Lists tokens", () => new TokenListCommand()),

@@ -10,11 +10,16 @@ internal sealed class BootstrapCommand : AclCommand
 
     public BootstrapCommand() => _format = new(Flags, metaHelp: null);
 
-    protected override string Usage => "consul acl bootstrap [options] [FILE|-]";
+    protected override string Usage => "praetor acl bootstrap [options] [FILE|-]";
 
     protected override string Description =>
-        "Creates the first management token. Its secret is generated, or is the UUID in FILE or on standard "
-        + "input. Works only once.";
+        """
+            Creates the first management token of a cluster. The command works only once.
+            By default, the servers generate the token's secret. To choose the secret
+            yourself, pass a FILE that contains a UUID, or pass - to read standard input.
+
+                $ praetor acl bootstrap
+            """;
 
     protected override bool TakesArguments => true;
 

@@ -20,22 +20,30 @@ internal sealed class ExplainCommand : AclCommand
         _resource = Flags.AddString(
             "resource",
             "",
-            "What is accessed, such as key:app/config, service:web or operator."
+            "The resource to check, such as key:app/config, service:web or operator."
         );
-        _access = Flags.AddString("access", "read", "read, list or write.");
+        _access = Flags.AddString("access", "read", "The access level to check: read, list or write.");
         _accessorId = Flags.AddString(
             "accessor-id",
             "",
-            "The token to explain instead of your own, by its accessor ID or a unique prefix. Needs acl:read."
+            "The accessor ID of the token to explain, or a unique prefix of that ID. Requires acl:read. The "
+                + "default is the token of the request."
         );
         _format = new(Flags, metaHelp: null);
     }
 
-    protected override string Usage => "consul acl explain [options] -resource RESOURCE[:NAME]";
+    protected override string Usage => "praetor acl explain [options] -resource RESOURCE[:NAME]";
 
     protected override string Description =>
-        "Says why a token may or may not do something. Lists the rules that match, with their policies and "
-        + "roles. The exit code is 0 if it is allowed, 2 if it is denied, and 1 for an error.";
+        """
+            Explains why an ACL token has or lacks a permission. Lists the matching rules,
+            and the policies and roles that they come from.
+
+            The exit code is 0 if access is allowed, 2 if it is denied, and 1 after an
+            error.
+
+                $ praetor acl explain -resource key:app/config -access write
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

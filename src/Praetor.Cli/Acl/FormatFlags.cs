@@ -8,11 +8,7 @@ namespace Praetor.Cli.Acl;
 /// <summary><c>-format</c> and <c>-meta</c>.</summary>
 internal sealed class FormatFlags(GoFlagSet flags, string? metaHelp = "Shows metadata too, such as the Raft indexes.")
 {
-    private readonly GoFlag<string> _format = flags.AddString(
-        "format",
-        "pretty",
-        "The form of the output: pretty or json."
-    );
+    private readonly GoFlag<string> _format = flags.AddString("format", "pretty", "The output format: pretty or json.");
     private readonly GoFlag<bool>? _meta = metaHelp is null ? null : flags.AddBool("meta", false, metaHelp);
 
     /// <summary>Throws for an unknown format. As in Consul, that is after the change was made.</summary>

@@ -6,12 +6,19 @@ namespace Praetor.Cli.Acl;
 /// <summary>Sets a token that an agent uses itself: <c>acl set-agent-token</c>.</summary>
 internal sealed class SetAgentTokenCommand : AclCommand
 {
-    protected override string Usage => "consul acl set-agent-token [options] TYPE TOKEN";
+    protected override string Usage => "praetor acl set-agent-token [options] TYPE TOKEN";
 
     protected override string Description =>
-        "Sets a token that an agent uses itself. TYPE is default, agent, recovery, replication, "
-        + "config_file_service_registration or dns. TOKEN is the secret, @FILE, or - for standard input. It "
-        + "lasts through a restart only with acl.enable_token_persistence.";
+        """
+            Sets an ACL token that the agent itself uses. TYPE is default, agent,
+            recovery, replication, config_file_service_registration or dns. TOKEN is the
+            secret, @FILE, or - for standard input.
+
+            The agent keeps the token after a restart only if acl.enable_token_persistence
+            is true.
+
+                $ praetor acl set-agent-token agent @agent.token
+            """;
 
     protected override bool TakesArguments => true;
 

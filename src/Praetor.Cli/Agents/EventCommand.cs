@@ -17,14 +17,32 @@ internal sealed class EventCommand : AgentAskingCommand
         : base(HttpFlagKinds.Server)
     {
         _name = Flags.AddString("name", "", "The name of the event.");
-        _node = Flags.AddString("node", "", "Only nodes whose names match this regular expression receive it.");
-        _service = Flags.AddString("service", "", "Only nodes with a service that matches receive it.");
-        _tag = Flags.AddString("tag", "", "Only nodes with such a service with a tag that matches receive it.");
+        _node = Flags.AddString(
+            "node",
+            "",
+            "Delivers the event only to nodes whose names match this regular expression."
+        );
+        _service = Flags.AddString(
+            "service",
+            "",
+            "Delivers the event only to nodes that have a service whose name matches this regular expression."
+        );
+        _tag = Flags.AddString(
+            "tag",
+            "",
+            "Delivers the event only if that service has a tag that matches this regular expression. Requires -service."
+        );
     }
 
-    protected override string Usage => "consul event [options] -name NAME [PAYLOAD]";
+    protected override string Usage => "praetor event [options] -name NAME [PAYLOAD]";
 
-    protected override string Description => "Fires an event that goes to all agents of a datacenter.";
+    protected override string Description =>
+        """
+            Sends a user event to all agents of a datacenter. A watch of the type event
+            can react to it.
+
+                $ praetor event -name deploy v1.4.2
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

@@ -12,14 +12,23 @@ internal sealed class ForceLeaveCommand : AgentAskingCommand
     public ForceLeaveCommand()
         : base(HttpFlagKinds.Partition)
     {
-        _prune = Flags.AddBool("prune", false, "Forgets the member altogether.");
-        _wan = Flags.AddBool("wan", false, "Means a member of the pool of all datacenters' servers.");
+        _prune = Flags.AddBool("prune", false, "Also removes the member from the list of members.");
+        _wan = Flags.AddBool(
+            "wan",
+            false,
+            "Looks for the member in the WAN gossip pool, which contains the servers of all datacenters."
+        );
     }
 
-    protected override string Usage => "consul force-leave [options] NAME";
+    protected override string Usage => "praetor force-leave [options] NAME";
 
     protected override string Description =>
-        "Forces a failed member into the state left: the cluster no longer tries to reconnect to it, and its node is removed from the catalog.";
+        """
+            Changes the state of a failed member to "left". The cluster stops trying to
+            reconnect to the member, and removes its node from the catalog.
+
+                $ praetor force-leave -prune web-3
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

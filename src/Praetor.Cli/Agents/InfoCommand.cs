@@ -5,9 +5,14 @@ namespace Praetor.Cli.Agents;
 /// <summary>Shows an agent's figures: <c>info</c>.</summary>
 internal sealed class InfoCommand() : AgentAskingCommand(HttpFlagKinds.Client)
 {
-    protected override string Usage => "consul info [options]";
+    protected override string Usage => "praetor info [options]";
 
-    protected override string Description => "Shows figures about the agent, for operators.";
+    protected override string Description =>
+        """
+            Shows statistics about the agent, such as the state of Raft and gossip.
+
+                $ praetor info
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

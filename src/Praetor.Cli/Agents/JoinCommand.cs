@@ -11,12 +11,20 @@ internal sealed class JoinCommand : AgentAskingCommand
 
     public JoinCommand()
         : base(HttpFlagKinds.Client) =>
-        _wan = Flags.AddBool("wan", false, "Joins the pool of all datacenters' servers.");
+        _wan = Flags.AddBool("wan", false, "Joins the WAN gossip pool, which contains the servers of all datacenters.");
 
-    protected override string Usage => "consul join [options] ADDRESS...";
+    protected override string Usage => "praetor join [options] ADDRESS...";
 
     protected override string Description =>
-        "Makes the agent join the cluster of the agents at these addresses. It is enough if one of them can be reached.\nWith a join token in place of an address, this is short for praetor machine join.";
+        """
+            Tells the agent to join the cluster of the agents at the given addresses. The
+            command succeeds if at least one address can be reached.
+
+            If you pass a join token instead of an address, this command runs "praetor
+            machine join".
+
+                $ praetor join 10.0.0.11 10.0.0.12
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

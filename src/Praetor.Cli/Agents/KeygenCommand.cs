@@ -9,9 +9,15 @@ internal sealed class KeygenCommand : Command
     /// <summary>AES-256, the most that gossip takes.</summary>
     private const int KeyBytes = 32;
 
-    protected override string Usage => "consul keygen";
+    protected override string Usage => "praetor keygen";
 
-    protected override string Description => "Shows a new random key for the configuration key encrypt.";
+    protected override string Description =>
+        """
+            Prints a new random gossip encryption key. Use it as the value of the agent
+            setting "encrypt".
+
+                $ praetor keygen
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

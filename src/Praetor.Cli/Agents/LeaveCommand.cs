@@ -5,9 +5,14 @@ namespace Praetor.Cli.Agents;
 /// <summary>Has an agent leave its cluster and end: <c>leave</c>.</summary>
 internal sealed class LeaveCommand() : AgentAskingCommand(HttpFlagKinds.Client)
 {
-    protected override string Usage => "consul leave [options]";
+    protected override string Usage => "praetor leave [options]";
 
-    protected override string Description => "Makes the agent leave the cluster and stop.";
+    protected override string Description =>
+        """
+            Tells the agent to leave the cluster gracefully and exit.
+
+                $ praetor leave
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

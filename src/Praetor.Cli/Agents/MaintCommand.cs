@@ -21,21 +21,26 @@ internal sealed class MaintCommand : AgentAskingCommand
     public MaintCommand()
         : base(HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
     {
-        _enable = Flags.AddBool("enable", false, "Takes the node or service out of discovery.");
-        _disable = Flags.AddBool("disable", false, "Puts it back.");
-        _reason = Flags.AddString("reason", "", "Why, for people; with -enable.");
-        _service = Flags.AddString("service", "", "The ID of the service that is meant, if not the node.");
+        _enable = Flags.AddBool("enable", false, "Turns maintenance mode on.");
+        _disable = Flags.AddBool("disable", false, "Turns maintenance mode off.");
+        _reason = Flags.AddString("reason", "", "A note that tells other operators the reason. Use it with -enable.");
+        _service = Flags.AddString(
+            "service",
+            "",
+            "The ID of a service instance. Without this flag, the command applies to the whole node."
+        );
     }
 
-    protected override string Usage => "consul maint [options]";
+    protected override string Usage => "praetor maint [options]";
 
     protected override string Description =>
         """
-            Takes a node or one of its services out of discovery, or puts it back. Without
-            flags it lists what is out.
+            Turns maintenance mode on or off for a node or one of its services. Service
+            discovery treats an instance in maintenance mode as unhealthy. Without flags,
+            the command lists what is in maintenance mode.
 
-                $ consul maint -enable -reason="new disk"
-                $ consul maint -enable -service=redis
+                $ praetor maint -enable -reason="new disk"
+                $ praetor maint -enable -service=redis
             """;
 
     protected override Task<int> ExecuteAsync(

@@ -27,13 +27,17 @@ internal sealed class MembersCommand : AgentAskingCommand
         _wan = Flags.AddBool("wan", false, "Lists the servers of all datacenters.");
         _status = Flags.AddString("status", ".*", "Lists only members whose status matches this regular expression.");
         _segment = Flags.AddString("segment", AllSegments, "Lists only members of this network segment.");
-        _filter = Flags.AddString("filter", "", "Lists only members for which this expression holds.");
+        _filter = Flags.AddString("filter", "", "Lists only members that match this filter expression.");
     }
 
-    protected override string Usage => "consul members [options]";
+    protected override string Usage => "praetor members [options]";
 
     protected override string Description =>
-        "Lists the members of the agent's cluster. The exit code is 2 if none match.";
+        """
+            Lists the members of the agent's cluster. The exit code is 2 if none match.
+
+                $ praetor members -status alive
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

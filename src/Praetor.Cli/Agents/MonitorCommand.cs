@@ -12,18 +12,24 @@ internal sealed class MonitorCommand : AgentAskingCommand
     public MonitorCommand()
         : base(HttpFlagKinds.Client)
     {
-        _json = Flags.AddBool("log-json", false, "Shows the entries as JSON.");
+        _json = Flags.AddBool("log-json", false, "Shows the log as JSON.");
         _level = Flags.AddString(
             "log-level",
             "INFO",
-            "The lowest level that is shown: trace, debug, info, warn or error. It may be below the level of the agent's own log."
+            "The lowest level to show: trace, debug, info, warn or error. This level is independent of the "
+                + "agent's log_level."
         );
     }
 
-    protected override string Usage => "consul monitor [options]";
+    protected override string Usage => "praetor monitor [options]";
 
     protected override string Description =>
-        "Shows the log of an agent as it is written, until it is interrupted. Entries that are older are not shown.";
+        """
+            Streams new log lines of an agent until you interrupt the command. Earlier
+            lines are not shown.
+
+                $ praetor monitor -log-level debug
+            """;
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,

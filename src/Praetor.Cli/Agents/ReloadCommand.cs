@@ -5,10 +5,15 @@ namespace Praetor.Cli.Agents;
 /// <summary>Has an agent read its configuration again: <c>reload</c>.</summary>
 internal sealed class ReloadCommand() : AgentAskingCommand(HttpFlagKinds.Client)
 {
-    protected override string Usage => "consul reload [options]";
+    protected override string Usage => "praetor reload [options]";
 
     protected override string Description =>
-        "Makes the agent reload its configuration. Settings that need a restart keep their old values.";
+        """
+            Makes the agent reload its configuration. Settings that need a restart keep
+            their old values.
+
+                $ praetor reload
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

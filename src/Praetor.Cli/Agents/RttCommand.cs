@@ -13,12 +13,17 @@ internal sealed class RttCommand : AgentAskingCommand
 
     public RttCommand()
         : base(HttpFlagKinds.Client) =>
-        _wan = Flags.AddBool("wan", false, "Means servers of any datacenter, named NODE.DATACENTER.");
+        _wan = Flags.AddBool("wan", false, "Uses the WAN coordinates of servers. Write each name as NODE.DATACENTER.");
 
-    protected override string Usage => "consul rtt [options] NODE [NODE]";
+    protected override string Usage => "praetor rtt [options] NODE [NODE]";
 
     protected override string Description =>
-        "Estimates the round-trip time between two nodes, or between a node and the agent's own.";
+        """
+            Estimates the network round-trip time between two nodes. The second node
+            defaults to the agent's node.
+
+                $ praetor rtt web-1 db-1
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

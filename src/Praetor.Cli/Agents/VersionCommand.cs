@@ -22,9 +22,14 @@ internal sealed class VersionCommand : Command
 
     public VersionCommand() => _format = Flags.AddString("format", "pretty", "Output format: pretty or json.");
 
-    protected override string Usage => "consul version [options]";
+    protected override string Usage => "praetor version [options]";
 
-    protected override string Description => "Shows the version.";
+    protected override string Description =>
+        """
+            Shows the version.
+
+                $ praetor version
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

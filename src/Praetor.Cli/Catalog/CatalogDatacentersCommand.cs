@@ -5,9 +5,14 @@ namespace Praetor.Cli.Catalog;
 /// <summary>Lists the known datacenters: <c>catalog datacenters</c>.</summary>
 internal sealed class CatalogDatacentersCommand() : AgentAskingCommand(HttpFlagKinds.Server)
 {
-    protected override string Usage => "consul catalog datacenters [options]";
+    protected override string Usage => "praetor catalog datacenters [options]";
 
-    protected override string Description => "Lists the known datacenters.";
+    protected override string Description =>
+        """
+            Lists the known datacenters.
+
+                $ praetor catalog datacenters
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

@@ -23,16 +23,25 @@ internal sealed class CatalogNodesCommand : AgentAskingCommand
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
     {
         _format = new TableFormat(Flags);
-        _detailed = Flags.AddBool("detailed", false, "Shows whole IDs, further addresses and metadata too.");
-        _filter = Flags.AddString("filter", "", "Lists only nodes for which this expression holds.");
-        _near = Flags.AddString("near", "", "Lists the nodes nearest to this one first; _agent is the agent's own.");
+        _detailed = Flags.AddBool("detailed", false, "Also shows full node IDs, tagged addresses and metadata.");
+        _filter = Flags.AddString("filter", "", "Lists only nodes that match this filter expression.");
+        _near = Flags.AddString(
+            "near",
+            "",
+            "Sorts the nodes by their round-trip time from this node. Use _agent for the agent's node."
+        );
         _nodeMeta = Flags.AddMap("node-meta", "Lists only nodes with this `key=value` pair. May be repeated.");
         _service = Flags.AddString("service", "", "Lists only nodes with an instance of this service.");
     }
 
-    protected override string Usage => "consul catalog nodes [options]";
+    protected override string Usage => "praetor catalog nodes [options]";
 
-    protected override string Description => "Lists the nodes of a datacenter.";
+    protected override string Description =>
+        """
+            Lists the nodes of a datacenter.
+
+                $ praetor catalog nodes -service web
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

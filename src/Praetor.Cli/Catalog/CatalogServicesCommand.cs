@@ -29,9 +29,14 @@ internal sealed class CatalogServicesCommand : AgentAskingCommand
         _tags = Flags.AddBool("tags", false, "Shows each service's tags too.");
     }
 
-    protected override string Usage => "consul catalog services [options]";
+    protected override string Usage => "praetor catalog services [options]";
 
-    protected override string Description => "Lists the services of a datacenter.";
+    protected override string Description =>
+        """
+            Lists the services of a datacenter.
+
+                $ praetor catalog services -tags
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

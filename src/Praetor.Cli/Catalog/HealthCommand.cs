@@ -16,12 +16,18 @@ internal sealed class HealthCommand : AgentAskingCommand
     public HealthCommand()
         : base(HttpFlagKinds.Server) => _format = new TableFormat(Flags);
 
-    protected override string Usage => "consul health [options] [SERVICE]";
+    protected override string Usage => "praetor health [options] [SERVICE]";
 
     protected override string Description =>
         """
-            Lists the checks that do not pass, the critical ones first. With SERVICE it lists each instance with its worst
-            check, which may be one of its node. The exit code is 2 with warnings, and 3 with a critical check.
+            Lists the health checks that are not passing, starting with the critical ones.
+            If you pass SERVICE, the command lists each instance of that service with its
+            worst service or node check.
+
+            The exit code is 2 if a check has a warning, and 3 if a check is critical.
+
+                $ praetor health
+                $ praetor health web
             """;
 
     protected override async Task<int> ExecuteAsync(
@@ -71,7 +77,9 @@ internal sealed class HealthCommand : AgentAskingCommand
         // Without rights the lists are empty too, and a script must not take that for health.
         return failing.Count > 0 || (await client.Catalog.NodesAsync(Reading, cancellationToken)).Value.Count > 0
             ? failing
-            : throw new CommandException("The token may read no node, and so no check");
+            : throw new CommandException(
+                "No checks can be shown, because the ACL token lacks node:read for every node"
+            );
     }
 
     private async Task<List<HealthCheck>> WorstOfInstancesAsync(

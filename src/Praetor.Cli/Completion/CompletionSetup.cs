@@ -41,7 +41,7 @@ internal static class CompletionSetup
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            context.Error.WriteFailure($"Error changing the files of the shells: {failure.Message}");
+            context.Error.WriteFailure($"Error updating the shell's startup files: {failure.Message}");
             return ExitCodes.Failure;
         }
     }

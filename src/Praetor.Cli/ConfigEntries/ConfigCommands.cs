@@ -9,12 +9,13 @@ internal static class ConfigCommands
         [
             group(
                 "config",
-                "Manages configuration entries",
-                "Shows, writes and deletes configuration entries: the defaults of services and of their proxies, and others."
+                "Manages config entries",
+                "Reads, writes and deletes config entries, which configure the services, proxies and gateways of the "
+                    + "service mesh."
             ),
-            new("config delete", "Deletes a configuration entry", () => new ConfigDeleteCommand()),
-            new("config list", "Lists the configuration entries of a kind", () => new ConfigListCommand()),
-            new("config read", "Shows a configuration entry", () => new ConfigReadCommand()),
-            new("config write", "Writes a configuration entry", () => new ConfigWriteCommand()),
+            new("config delete", "Deletes a config entry", () => new ConfigDeleteCommand()),
+            new("config list", "Lists the config entries of a kind", () => new ConfigListCommand()),
+            new("config read", "Shows a config entry", () => new ConfigReadCommand()),
+            new("config write", "Creates or replaces a config entry", () => new ConfigWriteCommand()),
         ];
 }

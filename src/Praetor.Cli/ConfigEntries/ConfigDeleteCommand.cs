@@ -15,17 +15,30 @@ internal sealed class ConfigDeleteCommand : AgentAskingCommand
     public ConfigDeleteCommand()
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
     {
-        _kind = Flags.AddString("kind", "", "The kind of the entry.");
-        _name = Flags.AddString("name", "", "The name of the entry.");
-        _filename = Flags.AddString("filename", "", "A file with the entry, instead of -kind and -name.");
-        _cas = Flags.AddBool("cas", false, "Deletes only if -modify-index is still the entry's.");
-        _modifyIndex = Flags.AddUnsigned("modify-index", 0, "The index for -cas.");
+        _kind = Flags.AddString("kind", "", "The kind of config entry, such as service-defaults.");
+        _name = Flags.AddString("name", "", "The name of the config entry.");
+        _filename = Flags.AddString(
+            "filename",
+            "",
+            "Reads the kind and the name from this config entry file, instead of from -kind and -name."
+        );
+        _cas = Flags.AddBool(
+            "cas",
+            false,
+            "Uses check-and-set: deletes the config entry only if its ModifyIndex equals -modify-index."
+        );
+        _modifyIndex = Flags.AddUnsigned("modify-index", 0, "The ModifyIndex that -cas expects.");
     }
 
-    protected override string Usage => "consul config delete [options] -kind KIND -name NAME";
+    protected override string Usage => "praetor config delete [options] -kind KIND -name NAME";
 
     protected override string Description =>
-        "Deletes a configuration entry. One that does not exist counts as deleted.";
+        """
+            Deletes a config entry. The command also succeeds if the config entry does not
+            exist.
+
+                $ praetor config delete -kind service-defaults -name web
+            """;
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,

@@ -13,13 +13,18 @@ internal sealed class ConfigListCommand : AgentAskingCommand
     public ConfigListCommand()
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
     {
-        _kind = Flags.AddString("kind", "", "The kind of the entries.");
+        _kind = Flags.AddString("kind", "", "The kind of config entry, such as service-defaults.");
         _filter = Flags.AddString("filter", "", "Lists only entries that match this expression.");
     }
 
-    protected override string Usage => "consul config list [options] -kind KIND";
+    protected override string Usage => "praetor config list [options] -kind KIND";
 
-    protected override string Description => "Lists the names of the configuration entries of a kind.";
+    protected override string Description =>
+        """
+            Lists the names of all config entries of one kind.
+
+                $ praetor config list -kind service-defaults
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

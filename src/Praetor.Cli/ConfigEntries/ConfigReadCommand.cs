@@ -14,13 +14,18 @@ internal sealed class ConfigReadCommand : AgentAskingCommand
     public ConfigReadCommand()
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
     {
-        _kind = Flags.AddString("kind", "", "The kind of the entry.");
-        _name = Flags.AddString("name", "", "The name of the entry.");
+        _kind = Flags.AddString("kind", "", "The kind of config entry, such as service-defaults.");
+        _name = Flags.AddString("name", "", "The name of the config entry.");
     }
 
-    protected override string Usage => "consul config read [options] -kind KIND -name NAME";
+    protected override string Usage => "praetor config read [options] -kind KIND -name NAME";
 
-    protected override string Description => "Shows a configuration entry as JSON.";
+    protected override string Description =>
+        """
+            Shows a config entry as JSON.
+
+                $ praetor config read -kind service-defaults -name web
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

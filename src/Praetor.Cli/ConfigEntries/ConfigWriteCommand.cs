@@ -12,17 +12,23 @@ internal sealed class ConfigWriteCommand : AgentAskingCommand
     public ConfigWriteCommand()
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
     {
-        _cas = Flags.AddBool("cas", false, "Writes only if -modify-index is still the entry's; 0 for a new entry.");
-        _modifyIndex = Flags.AddUnsigned("modify-index", 0, "The index for -cas.");
+        _cas = Flags.AddBool(
+            "cas",
+            false,
+            "Uses check-and-set: writes the config entry only if its ModifyIndex equals -modify-index. With the "
+                + "index 0, the config entry must not exist yet."
+        );
+        _modifyIndex = Flags.AddUnsigned("modify-index", 0, "The ModifyIndex that -cas expects.");
     }
 
-    protected override string Usage => "consul config write [options] FILE";
+    protected override string Usage => "praetor config write [options] FILE";
 
     protected override string Description =>
         """
-            Writes a configuration entry, which FILE has in HCL or JSON; - is standard input.
+            Creates or replaces a config entry from a FILE in HCL or JSON. Pass - to read
+            standard input.
 
-                $ consul config write web.hcl
+                $ praetor config write web.hcl
             """;
 
     protected override async Task<int> ExecuteAsync(

@@ -10,9 +10,14 @@ internal sealed class CAGetConfigCommand : AgentAskingCommand
     public CAGetConfigCommand()
         : base(HttpFlagKinds.Server) { }
 
-    protected override string Usage => "consul connect ca get-config [options]";
+    protected override string Usage => "praetor connect ca get-config [options]";
 
-    protected override string Description => "Shows the configuration of the mesh's certificate authority as JSON.";
+    protected override string Description =>
+        """
+            Shows the configuration of the mesh's certificate authority as JSON.
+
+                $ praetor connect ca get-config
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

@@ -16,18 +16,29 @@ internal sealed class CASetConfigCommand : AgentAskingCommand
     public CASetConfigCommand()
         : base(HttpFlagKinds.Server)
     {
-        _file = Flags.AddString("config-file", "", "The file with the whole new configuration, as JSON.");
+        _file = Flags.AddString(
+            "config-file",
+            "",
+            "The path of a JSON file that contains the complete new CA configuration."
+        );
         _force = Flags.AddBool(
             "force-without-cross-signing",
             false,
-            "Rotate the root although the old one does not sign the new one. Connections fail until every proxy has the new root."
+            "Rotates the root certificate even if the old root cannot cross-sign the new one. Connections fail "
+                + "until every proxy has received the new root certificate."
         );
     }
 
-    protected override string Usage => "consul connect ca set-config [options]";
+    protected override string Usage => "praetor connect ca set-config [options]";
 
     protected override string Description =>
-        "Replaces the configuration of the mesh's certificate authority. Another key, type of key or root rotates the root.";
+        """
+            Replaces the configuration of the mesh's certificate authority (CA). If you
+            change the private key, the key type or the root certificate, the CA rotates
+            its root certificate.
+
+                $ praetor connect ca set-config -config-file ca.json
+            """;
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,

@@ -19,8 +19,8 @@ internal static class ConnectCommands
                 "Manages the certificate authority",
                 "Shows and changes the configuration of the mesh's certificate authority."
             ),
-            new("connect ca get-config", "Shows the configuration of the authority", () => new CAGetConfigCommand()),
-            new("connect ca set-config", "Changes the configuration of the authority", () => new CASetConfigCommand()),
+            new("connect ca get-config", "Shows the CA configuration", () => new CAGetConfigCommand()),
+            new("connect ca set-config", "Changes the CA configuration", () => new CASetConfigCommand()),
             new("connect envoy", "Starts Envoy as a sidecar or gateway", () => new EnvoyCommand()),
             new("connect expose", "Exposes a service through an ingress gateway", () => new ExposeCommand()),
             new(

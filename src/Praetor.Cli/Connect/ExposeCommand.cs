@@ -32,10 +32,15 @@ internal sealed class ExposeCommand : AgentAskingCommand
         _hosts = Flags.AddList("host", "A host name under which the service is reached. May be repeated.");
     }
 
-    protected override string Usage => "consul connect expose [options]";
+    protected override string Usage => "praetor connect expose [options]";
 
     protected override string Description =>
-        "Exposes a service of the mesh through an ingress gateway, and allows the gateway to call it.";
+        """
+            Exposes a service of the mesh through an ingress gateway, and creates an
+            intention that allows the gateway to call the service.
+
+                $ praetor connect expose -ingress-gateway ingress -service web -port 8080
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,
@@ -154,7 +159,9 @@ internal sealed class ExposeCommand : AgentAskingCommand
             context.Output.WriteLine($"Intention already exists for {pair}");
             if (present.Action == "deny")
             {
-                context.Error.WriteLine("That intention denies, so the gateway cannot reach the service.");
+                context.Error.WriteLine(
+                    "The existing intention denies the connection, so the gateway cannot reach the service."
+                );
             }
 
             return;

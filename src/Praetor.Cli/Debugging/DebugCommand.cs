@@ -28,36 +28,49 @@ internal sealed class DebugCommand : AgentAskingCommand
         _archive = Flags.AddBool(
             "archive",
             true,
-            "Whether the files are put into an archive, and the folder is deleted."
+            "Packs the files into a .tar.gz archive, and deletes the output directory."
         );
         _capture = Flags.AddList(
             "capture",
-            $"What is recorded: {string.Join(", ", DebugTargets.All)}. May be repeated. The default is all of it."
+            $"The data to collect: {string.Join(", ", DebugTargets.All)}. May be repeated. By default, everything "
+                + "is collected."
         );
-        _duration = Flags.AddDuration("duration", GoDuration.FromSeconds(300), "How long to record; 10s or more.");
+        _duration = Flags.AddDuration(
+            "duration",
+            GoDuration.FromSeconds(300),
+            "How long to collect data. The minimum is 10s."
+        );
         _interval = Flags.AddDuration(
             "interval",
             GoDuration.FromSeconds(30),
-            "How often to take profiles; 5s or more."
+            "How often to take profiles. The minimum is 5s."
         );
-        _output = Flags.AddString("output", "", "The folder, and the name of the archive without .tar.gz.");
+        _output = Flags.AddString(
+            "output",
+            "",
+            "The output directory. The archive has the same name, followed by .tar.gz."
+        );
         _since = Flags.AddString(
             "since",
             "",
-            "For hcdiag: with any value, only the present state is recorded, and the command ends at once."
+            "Exists for compatibility with hcdiag. With any value, the command collects only the current state "
+                + "and exits immediately."
         );
     }
 
-    protected override string Usage => "consul debug [options]";
+    protected override string Usage => "praetor debug [options]";
 
     protected override bool RepeatsFlagError => true;
 
     protected override string Description =>
         """
-            Records an agent for a while: its log, metrics, profiles, configuration, machine and members. The archive holds no ACL tokens and
-            no keys, but names and addresses: look through it before you give it away. An interrupt ends the recording early.
+            Collects an agent's logs, metrics, profiles, configuration, host details and
+            member list for a bug report. Press Ctrl-C to stop early.
 
-                $ consul debug -duration=1m -interval=10s
+            The archive contains no ACL tokens or keys, but it does contain names and
+            addresses. Review it before you share it.
+
+                $ praetor debug -duration=1m -interval=10s
             """;
 
     protected override async Task<int> ExecuteAsync(

@@ -21,13 +21,19 @@ internal sealed class StatusCommand : AgentAskingCommand
     public StatusCommand()
         : base(HttpFlagKinds.Client) => _format = new TableFormat(Flags);
 
-    protected override string Usage => "consul status [options]";
+    protected override string Usage => "praetor status [options]";
 
     protected override string Description =>
         """
-            Examines the agent and the servers of its datacenter: quorum, leader, versions, ports, clocks, certificates,
-            disks, backups and settings for security. It needs no leader. The token needs agent:read and operator:read.
-            The exit code is 0 without findings, 2 with warnings, 3 with a critical one, and 1 if the agent cannot be asked.
+            Checks the agent and the servers of its datacenter for problems with quorum,
+            leadership, versions, ports, clocks, certificates, disks, backups and security
+            settings. The command also works without a leader. The ACL token needs
+            agent:read and operator:read.
+
+            The exit code is 0 if there is no problem, 2 for warnings, 3 for a critical
+            problem, and 1 if the request to the agent fails.
+
+                $ praetor status
             """;
 
     protected override async Task<int> ExecuteAsync(
@@ -46,7 +52,7 @@ internal sealed class StatusCommand : AgentAskingCommand
                 await ProgressLine.ShowAsync(
                     context,
                     examining,
-                    static () => $"Waiting for ports and servers that do not answer"
+                    static () => $"Waiting for ports and servers that have not responded yet"
                 );
                 var status = await examining;
                 if (_format.IsJson)
@@ -77,7 +83,7 @@ internal sealed class StatusCommand : AgentAskingCommand
         catch (OperationCanceledException) when (deadline.IsOver)
         {
             throw new CommandException(
-                "The agent has not answered for a minute. Restart it, or ask another one with -http-addr"
+                "The agent has not responded for a minute. Restart the agent, or select another agent with -http-addr"
             );
         }
         catch (ApiException denied)
@@ -86,7 +92,7 @@ internal sealed class StatusCommand : AgentAskingCommand
             throw new CommandException(
                 $"""
                 Error examining the cluster: {denied.Message}
-                If the token is right, no server can check it now. Use this agent's acl.tokens.agent_recovery, which init and join write to praetor-secrets.hcl.
+                If the token is correct, the cause is that no server can validate it now. Use this agent's acl.tokens.agent_recovery, which init and join write to praetor-secrets.hcl.
                 """
             );
         }
@@ -104,7 +110,9 @@ internal sealed class StatusCommand : AgentAskingCommand
         output.WriteLine(
             status.Findings is [_, ..]
                 ? ""
-                : Invariant($"{status.Datacenter} is healthy: all {status.Voters} voters answer, and one leads.\n")
+                : Invariant(
+                    $"{status.Datacenter} is healthy: all {status.Voters} voters respond, and one of them is the leader.\n"
+                )
         );
         _format.WriteUntrusted(
             output,

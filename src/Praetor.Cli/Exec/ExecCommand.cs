@@ -28,29 +28,43 @@ internal sealed class ExecCommand : AgentAskingCommand
         _prefix = Flags.AddString(
             "prefix",
             RemoteExecRequest.EventName,
-            "Where jobs and results are in the key-value store."
+            "The KV prefix under which the job and its results are stored."
         );
-        _service = Flags.AddString("service", "", "Only nodes with a service that matches run the command.");
-        _shell = Flags.AddBool("shell", true, "Whether a shell runs the command.");
-        _tag = Flags.AddString("tag", "", "Only nodes with such a service with a tag that matches run the command.");
+        _service = Flags.AddString(
+            "service",
+            "",
+            "Runs the command only on nodes that have a service whose name matches this regular expression."
+        );
+        _shell = Flags.AddBool("shell", true, "Runs the command in a shell. Pass -shell=false to run it directly.");
+        _tag = Flags.AddString(
+            "tag",
+            "",
+            "Runs the command only if that service has a tag that matches this regular expression. Requires -service."
+        );
         _verbose = Flags.AddBool("verbose", false, "Shows each step.");
         _wait = Flags.AddDuration(
             "wait",
             GoDuration.FromMilliseconds(2000),
-            "The command has ended everywhere when no node has reported anything for this time."
+            "Stops waiting for results when no node has reported anything for this long."
         );
         _replicationWait = Flags.AddDuration(
             "wait-repl",
             GoDuration.FromMilliseconds(200),
-            "The time for the job to reach all servers, so that nodes need not read it from the leader."
+            "How long to wait for the job to replicate to all servers, so that nodes do not have to read it from "
+                + "the leader."
         );
     }
 
-    protected override string Usage => "consul exec [options] [-|COMMAND...]";
+    protected override string Usage => "praetor exec [options] [-|COMMAND...]";
 
     protected override string Description =>
-        "Has the agents of a datacenter run a command, and shows what it writes on each. With - the script on the standard input is run. "
-        + "Agents refuse this unless their configuration has disable_remote_exec = false.";
+        """
+            Runs a command on the nodes of a datacenter, and shows the output of each
+            node. Pass - to run a script from standard input. Only agents that have
+            disable_remote_exec = false run the command.
+
+                $ praetor exec -service web uptime
+            """;
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,

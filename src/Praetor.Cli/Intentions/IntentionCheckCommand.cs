@@ -11,10 +11,16 @@ internal sealed class IntentionCheckCommand : AgentAskingCommand
     public IntentionCheckCommand()
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition) { }
 
-    protected override string Usage => "consul intention check [options] SRC DST";
+    protected override string Usage => "praetor intention check [options] SRC DST";
 
     protected override string Description =>
-        "Says whether SRC may connect to DST. The exit code is 0 if it may, 1 if not, and 2 after an error.";
+        """
+            Checks whether the intentions allow the service SRC to connect to the service
+            DST. The exit code is 0 if the connection is allowed, 1 if it is denied, and 2
+            after an error.
+
+                $ praetor intention check web db
+            """;
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,

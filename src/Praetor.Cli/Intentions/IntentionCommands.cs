@@ -9,12 +9,12 @@ internal static class IntentionCommands
         [
             group(
                 "intention",
-                "Manages which services may call which",
+                "Allows or denies traffic between services",
                 "Shows, creates, deletes and tests intentions: they allow or deny connections between services of the mesh."
             ),
             new(
                 "intention check",
-                "Says whether one service may connect to another",
+                "Checks whether one service may connect to another",
                 () => new IntentionCheckCommand()
             ),
             new("intention create", "Creates intentions", () => new IntentionCreateCommand()),

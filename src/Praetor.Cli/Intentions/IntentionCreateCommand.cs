@@ -23,7 +23,7 @@ internal sealed class IntentionCreateCommand : AgentAskingCommand
     {
         _allow = Flags.AddBool("allow", false, "Allows the connections, which is the default.");
         _deny = Flags.AddBool("deny", false, "Denies the connections.");
-        _file = Flags.AddBool("file", false, "The arguments are files, each with one intention in JSON.");
+        _file = Flags.AddBool("file", false, "Treats each argument as a JSON file that contains one intention.");
         _replace = Flags.AddBool(
             "replace",
             false,
@@ -32,10 +32,18 @@ internal sealed class IntentionCreateCommand : AgentAskingCommand
         _meta = Flags.AddMap("meta", "Metadata of the intention, as key=value. May be given several times.");
     }
 
-    protected override string Usage => "consul intention create [options] SRC DST | -file FILE...";
+    protected override string Usage => "praetor intention create [options] SRC DST | -file FILE...";
 
     protected override string Description =>
-        "Creates an intention that allows or denies connections from SRC to DST; * is every service. For permissions use config write.";
+        """
+            Creates an intention that allows or denies connections from the service SRC to
+            the service DST. The name * matches every service. To allow or deny individual
+            HTTP requests, write a service-intentions config entry with "praetor config
+            write".
+
+                $ praetor intention create web db
+                $ praetor intention create -deny '*' db
+            """;
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,

@@ -8,9 +8,14 @@ internal sealed class IntentionDeleteCommand : AgentAskingCommand
     public IntentionDeleteCommand()
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition) { }
 
-    protected override string Usage => "consul intention delete [options] SRC DST | ID";
+    protected override string Usage => "praetor intention delete [options] SRC DST | ID";
 
-    protected override string Description => "Deletes the intention between two services, or the one with an ID.";
+    protected override string Description =>
+        """
+            Deletes an intention. Pass its source and destination, or its ID.
+
+                $ praetor intention delete web db
+            """;
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,

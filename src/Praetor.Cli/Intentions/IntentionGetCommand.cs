@@ -17,9 +17,14 @@ internal sealed class IntentionGetCommand : AgentAskingCommand
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition) =>
         _format = new TableFormat(Flags);
 
-    protected override string Usage => "consul intention get [options] SRC DST | ID";
+    protected override string Usage => "praetor intention get [options] SRC DST | ID";
 
-    protected override string Description => "Shows the intention between two services, or the one with an ID.";
+    protected override string Description =>
+        """
+            Shows an intention. Pass its source and destination, or its ID.
+
+                $ praetor intention get web db
+            """;
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,

@@ -14,9 +14,14 @@ internal sealed class IntentionListCommand : AgentAskingCommand
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition) =>
         _format = new TableFormat(Flags);
 
-    protected override string Usage => "consul intention list [options]";
+    protected override string Usage => "praetor intention list [options]";
 
-    protected override string Description => "Lists the intentions in the order in which they decide.";
+    protected override string Description =>
+        """
+            Lists all intentions, starting with the highest precedence.
+
+                $ praetor intention list
+            """;
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,

@@ -13,18 +13,23 @@ internal sealed class IntentionMatchCommand : AgentAskingCommand
     public IntentionMatchCommand()
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
     {
-        _source = Flags.AddBool("source", false, "Takes the service as the source.");
+        _source = Flags.AddBool("source", false, "Matches intentions that have the service as their source.");
         _destination = Flags.AddBool(
             "destination",
             false,
-            "Takes the service as the destination, which is the default."
+            "Matches intentions that have the service as their destination. This is the default."
         );
     }
 
-    protected override string Usage => "consul intention match [options] SRC | DST";
+    protected override string Usage => "praetor intention match [options] SRC | DST";
 
     protected override string Description =>
-        "Lists the intentions that apply to a service, in the order in which they decide.";
+        """
+            Lists the intentions that apply to a service, starting with the highest
+            precedence.
+
+                $ praetor intention match db
+            """;
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,

@@ -21,9 +21,13 @@ internal abstract class EventListingCommand : AgentAskingCommand
     protected EventListingCommand()
         : base(HttpFlagKinds.Server)
     {
-        _since = Flags.AddDuration("since", GoDuration.Zero, "Only events of this last time, such as 10m.");
-        _limit = Flags.AddUnsigned("limit", 100, "How many events are shown, up to 1000.");
-        _before = Flags.AddString("before", "", "Only events before this index.");
+        _since = Flags.AddDuration(
+            "since",
+            GoDuration.Zero,
+            "Shows only events that are newer than this duration, such as 10m."
+        );
+        _limit = Flags.AddUnsigned("limit", 100, "The maximum number of events to show, up to 1000.");
+        _before = Flags.AddString("before", "", "Shows only events before this Raft index.");
         _format = new TableFormat(Flags);
     }
 
@@ -34,7 +38,7 @@ internal abstract class EventListingCommand : AgentAskingCommand
     ) =>
         AskAsync(
             context,
-            "Error reading the journal",
+            "Error reading the change history",
             async client =>
             {
                 var request = selection with

@@ -15,25 +15,26 @@ internal sealed class HistoryCommand : EventListingCommand
 
     public HistoryCommand()
     {
-        _kinds = Flags.AddList("kind", $"Only events of these kinds: {string.Join(", ", JournalKinds.All)}.");
-        _name = Flags.AddString("name", "", "Only events of the object with this name or ID.");
-        _node = Flags.AddString("node", "", "Only events of this node, its instances and checks.");
+        _kinds = Flags.AddList("kind", $"Shows only events of these kinds: {string.Join(", ", JournalKinds.All)}.");
+        _name = Flags.AddString("name", "", "Shows only events of the object with this name or ID.");
+        _node = Flags.AddString("node", "", "Shows only events of this node and of its service instances and checks.");
         _service = Flags.AddString(
             "service",
             "",
-            "Only events of this service: instances, checks, entries, intentions."
+            "Shows only events of this service's instances, checks, config entries and intentions."
         );
-        _failing = Flags.AddBool("failing", false, "For each check that fails now, the event with which that began.");
+        _failing = Flags.AddBool("failing", false, "Shows when each currently failing check began to fail.");
     }
 
-    protected override string Usage => "consul history [options]";
+    protected override string Usage => "praetor history [options]";
 
     protected override string Description =>
         """
-            Lists what the servers remember and the token may read, the newest first.
+            Lists recent changes in the cluster, starting with the newest. The list
+            contains only objects that your ACL token may read.
 
-                $ consul history -since=10m
-                $ consul history -service=checkout -kind=check
+                $ praetor history -since=10m
+                $ praetor history -service=checkout -kind=check
             """;
 
     protected override Task<int> ExecuteAsync(

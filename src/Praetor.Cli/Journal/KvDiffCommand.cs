@@ -15,11 +15,20 @@ internal sealed class KvDiffCommand : AgentAskingCommand
 
     public KvDiffCommand()
         : base(HttpFlagKinds.Server) =>
-        _index = Flags.AddUnsigned("index", 0, "The change, as \"kv history\" lists it. Without it, the last one.");
+        _index = Flags.AddUnsigned(
+            "index",
+            0,
+            "The index of the change, from the output of \"kv history\". The default is the latest change."
+        );
 
-    protected override string Usage => "consul kv diff [options] KEY";
+    protected override string Usage => "praetor kv diff [options] KEY";
 
-    protected override string Description => "Shows what a change did to the value of a key, as a unified diff.";
+    protected override string Description =>
+        """
+            Shows how a change altered the value of a KV entry, as a unified diff.
+
+                $ praetor kv diff redis/config/connections
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,
@@ -28,7 +37,7 @@ internal sealed class KvDiffCommand : AgentAskingCommand
     ) =>
         AskAsync(
             context,
-            "Error reading the journal",
+            "Error reading the change history",
             async client =>
             {
                 var change = await KeyChange.FindAsync(
@@ -69,6 +78,6 @@ internal sealed class KvDiffCommand : AgentAskingCommand
                 : "";
         return diff.Length > 0
             ? diff
-            : $"The values are binary, or differ in line ends: {before.Length} -> {after.Length} bytes";
+            : $"The values are binary, or differ only in line endings: {before.Length} -> {after.Length} bytes";
     }
 }

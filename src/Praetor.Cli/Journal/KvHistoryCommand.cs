@@ -13,19 +13,23 @@ internal sealed class KvHistoryCommand : EventListingCommand
 
     public KvHistoryCommand()
     {
-        _recurse = Flags.AddBool("recurse", false, "Takes all keys that begin with the given text.");
-        _purge = Flags.AddBool("purge", false, "Makes the servers forget all old values. Times and authors stay.");
+        _recurse = Flags.AddBool("recurse", false, "Includes all keys that have the given prefix.");
+        _purge = Flags.AddBool(
+            "purge",
+            false,
+            "Deletes the old values from the history. The times and authors of the changes are kept."
+        );
     }
 
-    protected override string Usage => "consul kv history [options] KEY_OR_PREFIX";
+    protected override string Usage => "praetor kv history [options] KEY_OR_PREFIX";
 
     protected override string Description =>
         """
-            Lists when a key was changed, and with which token. "kv diff" and "kv restore"
-            take the indexes of this list.
+            Lists when a KV entry was changed, and with which ACL token. You can pass an
+            index from this list to "kv diff" and "kv restore".
 
-                $ consul kv history redis/config/connections
-                $ consul kv history -purge redis/password
+                $ praetor kv history redis/config/connections
+                $ praetor kv history -purge redis/password
             """;
 
     protected override Task<int> ExecuteAsync(
@@ -48,13 +52,13 @@ internal sealed class KvHistoryCommand : EventListingCommand
         if (OwnFlags.Any(static it => it is { IsSet: true, Name: "since" or "before" or "limit" }))
         {
             throw new CommandException(
-                "-purge forgets all old values, and cannot be limited by -since, -before or -limit"
+                "-purge deletes all old values, and cannot be limited by -since, -before or -limit"
             );
         }
 
         if (key.EndsWith('/') && !_recurse.Value)
         {
-            throw new CommandException($"Error! {key} is a folder; -recurse purges it with its keys");
+            throw new CommandException($"Error! {key} is a prefix. Add -recurse to purge all keys under it");
         }
 
         return AskAsync(

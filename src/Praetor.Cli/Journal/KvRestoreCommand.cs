@@ -16,18 +16,18 @@ internal sealed class KvRestoreCommand : AgentAskingCommand
         _before = Flags.AddUnsigned(
             "before",
             0,
-            "The index of the change, as \"kv history\" lists it. Without it, the last one."
+            "The index of the change, from the output of \"kv history\". The default is the latest change."
         );
 
-    protected override string Usage => "consul kv restore [options] KEY";
+    protected override string Usage => "praetor kv restore [options] KEY";
 
     protected override string Description =>
         """
-            Gives a key the value and flags that it had before a change, also before its
-            deletion. It fails if the key is written at the same time.
+            Restores the value and flags that a KV entry had before a change or a
+            deletion. The command fails if another client writes the key at the same time.
 
-                $ consul kv restore redis/config/connections
-                $ consul kv restore -before=241 redis/config/connections
+                $ praetor kv restore redis/config/connections
+                $ praetor kv restore -before=241 redis/config/connections
             """;
 
     protected override Task<int> ExecuteAsync(
@@ -54,7 +54,10 @@ internal sealed class KvRestoreCommand : AgentAskingCommand
         var change = await KeyChange.FindAsync(client, key, _before.Value, Reading, cancellationToken);
         if (change.Before is not { } former)
         {
-            return Fail(context, $"Error! {key} did not exist before index {change.Index}; \"kv delete\" removes it");
+            return Fail(
+                context,
+                $"Error! {key} did not exist before index {change.Index}. To remove the key, use \"kv delete\""
+            );
         }
 
         if (
@@ -65,7 +68,8 @@ internal sealed class KvRestoreCommand : AgentAskingCommand
         {
             return Fail(
                 context,
-                $"Error! The last change of {key} left its value as it was; name an earlier one of \"kv history\" with -before"
+                $"Error! The last change of {key} did not alter its value. Find an earlier change with \"kv history\", "
+                    + "and pass its index with -before"
             );
         }
 
@@ -83,6 +87,6 @@ internal sealed class KvRestoreCommand : AgentAskingCommand
         };
         return await client.Kv.CompareAndSetAsync(entry, cancellationToken)
             ? KvText.Succeed(context, $"Restored {key} as it was before index {change.Index}")
-            : Fail(context, $"Error! Did not restore {key}: it has been changed meanwhile");
+            : Fail(context, $"Error! Did not restore {key}: another client changed the key at the same time");
     }
 }

@@ -8,14 +8,18 @@ internal static class KvCommands
 {
     public static IEnumerable<CommandEntry> All(GroupEntry group) =>
         [
-            group("kv", "Reads and writes the key-value store", "Reads and writes keys and their values."),
-            new("kv delete", "Removes entries", () => new KvDeleteCommand()),
-            new("kv diff", "Shows a change of an entry", () => new KvDiffCommand()),
-            new("kv export", "Shows entries as JSON", () => new KvExportCommand()),
-            new("kv get", "Shows entries", () => new KvGetCommand()),
-            new("kv history", "Lists the changes of entries", () => new KvHistoryCommand()),
-            new("kv import", "Writes entries from JSON", () => new KvImportCommand()),
-            new("kv put", "Writes an entry", () => new KvPutCommand()),
-            new("kv restore", "Writes an earlier value again", () => new KvRestoreCommand()),
+            group(
+                "kv",
+                "Reads and writes the key/value (KV) store",
+                "Reads and writes entries in the key/value (KV) store."
+            ),
+            new("kv delete", "Deletes KV entries", () => new KvDeleteCommand()),
+            new("kv diff", "Shows how a KV entry changed", () => new KvDiffCommand()),
+            new("kv export", "Exports KV entries as JSON", () => new KvExportCommand()),
+            new("kv get", "Reads KV entries", () => new KvGetCommand()),
+            new("kv history", "Lists the changes of KV entries", () => new KvHistoryCommand()),
+            new("kv import", "Imports KV entries from JSON", () => new KvImportCommand()),
+            new("kv put", "Writes a KV entry", () => new KvPutCommand()),
+            new("kv restore", "Restores an earlier value of a KV entry", () => new KvRestoreCommand()),
         ];
 }

@@ -14,20 +14,24 @@ internal sealed class KvDeleteCommand : AgentAskingCommand
     public KvDeleteCommand()
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
     {
-        _recurse = Flags.AddBool("recurse", false, "Removes all keys that begin with the given text.");
-        _cas = Flags.AddBool("cas", false, "Removes the key only if -modify-index is still its own.");
-        _modifyIndex = Flags.AddUnsigned("modify-index", 0, "The index for -cas.");
+        _recurse = Flags.AddBool("recurse", false, "Deletes all keys that have the given prefix.");
+        _cas = Flags.AddBool(
+            "cas",
+            false,
+            "Uses check-and-set: deletes the key only if its ModifyIndex equals -modify-index."
+        );
+        _modifyIndex = Flags.AddUnsigned("modify-index", 0, "The ModifyIndex that -cas expects.");
     }
 
-    protected override string Usage => "consul kv delete [options] KEY_OR_PREFIX";
+    protected override string Usage => "praetor kv delete [options] KEY_OR_PREFIX";
 
     protected override string Description =>
         """
-            Removes a key, or with -recurse all keys that begin so. A key that is not there
-            counts as removed.
+            Deletes a KV entry. With -recurse, the command deletes all entries that have
+            the given prefix. The command also succeeds if the key does not exist.
 
-                $ consul kv delete redis/config/connections
-                $ consul kv delete -recurse redis/
+                $ praetor kv delete redis/config/connections
+                $ praetor kv delete -recurse redis/
             """;
 
     protected override Task<int> ExecuteAsync(

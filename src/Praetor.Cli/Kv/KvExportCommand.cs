@@ -6,13 +6,14 @@ namespace Praetor.Cli.Kv;
 internal sealed class KvExportCommand()
     : AgentAskingCommand(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
 {
-    protected override string Usage => "consul kv export [options] [PREFIX]";
+    protected override string Usage => "praetor kv export [options] [PREFIX]";
 
     protected override string Description =>
         """
-            Shows all keys that begin so, with flags and values, as JSON that kv import reads.
+            Prints all KV entries that have the given prefix as JSON, with their flags and
+            values. Use "kv import" to load the output.
 
-                $ consul kv export redis/ > redis.json
+                $ praetor kv export redis/ > redis.json
             """;
 
     protected override Task<int> ExecuteAsync(

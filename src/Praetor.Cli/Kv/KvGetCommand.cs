@@ -18,26 +18,32 @@ internal sealed class KvGetCommand : AgentAskingCommand
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
     {
         _base64 = Flags.AddBool("base64", false, "Shows values in base64.");
-        _detailed = Flags.AddBool("detailed", false, "Shows lock, flags and indexes too.");
-        _keys = Flags.AddBool("keys", false, "Shows the keys that begin with the given text, up to the separator.");
-        _recurse = Flags.AddBool("recurse", false, "Shows all entries whose keys begin with the given text.");
-        _separator = Flags.AddString("separator", "/", "Where -keys cuts off. Empty shows whole keys.");
+        _detailed = Flags.AddBool("detailed", false, "Also shows the entry's session, flags and indexes.");
+        _keys = Flags.AddBool("keys", false, "Lists the keys that have the given prefix, without their values.");
+        _recurse = Flags.AddBool("recurse", false, "Shows all entries that have the given prefix.");
+        _separator = Flags.AddString(
+            "separator",
+            "/",
+            "With -keys, shortens each key after the first occurrence of this separator behind the prefix. An "
+                + "empty separator shows whole keys."
+        );
     }
 
-    protected override string Usage => "consul kv get [options] [KEY_OR_PREFIX]";
+    protected override string Usage => "praetor kv get [options] [KEY_OR_PREFIX]";
 
     protected override string Description =>
         """
-            Shows the value of a key.
+            Prints the value of a KV entry.
 
-                $ consul kv get redis/config/connections
+            With -recurse, the command prints all keys that have the given prefix, with
+            their values. With -keys, it prints only the key names, up to the next
+            separator. With both flags, it prints the full names of all keys under the
+            prefix.
 
-            With -recurse it shows every key that begins with the given text, with its value;
-            with -keys only the keys, up to the separator; with both every key, without values:
-
-                $ consul kv get -recurse redis/
-                $ consul kv get -keys
-                $ consul kv get -keys -recurse redis/
+                $ praetor kv get redis/config/connections
+                $ praetor kv get -recurse redis/
+                $ praetor kv get -keys
+                $ praetor kv get -keys -recurse redis/
             """;
 
     protected override Task<int> ExecuteAsync(

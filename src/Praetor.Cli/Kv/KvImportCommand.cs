@@ -23,17 +23,18 @@ internal sealed class KvImportCommand : AgentAskingCommand
     public KvImportCommand()
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
     {
-        _prefix = Flags.AddString("prefix", "", "Is put before every key.");
+        _prefix = Flags.AddString("prefix", "", "A prefix to add to every imported key.");
     }
 
-    protected override string Usage => "consul kv import [options] DATA";
+    protected override string Usage => "praetor kv import [options] DATA";
 
     protected override string Description =>
         """
-            Writes the entries that kv export showed. DATA is the JSON itself, @ and the name
-            of a file with it, or - for standard input. Entries before a wrong one are written.
+            Imports KV entries from the output of "kv export". DATA is the JSON itself,
+            @FILE, or - for standard input. If an entry is invalid, the entries before it
+            are still written.
 
-                $ consul kv import @redis.json
+                $ praetor kv import @redis.json
             """;
 
     protected override async Task<int> ExecuteAsync(

@@ -20,24 +20,37 @@ internal sealed class KvPutCommand : AgentAskingCommand
     public KvPutCommand()
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
     {
-        _cas = Flags.AddBool("cas", false, "Writes only if -modify-index is still the key's; 0 for a new key.");
-        _modifyIndex = Flags.AddUnsigned("modify-index", 0, "The index for -cas.");
-        _flags = Flags.AddUnsigned("flags", 0, "A number to keep with the value; its meaning is yours.");
-        _base64 = Flags.AddBool("base64", false, "Takes DATA to be base64.");
-        _acquire = Flags.AddBool("acquire", false, "Locks the key for -session, making it if need be.");
+        _cas = Flags.AddBool(
+            "cas",
+            false,
+            "Uses check-and-set: writes the key only if its ModifyIndex equals -modify-index. With the index 0, "
+                + "the key must not exist yet."
+        );
+        _modifyIndex = Flags.AddUnsigned("modify-index", 0, "The ModifyIndex that -cas expects.");
+        _flags = Flags.AddUnsigned(
+            "flags",
+            0,
+            "A number to store with the value. Applications can use it for any purpose."
+        );
+        _base64 = Flags.AddBool("base64", false, "Decodes DATA from base64 before writing it.");
+        _acquire = Flags.AddBool(
+            "acquire",
+            false,
+            "Acquires the lock on the key for -session. Creates the key if it does not exist."
+        );
         _release = Flags.AddBool("release", false, "Unlocks the key that -session holds.");
         _session = Flags.AddString("session", "", "The session's UUID, for -acquire and -release.");
     }
 
-    protected override string Usage => "consul kv put [options] KEY [DATA]";
+    protected override string Usage => "praetor kv put [options] KEY [DATA]";
 
     protected override string Description =>
         """
-            Writes a value to a key. DATA is the value itself, @ and the name of a file with
-            it, or - for standard input. Without DATA the value is empty.
+            Writes a KV entry. DATA is the value itself, @FILE, or - for standard input.
+            Without DATA, the value is empty.
 
-                $ consul kv put redis/config/connections 5
-                $ consul kv put redis/config @redis.conf
+                $ praetor kv put redis/config/connections 5
+                $ praetor kv put redis/config @redis.conf
             """;
 
     protected override async Task<int> ExecuteAsync(

@@ -26,26 +26,36 @@ internal sealed class LockCommand : AgentAskingCommand
     public LockCommand()
         : base(HttpFlagKinds.Server)
     {
-        _childExitCode = Flags.AddBool("child-exit-code", false, "Exit with 2 if the command fails.");
+        _childExitCode = Flags.AddBool("child-exit-code", false, "Exits with code 2 if the child command fails.");
         _monitorRetry = Flags.AddInteger(
             "monitor-retry",
             3,
-            "How often to ask again, a second later, when the agent does not say whether the lock is still held."
+            "How many times to retry, one second apart, when the agent cannot confirm that the lock is still held."
         );
-        _limit = Flags.AddInteger("n", 1, "The most holders. All that use the same prefix must agree on it.");
+        _limit = Flags.AddInteger(
+            "n",
+            1,
+            "The maximum number of holders. All processes that use the same prefix must pass the same number."
+        );
         _name = Flags.AddString("name", "", "The name of the session. The default names the command and the prefix.");
-        _passStdin = Flags.AddBool("pass-stdin", false, "Whether the command gets the standard input.");
-        _shell = Flags.AddBool("shell", true, "Whether a shell runs the command.");
-        _timeout = Flags.AddDuration("timeout", GoDuration.Zero, "How long to wait for the lock; 0 for no limit.");
+        _passStdin = Flags.AddBool("pass-stdin", false, "Passes standard input to the child command.");
+        _shell = Flags.AddBool("shell", true, "Runs the command in a shell. Pass -shell=false to run it directly.");
+        _timeout = Flags.AddDuration("timeout", GoDuration.Zero, "How long to wait for the lock. 0 means no limit.");
         _try = Flags.AddDuration("try", GoDuration.Zero, "The old name of -timeout.");
         _verbose = Flags.AddBool("verbose", false, "Shows each step.");
     }
 
-    protected override string Usage => "consul lock [options] PREFIX COMMAND...";
+    protected override string Usage => "praetor lock [options] PREFIX COMMAND...";
 
     protected override string Description =>
-        "Waits for a lock in the key-value store and runs a command while it holds it. The command is ended when the lock is lost or this "
-        + "process is interrupted. With -n above 1, so many processes may hold the lock.";
+        """
+            Acquires a lock in the KV store, and runs a child command while holding the
+            lock. The child is terminated if the lock is lost or this process is
+            interrupted. With -n greater than 1, the lock is a semaphore that up to n
+            processes can hold.
+
+                $ praetor lock service/billing/leader ./run-billing.sh
+            """;
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,

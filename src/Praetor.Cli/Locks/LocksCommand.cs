@@ -11,10 +11,16 @@ internal sealed class LocksCommand : AgentAskingCommand
     public LocksCommand()
         : base(HttpFlagKinds.Server) => _format = new TableFormat(Flags);
 
-    protected override string Usage => "consul locks [options] [PREFIX]";
+    protected override string Usage => "praetor locks [options] [PREFIX]";
 
     protected override string Description =>
-        "Lists the locked keys under a prefix, or all, with their holders. A holder's name and node need session:read.";
+        """
+            Lists the locked keys and the sessions that hold them. Pass PREFIX to list
+            only a part of the KV store. To see a session's name and node, the ACL token
+            needs session:read.
+
+                $ praetor locks service/
+            """;
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,

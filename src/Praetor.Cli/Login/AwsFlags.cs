@@ -9,7 +9,8 @@ internal sealed class AwsFlags(GoFlagSet flags)
     private readonly GoFlag<bool> _isUsed = flags.AddBool(
         "aws-auto-bearer-token",
         false,
-        "Makes the bearer token from AWS credentials: those of the flags, the environment, a web identity, a profile, the container or the machine."
+        "Creates the bearer token from AWS credentials. The credentials come from the flags, the "
+            + "environment, a web identity, a profile, the container or the EC2 instance."
     );
     private readonly GoFlag<bool> _includesEntity = flags.AddBool(
         "aws-include-entity",
@@ -32,11 +33,15 @@ internal sealed class AwsFlags(GoFlagSet flags)
         "The ServerIDHeaderValue of the auth method."
     );
     private readonly GoFlag<string> _keyId = flags.AddString("aws-access-key-id", "", "The ID of an AWS access key.");
-    private readonly GoFlag<string> _key = flags.AddString("aws-secret-access-key", "", "The secret of that key.");
+    private readonly GoFlag<string> _key = flags.AddString(
+        "aws-secret-access-key",
+        "",
+        "The secret of the AWS access key."
+    );
     private readonly GoFlag<string> _session = flags.AddString(
         "aws-session-token",
         "",
-        "The session token of that key."
+        "The session token of the AWS access key."
     );
 
     public bool IsUsed => _isUsed.Value;

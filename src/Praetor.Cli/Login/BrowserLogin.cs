@@ -34,11 +34,11 @@ internal sealed class BrowserLogin(CommandContext context, string address)
         var state = RedirectListener.Parameter(page.Query, "state");
         var redirect =
             await listener.WaitAsync(state, WaitMax, cancellationToken)
-            ?? throw new ApiException("the browser has not returned from the provider");
+            ?? throw new ApiException("the OIDC provider has not redirected the browser back to this command");
         if (RedirectListener.Parameter(redirect, "error") is { Length: > 0 } error)
         {
             throw new ApiException(
-                $"the provider answers: {error} {RedirectListener.Parameter(redirect, "error_description")}".TrimEnd()
+                $"the OIDC provider returned an error: {error} {RedirectListener.Parameter(redirect, "error_description")}".TrimEnd()
             );
         }
 

@@ -32,16 +32,23 @@ internal sealed class LoginCommand : AgentAskingCommand
         _callbackAddress = Flags.AddString(
             "oidc-callback-listen-addr",
             "localhost:8550",
-            "Where the command waits for the browser. The redirect URI is http://ADDRESS/oidc/callback."
+            "The address on which the command listens for the browser's redirect. The redirect URI is "
+                + "http://ADDRESS/oidc/callback."
         );
-        _meta = Flags.AddMap("meta", "A pair key=value for the description of the token. May be repeated.");
+        _meta = Flags.AddMap("meta", "A key=value pair to add to the token's description. May be repeated.");
         _aws = new AwsFlags(Flags);
     }
 
-    protected override string Usage => "consul login [options]";
+    protected override string Usage => "praetor login [options]";
 
     protected override string Description =>
-        "Exchanges a credential of another system for a new token, and writes its secret to a file. Delete the token with 'consul logout' when it is no longer needed.";
+        """
+            Exchanges a credential from another system for a new ACL token, and writes the
+            token's secret to a file. When you no longer need the token, delete it with
+            "praetor logout".
+
+                $ praetor login -method ci -bearer-token-file job.jwt -token-sink-file acl.token
+            """;
 
     private bool IsOidc => _type.Value == "oidc";
 

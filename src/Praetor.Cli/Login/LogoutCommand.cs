@@ -5,10 +5,15 @@ namespace Praetor.Cli.Login;
 /// <summary>Deletes a token that a login created: <c>logout</c>.</summary>
 internal sealed class LogoutCommand() : AgentAskingCommand(HttpFlagKinds.Server)
 {
-    protected override string Usage => "consul logout [options]";
+    protected override string Usage => "praetor logout [options]";
 
     protected override string Description =>
-        "Deletes the token that the command is run with. It must be one that a login has created.";
+        """
+            Deletes the ACL token that this command runs with. The token must have been
+            created by a login.
+
+                $ praetor logout -token-file acl.token
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

@@ -103,7 +103,7 @@ internal sealed class RedirectListener : IDisposable
                 ? query
                 : null;
         var (status, text) = redirect is null
-            ? ("404 Not Found", "This is not the login that the command waits for.")
+            ? ("404 Not Found", "This request does not belong to the login that is in progress.")
             : ("200 OK", "You can close this page and return to the terminal.");
         var answer =
             $"HTTP/1.1 {status}\r\nContent-Type: text/plain\r\nContent-Length: {text.Length}\r\nConnection: close\r\n\r\n{text}";

@@ -33,7 +33,7 @@ public sealed class Invitations(ApiClient client, string authorities)
     {
         var trust =
             CertificateTrust.FromPem(authorities)
-            ?? throw new CommandException("The file of the servers' authority has no certificate.");
+            ?? throw new CommandException("The servers' CA file contains no certificate.");
         var token = new JoinToken
         {
             IsForServers = isForServers,

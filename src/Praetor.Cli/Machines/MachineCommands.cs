@@ -10,7 +10,7 @@ internal static class MachineCommands
             group(
                 "machine",
                 "Invites and revokes machines",
-                "Invites machines to a cluster that praetor init has made, and revokes them."
+                "Adds machines to a cluster that was created with \"praetor init\", and revokes their access."
             ),
             new("machine invite", "Creates a join token", () => new MachineInviteCommand()),
             new("machine revoke", "Revokes a machine or a join token", () => new MachineRevokeCommand()),

@@ -20,25 +20,37 @@ internal sealed class MachineInviteCommand : AgentAskingCommand
         _forServers = Flags.AddBool(
             "server",
             false,
-            "Admits servers. Such a token is worth as much as a management token."
+            "Creates a join token for servers. Protect it like a management token, because a server can read all data."
         );
         _count = Flags.AddInteger(
             "count",
             0,
-            "How many nodes the token admits, up to 1000. The default is 2 servers or 1000 client agents."
+            "How many nodes can join with the token, up to 1000. The default is 2 servers or 1000 client agents."
         );
-        _lifetime = Flags.AddDuration("ttl", Invitations.DefaultLifetime, "How long the token is valid; at least 1m.");
+        _lifetime = Flags.AddDuration(
+            "ttl",
+            Invitations.DefaultLifetime,
+            "How long the join token is valid. The minimum is 1m."
+        );
         _folder = Flags.AddString(
             "config-dir",
             Invitations.ConfigFolder,
-            $"The folder with {Invitations.AuthorityFile}, which the token pins."
+            $"The directory that contains the CA certificate {Invitations.AuthorityFile}. A joining machine "
+                + "trusts only this CA."
         );
     }
 
-    protected override string Usage => "consul machine invite [options]";
+    protected override string Usage => "praetor machine invite [options]";
 
     protected override string Description =>
-        "Prints a token with which machines join as client agents: praetor join TOKEN.\nIt needs acl:write and agent:read.";
+        """
+            Prints a join token. Run "praetor join TOKEN" on a new machine to add it as a
+            client agent. To create a join token, your ACL token needs acl:write and
+            agent:read.
+
+                $ praetor machine invite
+                $ praetor machine invite -server -count 1
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,
@@ -75,7 +87,8 @@ internal sealed class MachineInviteCommand : AgentAskingCommand
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
             throw new CommandException(
-                $"Error reading the servers' authority: {FileFailure.Opening(path, failure)}\nRun this as a user who may read the folder that init or join has written, and name it with -config-dir."
+                $"Error reading the servers' CA certificate: {FileFailure.Opening(path, failure)}\nPass the directory "
+                    + "that init or join wrote with -config-dir, and run the command as a user who can read it."
             );
         }
     }

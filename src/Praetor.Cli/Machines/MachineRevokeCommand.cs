@@ -8,13 +8,20 @@ namespace Praetor.Cli.Machines;
 /// <summary>Deletes a join token, or the token and the records of a machine: <c>machine revoke</c>.</summary>
 internal sealed class MachineRevokeCommand() : AgentAskingCommand(HttpFlagKinds.Client)
 {
-    protected override string Usage => "consul machine revoke [options] NAME|TOKEN";
+    protected override string Usage => "praetor machine revoke [options] NAME|TOKEN";
 
     protected override string Description =>
         """
-            Revokes a join token; the machines that have joined with it stay. Or revokes a
-            machine: deletes its agent's token, and removes it from the members and the
-            catalog. That needs acl:write, operator:write and node:write.
+            Revokes a join token or a machine.
+
+            If you revoke a join token, the machines that have already joined with it stay
+            in the cluster.
+
+            If you revoke a machine, the command deletes its agent's ACL token, and
+            removes the machine from the member list and the catalog. This requires
+            acl:write, operator:write and node:write.
+
+                $ praetor machine revoke web-3
             """;
 
     protected override Task<int> ExecuteAsync(
@@ -23,7 +30,7 @@ internal sealed class MachineRevokeCommand() : AgentAskingCommand(HttpFlagKinds.
         CancellationToken cancellationToken
     ) =>
         arguments is not [var subject]
-            ? Task.FromResult(FailWithHelp(context, "Name one machine or one join token."))
+            ? Task.FromResult(FailWithHelp(context, "Pass exactly one machine name or join token."))
             : AskAsync(
                 context,
                 "Error revoking",
@@ -73,12 +80,13 @@ internal sealed class MachineRevokeCommand() : AgentAskingCommand(HttpFlagKinds.
         }
         else if (!hasToken)
         {
-            throw new CommandException("This is neither the name of a machine nor a whole join token.");
+            throw new CommandException("The argument is neither the name of a machine nor a complete join token.");
         }
 
         await client.Catalog.DeregisterAsync(new() { Node = node }, cancellationToken);
         return hasToken
-            ? $"Revoked {node}. It still has the gossip key, and a server also the authority's key:\nif it was stolen, see \"Revoke\" in docs/howto/start-a-secure-cluster.md."
-            : $"Removed {node}. It had no token from a join, so none was deleted.";
+            ? $"Revoked {node}. It still has the gossip key and, if it was a server, the CA's private key.\nIf the "
+                + "machine was stolen, see \"Revoke\" in docs/howto/start-a-secure-cluster.md."
+            : $"Removed {node}. No ACL token was deleted, because the machine had no token from a join.";
     }
 }

@@ -10,9 +10,14 @@ internal sealed class AutopilotGetConfigCommand : AgentAskingCommand
     public AutopilotGetConfigCommand()
         : base(HttpFlagKinds.Server) { }
 
-    protected override string Usage => "consul operator autopilot get-config [options]";
+    protected override string Usage => "praetor operator autopilot get-config [options]";
 
-    protected override string Description => "Shows the configuration of autopilot.";
+    protected override string Description =>
+        """
+            Shows the configuration of autopilot.
+
+                $ praetor operator autopilot get-config
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

@@ -20,7 +20,7 @@ internal sealed class AutopilotSetConfigCommand : AgentAskingCommand
     public AutopilotSetConfigCommand()
         : base(HttpFlagKinds.Server)
     {
-        const string Enterprise = "Has no effect: only Consul Enterprise has this.";
+        const string Enterprise = "Has no effect. This is a feature of Consul Enterprise.";
         _cleanupDeadServers = Flags.AddBool(
             "cleanup-dead-servers",
             false,
@@ -31,19 +31,19 @@ internal sealed class AutopilotSetConfigCommand : AgentAskingCommand
         _lastContactThreshold = Flags.AddDuration(
             "last-contact-threshold",
             GoDuration.Zero,
-            "How long a healthy server may be without contact to the leader.",
+            "A server is unhealthy if it has had no contact with the leader for longer than this duration.",
             FlagWords.Strconv
         );
         _maxTrailingLogs = Flags.AddUnsigned(
             "max-trailing-logs",
             0,
-            "How many entries a healthy server may be behind the leader.",
+            "A server is unhealthy if it is more than this number of Raft log entries behind the leader.",
             FlagWords.Strconv
         );
         _minQuorum = Flags.AddUnsigned(
             "min-quorum",
             0,
-            "How many voters are left when dead servers are removed.",
+            "Autopilot does not remove a failed server if fewer than this number of voting servers would remain.",
             FlagWords.Strconv
         );
         _redundancyZoneTag = Flags.AddString("redundancy-zone-tag", "", Enterprise);
@@ -56,10 +56,15 @@ internal sealed class AutopilotSetConfigCommand : AgentAskingCommand
         _upgradeVersionTag = Flags.AddString("upgrade-version-tag", "", Enterprise);
     }
 
-    protected override string Usage => "consul operator autopilot set-config [options]";
+    protected override string Usage => "praetor operator autopilot set-config [options]";
 
     protected override string Description =>
-        "Changes the configuration of autopilot. What no option names stays as it is.";
+        """
+            Updates the autopilot configuration. Settings that you do not pass keep their
+            values.
+
+                $ praetor operator autopilot set-config -min-quorum 3
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

@@ -17,11 +17,17 @@ internal sealed class AutopilotStateCommand : AgentAskingCommand
     private readonly GoFlag<string> _format;
 
     public AutopilotStateCommand()
-        : base(HttpFlagKinds.Server) => _format = Flags.AddString("format", Pretty, "The form: pretty or json.");
+        : base(HttpFlagKinds.Server) =>
+        _format = Flags.AddString("format", Pretty, "The output format: pretty or json.");
 
-    protected override string Usage => "consul operator autopilot state [options]";
+    protected override string Usage => "praetor operator autopilot state [options]";
 
-    protected override string Description => "Shows the health of the servers and their part in the Raft group.";
+    protected override string Description =>
+        """
+            Shows the health and the Raft role of each server.
+
+                $ praetor operator autopilot state
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

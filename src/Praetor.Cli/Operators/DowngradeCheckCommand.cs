@@ -11,11 +11,18 @@ internal sealed class DowngradeCheckCommand : AgentAskingCommand
     public DowngradeCheckCommand()
         : base(HttpFlagKinds.Server) => _format = new TableFormat(Flags);
 
-    protected override string Usage => "consul operator downgrade-check [options]";
+    protected override string Usage => "praetor operator downgrade-check [options]";
 
     protected override string Description =>
-        "Lists the records that a server of Consul 1.16 would stop at, or would serve without some of their fields. Change or delete them before "
-        + "such a server joins. The exit code is 1 if the command failed, and 2 if there are such records.";
+        """
+            Lists the stored records that would make a Consul 1.16 server exit, or that
+            would lose fields on such a server. Change or delete these records before a
+            Consul server joins.
+
+            The exit code is 2 if there are such records, and 1 if the command failed.
+
+                $ praetor operator downgrade-check
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,
@@ -30,7 +37,7 @@ internal sealed class DowngradeCheckCommand : AgentAskingCommand
                 var obstacles = await client.Operator.DowngradeObstaclesAsync(Reading, cancellationToken);
                 if (obstacles.Count == 0 && !_format.IsJson)
                 {
-                    context.Output.WriteLine("Nothing in the state bars the way back to Consul 1.16");
+                    context.Output.WriteLine("No stored record prevents a downgrade to Consul 1.16");
                     return ExitCodes.Success;
                 }
 

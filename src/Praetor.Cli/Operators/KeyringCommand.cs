@@ -25,7 +25,7 @@ internal sealed class KeyringCommand : AgentAskingCommand
         _install = Flags.AddString(
             "install",
             "",
-            "Installs this key; messages that are encrypted with it can be decrypted from then on."
+            "Installs this key on all members, so that they can decrypt messages that use it."
         );
         _list = Flags.AddBool("list", false, "Lists the keys, and how many members have each.");
         _listPrimary = Flags.AddBool(
@@ -33,25 +33,36 @@ internal sealed class KeyringCommand : AgentAskingCommand
             false,
             "Lists the primary keys, with which messages are encrypted."
         );
-        _localOnly = Flags.AddBool("local-only", false, "Lists only the keys of the local datacenter's pool.");
+        _localOnly = Flags.AddBool(
+            "local-only",
+            false,
+            "Lists only the keys of the local datacenter's LAN gossip pool."
+        );
         _relayFactor = Flags.AddInteger(
             "relay-factor",
             0,
-            "Through how many other members (0 to 5) each answer is sent in addition to the direct way."
+            "Each member also relays its response through this number of other members, from 0 to 5."
         );
         _remove = Flags.AddString("remove", "", "Removes this key, which must not be the primary one.");
         _use = Flags.AddString(
             "use",
             "",
-            "Makes this installed key the primary one, with which messages are encrypted."
+            "Makes this installed key the primary key, which encrypts outgoing messages."
         );
     }
 
-    protected override string Usage => "consul keyring [options]";
+    protected override string Usage => "praetor keyring [options]";
 
     protected override string Description =>
-        "Lists and changes the keys of encrypted gossip, in all pools. One action at a time: first install a new key "
-        + "everywhere, then use it, then remove the old one.";
+        """
+            Lists and changes the gossip encryption keys in the LAN and WAN pools. Pass
+            one action at a time. To rotate the key, install the new key, make it the
+            primary key, and then remove the old key.
+
+                $ praetor keyring -install "$NEW_KEY"
+                $ praetor keyring -use "$NEW_KEY"
+                $ praetor keyring -remove "$OLD_KEY"
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

@@ -10,7 +10,7 @@ internal static class OperatorCommands
             group(
                 "operator",
                 "Manages the servers",
-                "Manages the servers: their Raft group, autopilot and usage counts."
+                "Manages the Raft peers and autopilot, and reports on the state of the servers."
             ),
             group(
                 "operator autopilot",
@@ -30,11 +30,11 @@ internal static class OperatorCommands
             new("operator autopilot state", "Shows the health of the servers", () => new AutopilotStateCommand()),
             group(
                 "operator raft",
-                "Manages the Raft group",
-                "Shows and changes which servers are in the Raft group, and which one leads."
+                "Manages the Raft peers",
+                "Lists and removes Raft peers, and transfers the leadership."
             ),
-            new("operator raft list-peers", "Lists the servers of the Raft group", () => new RaftListPeersCommand()),
-            new("operator raft remove-peer", "Removes a server from the Raft group", () => new RaftRemovePeerCommand()),
+            new("operator raft list-peers", "Lists the Raft peers", () => new RaftListPeersCommand()),
+            new("operator raft remove-peer", "Removes a server from the Raft peers", () => new RaftRemovePeerCommand()),
             new(
                 "operator raft transfer-leader",
                 "Transfers the leadership to another server",
@@ -42,7 +42,7 @@ internal static class OperatorCommands
             ),
             new(
                 "operator downgrade-check",
-                "Lists what bars the way back to Consul",
+                "Lists records that prevent a downgrade to Consul",
                 () => new DowngradeCheckCommand()
             ),
             new("operator state-hash", "Compares the state of the servers", () => new StateHashCommand()),

@@ -14,11 +14,16 @@ internal sealed class RaftListPeersCommand : AgentAskingCommand
     public RaftListPeersCommand()
         : base(HttpFlagKinds.Server) => _format = new TableFormat(Flags);
 
-    protected override string Usage => "consul operator raft list-peers [options]";
+    protected override string Usage => "praetor operator raft list-peers [options]";
 
     protected override string Description =>
-        "Lists the servers of the Raft group, and how far each has come with the log. Without a leader, -stale shows what the "
-        + "agent's own server knows.";
+        """
+            Lists the Raft peers, and shows how far each server's log is behind the
+            leader's. If the cluster has no leader, pass -stale to see the list of one
+            server.
+
+                $ praetor operator raft list-peers
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

@@ -17,11 +17,15 @@ internal sealed class RaftRemovePeerCommand : AgentAskingCommand
         _id = Flags.AddString("id", "", "The server's ID.");
     }
 
-    protected override string Usage => "consul operator raft remove-peer [options]";
+    protected override string Usage => "praetor operator raft remove-peer [options]";
 
     protected override string Description =>
-        "Removes a server that failed from the Raft group. Use it when the server cannot leave by itself, and force-leave does "
-        + "not remove it.";
+        """
+            Removes a failed server from the Raft peers. Use this command if the server
+            cannot leave by itself and "praetor force-leave" does not remove it.
+
+                $ praetor operator raft remove-peer -address 10.0.0.13:8300
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

@@ -15,10 +15,15 @@ internal sealed class RaftTransferLeaderCommand : AgentAskingCommand
         : base(HttpFlagKinds.Server) =>
         _id = Flags.AddString("id", "", "The ID of the new leader. The default is any server.");
 
-    protected override string Usage => "consul operator raft transfer-leader [options]";
+    protected override string Usage => "praetor operator raft transfer-leader [options]";
 
     protected override string Description =>
-        "Transfers the leadership of the Raft group to another server, without an election timeout.";
+        """
+            Transfers the Raft leadership to another server, without waiting for an
+            election timeout.
+
+                $ praetor operator raft transfer-leader
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

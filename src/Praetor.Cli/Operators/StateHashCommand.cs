@@ -13,11 +13,18 @@ internal sealed class StateHashCommand : AgentAskingCommand
     public StateHashCommand()
         : base(HttpFlagKinds.Server) => _format = new TableFormat(Flags);
 
-    protected override string Usage => "consul operator state-hash [options]";
+    protected override string Usage => "praetor operator state-hash [options]";
 
     protected override string Description =>
-        "Shows a hash of the state of each server at the same index of the log. Servers with different hashes hold different data. The "
-        + "exit code is 1 if hashes differ or the command failed, and 2 if the servers that answered have the same hash but others did not answer.";
+        """
+            Shows a hash of each server's state at the same Raft index. Servers with
+            different hashes hold different data.
+
+            The exit code is 1 if the hashes differ or the command failed. It is 2 if the
+            hashes match but some servers did not respond.
+
+                $ praetor operator state-hash
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,
@@ -64,7 +71,7 @@ internal sealed class StateHashCommand : AgentAskingCommand
         var unknown = string.Join(", ", answers[false].Select(it => $"{it.Node} ({it.Address})"));
         Fail(
             context,
-            $"No hash from {unknown}: the state there is unknown. The servers that answered have the same state"
+            $"No hash from {unknown}: the state there is unknown. The servers that responded have the same state"
         );
         return ExitCodes.FailedRemotely;
     }

@@ -29,10 +29,15 @@ internal sealed class UsageInstancesCommand : AgentAskingCommand
         _connect = Flags.AddBool("connect", false, "Shows only the instances that are part of the mesh.");
     }
 
-    protected override string Usage => "consul operator usage instances [options]";
+    protected override string Usage => "praetor operator usage instances [options]";
 
     protected override string Description =>
-        "Counts the services, their instances and the nodes of a datacenter, or of all.";
+        """
+            Counts the services, service instances and nodes of one datacenter or of all
+            datacenters.
+
+                $ praetor operator usage instances -all-datacenters
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

@@ -10,17 +10,22 @@ internal static class PeeringCommands
             group(
                 "peering",
                 "Manages the peerings with other clusters",
-                "Creates, shows and deletes peerings. One cluster generates a token, and the other establishes the peering with it; then each can export services to the other."
+                "Manages cluster peerings. One cluster generates a peering token, and the other cluster uses the "
+                    + "token to establish the peering. Each cluster can then export services to the other."
             ),
             new("peering delete", "Deletes a peering", () => new PeeringDeleteCommand()),
-            new("peering establish", "Uses the token of another cluster", () => new PeeringEstablishCommand()),
+            new("peering establish", "Establishes a peering with a peering token", () => new PeeringEstablishCommand()),
             new(
                 "peering exported-services",
                 "Lists the services that are exported to a peer",
                 () => new PeeringExportsCommand()
             ),
-            new("peering generate-token", "Generates a token for another cluster", () => new PeeringTokenCommand()),
+            new(
+                "peering generate-token",
+                "Generates a peering token for another cluster",
+                () => new PeeringTokenCommand()
+            ),
             new("peering list", "Lists the peerings", () => new PeeringListCommand()),
-            new("peering read", "Shows a peering, and why it is failing", () => new PeeringReadCommand()),
+            new("peering read", "Shows a peering and its state", () => new PeeringReadCommand()),
         ];
 }

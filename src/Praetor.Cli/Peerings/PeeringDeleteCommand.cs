@@ -10,10 +10,15 @@ internal sealed class PeeringDeleteCommand : PeeringCommand
 
     public PeeringDeleteCommand() => _name = AddName();
 
-    protected override string Usage => "consul peering delete [options] -name NAME";
+    protected override string Usage => "praetor peering delete [options] -name NAME";
 
     protected override string Description =>
-        "Deletes a peering. The servers tell the peer if they can, and then remove all that was imported from it.";
+        """
+            Deletes a peering. The servers notify the peer if it is reachable, and then
+            remove all data that they imported from the peer.
+
+                $ praetor peering delete -name west
+            """;
 
     protected override string Failure => $"Error deleting peering for {_name.Value}";
 

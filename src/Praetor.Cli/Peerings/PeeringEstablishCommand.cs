@@ -17,10 +17,15 @@ internal sealed class PeeringEstablishCommand : PeeringCommand
         _token = AddRequired("peering-token", "The token that the other cluster has generated. Required.");
     }
 
-    protected override string Usage => "consul peering establish [options] -name NAME -peering-token TOKEN";
+    protected override string Usage => "praetor peering establish [options] -name NAME -peering-token TOKEN";
 
     protected override string Description =>
-        "Establishes a peering with the cluster that generated the token. The servers of this cluster must be able to reach the addresses in it.";
+        """
+            Establishes a peering with the cluster that generated the peering token. The
+            servers of this cluster must be able to reach the addresses in the token.
+
+                $ praetor peering establish -name east -peering-token "$TOKEN"
+            """;
 
     protected override string Failure => $"Error establishing peering for {_name.Value}";
 

@@ -17,9 +17,14 @@ internal sealed class PeeringExportsCommand : PeeringCommand
         AddFormat();
     }
 
-    protected override string Usage => "consul peering exported-services [options] -name NAME";
+    protected override string Usage => "praetor peering exported-services [options] -name NAME";
 
-    protected override string Description => "Lists the services that were last sent to a peer as exported.";
+    protected override string Description =>
+        """
+            Lists the exported services that this cluster last sent to a peer.
+
+                $ praetor peering exported-services -name west
+            """;
 
     protected override string Failure => "Error reading peering";
 

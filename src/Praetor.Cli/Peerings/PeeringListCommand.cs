@@ -8,10 +8,15 @@ internal sealed class PeeringListCommand : PeeringCommand
 {
     public PeeringListCommand() => AddFormat();
 
-    protected override string Usage => "consul peering list [options]";
+    protected override string Usage => "praetor peering list [options]";
 
     protected override string Description =>
-        "Lists the peerings of this cluster, with their states and how many services they import and export.";
+        """
+            Lists the peerings of this cluster, with their states and how many services
+            they import and export.
+
+                $ praetor peering list
+            """;
 
     protected override string Failure => "Error listing peerings";
 

@@ -16,9 +16,15 @@ internal sealed class PeeringReadCommand : PeeringCommand
         AddFormat();
     }
 
-    protected override string Usage => "consul peering read [options] -name NAME";
+    protected override string Usage => "praetor peering read [options] -name NAME";
 
-    protected override string Description => "Shows a peering. For one that is failing it says since when and why.";
+    protected override string Description =>
+        """
+            Shows a peering. If the peering is failing, the output includes the cause and
+            the time at which the failure began.
+
+                $ praetor peering read -name west
+            """;
 
     protected override string Failure => "Error reading peering";
 

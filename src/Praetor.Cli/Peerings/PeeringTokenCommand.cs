@@ -17,15 +17,22 @@ internal sealed class PeeringTokenCommand : PeeringCommand
         (_name, _meta) = (AddName(), AddMeta());
         _addresses = Flags.AddList(
             "server-external-addresses",
-            "The only addresses that the peer is to dial, as host:port with commas between them, such as that of a load balancer."
+            "A comma-separated list of host:port addresses that the peer dials instead of the servers' own "
+                + "addresses. For example, pass the address of a load balancer."
         );
         AddFormat();
     }
 
-    protected override string Usage => "consul peering generate-token [options] -name NAME";
+    protected override string Usage => "praetor peering generate-token [options] -name NAME";
 
     protected override string Description =>
-        "Generates a token with which another cluster can establish a peering, once. It replaces an unused token for the same name. Keep it secret.";
+        """
+            Generates a peering token, which another cluster can use once to establish a
+            peering. The new token replaces any unused token for the same name. Keep the
+            token secret.
+
+                $ praetor peering generate-token -name west
+            """;
 
     protected override string Failure => $"Error generating peering token for {_name.Value}";
 

@@ -8,7 +8,7 @@ public abstract class Command : ICommand
     /// <summary>The flags it understands; subclasses declare them when they are made.</summary>
     protected GoFlagSet Flags { get; } = new();
 
-    /// <summary>The first line of the help: <c>consul kv get [options] KEY</c>.</summary>
+    /// <summary>The first line of the help: <c>praetor kv get [options] KEY</c>.</summary>
     protected abstract string Usage { get; }
 
     /// <summary>What it does, for the help: sentences, wrapped and indented by two.</summary>

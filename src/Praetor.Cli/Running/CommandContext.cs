@@ -60,8 +60,8 @@ public sealed class CommandContext
 
     /// <summary>A help text with <see cref="Name"/> in its usage and examples.</summary>
     public string Named(string help) =>
-        help.Replace("Usage: consul ", $"Usage: {Name} ", StringComparison.Ordinal)
-            .Replace("$ consul ", $"$ {Name} ", StringComparison.Ordinal);
+        help.Replace("Usage: praetor ", $"Usage: {Name} ", StringComparison.Ordinal)
+            .Replace("$ praetor ", $"$ {Name} ", StringComparison.Ordinal);
 
     /// <summary>Adds a line that Consul does not print, only on a terminal: scripts compare the output.</summary>
     internal void Advise(string advice)

@@ -8,7 +8,7 @@ internal sealed class CommandGroup(string name, string description, Func<Command
 {
     /// <inheritdoc/>
     public string Help =>
-        $"Usage: consul {name} <subcommand> [options] [args]\n\n{CommandHelp.Indent(description)}\n\n"
+        $"Usage: praetor {name} <subcommand> [options] [args]\n\n{CommandHelp.Indent(description)}\n\n"
         + $"Subcommands:\n{CommandList.Of(table().Below(name), name.Length + 1)}";
 
     /// <inheritdoc/>

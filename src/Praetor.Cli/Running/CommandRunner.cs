@@ -75,7 +75,7 @@ public sealed class CommandRunner(CommandTable table)
 
         if (flags.Count > 0)
         {
-            context.Error.WriteFailure("Invalid flags before the subcommand: they belong behind it.");
+            context.Error.WriteFailure("Invalid flags before the subcommand. Put the flags after the subcommand.");
             context.Error.Write($"\n{context.Named(command.Help)}");
             return ExitCodes.Failure;
         }
@@ -112,7 +112,7 @@ public sealed class CommandRunner(CommandTable table)
     }
 
     private string Overview() =>
-        "Usage: consul [--version] [--help] <command> [<args>]\n\nAvailable commands are:\n"
+        "Usage: praetor [--version] [--help] <command> [<args>]\n\nAvailable commands are:\n"
         + CommandList.Of(table.Below(""), 0)
         + "\n";
 

@@ -50,25 +50,33 @@ internal sealed class HttpFlags
 
         _address = Text(
             "http-addr",
-            "The `address` of the agent: host and port, or with a scheme before them one of http://, https:// and "
-                + "unix://. The environment variable CONSUL_HTTP_ADDR sets it too. The default is "
-                + "http://127.0.0.1:8500."
+            "The `address` of the agent: host:port, or a URL that starts with http://, https:// or unix://. You "
+                + "can also set the environment variable CONSUL_HTTP_ADDR. The default is http://127.0.0.1:8500."
         );
-        _token = Text("token", "The ACL token of the requests. CONSUL_HTTP_TOKEN sets it too.");
-        _tokenFile = Text("token-file", "A file with the ACL token. CONSUL_HTTP_TOKEN_FILE sets it too.");
-        _authorityFile = Text("ca-file", "A file of authorities to trust for TLS. CONSUL_CACERT sets it too.");
-        _authorityFolder = Text("ca-path", "A folder of such files. CONSUL_CAPATH sets it too.");
-        _certificate = Text("client-cert", "The certificate to show for TLS. CONSUL_CLIENT_CERT sets it too.");
-        _key = Text("client-key", "The key of that certificate. CONSUL_CLIENT_KEY sets it too.");
+        _token = Text("token", "The ACL token to send with each request. You can also set CONSUL_HTTP_TOKEN.");
+        _tokenFile = Text("token-file", "A file that contains the ACL token. You can also set CONSUL_HTTP_TOKEN_FILE.");
+        _authorityFile = Text("ca-file", "A file of CA certificates to trust for TLS. You can also set CONSUL_CACERT.");
+        _authorityFolder = Text(
+            "ca-path",
+            "A directory of CA certificates to trust for TLS. You can also set CONSUL_CAPATH."
+        );
+        _certificate = Text(
+            "client-cert",
+            "The client certificate file for mutual TLS. You can also set CONSUL_CLIENT_CERT."
+        );
+        _key = Text(
+            "client-key",
+            "The private key file of the client certificate. You can also set CONSUL_CLIENT_KEY."
+        );
         _serverName = Text(
             "tls-server-name",
-            "The name to expect in the agent's certificate. CONSUL_TLS_SERVER_NAME sets it too."
+            "The name to expect in the agent's certificate. You can also set CONSUL_TLS_SERVER_NAME."
         );
         if (kinds.HasFlag(HttpFlagKinds.Server))
         {
             const string StaleHelp =
-                "Allows any server to answer, even if its state is stale. The default is the leader.";
-            _datacenter = Text("datacenter", "The datacenter that answers. The default is the agent's own.");
+                "Allows any server to respond, even if its data is stale. By default, only the leader responds.";
+            _datacenter = Text("datacenter", "The datacenter to query. The default is the agent's datacenter.");
             _stale = flags.AddBool("stale", false, StaleHelp, FlagWords.Strconv);
             _names.Add("stale");
         }

@@ -52,7 +52,7 @@ internal sealed record ProgramRun(string Output, string? Fault)
         catch (OperationCanceledException) when (late.IsCancellationRequested)
         {
             process.Kill(entireProcessTree: true);
-            return new ProgramRun("", $"{command[0]} did not end in time");
+            return new ProgramRun("", $"{command[0]} did not finish before the timeout");
         }
     }
 

@@ -43,11 +43,14 @@ internal sealed class RequestAdvice
     /// <summary>One line; null if there is nothing to advise.</summary>
     public async Task<string?> TextAsync(CommandContext context) =>
         _isUnreachable
-            ? $"No agent listens there. Start one with `{context.Name} agent -dev`, or name one with -http-addr or CONSUL_HTTP_ADDR."
+            ? $"No agent listens at that address. Start one with `{context.Name} agent -dev`, or set the address "
+                + "with -http-addr or CONSUL_HTTP_ADDR."
         : LacksToken ? "No token is set, and this cluster denies by default. Set CONSUL_HTTP_TOKEN, or use -token-file."
         : LacksLeader
-            ? $"{await MissingServersAsync(context.Clock)}Reads work without a leader with -stale; `{context.Name} status` says what to repair."
-        : _isFiltered ? "Warning: this is only a part. The agent has left out what the token may not read."
+            ? $"{await MissingServersAsync(context.Clock)}To read without a leader, pass -stale. To find the cause, "
+                + $"run `{context.Name} status`."
+        : _isFiltered
+            ? "Warning: the results are incomplete. The agent omitted the results that your ACL token may not read."
         : null;
 
     private async Task<string> MissingServersAsync(TimeProvider clock)

@@ -13,14 +13,15 @@ internal sealed class ServicesDeregisterCommand : AgentAskingCommand
         : base(HttpFlagKinds.Namespace | HttpFlagKinds.Partition) =>
         _id = Flags.AddString("id", "", "The ID of the instance.");
 
-    protected override string Usage => "consul services deregister [options] [FILE...]";
+    protected override string Usage => "praetor services deregister [options] [FILE...]";
 
     protected override string Description =>
         """
-            Removes services from the agent: the one with that ID, or those that files define.
+            Deregisters services from the agent. Pass the ID of an instance with -id, or
+            pass the files that define the services.
 
-                $ consul services deregister -id=web
-                $ consul services deregister web.json
+                $ praetor services deregister -id=web
+                $ praetor services deregister web.json
             """;
 
     protected override Task<int> ExecuteAsync(

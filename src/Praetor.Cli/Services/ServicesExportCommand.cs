@@ -18,17 +18,18 @@ internal sealed class ServicesExportCommand : AgentAskingCommand
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
     {
         _name = Flags.AddString("name", "", "The name of the service.");
-        _peers = Flags.AddString("consumer-peers", "", "The names of the peers, with commas between them.");
+        _peers = Flags.AddString("consumer-peers", "", "A comma-separated list of the peers that may use the service.");
         _partitions = Flags.AddString("consumer-partitions", "", "Only Consul Enterprise has partitions.");
     }
 
-    protected override string Usage => "consul services export [options] -name NAME -consumer-peers PEERS";
+    protected override string Usage => "praetor services export [options] -name NAME -consumer-peers PEERS";
 
     protected override string Description =>
         """
-            Lets other clusters use a service. Peers that may use it already stay.
+            Exports a service to peered clusters. Existing exports of the service are
+            kept.
 
-                $ consul services export -name=web -consumer-peers=east,west
+                $ praetor services export -name=web -consumer-peers=east,west
             """;
 
     protected override Task<int> ExecuteAsync(
@@ -65,7 +66,7 @@ internal sealed class ServicesExportCommand : AgentAskingCommand
             )
         )
         {
-            return Fail(context, "The exported services were changed meanwhile, please try again");
+            return Fail(context, "Another client changed the exported services at the same time, please try again");
         }
 
         var targets = string.Join(

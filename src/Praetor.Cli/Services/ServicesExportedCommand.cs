@@ -19,9 +19,14 @@ internal sealed class ServicesExportedCommand : AgentAskingCommand
         _filter = Flags.AddString("filter", "", "Lists only services that match this expression.");
     }
 
-    protected override string Usage => "consul services exported-services [options]";
+    protected override string Usage => "praetor services exported-services [options]";
 
-    protected override string Description => "Lists the services that other clusters may use.";
+    protected override string Description =>
+        """
+            Lists the services that other clusters may use.
+
+                $ praetor services exported-services
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,

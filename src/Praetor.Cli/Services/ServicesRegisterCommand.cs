@@ -24,26 +24,35 @@ internal sealed class ServicesRegisterCommand : AgentAskingCommand
     public ServicesRegisterCommand()
         : base(HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
     {
-        _id = Flags.AddString("id", "", "The ID of the instance; its name by default.");
+        _id = Flags.AddString("id", "", "The ID of the instance. The default is the service name.");
         _name = Flags.AddString("name", "", "The name of the service.");
-        _kind = Flags.AddString("kind", "", "What it is to the mesh: mesh-gateway, for one.");
-        _address = Flags.AddString("address", "", "Its address; the agent's by default.");
-        _port = Flags.AddInteger("port", 0, "Its port.");
-        _socket = Flags.AddString("socket", "", "The path of its Unix socket.");
-        _tags = Flags.AddList("tag", "A tag. May be repeated.");
-        _meta = Flags.AddMap("meta", "A `key=value` pair. May be repeated.");
-        _taggedAddresses = Flags.AddMap("tagged-address", "A further address as `name=address:port`. May be repeated.");
+        _kind = Flags.AddString(
+            "kind",
+            "",
+            "The kind of proxy or gateway, such as mesh-gateway. Omit it for an ordinary service."
+        );
+        _address = Flags.AddString("address", "", "The address of the instance. The default is the agent's address.");
+        _port = Flags.AddInteger("port", 0, "The port of the instance.");
+        _socket = Flags.AddString("socket", "", "The path of the instance's Unix socket.");
+        _tags = Flags.AddList("tag", "A tag of the instance. May be repeated.");
+        _meta = Flags.AddMap("meta", "Metadata of the instance, as `key=value`. May be repeated.");
+        _taggedAddresses = Flags.AddMap(
+            "tagged-address",
+            "An additional address, as `name=address:port`. May be repeated."
+        );
     }
 
-    protected override string Usage => "consul services register [options] [FILE...]";
+    protected override string Usage => "praetor services register [options] [FILE...]";
 
     protected override string Description =>
         """
-            Registers services with the agent, until they are deregistered or the agent's data
-            is gone. They are defined by flags, or by files as the agent's configuration has them.
+            Registers services with the agent. Define a service with flags, or pass files
+            in the format of the agent's configuration. To add health checks, use a file.
+            A service stays registered until you deregister it or delete the agent's data
+            directory.
 
-                $ consul services register -name=web -port=8080
-                $ consul services register web.json
+                $ praetor services register -name=web -port=8080
+                $ praetor services register web.json
             """;
 
     protected override Task<int> ExecuteAsync(

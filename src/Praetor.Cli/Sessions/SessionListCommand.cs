@@ -12,10 +12,15 @@ internal sealed class SessionListCommand : AgentAskingCommand
     public SessionListCommand()
         : base(HttpFlagKinds.Server) => _format = new TableFormat(Flags);
 
-    protected override string Usage => "consul session list [options]";
+    protected override string Usage => "praetor session list [options]";
 
     protected override string Description =>
-        "Lists the sessions, with the checks whose failure ends each. `locks` lists what they hold.";
+        """
+            Lists the sessions, and the health checks whose failure invalidates each
+            session. To see the locks that the sessions hold, run "praetor locks".
+
+                $ praetor session list
+            """;
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,

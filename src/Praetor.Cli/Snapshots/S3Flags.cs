@@ -9,27 +9,28 @@ internal sealed class S3Flags(GoFlagSet flags)
     private readonly GoFlag<string> _region = flags.AddString(
         "aws-s3-region",
         "",
-        "The bucket's region; else AWS_REGION, else us-east-1."
+        "The region of the S3 bucket. The default is AWS_REGION, or us-east-1 if that variable is not set."
     );
     private readonly GoFlag<string> _endpoint = flags.AddString(
         "aws-s3-endpoint",
         "",
-        "The URL of a compatible store."
+        "The URL of an S3-compatible object store to use instead of AWS."
     );
     private readonly GoFlag<bool> _pathStyle = flags.AddBool(
         "aws-s3-force-path-style",
         false,
-        "Names the bucket in the path of requests, as most compatible stores need."
+        "Puts the bucket name in the URL path instead of the host name. Most S3-compatible stores require this."
     );
     private readonly GoFlag<string> _keyId = flags.AddString(
         "aws-access-key-id",
         "",
-        "Without it, credentials come from the environment, a profile or a role."
+        "The ID of the AWS access key. By default, the credentials come from the environment, a profile or a role."
     );
     private readonly GoFlag<string> _secret = flags.AddString(
         "aws-secret-access-key",
         "",
-        "The secret of that key. Other users see it in the list of processes: prefer AWS_SECRET_ACCESS_KEY."
+        "The secret of the AWS access key. Prefer AWS_SECRET_ACCESS_KEY, because other users can see flags "
+            + "in the process list."
     );
 
     /// <summary>A place without folder or bucket.</summary>

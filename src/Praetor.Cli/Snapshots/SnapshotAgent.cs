@@ -90,7 +90,8 @@ internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, Backu
         }
         catch (ApiException failure)
         {
-            return $"The agent cannot be asked for the lock {lockKey} or for {GoodBackup.Key}, will retry: {failure.Message}";
+            return $"The request to the agent for the lock {lockKey} or for {GoodBackup.Key} failed, will retry: "
+                + $"{failure.Message}";
         }
     }
 

@@ -26,46 +26,55 @@ internal sealed class SnapshotAgentCommand : AgentAskingCommand
         _interval = Flags.AddDuration(
             "interval",
             GoDuration.FromSeconds(3600),
-            "The time from one backup to the next. With 0 it takes one, without the lock, and ends."
+            "The time between backups. With 0, the command takes one backup without acquiring the lock, and exits."
         );
-        _retain = Flags.AddInteger("retain", 30, "How many backups are kept; 0 keeps all.");
+        _retain = Flags.AddInteger("retain", 30, "The number of backups to keep. 0 keeps all backups.");
         _failuresMax = Flags.AddInteger(
             "max-failures",
             3,
-            "After so many failures in a row it lets another snapshot agent try; 0: never."
+            "Releases the lock after this number of consecutive failures, so that another snapshot agent can "
+                + "try. 0 means never."
         );
         _lockKey = Flags.AddString(
             "lock-key",
             "consul-snapshot/lock",
-            "The key whose lock decides which of several snapshot agents works."
+            "The KV key that snapshot agents lock to elect the one that takes the backups."
         );
         _localPath = Flags.AddString(
             "local-path",
             "",
-            "The folder for the backups. Without it and a bucket, the working folder."
+            "The directory for the backups. If you set neither a directory nor a bucket, the working directory is used."
         );
         _bucket = Flags.AddString("aws-s3-bucket", "", "The bucket for the backups.");
         _keyPrefix = Flags.AddString(
             "aws-s3-key-prefix",
             "consul-snapshot",
-            "Their folder in the bucket. Each datacenter needs its own."
+            "The key prefix of the backups in the S3 bucket. Use a different prefix for each datacenter."
         );
         _encryption = Flags.AddBool(
             "aws-s3-server-side-encryption",
             false,
-            "Asks the store to encrypt them with its own key."
+            "Asks the object store to encrypt the backups with a key that it manages."
         );
-        _kmsKey = Flags.AddString("aws-s3-kms-key", "", "Asks the store to encrypt them with this key of KMS.");
+        _kmsKey = Flags.AddString(
+            "aws-s3-kms-key",
+            "",
+            "Asks the object store to encrypt the backups with this AWS KMS key."
+        );
     }
 
-    protected override string Usage => "consul snapshot agent [options]";
+    protected override string Usage => "praetor snapshot agent [options]";
 
     protected override string Description =>
         """
-            Saves the servers' state at an interval, reads each backup back, and then removes the oldest. Of several such processes one works.
-            A backup holds every token and the key of the certificate authority: keep it safe.
+            Saves a snapshot at a regular interval, verifies it, and then deletes the
+            oldest backups. If you run several snapshot agents, only one is active at a
+            time.
 
-                $ consul snapshot agent -interval 30m -retain 48 -local-path /var/backups/consul
+            Store the backups securely. They contain every ACL token and the CA's private
+            key.
+
+                $ praetor snapshot agent -interval 30m -retain 48 -local-path /var/backups/consul
             """;
 
     private BackupPlace Place =>

@@ -10,13 +10,13 @@ internal static class SnapshotCommands
             group(
                 "snapshot",
                 "Saves and restores the servers' state",
-                "Saves, restores and shows archives of the servers' state."
+                "Saves, restores and inspects snapshots, which are backups of the servers' state."
             ),
             new("snapshot agent", "Takes backups at an interval", () => new SnapshotAgentCommand()),
-            new("snapshot decode", "Shows the records of an archive as JSON", () => new SnapshotDecodeCommand()),
-            new("snapshot inspect", "Shows what an archive holds", () => new SnapshotInspectCommand()),
-            new("snapshot list", "Lists the backups in a folder or a bucket", () => new SnapshotListCommand()),
-            new("snapshot restore", "Restores an archive", () => new SnapshotRestoreCommand()),
-            new("snapshot save", "Saves an archive", () => new SnapshotSaveCommand()),
+            new("snapshot decode", "Shows the records of a snapshot as JSON", () => new SnapshotDecodeCommand()),
+            new("snapshot inspect", "Summarizes the contents of a snapshot", () => new SnapshotInspectCommand()),
+            new("snapshot list", "Lists the backups in a directory or an S3 bucket", () => new SnapshotListCommand()),
+            new("snapshot restore", "Restores a snapshot", () => new SnapshotRestoreCommand()),
+            new("snapshot save", "Saves a snapshot", () => new SnapshotSaveCommand()),
         ];
 }

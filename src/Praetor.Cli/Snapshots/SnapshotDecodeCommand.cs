@@ -6,13 +6,14 @@ namespace Praetor.Cli.Snapshots;
 /// <summary>Shows the records of an archive as JSON, a line for each: <c>snapshot decode</c>.</summary>
 internal sealed class SnapshotDecodeCommand : ArchiveReadingCommand
 {
-    protected override string Usage => "consul snapshot decode FILE";
+    protected override string Usage => "praetor snapshot decode FILE";
 
     protected override string Description =>
         """
-            Shows everything that an archive holds, secrets of tokens and keys of certificates among it: a line of JSON for each record.
+            Prints each record of a snapshot as one line of JSON. The output includes the
+            secrets of ACL tokens and private keys.
 
-                $ consul snapshot decode backup.snap | jq 'select(.Type == "KVS") | .Data.Key'
+                $ praetor snapshot decode backup.snap | jq 'select(.Type == "KVS") | .Data.Key'
             """;
 
     protected override async Task<int> ExecuteAsync(

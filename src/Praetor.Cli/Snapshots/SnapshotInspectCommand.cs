@@ -16,19 +16,28 @@ internal sealed class SnapshotInspectCommand : ArchiveReadingCommand
 
     public SnapshotInspectCommand()
     {
-        _format = Flags.AddString("format", PrettyFormat, "How the result is written: pretty or json.");
-        _keyDepth = Flags.AddInteger("kvdepth", 2, "How many parts of a key, separated by slashes, are shown.");
-        _keyDetails = Flags.AddBool("kvdetails", false, "Also shows how much room keys take.");
-        _keyFilter = Flags.AddString("kvfilter", "", "Shows only keys that begin so.");
+        _format = Flags.AddString("format", PrettyFormat, "The output format: pretty or json.");
+        _keyDepth = Flags.AddInteger(
+            "kvdepth",
+            2,
+            "Groups the keys by this number of path segments. Use it with -kvdetails."
+        );
+        _keyDetails = Flags.AddBool("kvdetails", false, "Also shows how much space the KV entries use.");
+        _keyFilter = Flags.AddString(
+            "kvfilter",
+            "",
+            "Includes only keys that have this prefix. Use it with -kvdetails."
+        );
     }
 
-    protected override string Usage => "consul snapshot inspect [options] FILE";
+    protected override string Usage => "praetor snapshot inspect [options] FILE";
 
     protected override string Description =>
         """
-            Shows when an archive was saved, and what it holds.
+            Shows the metadata of a snapshot file, and the number and size of its records
+            by type.
 
-                $ consul snapshot inspect backup.snap
+                $ praetor snapshot inspect backup.snap
             """;
 
     protected override async Task<int> ExecuteAsync(

@@ -17,13 +17,14 @@ internal sealed class SnapshotListCommand : Command
         _format = new TableFormat(Flags);
     }
 
-    protected override string Usage => "consul snapshot list [options] FOLDER|s3://BUCKET/PREFIX";
+    protected override string Usage => "praetor snapshot list [options] DIRECTORY|s3://BUCKET/PREFIX";
 
     protected override string Description =>
         """
-            Lists the backups that servers or a snapshot agent have taken, the newest last. `snapshot restore` takes the address of each.
+            Lists the backups that the servers or a snapshot agent have taken, starting
+            with the oldest. You can pass an address from this list to "snapshot restore".
 
-                $ consul snapshot list s3://backups/consul-snapshot
+                $ praetor snapshot list s3://backups/consul-snapshot
             """;
 
     protected override async Task<int> ExecuteAsync(
@@ -34,7 +35,7 @@ internal sealed class SnapshotListCommand : Command
     {
         if (arguments is not [var address])
         {
-            return Fail(context, "Name one folder, or one address such as s3://BUCKET/PREFIX");
+            return Fail(context, "Pass exactly one directory, or one address such as s3://BUCKET/PREFIX");
         }
 
         var place = _s3.Access.At(address);

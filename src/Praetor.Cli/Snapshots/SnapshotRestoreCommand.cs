@@ -13,14 +13,15 @@ internal sealed class SnapshotRestoreCommand : AgentAskingCommand
     public SnapshotRestoreCommand()
         : base(HttpFlagKinds.Client | HttpFlagKinds.Server) => _s3 = new S3Flags(Flags);
 
-    protected override string Usage => "consul snapshot restore [options] FILE";
+    protected override string Usage => "praetor snapshot restore [options] FILE";
 
     protected override string Description =>
         """
-            Replaces everything that the servers hold by the state of an archive: catalog, keys, sessions, access control.
+            Replaces the entire state of the servers with the contents of a snapshot. This
+            includes the catalog, the KV store, sessions and ACLs.
 
-                $ consul snapshot restore backup.snap
-                $ consul snapshot restore s3://backups/consul-snapshot/consul-1766750400000000000.snap
+                $ praetor snapshot restore backup.snap
+                $ praetor snapshot restore s3://backups/consul-snapshot/consul-1766750400000000000.snap
             """;
 
     protected override async Task<int> ExecuteAsync(

@@ -18,16 +18,17 @@ internal sealed class SnapshotSaveCommand : AgentAskingCommand
         _appendFilename = Flags.AddString(
             "append-filename",
             "",
-            "Adds facts to the file's name, before its extension: version, dc, or both with a comma."
+            "Adds details to the file name, before its extension. Pass version, dc, or version,dc."
         );
 
-    protected override string Usage => "consul snapshot save [options] FILE";
+    protected override string Usage => "praetor snapshot save [options] FILE";
 
     protected override string Description =>
         """
-            Saves everything that the servers hold as one file, and checks that the file is whole. It holds secrets: keep it safe.
+            Saves the entire state of the servers to a snapshot file, and verifies the
+            file. Store the file securely, because it contains secrets.
 
-                $ consul snapshot save backup.snap
+                $ praetor snapshot save backup.snap
             """;
 
     protected override async Task<int> ExecuteAsync(

@@ -19,7 +19,8 @@ internal sealed class TlsCaCreateCommand : Command
     {
         _names = Flags.AddList(
             "additional-name-constraint",
-            "With -name-constraint, a further DNS domain for which the CA may issue certificates. May be given several times."
+            "An additional DNS domain for which the CA may issue certificates. Use it with -name-constraint. May "
+                + "be repeated."
         );
         _cluster = Flags.AddString("cluster-id", "", "The ID of the cluster, for the URI in the CA's certificate.");
         _commonName = Flags.AddString("common-name", "", "The common name. The default is generated.");
@@ -33,14 +34,15 @@ internal sealed class TlsCaCreateCommand : Command
         );
     }
 
-    protected override string Usage => "consul tls ca create [options]";
+    protected override string Usage => "praetor tls ca create [options]";
 
     protected override string Description =>
         """
-            Creates a certificate authority for TLS between the agents of a cluster: a certificate, which all agents get,
-            and a private key, which no agent needs. Keep the key in a safe place.
+            Creates a certificate authority (CA) for TLS between the agents of a cluster.
+            Copy the CA certificate to every agent. Store the private key securely. No
+            agent needs that key.
 
-                $ consul tls ca create
+                $ praetor tls ca create
                 ==> Saved consul-agent-ca.pem
                 ==> Saved consul-agent-ca-key.pem
             """;

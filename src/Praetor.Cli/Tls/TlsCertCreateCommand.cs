@@ -39,36 +39,33 @@ internal sealed class TlsCertCreateCommand : Command
     {
         _names = Flags.AddList(
             "additional-dnsname",
-            "A further DNS name for which the certificate is valid. localhost always is. May be given several times."
+            "An additional DNS name for the certificate. localhost is always included. May be repeated."
         );
         _addresses = Flags.AddList(
             "additional-ipaddress",
-            "A further IP address for which the certificate is valid. 127.0.0.1 always is. May be given several times."
+            "An additional IP address for the certificate. 127.0.0.1 is always included. May be repeated."
         );
         _authority = Flags.AddString("ca", $"{DomainMark}-agent-ca.pem", "The file with the CA's certificate.");
         _forUser = Flags.AddBool("cli", false, "Creates a certificate for the command line.");
         _forClient = Flags.AddBool("client", false, "Creates a certificate for a client agent.");
         _days = Flags.AddInteger("days", 365, "How many days the certificate is valid.");
-        _datacenter = Flags.AddString("dc", "dc1", "The datacenter.");
+        _datacenter = Flags.AddString("dc", "dc1", "The datacenter in the certificate's name.");
         _domain = Flags.AddString("domain", "consul", "The DNS domain of the cluster.");
         _authorityKey = Flags.AddString("key", $"{DomainMark}-agent-ca-key.pem", "The file with the CA's key.");
-        _node = Flags.AddString(
-            "node",
-            "",
-            "With -server, the name of the node, for which the certificate is valid too."
-        );
+        _node = Flags.AddString("node", "", "Adds the name of this node to the certificate. Requires -server.");
         _forServer = Flags.AddBool("server", false, "Creates a certificate for a server.");
     }
 
-    protected override string Usage => "consul tls cert create [options]";
+    protected override string Usage => "praetor tls cert create [options]";
 
     protected override string Description =>
         """
-            Creates a certificate, signed by the authority that consul tls ca create has made, and its private key.
+            Creates a private key and a certificate. The certificate is signed by the CA
+            that you created with "praetor tls ca create".
 
-                $ consul tls cert create -server
-                $ consul tls cert create -client
-                $ consul tls cert create -cli
+                $ praetor tls cert create -server
+                $ praetor tls cert create -client
+                $ praetor tls cert create -cli
             """;
 
     protected override Task<int> ExecuteAsync(

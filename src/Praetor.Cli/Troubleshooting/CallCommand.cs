@@ -13,12 +13,17 @@ internal sealed class CallCommand : AgentAskingCommand
     public CallCommand()
         : base(HttpFlagKinds.Server) => _format = new TableFormat(Flags);
 
-    protected override string Usage => "consul troubleshoot call [options] SRC DST";
+    protected override string Usage => "praetor troubleshoot call [options] SRC DST";
 
     protected override string Description =>
         """
-            Says why the service SRC cannot reach DST: examines upstream, route, intentions, instances, certificates and proxies.
-            The exit code is 0 if all is in order, 2 with warnings, 3 if a step is broken, and 1 if the agent cannot be asked.
+            Explains why the service SRC cannot reach the service DST. The command checks
+            the upstream, routes, intentions, instances, certificates and proxies.
+
+            The exit code is 0 if there is no problem, 2 for warnings, 3 if a step fails,
+            and 1 if the request to the agent fails.
+
+                $ praetor troubleshoot call web db
             """;
 
     protected override async Task<int> ExecuteAsync(

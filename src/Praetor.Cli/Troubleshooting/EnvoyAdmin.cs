@@ -35,11 +35,14 @@ internal sealed class EnvoyAdmin(GoFlagSet flags)
         }
         catch (JsonException wrong)
         {
-            throw new ApiException($"{request.Target()} is no JSON of Envoy: {wrong.Message}", wrong);
+            throw new ApiException(
+                $"The response to {request.Target()} is not valid Envoy JSON: {wrong.Message}",
+                wrong
+            );
         }
         catch (OperationCanceledException) when (late.IsCancellationRequested)
         {
-            throw new ApiException($"{_address.Value} did not answer {request.Target()} in time");
+            throw new ApiException($"{_address.Value} did not respond to {request.Target()} in time");
         }
     }
 }

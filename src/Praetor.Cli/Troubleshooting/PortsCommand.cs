@@ -24,13 +24,18 @@ internal sealed class PortsCommand : Command
         _ports = Flags.AddString(
             "ports",
             "8600,8300,8301,8302,8500,8501,8502,8503",
-            "The ports, with commas between them."
+            "A comma-separated list of the ports to check."
         );
     }
 
-    protected override string Usage => "consul troubleshoot ports [options]";
+    protected override string Usage => "praetor troubleshoot ports [options]";
 
-    protected override string Description => "Says which TCP ports of an agent can be reached from this machine.";
+    protected override string Description =>
+        """
+            Checks which TCP ports of an agent can be reached from this host.
+
+                $ praetor troubleshoot ports -host 10.0.0.11
+            """;
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,

@@ -15,14 +15,23 @@ internal sealed class ProxyCommand : Command
     public ProxyCommand()
     {
         _admin = new EnvoyAdmin(Flags);
-        _id = Flags.AddString("upstream-envoy-id", "", "An explicit upstream, as troubleshoot upstreams lists it.");
+        _id = Flags.AddString(
+            "upstream-envoy-id",
+            "",
+            "The ID of an explicit upstream, from the output of \"troubleshoot upstreams\"."
+        );
         _address = Flags.AddString("upstream-ip", "", "The IP address of an upstream in transparent mode.");
     }
 
-    protected override string Usage => "consul troubleshoot proxy [options]";
+    protected override string Usage => "praetor troubleshoot proxy [options]";
 
     protected override string Description =>
-        "Checks an Envoy's certificates, and its listener, route, clusters and endpoints for one upstream. The exit code is 1 if one of them is wrong.";
+        """
+            Checks the certificates of a running Envoy, and its listener, route, clusters
+            and endpoints for one upstream. The exit code is 1 if a check fails.
+
+                $ praetor troubleshoot proxy -upstream-envoy-id db
+            """;
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,

@@ -17,7 +17,7 @@ internal static class ProxyFindings
     public const string RejectedCounter = "update_rejected";
     public const string FailedCounter = "upstream_cx_connect_fail";
 
-    private const string SeeAgent = "The log of the agent and that of Envoy say why";
+    private const string SeeAgent = "Look for the cause in the logs of the agent and of Envoy";
 
     /// <param name="answer">That of <c>/certs</c>.</param>
     public static Finding OfCertificates(JsonElement answer, DateTimeOffset now)
@@ -25,7 +25,10 @@ internal static class ProxyFindings
         var leaves = answer.At("certificates.cert_chain").ToList();
         if (leaves.Count == 0)
         {
-            return new("Envoy has no certificate", $"It gets one with its listeners and clusters. {SeeAgent}");
+            return new(
+                "Envoy has no certificate",
+                $"Envoy receives its certificate together with its listeners and clusters. {SeeAgent}"
+            );
         }
 
         DateTimeOffset? TimeAt(JsonElement certificate, string name) =>
@@ -74,7 +77,7 @@ internal static class ProxyFindings
         foreach (var refusal in dump.Refusals)
         {
             yield return new(
-                $"Envoy has refused a listener: {refusal}",
+                $"Envoy has rejected a listener: {refusal}",
                 "Check the proxy's configuration and its escape hatches"
             );
         }

@@ -10,11 +10,11 @@ internal static class TroubleshootCommands
             group(
                 "troubleshoot",
                 "Finds out why a connection fails",
-                "Examines a call through the mesh, an Envoy on this machine, or the ports of an agent."
+                "Diagnoses a connection through the service mesh, a local Envoy, or the ports of an agent."
             ),
-            new("troubleshoot call", "Says why one service cannot reach another", () => new CallCommand()),
-            new("troubleshoot ports", "Tries the TCP ports of an agent", () => new PortsCommand()),
-            new("troubleshoot proxy", "Checks Envoy's way to an upstream", () => new ProxyCommand()),
+            new("troubleshoot call", "Explains why one service cannot reach another", () => new CallCommand()),
+            new("troubleshoot ports", "Checks the TCP ports of an agent", () => new PortsCommand()),
+            new("troubleshoot proxy", "Checks Envoy's configuration for an upstream", () => new ProxyCommand()),
             new("troubleshoot upstreams", "Lists the upstreams that Envoy has", () => new UpstreamsCommand()),
         ];
 }

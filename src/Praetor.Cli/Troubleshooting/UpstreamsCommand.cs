@@ -13,10 +13,16 @@ internal sealed class UpstreamsCommand : Command
 
     public UpstreamsCommand() => _admin = new EnvoyAdmin(Flags);
 
-    protected override string Usage => "consul troubleshoot upstreams [options]";
+    protected override string Usage => "praetor troubleshoot upstreams [options]";
 
     protected override string Description =>
-        "Lists the explicit upstreams of an Envoy by ID. For transparent mode it lists their addresses, whether one of them is virtual, and their clusters.";
+        """
+            Lists the IDs of the explicit upstreams of a running Envoy. For a transparent
+            proxy, the command lists each upstream's IP addresses, whether it has a
+            virtual IP address, and its clusters.
+
+                $ praetor troubleshoot upstreams
+            """;
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,

@@ -25,19 +25,23 @@ internal sealed class WatchCommand : AgentAskingCommand
     public WatchCommand()
         : base(HttpFlagKinds.Server)
     {
-        _filter = Flags.AddString("filter", "", "The expression that results must match; not for keys and events.");
-        _key = Flags.AddString("key", "", "The key to watch; for the type key.");
-        _name = Flags.AddString("name", "", "Only events with this name; for the type event.");
+        _filter = Flags.AddString(
+            "filter",
+            "",
+            "A filter expression that the results must match. The types key, keyprefix and event do not support filters."
+        );
+        _key = Flags.AddString("key", "", "The key to watch, for -type=key.");
+        _name = Flags.AddString("name", "", "The name of the events to watch, for -type=event.");
         _passingOnly = Flags.AddString(
             "passingonly",
             "",
-            "true to leave out instances with checks that do not pass; for the type service."
+            "Pass true to include only instances whose checks are all passing, for -type=service."
         );
-        _prefix = Flags.AddString("prefix", "", "The prefix of the keys to watch; for the type keyprefix.");
-        _service = Flags.AddString("service", "", "The service to watch; for the types service and checks.");
-        _shell = Flags.AddBool("shell", true, "Whether a shell runs the command.");
-        _state = Flags.AddString("state", "", "The status of the checks to watch; for the type checks.");
-        _tag = Flags.AddList("tag", "A tag that instances must have; for the type service. May be repeated.");
+        _prefix = Flags.AddString("prefix", "", "The KV prefix to watch, for -type=keyprefix.");
+        _service = Flags.AddString("service", "", "The service to watch, for -type=service and -type=checks.");
+        _shell = Flags.AddBool("shell", true, "Runs the command in a shell. Pass -shell=false to run it directly.");
+        _state = Flags.AddString("state", "", "The status of the checks to watch, for -type=checks.");
+        _tag = Flags.AddList("tag", "A tag that the instances must have, for -type=service. May be repeated.");
         _type = Flags.AddString(
             "type",
             "",
@@ -45,11 +49,17 @@ internal sealed class WatchCommand : AgentAskingCommand
         );
     }
 
-    protected override string Usage => "consul watch [options] [COMMAND...]";
+    protected override string Usage => "praetor watch [options] [COMMAND...]";
 
     protected override string Description =>
-        "Runs a command each time something changes, with the new state as JSON on its standard input. Without a command, shows the "
-        + "current state.";
+        """
+            Runs a command each time the watched data changes. The command receives the
+            new data as JSON on standard input. If you pass no command, the current data
+            is printed once.
+
+                $ praetor watch -type keyprefix -prefix app/ ./reload.sh
+                $ praetor watch -type service -service web
+            """;
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,

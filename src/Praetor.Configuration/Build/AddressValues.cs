@@ -35,7 +35,9 @@ internal static class AddressValues
         {
             GoNamed { Value: InterfaceAddress one } => [one],
             GoList list when list.Type == ListType => [.. list.Items.SelectMany(Read)],
-            _ => throw new TemplateException("the last argument is no address of an interface, and no list of them"),
+            _ => throw new TemplateException(
+                "the last argument must be an interface address or a list of interface addresses"
+            ),
         };
 
     public static string Joined(IEnumerable<InterfaceAddress> addresses) =>

@@ -41,7 +41,7 @@ internal static class AutoConfigChecks
             { AutoConfig.Enabled: true } => $"both {Encrypts} and {Configures} cannot be set to true.",
             // The agent sends its token in the first call.
             { Tls.Rpc.HasAuthorities: false } =>
-                $"{Encrypts} needs the authority of the servers' certificates: set tls.defaults.ca_file or ca_path",
+                $"{Encrypts} needs the CA certificate that verifies the servers: set tls.defaults.ca_file or ca_path",
             _ => null,
         };
 
@@ -64,7 +64,8 @@ internal static class AutoConfigChecks
             { Tls.Rpc: not { VerifiesIncoming: true, VerifiesServerName: true, AuthorityFile.Length: > 0 } } =>
                 $"{Admits} needs ca_file, verify_incoming and verify_server_hostname in tls.internal_rpc",
             { Tls.Rpc: var tls } when !tls.HasCertificate || tls.CertificateFile != tls.KeyFile =>
-                $"{Admits} needs cert_file and key_file in tls.internal_rpc to be one file, which the server replaces",
+                $"{Admits} needs cert_file and key_file in tls.internal_rpc to be the same file, because the server "
+                    + "replaces both together when it renews its certificate",
             _ => null,
         };
 

@@ -44,9 +44,9 @@ internal static class WatchConversion
         {
             { Webhook: null } => null,
             { Webhook.Url: not { IsAbsoluteUri: true, Scheme: "http" or "https" } } =>
-                "http_handler_config.path is no URL that begins with http:// or https://",
+                "http_handler_config.path must be a URL that begins with http:// or https://",
             { Webhook.Method: var method } when !method.All(char.IsAsciiLetter) =>
-                $"http_handler_config.method is no HTTP method: {method}",
+                $"http_handler_config.method is not a valid HTTP method: {method}",
             _ => null,
         };
 
@@ -119,7 +119,7 @@ internal static class WatchConversion
         var (path, method, timeout) = (settings.Text("path"), settings.Text("method"), settings.Text("timeout"));
         if (path.Length == 0 || !Uri.TryCreate(path, UriKind.RelativeOrAbsolute, out var url))
         {
-            settings.Refuse(path.Length == 0 ? "Requires 'path' to be set" : $"'path' is no URL: {path}");
+            settings.Refuse(path.Length == 0 ? "Requires 'path' to be set" : $"'path' is not a valid URL: {path}");
             return null;
         }
 

@@ -12,63 +12,65 @@ internal static class AclKeys
     public static readonly ConfigKey<bool> Enabled = Keys.Bool(
             "acl.enabled",
             false,
-            "Whether tokens decide what is allowed."
+            "Enables access control lists (ACLs), so that the ACL token of a request determines what the request may do."
         )
         .HasEffect();
 
     public static readonly ConfigKey<string> DefaultPolicy = Keys.Text(
             "acl.default_policy",
             "allow",
-            "What holds where no rule does: allow or deny."
+            "The decision when no ACL rule matches a request: allow or deny."
         )
         .HasEffect();
 
     public static readonly ConfigKey<string> DownPolicy = Keys.Text(
             "acl.down_policy",
             "extend-cache",
-            "What holds while no server answers: allow, deny, extend-cache or async-cache."
+            "What the agent does when it cannot resolve a token because the servers are unreachable. allow and "
+                + "deny apply to every such request. extend-cache keeps using expired cache entries. async-cache does "
+                + "the same, and also refreshes expired entries in the background."
         )
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> TokenTtl = Keys.Duration(
             "acl.token_ttl",
             "30s",
-            "How long a resolved token is kept."
+            "How long the agent caches an ACL token that it has fetched from the servers."
         )
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> PolicyTtl = Keys.Duration(
             "acl.policy_ttl",
             "30s",
-            "How long a resolved policy is kept."
+            "How long the agent caches an ACL policy that it has fetched from the servers."
         )
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> RoleTtl = Keys.Duration(
             "acl.role_ttl",
             "0s",
-            "How long a resolved role is cached; 0 disables the cache."
+            "How long the agent caches an ACL role that it has fetched from the servers. 0 disables the cache."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> EnableKeyListPolicy = Keys.Bool(
             "acl.enable_key_list_policy",
             false,
-            "Whether reading a prefix needs the list right."
+            "Requires the list access level for recursive reads and key listings in the KV store."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> EnableTokenPersistence = Keys.Bool(
             "acl.enable_token_persistence",
             false,
-            "Keep tokens set through the API across restarts."
+            "Saves tokens that are set through the API in data_dir, so that the agent keeps them after a restart."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> EnableTokenReplication = Keys.Bool(
             "acl.enable_token_replication",
             false,
-            "Replicate tokens from the primary datacenter."
+            "Replicates global ACL tokens from the primary datacenter to this secondary datacenter."
         )
         .ServerOnly()
         .HasEffect();
@@ -76,7 +78,8 @@ internal static class AclKeys
     public static readonly ConfigKey<string> InitialManagement = Keys.Text(
             "acl.tokens.initial_management",
             "",
-            "The first management token, made with the cluster."
+            "The secret of a management token that the leader creates. This is an alternative to running praetor "
+                + "acl bootstrap."
         )
         .Secret()
         .ServerOnly()
@@ -85,7 +88,7 @@ internal static class AclKeys
     public static readonly ConfigKey<string> DefaultToken = Keys.Text(
             "acl.tokens.default",
             "",
-            "The token of requests that bring none."
+            "The ACL token that the agent uses for requests that have no token."
         )
         .Secret()
         .Reloads(ReloadPart.Tokens)
@@ -94,7 +97,8 @@ internal static class AclKeys
     public static readonly ConfigKey<string> Agent = Keys.Text(
             "acl.tokens.agent",
             "",
-            "The token of what the agent does by itself; default when absent."
+            "The ACL token for the agent's own operations, such as registering its node. The default is "
+                + "acl.tokens.default."
         )
         .Secret()
         .Reloads(ReloadPart.Tokens)
@@ -103,7 +107,8 @@ internal static class AclKeys
     public static readonly ConfigKey<string> AgentRecovery = Keys.Text(
             "acl.tokens.agent_recovery",
             "",
-            "A token that reaches this agent while no server answers."
+            "An ACL token that this agent validates by itself. Use it for the agent's own endpoints while the "
+                + "servers are unreachable."
         )
         .Secret()
         .Reloads(ReloadPart.Tokens)
@@ -112,7 +117,7 @@ internal static class AclKeys
     public static readonly ConfigKey<string> Replication = Keys.Text(
             "acl.tokens.replication",
             "",
-            "The token that replication from the primary datacenter uses."
+            "The ACL token with which a secondary datacenter replicates data from the primary datacenter."
         )
         .Secret()
         .Reloads(ReloadPart.Tokens)
@@ -122,7 +127,8 @@ internal static class AclKeys
     public static readonly ConfigKey<string> ConfigFileRegistration = Keys.Text(
             "acl.tokens.config_file_service_registration",
             "",
-            "The token of services and checks in files that have none."
+            "The ACL token that registers the services and checks from configuration files, unless a definition "
+                + "has its own token."
         )
         .Secret()
         .Reloads(ReloadPart.Tokens)
@@ -131,7 +137,7 @@ internal static class AclKeys
     public static readonly ConfigKey<string> Dns = Keys.Text(
             "acl.tokens.dns",
             "",
-            "The token of DNS questions; default when absent."
+            "The ACL token with which the agent resolves DNS queries. The default is acl.tokens.default."
         )
         .Secret()
         .Reloads(ReloadPart.Tokens)
@@ -140,20 +146,21 @@ internal static class AclKeys
     public static readonly ConfigKey<string> DefaultIntentionPolicy = Keys.Text(
             "default_intention_policy",
             "",
-            "What holds between services where no intention does: allow or deny; acl.default_policy when absent."
+            "The decision when no intention matches a connection in the service mesh: allow or deny. The default "
+                + "follows acl.default_policy."
         )
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<ObjectNode>> ManagedServiceProvider = Keys.OpaqueList(
             "acl.tokens.managed_service_provider",
-            "Does nothing here: an Enterprise feature."
+            "Ignored. This is a feature of Consul Enterprise."
         )
         .Enterprise();
 
     public static readonly ConfigKey<bool> MspDisableBootstrap = Keys.Bool(
             "acl.msp_disable_bootstrap",
             false,
-            "Does nothing here: an Enterprise feature."
+            "Ignored. This is a feature of Consul Enterprise."
         )
         .Enterprise();
 

@@ -11,7 +11,7 @@ internal static class AddressKeys
     public static readonly ConfigKey<string> Bind = Keys.Text(
             "bind_addr",
             "0.0.0.0",
-            "The one IP address that gossip and RPC bind."
+            "The IP address on which the agent listens for gossip and RPC from other agents."
         )
         .Flag("bind")
         .Template()
@@ -21,7 +21,7 @@ internal static class AddressKeys
     public static readonly ConfigKey<string> Client = Keys.Text(
             "client_addr",
             "127.0.0.1",
-            "Addresses, separated by spaces, that DNS, HTTP and gRPC bind."
+            "The IP addresses on which the DNS, HTTP and gRPC interfaces listen, separated by spaces."
         )
         .Flag("client")
         .Template()
@@ -30,7 +30,7 @@ internal static class AddressKeys
     public static readonly ConfigKey<string> Dns = Keys.Text(
             "addresses.dns",
             "",
-            "Addresses that the DNS server binds instead of client_addr."
+            "The addresses on which the DNS server listens. The default is client_addr."
         )
         .Template()
         .HasEffect();
@@ -38,7 +38,7 @@ internal static class AddressKeys
     public static readonly ConfigKey<string> Http = Keys.Text(
             "addresses.http",
             "",
-            "Addresses or unix:// sockets that the HTTP API binds instead of client_addr."
+            "The addresses or unix:// sockets on which the HTTP API listens. The default is client_addr."
         )
         .Template()
         .HasEffect();
@@ -46,7 +46,7 @@ internal static class AddressKeys
     public static readonly ConfigKey<string> Https = Keys.Text(
             "addresses.https",
             "",
-            "Addresses or unix:// sockets that the HTTPS API binds instead of client_addr."
+            "The addresses or unix:// sockets on which the HTTPS API listens. The default is client_addr."
         )
         .Template()
         .HasEffect();
@@ -54,7 +54,7 @@ internal static class AddressKeys
     public static readonly ConfigKey<string> Grpc = Keys.Text(
             "addresses.grpc",
             "",
-            "Addresses or unix:// sockets that the gRPC API binds instead of client_addr."
+            "The addresses or unix:// sockets on which the plaintext gRPC API listens. The default is client_addr."
         )
         .Template()
         .HasEffect();
@@ -62,7 +62,7 @@ internal static class AddressKeys
     public static readonly ConfigKey<string> GrpcTls = Keys.Text(
             "addresses.grpc_tls",
             "",
-            "Addresses or unix:// sockets that the gRPC API over TLS binds instead of client_addr."
+            "The addresses or unix:// sockets on which the gRPC API listens with TLS. The default is client_addr."
         )
         .Template()
         .HasEffect();
@@ -70,7 +70,8 @@ internal static class AddressKeys
     public static readonly ConfigKey<string> Advertise = Keys.Text(
             "advertise_addr",
             "",
-            "The address that the agent advertises; the bind address or a private one of the machine when absent."
+            "The IP address at which other agents reach this agent. The default is bind_addr, or the host's "
+                + "private address if bind_addr is 0.0.0.0."
         )
         .Flag("advertise")
         .Template()
@@ -79,7 +80,7 @@ internal static class AddressKeys
     public static readonly ConfigKey<string> AdvertiseIPv4 = Keys.Text(
             "advertise_addr_ipv4",
             "",
-            "The same, when it is an IPv4 address."
+            "The IPv4 address that the node advertises as its tagged address lan_ipv4."
         )
         .Template()
         .HasEffect();
@@ -87,7 +88,7 @@ internal static class AddressKeys
     public static readonly ConfigKey<string> AdvertiseIPv6 = Keys.Text(
             "advertise_addr_ipv6",
             "",
-            "The same, when it is an IPv6 address."
+            "The IPv6 address that the node advertises as its tagged address lan_ipv6."
         )
         .Template()
         .HasEffect();
@@ -95,7 +96,7 @@ internal static class AddressKeys
     public static readonly ConfigKey<string> AdvertiseWan = Keys.Text(
             "advertise_addr_wan",
             "",
-            "The address other datacenters reach this agent at; advertise_addr when absent."
+            "The IP address at which other datacenters reach this agent. The default is advertise_addr."
         )
         .Flag("advertise-wan")
         .Template()
@@ -104,7 +105,7 @@ internal static class AddressKeys
     public static readonly ConfigKey<string> AdvertiseWanIPv4 = Keys.Text(
             "advertise_addr_wan_ipv4",
             "",
-            "The same, when it is an IPv4 address."
+            "The IPv4 address that the node advertises as its tagged address wan_ipv4."
         )
         .Template()
         .HasEffect();
@@ -112,7 +113,7 @@ internal static class AddressKeys
     public static readonly ConfigKey<string> AdvertiseWanIPv6 = Keys.Text(
             "advertise_addr_wan_ipv6",
             "",
-            "The same, when it is an IPv6 address."
+            "The IPv6 address that the node advertises as its tagged address wan_ipv6."
         )
         .Template()
         .HasEffect();
@@ -120,7 +121,7 @@ internal static class AddressKeys
     public static readonly ConfigKey<string> SerfLan = Keys.Text(
             "serf_lan",
             "",
-            "The address that gossip inside the datacenter binds instead of bind_addr."
+            "The address on which the agent listens for LAN gossip. The default is bind_addr."
         )
         .Flag("serf-lan-bind")
         .Template()
@@ -129,7 +130,7 @@ internal static class AddressKeys
     public static readonly ConfigKey<string> SerfWan = Keys.Text(
             "serf_wan",
             "",
-            "The address that gossip between datacenters binds instead of bind_addr."
+            "The address on which a server listens for WAN gossip. The default is bind_addr."
         )
         .Flag("serf-wan-bind")
         .Template()
@@ -138,14 +139,16 @@ internal static class AddressKeys
 
     public static readonly ConfigKey<IReadOnlyList<string>> SerfLanAllowed = Keys.List(
             "serf_lan_allowed_cidrs",
-            "Networks that members of the datacenter may come from; all when empty."
+            "The networks, in CIDR notation, from which members may join the LAN gossip pool. An empty list "
+                + "allows all networks."
         )
         .Flag("serf-lan-allowed-cidrs")
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> SerfWanAllowed = Keys.List(
             "serf_wan_allowed_cidrs",
-            "Networks that members of other datacenters may come from; all when empty."
+            "The networks, in CIDR notation, from which servers may join the WAN gossip pool. An empty list "
+                + "allows all networks."
         )
         .Flag("serf-wan-allowed-cidrs")
         .ServerOnly()
@@ -153,21 +156,22 @@ internal static class AddressKeys
 
     public static readonly ConfigKey<IReadOnlyDictionary<string, string>> Tagged = Keys.Map(
             "tagged_addresses",
-            "More addresses of the node by name; lan and wan are filled in."
+            "Additional named addresses of the node. The agent adds the addresses lan and wan automatically."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> TranslateWan = Keys.Bool(
             "translate_wan_addrs",
             false,
-            "Answer for nodes of other datacenters with their wan address."
+            "Returns the WAN address of nodes in other datacenters in DNS and HTTP responses."
         )
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> AdvertiseReconnectTimeout = Keys.Duration(
             "advertise_reconnect_timeout",
             "0s",
-            "How long other members try to reconnect to this client after it failed; 0 for their own reconnect_timeout."
+            "How long other members try to reconnect to this client agent after it has failed. With 0, each "
+                + "member uses its own reconnect_timeout."
         )
         .ClientOnly()
         .HasEffect();
@@ -175,21 +179,21 @@ internal static class AddressKeys
     public static readonly ConfigKey<string> UnixSocketUser = Keys.Text(
             "unix_sockets.user",
             "",
-            "Owner of the unix sockets: a name or a number."
+            "The owner of the agent's Unix sockets, as a user name or ID."
         )
         .HasEffect();
 
     public static readonly ConfigKey<string> UnixSocketGroup = Keys.Text(
             "unix_sockets.group",
             "",
-            "Group of the unix sockets: a name or a number."
+            "The group of the agent's Unix sockets, as a group name or ID."
         )
         .HasEffect();
 
     public static readonly ConfigKey<string> UnixSocketMode = Keys.Text(
             "unix_sockets.mode",
             "",
-            "Mode of the unix sockets, octal."
+            "The file permissions of the agent's Unix sockets in octal, such as 0660."
         )
         .HasEffect();
 

@@ -11,27 +11,29 @@ internal static class AuditKeys
     public static readonly ConfigKey<bool> Enabled = Keys.Bool(
             "audit.enabled",
             false,
-            "Write an event for each request to the HTTP API."
+            "Enables the audit log, which records requests to the HTTP API. Requires an audit.sink."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> RpcEnabled = Keys.Bool(
             "audit.rpc_enabled",
             false,
-            "Also for each call that a server receives on its port."
+            "Also records each RPC that a server receives in the audit log."
         )
         .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<ObjectNode>> Sinks = Keys.OpaqueList(
             "audit.sink",
-            "Named blocks, each a file for the events: path, mode, rotate_duration, rotate_bytes, rotate_max_files."
+            "Named blocks that each define an audit log file. Their fields are path, mode, rotate_duration, "
+                + "rotate_bytes and rotate_max_files."
         )
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<ObjectNode>> Filters = Keys.OpaqueList(
             "audit.filter",
-            "Named blocks, each for events that are left out: type, endpoints, operations, stages."
+            "Named blocks that each exclude events from the audit log. Their fields are type, endpoints, "
+                + "operations and stages."
         )
         .HasEffect();
 

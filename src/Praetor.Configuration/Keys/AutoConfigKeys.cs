@@ -11,7 +11,7 @@ internal static class AutoConfigKeys
     public static readonly ConfigKey<bool> Enabled = Keys.Bool(
             "auto_config.enabled",
             false,
-            "Get the configuration of this client from the servers."
+            "Makes this client agent fetch its security settings and TLS certificate from the servers."
         )
         .ClientOnly()
         .HasEffect();
@@ -19,7 +19,8 @@ internal static class AutoConfigKeys
     public static readonly ConfigKey<string> IntroToken = Keys.Text(
             "auto_config.intro_token",
             "",
-            "JWT that introduces this client, unless CONSUL_INTRO_TOKEN has one."
+            "The JSON Web Token (JWT) that authenticates the auto_config request. The environment variable "
+                + "CONSUL_INTRO_TOKEN overrides it."
         )
         .Secret()
         .ClientOnly()
@@ -28,28 +29,29 @@ internal static class AutoConfigKeys
     public static readonly ConfigKey<string> IntroTokenFile = Keys.Text(
             "auto_config.intro_token_file",
             "",
-            "File with the JWT that introduces this client."
+            "A file that contains the JWT for the auto_config request."
         )
         .ClientOnly()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> ServerAddresses = Keys.List(
             "auto_config.server_addresses",
-            "Addresses of the servers, with or without their port, or providers as in retry_join."
+            "The servers that receive the auto_config request. Each item is an address with an optional port, or "
+                + "a cloud auto-join string as in retry_join."
         )
         .ClientOnly()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> DnsSans = Keys.List(
             "auto_config.dns_sans",
-            "DNS names for the certificate."
+            "Additional DNS names to request for the client agent's certificate."
         )
         .ClientOnly()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> IPSans = Keys.List(
             "auto_config.ip_sans",
-            "IP addresses for the certificate."
+            "Additional IP addresses to request for the client agent's certificate."
         )
         .ClientOnly()
         .HasEffect();
@@ -57,14 +59,14 @@ internal static class AutoConfigKeys
     public static readonly ConfigKey<bool> AuthorizationEnabled = Keys.Bool(
             "auto_config.authorization.enabled",
             false,
-            "Answer clients that introduce themselves."
+            "Makes this server accept auto_config requests from client agents."
         )
         .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> ClaimAssertions = Keys.List(
             "auto_config.authorization.static.claim_assertions",
-            "Filter expressions that must hold of the claims, with ${node} for the name that is asked for."
+            "Filter expressions that the JWT's claims must satisfy. ${node} stands for the node name of the client agent."
         )
         .ServerOnly()
         .HasEffect();
@@ -72,34 +74,34 @@ internal static class AutoConfigKeys
     public static readonly ConfigKey<bool> AllowReuse = Keys.Bool(
             "auto_config.authorization.static.allow_reuse",
             false,
-            "As in Consul, a JWT can be used again whatever this says."
+            "Ignored. As in Consul, a JWT can always be used more than once."
         )
         .ServerOnly();
 
     public static readonly ConfigKey<IReadOnlyList<string>> JwtSupportedAlgorithms = Keys.List(
             "auto_config.authorization.static.jwt_supported_algs",
-            "Signature algorithms."
+            "The signature algorithms that the JWT may use, such as RS256."
         )
         .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> BoundAudiences = Keys.List(
             "auto_config.authorization.static.bound_audiences",
-            "Audiences."
+            "The audiences that the JWT's aud claim may name."
         )
         .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyDictionary<string, string>> ClaimMappings = Keys.Map(
             "auto_config.authorization.static.claim_mappings",
-            "Claims that become variables."
+            "Maps claims of the JWT to variables that claim_assertions can use as value.NAME."
         )
         .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyDictionary<string, string>> ListClaimMappings = Keys.Map(
             "auto_config.authorization.static.list_claim_mappings",
-            "List claims that become variables."
+            "Maps list claims of the JWT to variables that claim_assertions can use as list.NAME."
         )
         .ServerOnly()
         .HasEffect();
@@ -107,7 +109,7 @@ internal static class AutoConfigKeys
     public static readonly ConfigKey<string> OidcDiscoveryUrl = Keys.Text(
             "auto_config.authorization.static.oidc_discovery_url",
             "",
-            "OIDC discovery address."
+            "The OIDC discovery URL through which the server finds the keys that verify the JWT."
         )
         .ServerOnly()
         .HasEffect();
@@ -115,7 +117,7 @@ internal static class AutoConfigKeys
     public static readonly ConfigKey<string> OidcDiscoveryCaCertificate = Keys.Text(
             "auto_config.authorization.static.oidc_discovery_ca_cert",
             "",
-            "Authority of the OIDC discovery address."
+            "The CA certificate, in PEM, that verifies the TLS connection to oidc_discovery_url."
         )
         .ServerOnly()
         .HasEffect();
@@ -123,7 +125,7 @@ internal static class AutoConfigKeys
     public static readonly ConfigKey<string> JwksUrl = Keys.Text(
             "auto_config.authorization.static.jwks_url",
             "",
-            "Address of the key set."
+            "The URL of the JSON Web Key Set (JWKS) that verifies the JWT."
         )
         .ServerOnly()
         .HasEffect();
@@ -131,14 +133,14 @@ internal static class AutoConfigKeys
     public static readonly ConfigKey<string> JwksCaCertificate = Keys.Text(
             "auto_config.authorization.static.jwks_ca_cert",
             "",
-            "Authority of the address of the key set."
+            "The CA certificate, in PEM, that verifies the TLS connection to jwks_url."
         )
         .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> JwtValidationPublicKeys = Keys.List(
             "auto_config.authorization.static.jwt_validation_pub_keys",
-            "Public keys."
+            "The public keys, in PEM, that verify the JWT."
         )
         .ServerOnly()
         .HasEffect();
@@ -146,7 +148,7 @@ internal static class AutoConfigKeys
     public static readonly ConfigKey<string> BoundIssuer = Keys.Text(
             "auto_config.authorization.static.bound_issuer",
             "",
-            "Issuer."
+            "The value that the JWT's iss claim must have."
         )
         .ServerOnly()
         .HasEffect();
@@ -154,7 +156,7 @@ internal static class AutoConfigKeys
     public static readonly ConfigKey<GoDuration> ExpirationLeeway = Keys.Duration(
             "auto_config.authorization.static.expiration_leeway",
             "0s",
-            "Leeway for expiry."
+            "The tolerance that applies to the JWT's expiry time (exp)."
         )
         .ServerOnly()
         .HasEffect();
@@ -162,7 +164,7 @@ internal static class AutoConfigKeys
     public static readonly ConfigKey<GoDuration> NotBeforeLeeway = Keys.Duration(
             "auto_config.authorization.static.not_before_leeway",
             "0s",
-            "Leeway for the first use."
+            "The tolerance that applies to the JWT's start time (nbf)."
         )
         .ServerOnly()
         .HasEffect();
@@ -170,7 +172,7 @@ internal static class AutoConfigKeys
     public static readonly ConfigKey<GoDuration> ClockSkewLeeway = Keys.Duration(
             "auto_config.authorization.static.clock_skew_leeway",
             "0s",
-            "Leeway for clocks."
+            "The tolerance for a difference between the clocks of the server and the JWT's issuer."
         )
         .ServerOnly()
         .HasEffect();

@@ -10,21 +10,21 @@ internal static class AutoEncryptKeys
     public static readonly ConfigKey<bool> Tls = Keys.Bool(
             "auto_encrypt.tls",
             false,
-            "Get the certificate of this client from the servers."
+            "Makes this client agent request its TLS certificate from the servers."
         )
         .ClientOnly()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> DnsSan = Keys.List(
             "auto_encrypt.dns_san",
-            "DNS names for the certificate."
+            "Additional DNS names to request for the client agent's certificate."
         )
         .ClientOnly()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> IPSan = Keys.List(
             "auto_encrypt.ip_san",
-            "IP addresses for the certificate."
+            "Additional IP addresses to request for the client agent's certificate."
         )
         .ClientOnly()
         .HasEffect();
@@ -32,7 +32,7 @@ internal static class AutoEncryptKeys
     public static readonly ConfigKey<bool> AllowTls = Keys.Bool(
             "auto_encrypt.allow_tls",
             false,
-            "Hand certificates to clients."
+            "Makes this server issue TLS certificates to client agents that set auto_encrypt.tls."
         )
         .ServerOnly()
         .HasEffect();

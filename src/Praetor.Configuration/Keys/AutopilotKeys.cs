@@ -11,7 +11,7 @@ internal static class AutopilotKeys
     public static readonly ConfigKey<bool> CleanupDeadServers = Keys.Bool(
             "autopilot.cleanup_dead_servers",
             true,
-            "Whether the leader removes servers that failed."
+            "Makes the leader remove failed servers from the Raft peers automatically."
         )
         .ServerOnly()
         .HasEffect();
@@ -19,7 +19,7 @@ internal static class AutopilotKeys
     public static readonly ConfigKey<GoDuration> LastContactThreshold = Keys.Duration(
             "autopilot.last_contact_threshold",
             "200ms",
-            "A server whose last contact with the leader is longer ago is unhealthy."
+            "A server is unhealthy if it has had no contact with the leader for longer than this duration."
         )
         .ServerOnly()
         .HasEffect();
@@ -27,7 +27,7 @@ internal static class AutopilotKeys
     public static readonly ConfigKey<int> MaxTrailingLogs = Keys.Integer(
             "autopilot.max_trailing_logs",
             250,
-            "A server that is further behind the leader than this many log entries is unhealthy."
+            "A server is unhealthy if it is more than this number of Raft log entries behind the leader."
         )
         .ServerOnly()
         .HasEffect();
@@ -35,7 +35,7 @@ internal static class AutopilotKeys
     public static readonly ConfigKey<ulong> MinQuorum = Keys.Unsigned(
             "autopilot.min_quorum",
             0,
-            "How many voting servers the leader leaves when it removes dead ones."
+            "Autopilot does not remove a failed server if fewer than this number of voting servers would remain."
         )
         .ServerOnly()
         .HasEffect();
@@ -51,21 +51,21 @@ internal static class AutopilotKeys
     public static readonly ConfigKey<bool> DisableUpgradeMigration = Keys.Bool(
             "autopilot.disable_upgrade_migration",
             false,
-            "Does nothing here: an Enterprise feature."
+            "Ignored. This is a feature of Consul Enterprise."
         )
         .Enterprise();
 
     public static readonly ConfigKey<string> RedundancyZoneTag = Keys.Text(
             "autopilot.redundancy_zone_tag",
             "",
-            "Does nothing here: an Enterprise feature."
+            "Ignored. This is a feature of Consul Enterprise."
         )
         .Enterprise();
 
     public static readonly ConfigKey<string> UpgradeVersionTag = Keys.Text(
             "autopilot.upgrade_version_tag",
             "",
-            "Does nothing here: an Enterprise feature."
+            "Ignored. This is a feature of Consul Enterprise."
         )
         .Enterprise();
 

@@ -9,67 +9,80 @@ internal static class BackupKeys
     private static readonly KeyGroup Keys = new();
 
     public static readonly ConfigKey<GoDuration> Interval = OfServers(
-        Keys.Duration("backups.interval", "1h", "The time from one backup to the next.")
+        Keys.Duration("backups.interval", "1h", "The time between automatic backups.")
     );
 
     public static readonly ConfigKey<int> Retain = OfServers(
-        Keys.Integer("backups.retain", 30, "How many backups are kept; 0 keeps all.")
+        Keys.Integer("backups.retain", 30, "The number of backups to keep. 0 keeps all backups.")
     );
 
     public static readonly ConfigKey<string> LocalPath = OfServers(
         Keys.Text(
             "backups.local_path",
             "",
-            "The folder in which the leader keeps backups. It or a bucket turns them on."
+            "The directory in which the leader saves snapshots. Setting a directory or an S3 bucket enables "
+                + "automatic backups."
         )
     );
 
     public static readonly ConfigKey<string> Bucket = OfServers(
-        Keys.Text("backups.s3.bucket", "", "The bucket in which the leader keeps backups.")
+        Keys.Text(
+            "backups.s3.bucket",
+            "",
+            "The S3 bucket in which the leader saves snapshots. Setting a bucket enables automatic backups."
+        )
     );
 
     public static readonly ConfigKey<string> KeyPrefix = OfServers(
         Keys.Text(
             "backups.s3.key_prefix",
             "consul-snapshot",
-            "Their folder in the bucket. Each datacenter needs its own."
+            "The key prefix of the backups in the S3 bucket. Use a different prefix for each datacenter."
         )
     );
 
     public static readonly ConfigKey<string> Region = OfServers(
-        Keys.Text("backups.s3.region", "", "The bucket's region; else AWS_REGION, else us-east-1.")
+        Keys.Text(
+            "backups.s3.region",
+            "",
+            "The region of the S3 bucket. The default is AWS_REGION, or us-east-1 if that variable is not set."
+        )
     );
 
     public static readonly ConfigKey<string> Endpoint = OfServers(
-        Keys.Text("backups.s3.endpoint", "", "The URL of a compatible store.")
+        Keys.Text("backups.s3.endpoint", "", "The URL of an S3-compatible object store to use instead of AWS.")
     );
 
     public static readonly ConfigKey<bool> ForcePathStyle = OfServers(
         Keys.Bool(
             "backups.s3.force_path_style",
             false,
-            "Name the bucket in the path of requests, as most compatible stores need."
+            "Puts the bucket name in the URL path instead of the host name. Most S3-compatible stores require this."
         )
     );
 
     public static readonly ConfigKey<bool> Encryption = OfServers(
-        Keys.Bool("backups.s3.server_side_encryption", false, "Ask the store to encrypt backups with its own key.")
+        Keys.Bool(
+            "backups.s3.server_side_encryption",
+            false,
+            "Asks the object store to encrypt the backups with a key that it manages."
+        )
     );
 
     public static readonly ConfigKey<string> KmsKey = OfServers(
-        Keys.Text("backups.s3.kms_key", "", "Ask the store to encrypt backups with this key of KMS.")
+        Keys.Text("backups.s3.kms_key", "", "Asks the object store to encrypt the backups with this AWS KMS key.")
     );
 
     public static readonly ConfigKey<string> AccessKeyId = OfServers(
         Keys.Text(
             "backups.s3.access_key_id",
             "",
-            "Without it, credentials come from the environment, a profile or a role."
+            "The ID of the AWS access key. By default, the credentials come from the environment, a profile or a role."
         )
     );
 
     public static readonly ConfigKey<string> SecretAccessKey = OfServers(
-        Keys.Text("backups.s3.secret_access_key", "", "The secret of that access key.").Secret()
+        Keys.Text("backups.s3.secret_access_key", "", "The secret of the AWS access key.").Secret()
     );
 
     /// <summary>All keys declared here.</summary>

@@ -8,76 +8,119 @@ internal static class CheckDefinitionKeys
 {
     private static readonly KeyGroup Keys = new();
 
-    public static readonly ConfigKey<string> Id = Keys.Text("id", "", "Unique on its node; the name when absent.")
+    public static readonly ConfigKey<string> Id = Keys.Text(
+            "id",
+            "",
+            "The ID of the check, which must be unique on the node. The default is the check's name."
+        )
         .Alias("check_id")
         .HasEffect();
 
-    public static readonly ConfigKey<string> Name = Keys.Text("name", "", "What people call it.").HasEffect();
+    public static readonly ConfigKey<string> Name = Keys.Text("name", "", "The display name of the check.").HasEffect();
 
-    public static readonly ConfigKey<string> Notes = Keys.Text("notes", "", "What people should know about it.")
+    public static readonly ConfigKey<string> Notes = Keys.Text(
+            "notes",
+            "",
+            "A free-form description of the check for operators."
+        )
         .HasEffect();
 
     public static readonly ConfigKey<string> ServiceId = Keys.Text(
             "service_id",
             "",
-            "The instance it is about; the node when absent."
+            "The ID of the service instance that the check belongs to. Without it, the check applies to the whole node."
         )
         .HasEffect();
 
-    public static readonly ConfigKey<string> Token = Keys.Text("token", "", "The secret with which it is registered.")
+    public static readonly ConfigKey<string> Token = Keys.Text(
+            "token",
+            "",
+            "The ACL token with which the agent registers the check."
+        )
         .Secret()
         .HasEffect();
 
     public static readonly ConfigKey<string> Status = Keys.Text(
             "status",
             "",
-            "The state it starts with; critical when absent."
+            "The initial status: passing, warning or critical. The default is critical."
         )
         .HasEffect();
 
-    public static readonly ConfigKey<IReadOnlyList<string>> Args = Keys.List("args", "The command to run.")
+    public static readonly ConfigKey<IReadOnlyList<string>> Args = Keys.List(
+            "args",
+            "The command and arguments of a script check. Exit code 0 means passing, 1 means warning, and any "
+                + "other code means critical."
+        )
         .Alias("script_args")
         .HasEffect();
 
-    public static readonly ConfigKey<string> Http = Keys.Text("http", "", "The URL to get.").HasEffect();
-
-    public static readonly ConfigKey<IReadOnlyDictionary<string, IReadOnlyList<string>>> Header = Keys.Lists(
-            "header",
-            "Headers to send."
+    public static readonly ConfigKey<string> Http = Keys.Text(
+            "http",
+            "",
+            "The URL that an HTTP check requests. A 2xx status means passing, 429 means warning, and any other "
+                + "status means critical."
         )
         .HasEffect();
 
-    public static readonly ConfigKey<string> Method = Keys.Text("method", "", "The HTTP method.").HasEffect();
+    public static readonly ConfigKey<IReadOnlyDictionary<string, IReadOnlyList<string>>> Header = Keys.Lists(
+            "header",
+            "The request headers of an HTTP check."
+        )
+        .HasEffect();
 
-    public static readonly ConfigKey<string> Body = Keys.Text("body", "", "The body to send.").HasEffect();
+    public static readonly ConfigKey<string> Method = Keys.Text(
+            "method",
+            "",
+            "The request method of an HTTP check. The default is GET."
+        )
+        .HasEffect();
+
+    public static readonly ConfigKey<string> Body = Keys.Text("body", "", "The request body of an HTTP check.")
+        .HasEffect();
 
     public static readonly ConfigKey<bool> DisableRedirects = Keys.Bool(
             "disable_redirects",
             false,
-            "Take a redirect for the answer."
+            "Stops an HTTP check from following redirects."
         )
         .HasEffect();
 
     public static readonly ConfigKey<int> OutputMaxSize = Keys.Integer(
             "output_max_size",
             0,
-            "How many bytes of output are kept; 0 for check_output_max_size."
+            "The maximum size of the stored check output, in bytes. With 0, check_output_max_size applies."
         )
         .HasEffect();
 
-    public static readonly ConfigKey<string> Tcp = Keys.Text("tcp", "", "The address to connect to.").HasEffect();
-
-    public static readonly ConfigKey<bool> TcpUseTls = Keys.Bool("tcp_use_tls", false, "Connect with TLS.").HasEffect();
-
-    public static readonly ConfigKey<string> Udp = Keys.Text("udp", "", "The address to send a datagram to.")
+    public static readonly ConfigKey<string> Tcp = Keys.Text("tcp", "", "The host:port to which a TCP check connects.")
         .HasEffect();
 
-    public static readonly ConfigKey<GoDuration> Interval = Keys.Duration("interval", "0s", "How often.").HasEffect();
+    public static readonly ConfigKey<bool> TcpUseTls = Keys.Bool(
+            "tcp_use_tls",
+            false,
+            "Makes a TCP check connect with TLS."
+        )
+        .HasEffect();
+
+    public static readonly ConfigKey<string> Udp = Keys.Text(
+            "udp",
+            "",
+            "The host:port to which a UDP check sends a datagram."
+        )
+        .HasEffect();
+
+    public static readonly ConfigKey<GoDuration> Interval = Keys.Duration(
+            "interval",
+            "0s",
+            "How often the agent runs the check, such as 10s."
+        )
+        .HasEffect();
 
     public static readonly ConfigKey<string> DockerContainerId = Keys.Text(
             "docker_container_id",
             "",
-            "The container to run the command in."
+            "The container in which a Docker check runs args."
         )
         .HasEffect();
 
@@ -88,87 +131,110 @@ internal static class CheckDefinitionKeys
         )
         .HasEffect();
 
-    public static readonly ConfigKey<string> Grpc = Keys.Text("grpc", "", "The gRPC health endpoint.").HasEffect();
+    public static readonly ConfigKey<string> Grpc = Keys.Text(
+            "grpc",
+            "",
+            "The host:port that a gRPC health check calls, optionally followed by /SERVICE."
+        )
+        .HasEffect();
 
-    public static readonly ConfigKey<bool> GrpcUseTls = Keys.Bool("grpc_use_tls", false, "Connect with TLS.")
+    public static readonly ConfigKey<bool> GrpcUseTls = Keys.Bool(
+            "grpc_use_tls",
+            false,
+            "Makes a gRPC check connect with TLS."
+        )
         .HasEffect();
 
     public static readonly ConfigKey<string> TlsServerName = Keys.Text(
             "tls_server_name",
             "",
-            "The name to expect in the certificate."
+            "The name that the check expects in the target's TLS certificate."
         )
         .HasEffect();
 
-    public static readonly ConfigKey<bool> TlsSkipVerify = Keys.Bool("tls_skip_verify", false, "Take any certificate.")
+    public static readonly ConfigKey<bool> TlsSkipVerify = Keys.Bool(
+            "tls_skip_verify",
+            false,
+            "Disables the verification of the target's TLS certificate."
+        )
         .HasEffect();
 
     public static readonly ConfigKey<string> AliasNode = Keys.Text(
             "alias_node",
             "",
-            "The node whose health is taken over."
+            "The node whose health an alias check mirrors."
         )
         .HasEffect();
 
     public static readonly ConfigKey<string> AliasService = Keys.Text(
             "alias_service",
             "",
-            "The service whose health is taken over."
+            "The ID of the service instance whose health an alias check mirrors."
         )
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> Timeout = Keys.Duration(
             "timeout",
             "0s",
-            "How long one attempt may take."
+            "How long one run of the check may take before it fails."
         )
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> Ttl = Keys.Duration(
             "ttl",
             "0s",
-            "How long a report of the service itself is good for."
+            "Defines a time-to-live (TTL) check, which becomes critical if the application does not report its "
+                + "status within this duration."
         )
         .HasEffect();
 
-    public static readonly ConfigKey<string> H2Ping = Keys.Text("h2ping", "", "The address to ping by HTTP/2.")
+    public static readonly ConfigKey<string> H2Ping = Keys.Text(
+            "h2ping",
+            "",
+            "The host:port to which the check sends an HTTP/2 ping."
+        )
         .HasEffect();
 
-    public static readonly ConfigKey<bool> H2PingUseTls = Keys.Bool("h2ping_use_tls", true, "Ping over TLS.")
+    public static readonly ConfigKey<bool> H2PingUseTls = Keys.Bool(
+            "h2ping_use_tls",
+            true,
+            "Makes an h2ping check connect with TLS."
+        )
         .HasEffect();
 
     public static readonly ConfigKey<string> OSService = Keys.Text(
             "os_service",
             "",
-            "The service of the operating system to check."
+            "The name of the operating system service to check."
         )
         .HasEffect();
 
     public static readonly ConfigKey<int> SuccessBeforePassing = Keys.Integer(
             "success_before_passing",
             0,
-            "Successes in a row that make it passing."
+            "The number of consecutive successes after which the check becomes passing."
         )
         .HasEffect();
 
     public static readonly ConfigKey<int> FailuresBeforeWarning = Keys.Integer(
             "failures_before_warning",
             0,
-            "Failures in a row that make it warn; failures_before_critical when absent."
+            "The number of consecutive failures after which the status becomes warning. The default is "
+                + "failures_before_critical."
         )
         .HasEffect();
 
     public static readonly ConfigKey<int> FailuresBeforeCritical = Keys.Integer(
             "failures_before_critical",
             0,
-            "Failures in a row that make it critical."
+            "The number of consecutive failures after which the check becomes critical."
         )
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> DeregisterAfter = Keys.Duration(
             "deregister_critical_service_after",
             "0s",
-            "How long the service may stay critical before it is removed; 0 for ever."
+            "Deregisters the service instance when the check has been critical for this long. 0 means never."
         )
         .HasEffect();
 

@@ -11,26 +11,32 @@ internal static class CheckKeys
     public static readonly ConfigKey<GoDuration> UpdateInterval = Keys.Duration(
             "check_update_interval",
             "5m",
-            "How long a change of output alone may wait before it is sent."
+            "How long the agent may delay sending a check's new output to the servers if the check's status has "
+                + "not changed."
         )
         .HasEffect();
 
     public static readonly ConfigKey<int> OutputMaxSize = Keys.Integer(
             "check_output_max_size",
             4096,
-            "How many bytes of output are kept."
+            "The maximum size of the stored output of each health check, in bytes."
         )
         .Flag("check_output_max_size")
         .HasEffect();
 
-    public static readonly ConfigKey<bool> DiscardOutput = Keys.Bool("discard_check_output", false, "Keep no output.")
+    public static readonly ConfigKey<bool> DiscardOutput = Keys.Bool(
+            "discard_check_output",
+            false,
+            "Discards the output of health checks instead of storing it, which reduces writes on the servers."
+        )
         .Reloads(ReloadPart.CheckOutput)
         .HasEffect();
 
     public static readonly ConfigKey<bool> EnableScripts = Keys.Bool(
             "enable_script_checks",
             false,
-            "Allow script checks from files and the API."
+            "Allows script checks from configuration files and from the HTTP API. Any client that may register a "
+                + "check can then run commands on this host, so prefer enable_local_script_checks."
         )
         .Flag("enable-script-checks")
         .HasEffect();
@@ -38,7 +44,7 @@ internal static class CheckKeys
     public static readonly ConfigKey<bool> EnableLocalScripts = Keys.Bool(
             "enable_local_script_checks",
             false,
-            "Allow script checks from files."
+            "Allows script checks from configuration files, but not from the HTTP API."
         )
         .Flag("enable-local-script-checks")
         .HasEffect();
@@ -46,7 +52,7 @@ internal static class CheckKeys
     public static readonly ConfigKey<GoDuration> DeregisterIntervalMin = Keys.Duration(
             "check_deregister_interval_min",
             "1m",
-            "Least deregister_critical_service_after; not settable."
+            "The minimum of deregister_critical_service_after. You cannot change this value."
         )
         .Internal()
         .HasEffect();
@@ -54,7 +60,7 @@ internal static class CheckKeys
     public static readonly ConfigKey<GoDuration> ReapInterval = Keys.Duration(
             "check_reap_interval",
             "30s",
-            "Interval in which critical services are checked for removal; not settable."
+            "How often the agent looks for critical services to deregister. You cannot change this value."
         )
         .Internal()
         .HasEffect();
@@ -62,7 +68,7 @@ internal static class CheckKeys
     public static readonly ConfigKey<GoDuration> AntiEntropyInterval = Keys.Duration(
             "ae_interval",
             "1m",
-            "Pause between full synchronisations; not settable."
+            "The time between full anti-entropy syncs. You cannot change this value."
         )
         .Internal()
         .HasEffect();

@@ -12,20 +12,22 @@ internal static class ConnectKeys
     public static readonly ConfigKey<bool> Enabled = Keys.Bool(
             "connect.enabled",
             true,
-            "Whether the mesh is on, and the leader keeps a certificate authority."
+            "Enables the service mesh and its certificate authority (CA)."
         )
         .HasEffect();
 
     public static readonly ConfigKey<string> CaProvider = Keys.Text(
             "connect.ca_provider",
             "consul",
-            "The provider of the certificate authority, until one is stored: consul or vault."
+            "The initial CA provider: consul (built in) or vault. To change the provider of an existing cluster, "
+                + "use praetor connect ca set-config."
         )
         .HasEffect();
 
     public static readonly ConfigKey<ObjectNode> CaConfig = Keys.Opaque(
             "connect.ca_config",
-            "The settings of that provider, until some are stored. Files with credentials for Vault are read only if they are named here."
+            "The initial settings of the CA provider. A server reads files with Vault credentials only if this "
+                + "setting names them."
         )
         .Secret()
         .HasEffect();
@@ -33,7 +35,7 @@ internal static class ConnectKeys
     public static readonly ConfigKey<bool> MeshGatewayWanFederation = Keys.Bool(
             "connect.enable_mesh_gateway_wan_federation",
             false,
-            "Reach other datacenters through mesh gateways."
+            "Sends the servers' traffic to other datacenters through mesh gateways."
         )
         .ServerOnly()
         .HasEffect();
@@ -41,27 +43,27 @@ internal static class ConnectKeys
     public static readonly ConfigKey<GoDuration> TestCaLeafRootChangeSpread = Keys.Duration(
             "connect.test_ca_leaf_root_change_spread",
             "0s",
-            "Spread of renewals after a change of root; not settable."
+            "The period over which leaf certificates are renewed after a root rotation. You cannot change this value."
         )
         .Internal();
 
     public static readonly ConfigKey<bool> PeeringEnabled = Keys.Bool(
             "peering.enabled",
             true,
-            "Whether this cluster may have peers. It counts on servers."
+            "Enables cluster peering. Set it on the servers."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> TestAllowPeerRegistrations = Keys.Bool(
             "peering.test_allow_peer_registrations",
             false,
-            "Let peers be registered by hand; not settable."
+            "Allows catalog registrations on behalf of a peer, for tests. You cannot change this value."
         )
         .Internal();
 
     public static readonly ConfigKey<IReadOnlyList<ObjectNode>> BootstrapEntries = Keys.OpaqueList(
             "config_entries.bootstrap",
-            "Configuration entries to make where they are missing."
+            "Config entries that the leader creates if they do not exist yet."
         )
         .Reloads(ReloadPart.ConfigEntries)
         .ServerOnly()
@@ -70,7 +72,8 @@ internal static class ConnectKeys
     public static readonly ConfigKey<bool> EnableCentralServiceConfig = Keys.Bool(
             "enable_central_service_config",
             true,
-            "Merge configuration entries into proxies."
+            "Merges the service-defaults and proxy-defaults config entries into the proxies that are registered "
+                + "with this agent."
         )
         .HasEffect();
 

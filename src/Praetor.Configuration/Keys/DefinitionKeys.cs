@@ -11,7 +11,7 @@ internal static class DefinitionKeys
     public static readonly ConfigKey<IReadOnlyList<RawConfig>> Services = Keys.Records(
             "services",
             () => ServiceDefinitionKeys.Schema,
-            "Services to register."
+            "The definitions of the services that the agent registers."
         )
         .Reloads(ReloadPart.Services)
         .Alias("service")
@@ -20,7 +20,7 @@ internal static class DefinitionKeys
     public static readonly ConfigKey<IReadOnlyList<RawConfig>> Checks = Keys.Records(
             "checks",
             () => CheckDefinitionKeys.Schema,
-            "Checks to register."
+            "The definitions of the health checks that the agent registers."
         )
         .Reloads(ReloadPart.Checks)
         .Alias("check")
@@ -28,7 +28,7 @@ internal static class DefinitionKeys
 
     public static readonly ConfigKey<IReadOnlyList<ObjectNode>> Watches = Keys.OpaqueList(
             "watches",
-            "Watches that the agent runs."
+            "The definitions of watches. A watch runs a command or calls a URL when the watched data changes."
         )
         .Reloads(ReloadPart.Watches)
         .HasEffect();

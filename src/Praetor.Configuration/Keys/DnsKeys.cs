@@ -11,7 +11,8 @@ internal static class DnsKeys
     public static readonly ConfigKey<bool> AllowStale = Keys.Bool(
             "dns_config.allow_stale",
             true,
-            "Let any server answer."
+            "Allows any server, not only the leader, to provide the data for DNS responses. The data can then be "
+                + "stale, up to dns_config.max_stale."
         )
         .Reloads(ReloadPart.Dns)
         .HasEffect();
@@ -19,7 +20,10 @@ internal static class DnsKeys
     public static readonly ConfigKey<GoDuration> MaxStale = Keys.Duration(
             "dns_config.max_stale",
             "87600h",
-            "How old an answer may be."
+            "Limits how stale the data in a DNS response may be when dns_config.allow_stale is true. If the "
+                + "server that responded has been behind the leader or out of contact with it for longer than this "
+                + "duration, the agent repeats the lookup at the leader. The default is ten years, which in effect "
+                + "means no limit."
         )
         .Reloads(ReloadPart.Dns)
         .HasEffect();
@@ -27,14 +31,15 @@ internal static class DnsKeys
     public static readonly ConfigKey<GoDuration> NodeTtl = Keys.Duration(
             "dns_config.node_ttl",
             "0s",
-            "TTL of node answers."
+            "The time to live (TTL) of DNS records for nodes. With 0s, resolvers do not cache the records."
         )
         .Reloads(ReloadPart.Dns)
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyDictionary<string, string>> ServiceTtl = Keys.Map(
             "dns_config.service_ttl",
-            "TTL of service answers by name, prefix* or *."
+            "The time to live (TTL) of DNS records for services. Each key is a service name, a prefix followed "
+                + "by *, or * alone. Each value is a duration, such as 10s."
         )
         .Reloads(ReloadPart.Dns)
         .HasEffect();
@@ -42,7 +47,7 @@ internal static class DnsKeys
     public static readonly ConfigKey<bool> OnlyPassing = Keys.Bool(
             "dns_config.only_passing",
             false,
-            "Leave out instances with a warning."
+            "Also omits instances with the status warning from DNS responses. Critical instances are always omitted."
         )
         .Reloads(ReloadPart.Dns)
         .HasEffect();
@@ -50,7 +55,7 @@ internal static class DnsKeys
     public static readonly ConfigKey<bool> EnableTruncate = Keys.Bool(
             "dns_config.enable_truncate",
             false,
-            "Set the truncation bit where records are left out."
+            "Sets the truncated (TC) flag on a UDP response that omits records, so that the client can retry over TCP."
         )
         .Reloads(ReloadPart.Dns)
         .HasEffect();
@@ -58,7 +63,7 @@ internal static class DnsKeys
     public static readonly ConfigKey<bool> DisableCompression = Keys.Bool(
             "dns_config.disable_compression",
             false,
-            "Do not compress names."
+            "Disables name compression in DNS responses."
         )
         .Reloads(ReloadPart.Dns)
         .HasEffect();
@@ -66,7 +71,7 @@ internal static class DnsKeys
     public static readonly ConfigKey<int> UdpAnswerLimit = Keys.Integer(
             "dns_config.udp_answer_limit",
             3,
-            "Most records in a UDP answer without EDNS."
+            "The maximum number of records in a UDP response to a query without EDNS."
         )
         .Reloads(ReloadPart.Dns)
         .HasEffect();
@@ -74,7 +79,7 @@ internal static class DnsKeys
     public static readonly ConfigKey<int> ARecordLimit = Keys.Integer(
             "dns_config.a_record_limit",
             0,
-            "Most A or AAAA records in an answer; 0 for no limit."
+            "The maximum number of A or AAAA records in a DNS response. 0 means no limit."
         )
         .Reloads(ReloadPart.Dns)
         .HasEffect();
@@ -82,7 +87,7 @@ internal static class DnsKeys
     public static readonly ConfigKey<string> RecursorStrategy = Keys.Text(
             "dns_config.recursor_strategy",
             "sequential",
-            "Order in which recursors are queried: sequential or random."
+            "The order in which the agent tries the recursors: sequential or random."
         )
         .Reloads(ReloadPart.Dns)
         .HasEffect();
@@ -90,7 +95,7 @@ internal static class DnsKeys
     public static readonly ConfigKey<GoDuration> RecursorTimeout = Keys.Duration(
             "dns_config.recursor_timeout",
             "2s",
-            "How long a recursor may take."
+            "How long the agent waits for a response from each recursor."
         )
         .Reloads(ReloadPart.Dns)
         .HasEffect();
@@ -98,7 +103,7 @@ internal static class DnsKeys
     public static readonly ConfigKey<bool> NodeMetaTxt = Keys.Bool(
             "dns_config.enable_additional_node_meta_txt",
             true,
-            "Add node meta as TXT records."
+            "Adds node metadata as TXT records to the additional section of DNS responses."
         )
         .Reloads(ReloadPart.Dns)
         .HasEffect();
@@ -106,19 +111,23 @@ internal static class DnsKeys
     public static readonly ConfigKey<int> SoaRefresh = Keys.Integer(
             "dns_config.soa.refresh",
             3600,
-            "SOA refresh, seconds."
+            "The refresh field of the SOA record, in seconds."
         )
         .Reloads(ReloadPart.Dns)
         .HasEffect();
 
-    public static readonly ConfigKey<int> SoaRetry = Keys.Integer("dns_config.soa.retry", 600, "SOA retry, seconds.")
+    public static readonly ConfigKey<int> SoaRetry = Keys.Integer(
+            "dns_config.soa.retry",
+            600,
+            "The retry field of the SOA record, in seconds."
+        )
         .Reloads(ReloadPart.Dns)
         .HasEffect();
 
     public static readonly ConfigKey<int> SoaExpire = Keys.Integer(
             "dns_config.soa.expire",
             86400,
-            "SOA expire, seconds."
+            "The expire field of the SOA record, in seconds."
         )
         .Reloads(ReloadPart.Dns)
         .HasEffect();
@@ -126,7 +135,8 @@ internal static class DnsKeys
     public static readonly ConfigKey<int> SoaMinTtl = Keys.Integer(
             "dns_config.soa.min_ttl",
             0,
-            "SOA minimum, seconds: how long a missing name is remembered."
+            "The minimum field of the SOA record, in seconds. It determines how long resolvers cache the fact "
+                + "that a name does not exist."
         )
         .Reloads(ReloadPart.Dns)
         .HasEffect();
@@ -134,7 +144,7 @@ internal static class DnsKeys
     public static readonly ConfigKey<bool> UseCache = Keys.Bool(
             "dns_config.use_cache",
             false,
-            "Answer from the agent cache."
+            "Resolves DNS queries from the agent's cache, instead of querying a server each time."
         )
         .Reloads(ReloadPart.Dns)
         .HasEffect();
@@ -142,14 +152,14 @@ internal static class DnsKeys
     public static readonly ConfigKey<GoDuration> CacheMaxAge = Keys.Duration(
             "dns_config.cache_max_age",
             "0s",
-            "How old what comes from the cache may be."
+            "The maximum age of cached data when dns_config.use_cache is true. The agent fetches older data again."
         )
         .Reloads(ReloadPart.Dns)
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> Recursors = Keys.List(
             "recursors",
-            "DNS servers for names outside of the own domains."
+            "The upstream DNS servers to which the agent forwards queries for names outside domain and alt_domain."
         )
         .Flag("recursor")
         .Template()
@@ -159,7 +169,7 @@ internal static class DnsKeys
     public static readonly ConfigKey<bool> PreferNamespace = Keys.Bool(
             "dns_config.prefer_namespace",
             false,
-            "Does nothing here: an Enterprise feature."
+            "Ignored. This is a feature of Consul Enterprise."
         )
         .Enterprise();
 

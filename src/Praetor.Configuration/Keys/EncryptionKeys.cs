@@ -7,7 +7,11 @@ internal static class EncryptionKeys
 {
     private static readonly KeyGroup Keys = new();
 
-    public static readonly ConfigKey<string> Key = Keys.Text("encrypt", "", "Gossip key, base64 of 16, 24 or 32 bytes.")
+    public static readonly ConfigKey<string> Key = Keys.Text(
+            "encrypt",
+            "",
+            "The gossip encryption key: 16, 24 or 32 bytes in base64. Generate a key with praetor keygen."
+        )
         .Flag("encrypt")
         .Secret()
         .HasEffect();
@@ -15,21 +19,22 @@ internal static class EncryptionKeys
     public static readonly ConfigKey<bool> VerifyIncoming = Keys.Bool(
             "encrypt_verify_incoming",
             true,
-            "Refuse gossip that is not encrypted."
+            "Rejects unencrypted gossip. Set it to false only while you enable encryption in a running cluster."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> VerifyOutgoing = Keys.Bool(
             "encrypt_verify_outgoing",
             true,
-            "Encrypt gossip that is sent."
+            "Encrypts outgoing gossip. Set it to false only while you enable encryption in a running cluster."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> DisableKeyringFile = Keys.Bool(
             "disable_keyring_file",
             false,
-            "Do not keep the gossip keys in data_dir."
+            "Stops the agent from saving the gossip encryption keys in data_dir. Changes to the keyring are then "
+                + "lost at a restart."
         )
         .Flag("disable-keyring-file")
         .InDev(true)
@@ -38,7 +43,7 @@ internal static class EncryptionKeys
     public static readonly ConfigKey<bool> EnableTlsForChecks = Keys.Bool(
             "enable_agent_tls_for_checks",
             false,
-            "Let checks use the certificate and the authorities of the agent, those for server RPC."
+            "Makes health checks use the certificate and the CA certificates of tls.internal_rpc."
         )
         .HasEffect();
 

@@ -10,20 +10,26 @@ internal static class ExposePathKeys
     public static readonly ConfigKey<int> ListenerPort = Keys.Integer(
             "listener_port",
             0,
-            "Where the proxy listens for it."
+            "The port on which the proxy serves the exposed path without mTLS."
         )
         .HasEffect();
 
-    public static readonly ConfigKey<string> Path = Keys.Text("path", "", "The path.").HasEffect();
+    public static readonly ConfigKey<string> Path = Keys.Text("path", "", "The HTTP path to expose, such as /metrics.")
+        .HasEffect();
 
     public static readonly ConfigKey<int> LocalPathPort = Keys.Integer(
             "local_path_port",
             0,
-            "Where the service serves it."
+            "The port on which the local application serves the path."
         )
         .HasEffect();
 
-    public static readonly ConfigKey<string> Protocol = Keys.Text("protocol", "", "http or http2.").HasEffect();
+    public static readonly ConfigKey<string> Protocol = Keys.Text(
+            "protocol",
+            "",
+            "The protocol of the listener: http or http2."
+        )
+        .HasEffect();
 
     /// <summary>The object that these keys make up.</summary>
     public static ConfigSchema Schema { get; } = new(joinedNames: true, Keys);

@@ -11,14 +11,14 @@ internal static class GossipKeys
     public static readonly ConfigKey<int> LanNodes = Keys.Integer(
             "gossip_lan.gossip_nodes",
             3,
-            "How many members get the broadcasts of an interval."
+            "The number of random members to which the agent sends gossip messages in each gossip_interval."
         )
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> LanInterval = Keys.Duration(
             "gossip_lan.gossip_interval",
             "200ms",
-            "Pause between rounds."
+            "The time between rounds of gossip. A shorter interval spreads changes faster and uses more bandwidth."
         )
         .InDev("100ms")
         .HasEffect();
@@ -26,7 +26,8 @@ internal static class GossipKeys
     public static readonly ConfigKey<GoDuration> LanProbeInterval = Keys.Duration(
             "gossip_lan.probe_interval",
             "1s",
-            "Pause between probes."
+            "The time between probes of other members. A shorter interval detects failures faster and uses more "
+                + "bandwidth."
         )
         .InDev("100ms")
         .HasEffect();
@@ -34,7 +35,7 @@ internal static class GossipKeys
     public static readonly ConfigKey<GoDuration> LanProbeTimeout = Keys.Duration(
             "gossip_lan.probe_timeout",
             "500ms",
-            "How long a probe may take."
+            "How long the agent waits for a member to acknowledge a direct probe."
         )
         .InDev("100ms")
         .HasEffect();
@@ -42,7 +43,7 @@ internal static class GossipKeys
     public static readonly ConfigKey<int> LanSuspicionMultiplier = Keys.Integer(
             "gossip_lan.suspicion_mult",
             4,
-            "Factor on the time a member stays suspected."
+            "The multiplier for the time that an unresponsive member stays suspect before it is declared failed."
         )
         .InDev(3)
         .HasEffect();
@@ -50,14 +51,14 @@ internal static class GossipKeys
     public static readonly ConfigKey<int> LanRetransmitMultiplier = Keys.Integer(
             "gossip_lan.retransmit_mult",
             4,
-            "Factor on how often a message is repeated."
+            "The multiplier for the number of times that a gossip message is retransmitted."
         )
         .HasEffect();
 
     public static readonly ConfigKey<int> WanNodes = Keys.Integer(
             "gossip_wan.gossip_nodes",
             3,
-            "How many members get the broadcasts of an interval."
+            "The number of random members to which the agent sends gossip messages in each gossip_interval."
         )
         .ServerOnly()
         .HasEffect();
@@ -65,7 +66,7 @@ internal static class GossipKeys
     public static readonly ConfigKey<GoDuration> WanInterval = Keys.Duration(
             "gossip_wan.gossip_interval",
             "500ms",
-            "Pause between rounds."
+            "The time between rounds of gossip. A shorter interval spreads changes faster and uses more bandwidth."
         )
         .InDev("100ms")
         .ServerOnly()
@@ -74,7 +75,8 @@ internal static class GossipKeys
     public static readonly ConfigKey<GoDuration> WanProbeInterval = Keys.Duration(
             "gossip_wan.probe_interval",
             "5s",
-            "Pause between probes."
+            "The time between probes of other members. A shorter interval detects failures faster and uses more "
+                + "bandwidth."
         )
         .InDev("100ms")
         .ServerOnly()
@@ -83,7 +85,7 @@ internal static class GossipKeys
     public static readonly ConfigKey<GoDuration> WanProbeTimeout = Keys.Duration(
             "gossip_wan.probe_timeout",
             "3s",
-            "How long a probe may take."
+            "How long the agent waits for a member to acknowledge a direct probe."
         )
         .InDev("100ms")
         .ServerOnly()
@@ -92,7 +94,7 @@ internal static class GossipKeys
     public static readonly ConfigKey<int> WanSuspicionMultiplier = Keys.Integer(
             "gossip_wan.suspicion_mult",
             6,
-            "Factor on the time a member stays suspected."
+            "The multiplier for the time that an unresponsive member stays suspect before it is declared failed."
         )
         .InDev(3)
         .ServerOnly()
@@ -101,7 +103,7 @@ internal static class GossipKeys
     public static readonly ConfigKey<int> WanRetransmitMultiplier = Keys.Integer(
             "gossip_wan.retransmit_mult",
             4,
-            "Factor on how often a message is repeated."
+            "The multiplier for the number of times that a gossip message is retransmitted."
         )
         .ServerOnly()
         .HasEffect();

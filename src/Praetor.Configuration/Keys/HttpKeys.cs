@@ -10,40 +10,43 @@ internal static class HttpKeys
 
     public static readonly ConfigKey<IReadOnlyList<string>> BlockEndpoints = Keys.List(
             "http_config.block_endpoints",
-            "Path prefixes that are refused with 403."
+            "Path prefixes of the HTTP API for which the agent rejects every request with status 403."
         )
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyDictionary<string, string>> ResponseHeaders = Keys.Map(
             "http_config.response_headers",
-            "Headers of every answer."
+            "HTTP headers that the agent adds to every response."
         )
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> AllowWriteFrom = Keys.List(
             "http_config.allow_write_http_from",
-            "Networks that may write; all when empty."
+            "The networks, in CIDR notation, from which the agent accepts HTTP write requests. An empty list "
+                + "allows all networks."
         )
         .Flag("allow-write-http-from")
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> AllowedHosts = Keys.List(
             "http_config.allowed_hosts",
-            "Names, without a port, by which clients may reach the API besides addresses and localhost; any when empty. Stops DNS rebinding. Not in Consul."
+            "The host names, without a port, that clients may send in the Host header. This prevents DNS "
+                + "rebinding. IP addresses and localhost are always allowed, and an empty list allows every name. "
+                + "Consul does not have this setting."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> UseCache = Keys.Bool(
             "http_config.use_cache",
             true,
-            "Whether ?cached is honoured."
+            "Allows HTTP requests to use the agent's cache with the ?cached parameter."
         )
         .HasEffect();
 
     public static readonly ConfigKey<int> MaxHeaderBytes = Keys.Integer(
             "http_config.max_header_bytes",
             0,
-            "Most bytes in request headers; 0 for 1 MiB."
+            "The maximum size of a request's headers, in bytes. 0 means 1 MiB."
         )
         .HasEffect();
 
@@ -58,7 +61,7 @@ internal static class HttpKeys
     public static readonly ConfigKey<GoDuration> MaxQueryTime = Keys.Duration(
             "max_query_time",
             "600s",
-            "How long a blocking query may wait at most."
+            "The upper limit for the ?wait parameter of a blocking query."
         )
         .Flag("max-query-time")
         .HasEffect();
@@ -66,7 +69,9 @@ internal static class HttpKeys
     public static readonly ConfigKey<GoDuration> DiscoveryMaxStale = Keys.Duration(
             "discovery_max_stale",
             "0s",
-            "How old answers of discovery endpoints may be; 0 reads from the leader."
+            "A value above 0 turns catalog and health requests that specify no consistency mode into stale "
+                + "reads. If the server's last contact with the leader is older than this duration, the agent repeats "
+                + "the read at the leader. With 0, the leader serves these requests."
         )
         .HasEffect();
 

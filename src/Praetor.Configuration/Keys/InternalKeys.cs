@@ -11,7 +11,7 @@ internal static class InternalKeys
     public static readonly ConfigKey<double> CoordinateRateTarget = Keys.Fraction(
             "sync_coordinate_rate_target",
             64,
-            "Coordinates a second in a datacenter; not settable."
+            "The target number of network coordinate updates per second in a datacenter. You cannot change this value."
         )
         .Internal()
         .HasEffect();
@@ -19,7 +19,7 @@ internal static class InternalKeys
     public static readonly ConfigKey<GoDuration> CoordinateIntervalMin = Keys.Duration(
             "sync_coordinate_interval_min",
             "15s",
-            "Least pause between coordinates; not settable."
+            "The minimum time between an agent's network coordinate updates. You cannot change this value."
         )
         .Internal()
         .HasEffect();
@@ -27,7 +27,7 @@ internal static class InternalKeys
     public static readonly ConfigKey<int> CoordinateBatchSize = Keys.Integer(
             "consul.coordinate.update_batch_size",
             128,
-            "Coordinates in an update; not settable."
+            "The number of network coordinates in one Raft write. You cannot change this value."
         )
         .Internal()
         .HasEffect();
@@ -35,7 +35,7 @@ internal static class InternalKeys
     public static readonly ConfigKey<int> CoordinateMaxBatches = Keys.Integer(
             "consul.coordinate.update_max_batches",
             5,
-            "Updates at once; not settable."
+            "The maximum number of coordinate batches in one update period. You cannot change this value."
         )
         .Internal()
         .HasEffect();
@@ -43,7 +43,7 @@ internal static class InternalKeys
     public static readonly ConfigKey<GoDuration> CoordinatePeriod = Keys.Duration(
             "consul.coordinate.update_period",
             "5s",
-            "Pause between updates; not settable."
+            "The time between Raft writes of network coordinates. You cannot change this value."
         )
         .Internal()
         .InDev("100ms")
@@ -84,45 +84,49 @@ internal static class InternalKeys
     public static readonly ConfigKey<int> SegmentLimit = Keys.Integer(
             "segment_limit",
             64,
-            "Most segments; not settable."
+            "The maximum number of network segments. You cannot change this value."
         )
         .Internal();
 
     public static readonly ConfigKey<int> SegmentNameLimit = Keys.Integer(
             "segment_name_limit",
             64,
-            "Longest name of a segment; not settable."
+            "The maximum length of a network segment's name. You cannot change this value."
         )
         .Internal();
 
     public static readonly ConfigKey<string> Revision = Keys.Text(
             "revision",
             "",
-            "Revision of the program; not settable."
+            "The revision of the executable. You cannot change this value."
         )
         .Internal();
 
-    public static readonly ConfigKey<string> Version = Keys.Text("version", "", "Version of the program; not settable.")
+    public static readonly ConfigKey<string> Version = Keys.Text(
+            "version",
+            "",
+            "A part of the executable's version. You cannot change this value."
+        )
         .Internal();
 
     public static readonly ConfigKey<string> VersionPrerelease = Keys.Text(
             "version_prerelease",
             "",
-            "Version of the program; not settable."
+            "A part of the executable's version. You cannot change this value."
         )
         .Internal();
 
     public static readonly ConfigKey<string> VersionMetadata = Keys.Text(
             "version_metadata",
             "",
-            "Version of the program; not settable."
+            "A part of the executable's version. You cannot change this value."
         )
         .Internal();
 
     public static readonly ConfigKey<string> BuildDate = Keys.Text(
             "build_date",
             "",
-            "Date of the program; not settable."
+            "The build date of the executable. You cannot change this value."
         )
         .Internal();
 

@@ -10,7 +10,8 @@ internal static class JoinKeys
 
     public static readonly ConfigKey<IReadOnlyList<string>> RetryJoin = Keys.List(
             "retry_join",
-            "Addresses to join, tried until one answers."
+            "The addresses of agents to join at startup, or cloud auto-join strings. The agent retries until a "
+                + "join succeeds."
         )
         .Flag("retry-join")
         .Template()
@@ -19,7 +20,7 @@ internal static class JoinKeys
     public static readonly ConfigKey<GoDuration> RetryInterval = Keys.Duration(
             "retry_interval",
             "30s",
-            "Pause between attempts to join."
+            "The time between attempts to join the addresses in retry_join."
         )
         .Flag("retry-interval")
         .HasEffect();
@@ -27,14 +28,14 @@ internal static class JoinKeys
     public static readonly ConfigKey<int> RetryMax = Keys.Integer(
             "retry_max",
             0,
-            "Attempts before the agent gives up and ends; 0 for no end."
+            "The number of failed retry_join attempts after which the agent exits. 0 means that it retries forever."
         )
         .Flag("retry-max")
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> RetryJoinWan = Keys.List(
             "retry_join_wan",
-            "Servers of other datacenters to join, tried until one answers."
+            "The addresses of servers in other datacenters to join at startup. The server retries until a join succeeds."
         )
         .Flag("retry-join-wan")
         .Template()
@@ -44,7 +45,7 @@ internal static class JoinKeys
     public static readonly ConfigKey<GoDuration> RetryIntervalWan = Keys.Duration(
             "retry_interval_wan",
             "30s",
-            "Pause between attempts to join other datacenters."
+            "The time between attempts to join the addresses in retry_join_wan."
         )
         .Flag("retry-interval-wan")
         .ServerOnly()
@@ -53,7 +54,7 @@ internal static class JoinKeys
     public static readonly ConfigKey<int> RetryMaxWan = Keys.Integer(
             "retry_max_wan",
             0,
-            "Attempts to join other datacenters before the agent gives up and ends; 0 for no end."
+            "The number of failed retry_join_wan attempts after which the server exits. 0 means that it retries forever."
         )
         .Flag("retry-max-wan")
         .ServerOnly()
@@ -61,7 +62,8 @@ internal static class JoinKeys
 
     public static readonly ConfigKey<IReadOnlyList<string>> PrimaryGateways = Keys.List(
             "primary_gateways",
-            "Mesh gateways of the primary datacenter, as host:port or a provider; the default port is 8443."
+            "The mesh gateways of the primary datacenter, as host:port or cloud auto-join strings. The default "
+                + "port is 8443."
         )
         .Flag("primary-gateway")
         .Template()
@@ -71,7 +73,7 @@ internal static class JoinKeys
     public static readonly ConfigKey<GoDuration> PrimaryGatewaysInterval = Keys.Duration(
             "primary_gateways_interval",
             "30s",
-            "Longest pause between attempts to join through mesh gateways."
+            "The maximum time between attempts to join the primary datacenter through its mesh gateways."
         )
         .ServerOnly()
         .HasEffect();
@@ -79,14 +81,14 @@ internal static class JoinKeys
     public static readonly ConfigKey<GoDuration> ReconnectTimeout = Keys.Duration(
             "reconnect_timeout",
             "0s",
-            "How long a failed member is remembered; 0 for 72h."
+            "How long a failed member stays in the LAN gossip pool before it is removed. 0 means 72h."
         )
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> ReconnectTimeoutWan = Keys.Duration(
             "reconnect_timeout_wan",
             "0s",
-            "How long a failed server of another datacenter is remembered; 0 for 72h."
+            "How long a failed server stays in the WAN gossip pool before it is removed. 0 means 72h."
         )
         .ServerOnly()
         .HasEffect();
@@ -94,7 +96,7 @@ internal static class JoinKeys
     public static readonly ConfigKey<bool> RejoinAfterLeave = Keys.Bool(
             "rejoin_after_leave",
             false,
-            "Join again after having left."
+            "Makes the agent rejoin its previous cluster at startup, even if it left that cluster gracefully."
         )
         .Flag("rejoin")
         .HasEffect();

@@ -11,7 +11,7 @@ internal static class JournalKeys
     public static readonly ConfigKey<int> SizeMax = Keys.Integer(
             "journal.max_size_mb",
             16,
-            "The memory for the journal's events, up to 512; 0 turns the journal off."
+            "The memory for the change history, in MiB, up to 512. 0 disables the change history."
         )
         .ServerOnly()
         .HasEffect();
@@ -19,21 +19,22 @@ internal static class JournalKeys
     public static readonly ConfigKey<GoDuration> AgeMax = Keys.Duration(
             "journal.max_age",
             "720h",
-            "How long an event is kept."
+            "How long the change history keeps an event."
         )
         .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> Keep = Keys.List(
             "journal.keep_values",
-            "The prefixes of the keys whose old values are kept, until others are set through the API. The empty prefix, which -dev names, is every key."
+            "The KV prefixes for which the change history keeps old values. Prefixes that you set through the "
+                + "API replace this list. The empty prefix matches every key, and is the default with -dev."
         )
         .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> Except = Keys.List(
             "journal.except_values",
-            "The prefixes that are excepted from those; vault/ if it is not set."
+            "The KV prefixes that are excluded from journal.keep_values. The default is vault/."
         )
         .ServerOnly()
         .HasEffect();

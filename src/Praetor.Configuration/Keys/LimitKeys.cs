@@ -12,7 +12,7 @@ internal static class LimitKeys
     public static readonly ConfigKey<int> HttpMaxConnectionsPerClient = Keys.Integer(
             "limits.http_max_conns_per_client",
             200,
-            "Most HTTP connections from one address."
+            "The maximum number of concurrent HTTP connections from one IP address."
         )
         .Reloads(ReloadPart.HttpConnections)
         .HasEffect();
@@ -20,7 +20,7 @@ internal static class LimitKeys
     public static readonly ConfigKey<GoDuration> HttpsHandshakeTimeout = Keys.Duration(
             "limits.https_handshake_timeout",
             "5s",
-            "How long a TLS handshake may take, HTTPS."
+            "How long a client of the HTTPS API may take for the TLS handshake."
         )
         .HasEffect();
 
@@ -35,7 +35,7 @@ internal static class LimitKeys
     public static readonly ConfigKey<GoDuration> RpcClientTimeout = Keys.Duration(
             "limits.rpc_client_timeout",
             "60s",
-            "How long an RPC that does not block may take."
+            "The timeout of an RPC to a server, except for blocking queries."
         )
         .Reloads(ReloadPart.RpcLimits)
         .HasEffect();
@@ -43,7 +43,7 @@ internal static class LimitKeys
     public static readonly ConfigKey<int> RpcMaxConnectionsPerClient = Keys.Integer(
             "limits.rpc_max_conns_per_client",
             100,
-            "Most RPC connections from one address."
+            "The maximum number of concurrent RPC connections from one IP address."
         )
         .Reloads(ReloadPart.RpcLimits)
         .ServerOnly()
@@ -52,7 +52,7 @@ internal static class LimitKeys
     public static readonly ConfigKey<double> RpcRate = Keys.Fraction(
             "limits.rpc_rate",
             double.PositiveInfinity,
-            "RPCs a second that a client agent sends to servers; -1 for no limit."
+            "The maximum number of RPCs per second that a client agent sends to the servers. -1 means no limit."
         )
         .Reloads(ReloadPart.RpcLimits)
         .ClientOnly()
@@ -70,7 +70,8 @@ internal static class LimitKeys
     public static readonly ConfigKey<string> RequestMode = Keys.Text(
             "limits.request_limits.mode",
             "disabled",
-            "Whether the rates below count: disabled, permissive or enforcing."
+            "How a server applies read_rate and write_rate: disabled, permissive (reports excess requests but "
+                + "serves them) or enforcing (rejects them)."
         )
         .Reloads(ReloadPart.RequestLimits)
         .ServerOnly()
@@ -79,7 +80,7 @@ internal static class LimitKeys
     public static readonly ConfigKey<double> RequestReadRate = Keys.Fraction(
             "limits.request_limits.read_rate",
             -1,
-            "Reads a second that a server takes; -1 for no limit."
+            "The maximum number of read requests per second that a server accepts. -1 means no limit."
         )
         .Reloads(ReloadPart.RequestLimits)
         .ServerOnly()
@@ -88,7 +89,7 @@ internal static class LimitKeys
     public static readonly ConfigKey<double> RequestWriteRate = Keys.Fraction(
             "limits.request_limits.write_rate",
             -1,
-            "Writes a second that a server takes; -1 for no limit."
+            "The maximum number of write requests per second that a server accepts. -1 means no limit."
         )
         .Reloads(ReloadPart.RequestLimits)
         .ServerOnly()
@@ -97,14 +98,14 @@ internal static class LimitKeys
     public static readonly ConfigKey<ulong> KvMaxValueSize = Keys.Unsigned(
             "limits.kv_max_value_size",
             SizeLimits.Requests.KvValueBytes,
-            "Most bytes in a value."
+            "The maximum size of a KV entry's value, in bytes."
         )
         .HasEffect();
 
     public static readonly ConfigKey<ulong> TxnMaxRequestLength = Keys.Unsigned(
             "limits.txn_max_req_len",
             SizeLimits.Requests.TxnBodyBytes,
-            "Most bytes in a transaction."
+            "The maximum size of a transaction's request body, in bytes."
         )
         .HasEffect();
 
@@ -128,7 +129,7 @@ internal static class LimitKeys
     public static readonly ConfigKey<double> CacheEntryFetchRate = Keys.Fraction(
             "cache.entry_fetch_rate",
             double.PositiveInfinity,
-            "Fetches a second of one cache entry."
+            "The maximum number of times per second that the agent refreshes one cache entry."
         )
         .Reloads(ReloadPart.Cache)
         .HasEffect();
@@ -136,7 +137,7 @@ internal static class LimitKeys
     public static readonly ConfigKey<int> CacheEntryFetchMaxBurst = Keys.Integer(
             "cache.entry_fetch_max_burst",
             2,
-            "Fetches at once of one cache entry."
+            "The number of refreshes of one cache entry that may exceed cache.entry_fetch_rate in a burst."
         )
         .Reloads(ReloadPart.Cache)
         .HasEffect();
@@ -144,7 +145,8 @@ internal static class LimitKeys
     public static readonly ConfigKey<int> GrpcMaxConnectionsPerClient = Keys.Integer(
             "limits.grpc_max_conns_per_client",
             1024,
-            "Most connections from one address to each of the ports grpc and grpc_tls; 0 is no limit."
+            "The maximum number of connections from one IP address to each of the ports grpc and grpc_tls. 0 "
+                + "means no limit."
         )
         .Reloads(ReloadPart.Xds)
         .HasEffect();
@@ -160,7 +162,7 @@ internal static class LimitKeys
     public static readonly ConfigKey<GoDuration> SessionTtlMin = Keys.Duration(
             "session_ttl_min",
             "0s",
-            "Least TTL of a session; 0 for 10s."
+            "The shortest time to live (TTL) that a session may have. 0 means 10s."
         )
         .ServerOnly()
         .HasEffect();

@@ -11,21 +11,21 @@ internal static class LoggingKeys
     public static readonly ConfigKey<string> Level = Keys.Text(
             "log_level",
             "INFO",
-            "Least level: TRACE, DEBUG, INFO, WARN or ERROR."
+            "The lowest level that the agent logs: TRACE, DEBUG, INFO, WARN or ERROR."
         )
         .Flag("log-level")
         .Reloads(ReloadPart.Logging)
         .InDev("DEBUG")
         .HasEffect();
 
-    public static readonly ConfigKey<bool> Json = Keys.Bool("log_json", false, "Write JSON.")
+    public static readonly ConfigKey<bool> Json = Keys.Bool("log_json", false, "Writes each log line as a JSON object.")
         .Flag("log-json")
         .HasEffect();
 
     public static readonly ConfigKey<string> File = Keys.Text(
             "log_file",
             "",
-            "File that logs go to as well; one that ends with a slash is a folder."
+            "Also writes the log to this file. A path that ends with a slash names a directory for the log files."
         )
         .Flag("log-file")
         .HasEffect();
@@ -33,7 +33,7 @@ internal static class LoggingKeys
     public static readonly ConfigKey<long> RotateBytes = Keys.Long(
             "log_rotate_bytes",
             0,
-            "Size at which a new file begins; 0 for none."
+            "The size in bytes at which the log file is rotated. 0 means no limit."
         )
         .Flag("log-rotate-bytes")
         .HasEffect();
@@ -41,7 +41,7 @@ internal static class LoggingKeys
     public static readonly ConfigKey<GoDuration> RotateDuration = Keys.Duration(
             "log_rotate_duration",
             "24h",
-            "Age at which a new file begins."
+            "The age at which the log file is rotated."
         )
         .Flag("log-rotate-duration")
         .HasEffect();
@@ -49,19 +49,23 @@ internal static class LoggingKeys
     public static readonly ConfigKey<int> RotateMaxFiles = Keys.Integer(
             "log_rotate_max_files",
             0,
-            "Old files kept; 0 for all, -1 for none."
+            "The number of rotated log files to keep. 0 keeps all files, and -1 keeps none."
         )
         .Flag("log-rotate-max-files")
         .HasEffect();
 
-    public static readonly ConfigKey<bool> EnableSyslog = Keys.Bool("enable_syslog", false, "Send logs to syslog.")
+    public static readonly ConfigKey<bool> EnableSyslog = Keys.Bool(
+            "enable_syslog",
+            false,
+            "Also sends the log to syslog."
+        )
         .Flag("syslog")
         .HasEffect();
 
     public static readonly ConfigKey<string> SyslogFacility = Keys.Text(
             "syslog_facility",
             "LOCAL0",
-            "Facility for syslog."
+            "The syslog facility of the log messages."
         )
         .HasEffect();
 

@@ -10,7 +10,8 @@ internal static class MachineKeys
     public static readonly ConfigKey<string> AuthorityKeyFile = Keys.Text(
             "machines.ca_key_file",
             "",
-            "The key of the first authority in ca_file. With it a server accepts join tokens, and writes and renews its own cert_file."
+            "The private key file of the first CA certificate in ca_file. With this key, a server accepts join "
+                + "tokens, and creates and renews its own cert_file."
         )
         .ServerOnly()
         .HasEffect();
@@ -18,7 +19,7 @@ internal static class MachineKeys
     public static readonly ConfigKey<bool> RememberServers = Keys.Bool(
             "machines.remember_servers",
             false,
-            "Add the servers of the last run to retry_join."
+            "Saves the addresses of the known servers, and adds them to retry_join at the next start."
         )
         .HasEffect();
 

@@ -11,7 +11,7 @@ internal static class NodeKeys
     public static readonly ConfigKey<string> Name = Keys.Text(
             "node_name",
             "",
-            "Name of the node; the host name when absent."
+            "The name of the node, which must be unique in the datacenter. The default is the host name."
         )
         .Flag("node")
         .HasEffect();
@@ -19,7 +19,7 @@ internal static class NodeKeys
     public static readonly ConfigKey<string> Id = Keys.Text(
             "node_id",
             "",
-            "UUID of the node; made once and kept in data_dir when absent."
+            "The UUID of the node. By default, the agent generates an ID and saves it in data_dir."
         )
         .Flag("node-id")
         .HasEffect();
@@ -27,38 +27,47 @@ internal static class NodeKeys
     public static readonly ConfigKey<bool> DisableHostId = Keys.Bool(
             "disable_host_node_id",
             true,
-            "Make the node ID at random rather than from the host."
+            "Generates a random node ID, instead of deriving the ID from the host."
         )
         .Flag("disable-host-node-id")
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyDictionary<string, string>> Meta = Keys.Map(
             "node_meta",
-            "Pairs that describe the node, 64 at most."
+            "Up to 64 key/value pairs that describe the node. Queries can filter by this metadata."
         )
         .Flag("node-meta")
         .Reloads(ReloadPart.NodeMeta)
         .HasEffect();
 
-    public static readonly ConfigKey<string> Datacenter = Keys.Text("datacenter", "dc1", "Name of the datacenter.")
+    public static readonly ConfigKey<string> Datacenter = Keys.Text(
+            "datacenter",
+            "dc1",
+            "The name of the datacenter that the agent belongs to."
+        )
         .Flag("datacenter")
         .HasEffect();
 
     public static readonly ConfigKey<string> PrimaryDatacenter = Keys.Text(
             "primary_datacenter",
             "",
-            "The datacenter that rules ACLs, configuration entries and the certificate authority; this one when absent."
+            "The datacenter that is authoritative for ACLs, config entries and the root CA. The default is the "
+                + "agent's own datacenter."
         )
         .HasEffect();
 
-    public static readonly ConfigKey<string> Domain = Keys.Text("domain", "consul.", "The domain that DNS answers for.")
+    public static readonly ConfigKey<string> Domain = Keys.Text(
+            "domain",
+            "consul.",
+            "The DNS domain in which the agent resolves the names of services and nodes."
+        )
         .Flag("domain")
         .HasEffect();
 
     public static readonly ConfigKey<string> AltDomain = Keys.Text(
             "alt_domain",
             "",
-            "A second domain that DNS answers for."
+            "An additional DNS domain in which the agent resolves the same names."
         )
         .Flag("alt-domain")
         .HasEffect();
@@ -66,12 +75,16 @@ internal static class NodeKeys
     public static readonly ConfigKey<string> DataDirectory = Keys.Text(
             "data_dir",
             "",
-            "Folder for everything that must survive a restart."
+            "The directory in which the agent stores the state that must survive a restart."
         )
         .Flag("data-dir")
         .HasEffect();
 
-    public static readonly ConfigKey<bool> Server = Keys.Bool("server", false, "Run as a server instead of a client.")
+    public static readonly ConfigKey<bool> Server = Keys.Bool(
+            "server",
+            false,
+            "Runs the agent as a server instead of as a client agent."
+        )
         .Flag("server")
         .InDev(true)
         .HasEffect();
@@ -79,7 +92,7 @@ internal static class NodeKeys
     public static readonly ConfigKey<bool> Bootstrap = Keys.Bool(
             "bootstrap",
             false,
-            "Be the first server, and elect itself."
+            "Lets this server start a new cluster and elect itself as the leader. Never set it on more than one server."
         )
         .Flag("bootstrap")
         .HasEffect();
@@ -87,7 +100,7 @@ internal static class NodeKeys
     public static readonly ConfigKey<int> BootstrapExpect = Keys.Integer(
             "bootstrap_expect",
             0,
-            "How many servers to wait for before the first election."
+            "The number of servers that must have joined before a new cluster elects its first leader."
         )
         .Flag("bootstrap-expect")
         .HasEffect();
@@ -95,7 +108,7 @@ internal static class NodeKeys
     public static readonly ConfigKey<bool> ReadReplica = Keys.Bool(
             "read_replica",
             false,
-            "Whether this server never votes, and only serves reads."
+            "Makes this server a read replica, which receives the data and serves reads, but never votes."
         )
         .Flag("read-replica")
         .Alias("non_voting_server")
@@ -112,7 +125,8 @@ internal static class NodeKeys
     public static readonly ConfigKey<GoDuration> ServerRejoinAgeMax = Keys.Duration(
             "server_rejoin_age_max",
             "168h",
-            "A server absent for longer refuses to come back; 6h or more."
+            "A server that has been offline for longer than this duration does not start with its old data. The "
+                + "minimum is 6h."
         )
         .ServerOnly()
         .HasEffect();
@@ -128,48 +142,58 @@ internal static class NodeKeys
     public static readonly ConfigKey<string> PidFile = Keys.Text(
             "pid_file",
             "",
-            "File that the process ID is written to."
+            "The file to which the agent writes its process ID."
         )
         .Flag("pid-file")
         .HasEffect();
 
-    public static readonly ConfigKey<string> Region = Keys.Text("locality.region", "", "Region the node is in.")
+    public static readonly ConfigKey<string> Region = Keys.Text(
+            "locality.region",
+            "",
+            "The region in which the node runs."
+        )
         .HasEffect();
 
-    public static readonly ConfigKey<string> Zone = Keys.Text("locality.zone", "", "Zone of the region the node is in.")
+    public static readonly ConfigKey<string> Zone = Keys.Text(
+            "locality.zone",
+            "",
+            "The availability zone in which the node runs. Requires locality.region."
+        )
         .HasEffect();
 
     public static readonly ConfigKey<bool> LeaveOnTerminate = Keys.Bool(
             "leave_on_terminate",
             false,
-            "Leave the cluster on SIGTERM; true on clients unless set."
+            "Makes the agent leave the cluster gracefully on SIGTERM. The default is true on client agents and "
+                + "false on servers."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> SkipLeaveOnInterrupt = Keys.Bool(
             "skip_leave_on_interrupt",
             false,
-            "Do not leave the cluster on SIGINT; true on servers unless set."
+            "Makes the agent exit on SIGINT (Ctrl-C) without leaving the cluster. The default is true on servers "
+                + "and false on client agents."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> AutoReload = Keys.Bool(
             "auto_reload_config",
             false,
-            "Watch the configuration files and reload when they change."
+            "Reloads the configuration automatically when a configuration file changes."
         )
         .Flag("auto-reload-config")
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> Experiments = Keys.List(
         "experiments",
-        "Names of experiments to turn on."
+        "The names of Consul's experimental features to enable."
     );
 
     public static readonly ConfigKey<bool> EnableDebug = Keys.Bool(
             "enable_debug",
             false,
-            "Serve profiles of the process."
+            "Enables the profiling endpoints under /debug/pprof."
         )
         .Reloads(ReloadPart.Debug)
         .InDev(true)
@@ -178,34 +202,34 @@ internal static class NodeKeys
     public static readonly ConfigKey<bool> DisableUpdateCheck = Keys.Bool(
         "disable_update_check",
         false,
-        "Do not check for new versions. Praetor never does."
+        "Ignored. Praetor never checks for new versions."
     );
 
     public static readonly ConfigKey<bool> DisableAnonymousSignature = Keys.Bool(
             "disable_anonymous_signature",
             false,
-            "Do not send an anonymous signature. There is nothing that sends it."
+            "Ignored. Praetor never sends an anonymous signature."
         )
         .InDev(true);
 
     public static readonly ConfigKey<bool> DisableRemoteExec = Keys.Bool(
             "disable_remote_exec",
             true,
-            "Refuse commands sent by consul exec."
+            "Makes the agent ignore commands from praetor exec."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> DisableCoordinates = Keys.Bool(
             "disable_coordinates",
             false,
-            "Do not send network coordinates."
+            "Stops the agent from sending its network coordinates, which are used to sort nodes by round-trip time."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> DisableHttpCharacterFilter = Keys.Bool(
             "disable_http_unprintable_char_filter",
             false,
-            "Accept unprintable characters in HTTP paths."
+            "Accepts unprintable characters in the paths of HTTP requests."
         )
         .HasEffect();
 

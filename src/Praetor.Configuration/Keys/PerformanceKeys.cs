@@ -11,7 +11,8 @@ internal static class PerformanceKeys
     public static readonly ConfigKey<int> RaftMultiplier = Keys.Integer(
             "performance.raft_multiplier",
             5,
-            "Factor on the times of Raft, 1 to 10."
+            "The multiplier for Raft's timeouts, from 1 to 10. A lower value detects a failed leader sooner. A "
+                + "higher value tolerates slower servers and networks."
         )
         .InDev(1)
         .Reloads(ReloadPart.Raft)
@@ -21,7 +22,8 @@ internal static class PerformanceKeys
     public static readonly ConfigKey<GoDuration> LeaveDrainTime = Keys.Duration(
             "performance.leave_drain_time",
             "5s",
-            "How long a server that has left still answers, while clients find the others."
+            "How long a server keeps serving requests after it has left the cluster, so that client agents can "
+                + "switch to other servers."
         )
         .ServerOnly()
         .HasEffect();
@@ -29,28 +31,29 @@ internal static class PerformanceKeys
     public static readonly ConfigKey<GoDuration> RpcHoldTimeout = Keys.Duration(
             "performance.rpc_hold_timeout",
             "7s",
-            "How long a request waits for a leader."
+            "How long a request waits for a leader to be elected before the request fails."
         )
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> GrpcKeepaliveInterval = Keys.Duration(
             "performance.grpc_keepalive_interval",
             "30s",
-            "Pause between gRPC keepalives."
+            "The time between keepalive pings on gRPC connections."
         )
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> GrpcKeepaliveTimeout = Keys.Duration(
             "performance.grpc_keepalive_timeout",
             "20s",
-            "How long a gRPC keepalive may take."
+            "How long the agent waits for the response to a keepalive ping before it closes the gRPC connection."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> ShareReads = Keys.Bool(
             "performance.share_reads",
             true,
-            "Let equal reads share a call to the servers, and answer frequent stale reads of a service from a subscription."
+            "Combines identical concurrent reads into one RPC, and serves frequent stale reads of a service from "
+                + "a subscription."
         )
         .ClientOnly()
         .HasEffect();
@@ -58,14 +61,15 @@ internal static class PerformanceKeys
     public static readonly ConfigKey<bool> UseStreamingBackend = Keys.Bool(
             "use_streaming_backend",
             true,
-            "Let clients follow health by streams."
+            "Makes the agent serve blocking queries for service health from a stream of changes, instead of "
+                + "polling the servers."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> RpcEnableStreaming = Keys.Bool(
             "rpc.enable_streaming",
             true,
-            "Let servers serve streams."
+            "Makes this server offer the streams that use_streaming_backend needs."
         )
         .ServerOnly()
         .HasEffect();

@@ -10,7 +10,7 @@ internal static class PortsKeys
     public static readonly ConfigKey<int> Dns = Keys.Integer(
             "ports.dns",
             8600,
-            "Port of the DNS server, UDP and TCP; -1 turns it off."
+            "The UDP and TCP port of the DNS server. -1 disables the listener."
         )
         .Flag("dns-port")
         .HasEffect();
@@ -18,7 +18,7 @@ internal static class PortsKeys
     public static readonly ConfigKey<int> Http = Keys.Integer(
             "ports.http",
             8500,
-            "Port of the HTTP API; -1 turns it off."
+            "The port of the HTTP API. -1 disables the listener."
         )
         .Flag("http-port")
         .HasEffect();
@@ -26,7 +26,7 @@ internal static class PortsKeys
     public static readonly ConfigKey<int> Https = Keys.Integer(
             "ports.https",
             -1,
-            "Port of the HTTPS API; -1 turns it off."
+            "The port of the HTTPS API. -1 disables the listener."
         )
         .Flag("https-port")
         .HasEffect();
@@ -34,7 +34,7 @@ internal static class PortsKeys
     public static readonly ConfigKey<int> Grpc = Keys.Integer(
             "ports.grpc",
             -1,
-            "Port of the plaintext gRPC API; -1 turns it off."
+            "The port of the plaintext gRPC API, which proxies use for xDS. -1 disables the listener."
         )
         .Flag("grpc-port")
         .InDev(8502)
@@ -43,7 +43,7 @@ internal static class PortsKeys
     public static readonly ConfigKey<int> GrpcTls = Keys.Integer(
             "ports.grpc_tls",
             -1,
-            "Port of the gRPC API over TLS: 8503 on servers unless set; -1 turns it off."
+            "The port of the gRPC API with TLS. The default on servers is 8503. -1 disables the listener."
         )
         .Flag("grpc-tls-port")
         .HasEffect();
@@ -51,7 +51,7 @@ internal static class PortsKeys
     public static readonly ConfigKey<int> SerfLan = Keys.Integer(
             "ports.serf_lan",
             8301,
-            "Port of gossip inside the datacenter, UDP and TCP."
+            "The UDP and TCP port for LAN gossip, inside the datacenter."
         )
         .Flag("serf-lan-port")
         .HasEffect();
@@ -59,7 +59,7 @@ internal static class PortsKeys
     public static readonly ConfigKey<int> SerfWan = Keys.Integer(
             "ports.serf_wan",
             8302,
-            "Port of gossip between datacenters, UDP and TCP; -1 turns it off."
+            "The UDP and TCP port for WAN gossip, between datacenters. -1 disables the listener."
         )
         .Flag("serf-wan-port")
         .ServerOnly()
@@ -68,7 +68,7 @@ internal static class PortsKeys
     public static readonly ConfigKey<int> Server = Keys.Integer(
             "ports.server",
             8300,
-            "Port of the server RPC and of Raft."
+            "The TCP port on which a server accepts RPC and Raft connections."
         )
         .Flag("server-port")
         .ServerOnly()
@@ -89,28 +89,29 @@ internal static class PortsKeys
     public static readonly ConfigKey<int> SidecarMin = Keys.Integer(
             "ports.sidecar_min_port",
             21000,
-            "First port handed to sidecars registered without one; 0 turns that off."
+            "The lowest port that the agent assigns to a sidecar that is registered without a port. 0 disables "
+                + "the assignment."
         )
         .HasEffect();
 
     public static readonly ConfigKey<int> SidecarMax = Keys.Integer(
             "ports.sidecar_max_port",
             21255,
-            "Last port handed to sidecars registered without one."
+            "The highest port that the agent assigns to a sidecar that is registered without a port."
         )
         .HasEffect();
 
     public static readonly ConfigKey<int> ExposeMin = Keys.Integer(
             "ports.expose_min_port",
             21500,
-            "First port for exposed check listeners."
+            "The lowest port that the agent assigns to a health check that a proxy exposes."
         )
         .HasEffect();
 
     public static readonly ConfigKey<int> ExposeMax = Keys.Integer(
             "ports.expose_max_port",
             21755,
-            "Last port for exposed check listeners."
+            "The highest port that the agent assigns to a health check that a proxy exposes."
         )
         .HasEffect();
 

@@ -11,7 +11,7 @@ internal static class ProxyKeys
     public static readonly ConfigKey<string> DestinationName = Keys.Text(
             "destination_service_name",
             "",
-            "The service that is reached through it."
+            "The name of the service that this proxy represents."
         )
         .HasEffect();
 
@@ -25,68 +25,77 @@ internal static class ProxyKeys
     public static readonly ConfigKey<string> LocalAddress = Keys.Text(
             "local_service_address",
             "",
-            "Where that listens; 127.0.0.1 when absent."
+            "The address at which the proxy reaches the local application. The default is 127.0.0.1."
         )
         .HasEffect();
 
-    public static readonly ConfigKey<int> LocalPort = Keys.Integer("local_service_port", 0, "At which port.")
+    public static readonly ConfigKey<int> LocalPort = Keys.Integer(
+            "local_service_port",
+            0,
+            "The port at which the proxy reaches the local application."
+        )
         .HasEffect();
 
     public static readonly ConfigKey<string> LocalSocketPath = Keys.Text(
             "local_service_socket_path",
             "",
-            "At which unix socket instead."
+            "The Unix socket at which the proxy reaches the local application, instead of an address and a port."
         )
         .HasEffect();
 
     public static readonly ConfigKey<int> OutboundListenerPort = Keys.Integer(
             "transparent_proxy.outbound_listener_port",
             0,
-            "Where caught traffic is redirected to."
+            "The port to which the firewall redirects the application's outbound traffic."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> DialedDirectly = Keys.Bool(
             "transparent_proxy.dialed_directly",
             false,
-            "Whether instances may be dialled by their own address."
+            "Allows transparent proxies to connect to this instance by its own IP address, instead of the "
+                + "service's virtual address."
         )
         .HasEffect();
 
     public static readonly ConfigKey<string> Mode = Keys.Text(
             "mode",
             "",
-            "transparent, direct or nothing for the default."
+            "How traffic reaches the proxy: transparent (redirected by the firewall) or direct (sent to the "
+                + "proxy's listeners). If it is empty, the config entries decide."
         )
         .HasEffect();
 
-    public static readonly ConfigKey<ObjectNode> Config = Keys.Opaque("config", "What the proxy itself understands.")
+    public static readonly ConfigKey<ObjectNode> Config = Keys.Opaque(
+            "config",
+            "Settings for the proxy implementation, such as protocol or bind_address."
+        )
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<ObjectNode>> EnvoyExtensions = Keys.OpaqueList(
             "envoy_extensions",
-            "Changes to the configuration of Envoy."
+            "The Envoy extensions that modify the proxy's generated configuration."
         )
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<RawConfig>> Upstreams = Keys.Records(
             "upstreams",
             () => UpstreamKeys.Schema,
-            "The services it reaches out to."
+            "The services that the application calls through this proxy."
         )
         .HasEffect();
 
     public static readonly ConfigKey<string> MeshGatewayMode = Keys.Text(
             "mesh_gateway.mode",
             "",
-            "How other datacenters are reached: none, local or remote."
+            "Which mesh gateway the proxy uses to reach other datacenters: none, local or remote."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> ExposeChecks = Keys.Bool(
             "expose.checks",
             false,
-            "Whether the paths of checks are reachable without the mesh."
+            "Exposes the paths of the service's HTTP and gRPC checks through the proxy without mTLS."
         )
         .HasEffect();
 
@@ -95,45 +104,49 @@ internal static class ProxyKeys
     public static readonly ConfigKey<IReadOnlyList<RawConfig>> ExposePaths = Keys.Records(
             "expose.paths",
             () => ExposePathKeys.Schema,
-            "Further paths that are reachable without the mesh."
+            "Additional HTTP paths that the proxy exposes without mTLS."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> AccessLogsEnabled = Keys.Bool(
             "access_logs.enabled",
             false,
-            "Whether the proxy logs requests."
+            "Enables the proxy's access log."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> AccessLogsDisableListener = Keys.Bool(
             "access_logs.disable_listener_logs",
             false,
-            "Leave out connections that match nothing."
+            "Omits the connections that a listener rejects because they match no filter chain."
         )
         .HasEffect();
 
     public static readonly ConfigKey<string> AccessLogsType = Keys.Text(
             "access_logs.type",
             "",
-            "stdout, stderr or file."
+            "The destination of the access log: stdout, stderr or file."
         )
         .HasEffect();
 
-    public static readonly ConfigKey<string> AccessLogsPath = Keys.Text("access_logs.path", "", "The file.")
+    public static readonly ConfigKey<string> AccessLogsPath = Keys.Text(
+            "access_logs.path",
+            "",
+            "The path of the access log if its type is file."
+        )
         .HasEffect();
 
     public static readonly ConfigKey<string> AccessLogsJson = Keys.Text(
             "access_logs.json_format",
             "",
-            "The line, as JSON."
+            "A custom JSON format for each line of the access log."
         )
         .HasEffect();
 
     public static readonly ConfigKey<string> AccessLogsText = Keys.Text(
             "access_logs.text_format",
             "",
-            "The line, as text."
+            "A custom text format for each line of the access log."
         )
         .HasEffect();
 

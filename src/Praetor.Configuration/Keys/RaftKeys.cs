@@ -11,14 +11,14 @@ internal static class RaftKeys
     public static readonly ConfigKey<int> Protocol = Keys.Integer(
             "raft_protocol",
             3,
-            "Version of the Raft protocol; only 3."
+            "The version of the Raft protocol. Only version 3 is supported."
         )
         .Flag("raft-protocol");
 
     public static readonly ConfigKey<int> SnapshotThreshold = Keys.Integer(
             "raft_snapshot_threshold",
             16384,
-            "Entries between snapshots."
+            "The number of new Raft log entries after which a server takes a snapshot."
         )
         .Reloads(ReloadPart.Raft)
         .ServerOnly()
@@ -27,7 +27,7 @@ internal static class RaftKeys
     public static readonly ConfigKey<GoDuration> SnapshotInterval = Keys.Duration(
             "raft_snapshot_interval",
             "30s",
-            "How often to see whether a snapshot is due."
+            "How often a server checks whether it has reached raft_snapshot_threshold."
         )
         .Reloads(ReloadPart.Raft)
         .ServerOnly()
@@ -36,7 +36,8 @@ internal static class RaftKeys
     public static readonly ConfigKey<int> TrailingLogs = Keys.Integer(
             "raft_trailing_logs",
             10240,
-            "Entries kept before a snapshot."
+            "The number of Raft log entries that a server keeps after a snapshot, so that a slow follower can "
+                + "catch up without the snapshot."
         )
         .Reloads(ReloadPart.Raft)
         .ServerOnly()
@@ -45,13 +46,14 @@ internal static class RaftKeys
     public static readonly ConfigKey<string> LogStoreBackend = Keys.Text(
         "raft_logstore.backend",
         "default",
-        "Kind of log: default, boltdb or wal. There is one kind here."
+        "Accepts default, boltdb or wal. Praetor always uses its own log format."
     );
 
     public static readonly ConfigKey<bool> DisableLogCache = Keys.Bool(
             "raft_logstore.disable_log_cache",
             false,
-            "Keep no committed entries in memory: a follower that lags is served from the disk."
+            "Disables the memory cache of committed Raft log entries. The leader then reads from disk to serve a "
+                + "slow follower."
         )
         .ServerOnly()
         .HasEffect();
@@ -59,7 +61,7 @@ internal static class RaftKeys
     public static readonly ConfigKey<bool> VerificationEnabled = Keys.Bool(
             "raft_logstore.verification.enabled",
             false,
-            "Compare checksums of the log between servers."
+            "Makes the servers compare checksums of their Raft logs regularly, to detect corruption."
         )
         .ServerOnly()
         .HasEffect();
@@ -67,7 +69,7 @@ internal static class RaftKeys
     public static readonly ConfigKey<GoDuration> VerificationInterval = Keys.Duration(
             "raft_logstore.verification.interval",
             "0s",
-            "Pause between comparisons, from a second to a day. Zero means a minute."
+            "The time between checksum comparisons, from 1s to 24h. 0 means 1m."
         )
         .ServerOnly()
         .HasEffect();
@@ -75,13 +77,14 @@ internal static class RaftKeys
     public static readonly ConfigKey<bool> NoFreelistSync = Keys.Bool(
         "raft_logstore.boltdb.no_freelist_sync",
         false,
-        "An option of BoltDB, which is not used here."
+        "Ignored. Praetor does not use BoltDB."
     );
 
     public static readonly ConfigKey<int> SegmentSizeMegabytes = Keys.Integer(
             "raft_logstore.wal.segment_size_mb",
             16,
-            "Size of a segment of the log. A start reads one segment at a time into memory."
+            "The size of each Raft log segment file, in MiB. At startup, a server reads one segment at a time "
+                + "into memory."
         )
         .ServerOnly()
         .HasEffect();

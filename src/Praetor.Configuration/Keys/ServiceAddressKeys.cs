@@ -7,9 +7,14 @@ internal static class ServiceAddressKeys
 {
     private static readonly KeyGroup Keys = new();
 
-    public static readonly ConfigKey<string> Address = Keys.Text("address", "", "The address.").HasEffect();
+    public static readonly ConfigKey<string> Address = Keys.Text(
+            "address",
+            "",
+            "The IP address or host name of the tagged address."
+        )
+        .HasEffect();
 
-    public static readonly ConfigKey<int> Port = Keys.Integer("port", 0, "The port.").HasEffect();
+    public static readonly ConfigKey<int> Port = Keys.Integer("port", 0, "The port of the tagged address.").HasEffect();
 
     /// <summary>The object that these keys make up.</summary>
     public static ConfigSchema Schema { get; } = new(joinedNames: true, Keys);

@@ -10,114 +10,136 @@ internal static class ServiceDefinitionKeys
     public static readonly ConfigKey<string> Kind = Keys.Text(
             "kind",
             "",
-            "What it is to the mesh; nothing for an ordinary service."
+            "The kind of proxy or gateway, such as connect-proxy or mesh-gateway. Omit it for an ordinary service."
         )
         .HasEffect();
 
-    public static readonly ConfigKey<string> Id = Keys.Text("id", "", "Unique on its node; the name when absent.")
+    public static readonly ConfigKey<string> Id = Keys.Text(
+            "id",
+            "",
+            "The ID of the instance, which must be unique on the node. The default is the service name."
+        )
         .HasEffect();
 
     public static readonly ConfigKey<string> Name = Keys.Text("name", "", "The name of the service.").HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> Tags = Keys.List(
             "tags",
-            "Words that queries can select by."
+            "Labels by which DNS and HTTP queries can select instances."
         )
         .HasEffect();
 
     public static readonly ConfigKey<string> Address = Keys.Text(
             "address",
             "",
-            "Its address; that of the node when absent."
+            "The address of the instance. The default is the node's address."
         )
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyDictionary<string, RawConfig>> TaggedAddresses = Keys.RecordMap(
             "tagged_addresses",
             () => ServiceAddressKeys.Schema,
-            "Further addresses by name, each with address and port."
+            "Additional named addresses of the instance, such as wan. Each has an address and a port."
         )
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyDictionary<string, string>> Meta = Keys.Map(
             "meta",
-            "Pairs that queries can select by."
+            "Key/value pairs that describe the instance. Queries can filter by this metadata."
         )
         .HasEffect();
 
-    public static readonly ConfigKey<int> Port = Keys.Integer("port", 0, "Its port; 0 for none.").HasEffect();
+    public static readonly ConfigKey<int> Port = Keys.Integer(
+            "port",
+            0,
+            "The port of the instance. 0 means that the instance has no port."
+        )
+        .HasEffect();
 
     public static readonly ConfigKey<string> SocketPath = Keys.Text(
             "socket_path",
             "",
-            "A unix socket instead of a port."
+            "The Unix socket of the instance, instead of an address and a port."
         )
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<RawConfig>> Checks = Keys.Records(
             "checks",
             () => CheckDefinitionKeys.Schema,
-            "Checks of it."
+            "The health checks of the instance."
         )
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<RawConfig>> Check = Keys.Records(
             "check",
             () => CheckDefinitionKeys.Schema,
-            "A further check of it, numbered after those of checks."
+            "A single health check of the instance. If you also set checks, this check is numbered last."
         )
         .HasEffect();
 
-    public static readonly ConfigKey<string> Token = Keys.Text("token", "", "The secret with which it is registered.")
+    public static readonly ConfigKey<string> Token = Keys.Text(
+            "token",
+            "",
+            "The ACL token with which the agent registers the service."
+        )
         .Secret()
         .HasEffect();
 
     public static readonly ConfigKey<int> WeightPassing = Keys.Integer(
             "weights.passing",
             1,
-            "How often DNS names it while all checks pass."
+            "The weight of the instance in DNS SRV records while all of its checks are passing."
         )
         .HasEffect();
 
     public static readonly ConfigKey<int> WeightWarning = Keys.Integer(
             "weights.warning",
             1,
-            "How often DNS names it while a check warns."
+            "The weight of the instance in DNS SRV records while one of its checks has the status warning."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> EnableTagOverride = Keys.Bool(
             "enable_tag_override",
             false,
-            "Let the tags in the catalog win over these."
+            "Lets other clients change the instance's tags in the catalog. The agent adopts those tags instead "
+                + "of overwriting them."
         )
         .HasEffect();
 
     public static readonly ConfigKey<RawConfig> Proxy = Keys.Record(
             "proxy",
             () => ProxyKeys.Schema,
-            "What it is a proxy for, and how."
+            "The proxy configuration, if this service is a proxy or a gateway."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> Native = Keys.Bool(
             "connect.native",
             false,
-            "Whether the service itself implements the mesh's TLS."
+            "Declares that the application implements the mesh's mTLS itself, and needs no sidecar."
         )
         .HasEffect();
 
     public static readonly ConfigKey<RawConfig> Sidecar = Keys.Record(
             "connect.sidecar_service",
             Self,
-            "The proxy to register along with it."
+            "The definition of a sidecar proxy to register with the service. An empty block uses the defaults."
         )
         .HasEffect();
 
-    public static readonly ConfigKey<string> Region = Keys.Text("locality.region", "", "Region it runs in.")
+    public static readonly ConfigKey<string> Region = Keys.Text(
+            "locality.region",
+            "",
+            "The region in which the instance runs."
+        )
         .HasEffect();
 
-    public static readonly ConfigKey<string> Zone = Keys.Text("locality.zone", "", "Zone of the region it runs in.")
+    public static readonly ConfigKey<string> Zone = Keys.Text(
+            "locality.zone",
+            "",
+            "The availability zone in which the instance runs."
+        )
         .HasEffect();
 
     /// <summary>The object that these keys make up.</summary>

@@ -11,20 +11,20 @@ internal static class TelemetryKeys
     public static readonly ConfigKey<string> MetricsPrefix = Keys.Text(
             "telemetry.metrics_prefix",
             "consul",
-            "First part of every name."
+            "The prefix of the metric names."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> DisableHostname = Keys.Bool(
             "telemetry.disable_hostname",
             false,
-            "Leave the host name out of gauges."
+            "Omits the host name from the names of gauges."
         )
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> PrefixFilter = Keys.List(
             "telemetry.prefix_filter",
-            "Prefixes let through (+) or not (-)."
+            "Prefixes of metric names to include (+) or exclude (-), such as -consul.raft."
         )
         .Reloads(ReloadPart.Telemetry)
         .HasEffect();
@@ -32,141 +32,142 @@ internal static class TelemetryKeys
     public static readonly ConfigKey<bool> FilterDefault = Keys.Bool(
             "telemetry.filter_default",
             true,
-            "Whether what matches no prefix is let through."
+            "Reports the metrics that match no rule of telemetry.prefix_filter."
         )
         .HasEffect();
 
     public static readonly ConfigKey<string> StatsdAddress = Keys.Text(
             "telemetry.statsd_address",
             "",
-            "Host and port of a statsd server (UDP)."
+            "The host:port of a statsd server to which the agent sends metrics over UDP."
         )
         .HasEffect();
 
     public static readonly ConfigKey<string> StatsiteAddress = Keys.Text(
             "telemetry.statsite_address",
             "",
-            "Host and port of a statsite server (TCP)."
+            "The host:port of a statsite server to which the agent sends metrics over TCP."
         )
         .HasEffect();
 
     public static readonly ConfigKey<string> DogstatsdAddress = Keys.Text(
             "telemetry.dogstatsd_addr",
             "",
-            "Host and port of a DogStatsD server, or unix:// and its socket."
+            "The host:port or unix:// socket of a DogStatsD server to which the agent sends metrics."
         )
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> DogstatsdTags = Keys.List(
             "telemetry.dogstatsd_tags",
-            "Tags for DogStatsD."
+            "Tags, as name:value, that the agent adds to every metric that it sends to DogStatsD."
         )
         .HasEffect();
 
     public static readonly ConfigKey<GoDuration> PrometheusRetentionTime = Keys.Duration(
             "telemetry.prometheus_retention_time",
             "0s",
-            "How long Prometheus values are kept; 0 disables the format."
+            "How long the agent keeps reporting a metric to Prometheus after its last update. 0 disables the "
+                + "Prometheus format."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> RetryFailedConnection = Keys.Bool(
             "telemetry.retry_failed_connection",
             true,
-            "Start although the DogStatsD server cannot be reached, and try again."
+            "Lets the agent start and keep retrying if the DogStatsD server cannot be reached."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> EnableHostMetrics = Keys.Bool(
             "telemetry.enable_host_metrics",
             false,
-            "Measure the machine too."
+            "Also reports the CPU, memory and disk usage of the host."
         )
         .HasEffect();
 
     public static readonly ConfigKey<bool> DisablePerTenancyUsage = Keys.Bool(
         "telemetry.disable_per_tenancy_usage_metrics",
         false,
-        "Report usage as one sum."
+        "Ignored. Praetor has no namespaces or partitions."
     );
 
     public static readonly ConfigKey<string> CirconusApiApp = Keys.Text(
         "telemetry.circonus_api_app",
         "",
-        "Circonus: not supported, ignored."
+        "Ignored. Praetor does not support Circonus."
     );
 
     public static readonly ConfigKey<string> CirconusApiToken = Keys.Text(
             "telemetry.circonus_api_token",
             "",
-            "Circonus: not supported, ignored."
+            "Ignored. Praetor does not support Circonus."
         )
         .Secret();
 
     public static readonly ConfigKey<string> CirconusApiUrl = Keys.Text(
         "telemetry.circonus_api_url",
         "",
-        "Circonus: not supported, ignored."
+        "Ignored. Praetor does not support Circonus."
     );
 
     public static readonly ConfigKey<string> CirconusBrokerId = Keys.Text(
         "telemetry.circonus_broker_id",
         "",
-        "Circonus: not supported, ignored."
+        "Ignored. Praetor does not support Circonus."
     );
 
     public static readonly ConfigKey<string> CirconusBrokerSelectTag = Keys.Text(
         "telemetry.circonus_broker_select_tag",
         "",
-        "Circonus: not supported, ignored."
+        "Ignored. Praetor does not support Circonus."
     );
 
     public static readonly ConfigKey<string> CirconusCheckDisplayName = Keys.Text(
         "telemetry.circonus_check_display_name",
         "",
-        "Circonus: not supported, ignored."
+        "Ignored. Praetor does not support Circonus."
     );
 
     public static readonly ConfigKey<string> CirconusCheckForceMetricActivation = Keys.Text(
         "telemetry.circonus_check_force_metric_activation",
         "",
-        "Circonus: not supported, ignored."
+        "Ignored. Praetor does not support Circonus."
     );
 
     public static readonly ConfigKey<string> CirconusCheckId = Keys.Text(
         "telemetry.circonus_check_id",
         "",
-        "Circonus: not supported, ignored."
+        "Ignored. Praetor does not support Circonus."
     );
 
     public static readonly ConfigKey<string> CirconusCheckInstanceId = Keys.Text(
         "telemetry.circonus_check_instance_id",
         "",
-        "Circonus: not supported, ignored."
+        "Ignored. Praetor does not support Circonus."
     );
 
     public static readonly ConfigKey<string> CirconusCheckSearchTag = Keys.Text(
         "telemetry.circonus_check_search_tag",
         "",
-        "Circonus: not supported, ignored."
+        "Ignored. Praetor does not support Circonus."
     );
 
     public static readonly ConfigKey<string> CirconusCheckTags = Keys.Text(
         "telemetry.circonus_check_tags",
         "",
-        "Circonus: not supported, ignored."
+        "Ignored. Praetor does not support Circonus."
     );
 
     public static readonly ConfigKey<string> CirconusSubmissionInterval = Keys.Text(
         "telemetry.circonus_submission_interval",
         "",
-        "Circonus: not supported, ignored."
+        "Ignored. Praetor does not support Circonus."
     );
 
     public static readonly ConfigKey<string> CirconusSubmissionUrl = Keys.Text(
         "telemetry.circonus_submission_url",
         "",
-        "Circonus: not supported, ignored."
+        "Ignored. Praetor does not support Circonus."
     );
 
     /// <summary>All keys declared here.</summary>

@@ -15,54 +15,62 @@ internal sealed class TlsStanza
     {
         static ConfigKey<T> Key<T>(ConfigKey<T> key) => key.Reloads(ReloadPart.Tls).HasEffect();
 
-        AuthorityFile = Key(keys.Text($"{path}.ca_file", "", $"File with the certificate authorities, for {purpose}."));
-        AuthorityFolder = Key(
-            keys.Text($"{path}.ca_path", "", $"Folder with the certificate authorities, for {purpose}.")
+        AuthorityFile = Key(
+            keys.Text($"{path}.ca_file", "", $"The PEM file with the CA certificates to trust for {purpose}.")
         );
-        CertificateFile = Key(keys.Text($"{path}.cert_file", "", $"File with the certificate, for {purpose}."));
-        KeyFile = Key(keys.Text($"{path}.key_file", "", $"File with the private key, for {purpose}."));
+        AuthorityFolder = Key(
+            keys.Text($"{path}.ca_path", "", $"The directory with the CA certificates to trust for {purpose}.")
+        );
+        CertificateFile = Key(
+            keys.Text($"{path}.cert_file", "", $"The PEM file with the agent's certificate for {purpose}.")
+        );
+        KeyFile = Key(keys.Text($"{path}.key_file", "", $"The PEM file with the agent's private key for {purpose}."));
         MinVersion = Key(
             keys.Text(
                 $"{path}.tls_min_version",
                 "",
-                $"Lowest TLS version, for {purpose}: TLS_AUTO, TLSv1_0 to TLSv1_3. TLS_AUTO is TLSv1_2."
+                $"The minimum TLS version for {purpose}: TLSv1_0 to TLSv1_3, or TLS_AUTO, which means TLSv1_2."
             )
         );
         CipherSuites = Key(
             keys.Text(
                 $"{path}.tls_cipher_suites",
                 "",
-                $"Cipher suites up to TLS 1.2 by Go name with commas between, for {purpose}."
+                $"A comma-separated list of the cipher suites that are allowed for {purpose}, with the names that Go "
+                    + "uses. The list does not apply to TLS 1.3."
             )
         );
         VerifyIncoming = Key(
-            keys.Bool($"{path}.verify_incoming", false, $"Require a certificate from clients, for {purpose}.")
+            keys.Bool(
+                $"{path}.verify_incoming",
+                false,
+                $"Requires clients to present a certificate from a trusted CA (mTLS) for {purpose}."
+            )
         );
         VerifyOutgoing = Key(keys.Bool($"{path}.verify_outgoing", false, HelpOfVerifyOutgoing(path)));
         var hostname = $"{path}.verify_server_hostname";
         VerifyServerHostname = path switch
         {
             RpcPath => Key(
-                keys.Bool(hostname, false, $"Expect servers to have certificates for their datacenter, for {purpose}.")
-            ),
-            DefaultsPath => Key(
                 keys.Bool(
                     hostname,
                     false,
-                    $"The value of verify_server_hostname in {RpcPath}, where that does not set it."
+                    $"Requires a server's certificate to have the name server.DATACENTER.DOMAIN for {purpose}. This stops "
+                        + "a client agent from posing as a server."
                 )
             ),
+            DefaultsPath => Key(keys.Bool(hostname, false, $"The default for verify_server_hostname in {RpcPath}.")),
             _ => keys.Bool(
                     hostname,
                     false,
-                    $"Refused, as in Consul: the key is valid only in {DefaultsPath} and {RpcPath}."
+                    $"Rejected, as in Consul. This setting is valid only in {DefaultsPath} and {RpcPath}."
                 )
                 .Refused(),
         };
         UseAutoCertificate = keys.Bool(
             $"{path}.use_auto_cert",
             false,
-            $"Use the certificate made by auto_encrypt, for {purpose}."
+            "Uses the certificate from auto_encrypt for gRPC. This setting is valid only in tls.grpc."
         );
         UseAutoCertificate = path == "tls.grpc" ? UseAutoCertificate.HasEffect() : UseAutoCertificate;
     }
@@ -90,9 +98,11 @@ internal sealed class TlsStanza
     private static string HelpOfVerifyOutgoing(string path) =>
         path switch
         {
-            RpcPath => "Connect to servers only with TLS, and verify their certificates. Needs ca_file or ca_path.",
-            "tls.https" => "Changes no connection. If it is set, HTTPS must have ca_file or ca_path.",
-            "tls.grpc" => "Refused, as in Consul: the key is not valid in this stanza.",
-            _ => $"The value of verify_outgoing in {RpcPath} and tls.https, where they do not set it.",
+            RpcPath =>
+                "Makes the agent connect to servers only with TLS, and verify their certificates. Requires ca_file "
+                    + "or ca_path.",
+            "tls.https" => "Does not affect any connection. If it is true, HTTPS must have ca_file or ca_path.",
+            "tls.grpc" => "Rejected, as in Consul. This setting is not valid in this block.",
+            _ => $"The default for verify_outgoing in {RpcPath} and tls.https.",
         };
 }

@@ -8,19 +8,27 @@ internal static class UiKeys
 {
     private static readonly KeyGroup Keys = new();
 
-    public static readonly ConfigKey<bool> Enabled = Keys.Bool("ui_config.enabled", false, "Serve the console.")
+    public static readonly ConfigKey<bool> Enabled = Keys.Bool(
+            "ui_config.enabled",
+            false,
+            "Serves the built-in web UI on the HTTP and HTTPS ports."
+        )
         .Flag("ui")
         .InDev(true)
         .HasEffect();
 
-    public static readonly ConfigKey<string> Directory = Keys.Text("ui_config.dir", "", "Folder with another console.")
+    public static readonly ConfigKey<string> Directory = Keys.Text(
+            "ui_config.dir",
+            "",
+            "Serves the web UI from this directory, instead of the built-in web UI."
+        )
         .Flag("ui-dir")
         .HasEffect();
 
     public static readonly ConfigKey<string> ContentPath = Keys.Text(
             "ui_config.content_path",
             "/ui/",
-            "Path of the console."
+            "The URL path under which the agent serves the web UI."
         )
         .Flag("ui-content-path")
         .HasEffect();
@@ -28,14 +36,14 @@ internal static class UiKeys
     public static readonly ConfigKey<string> MetricsProvider = Keys.Text(
             "ui_config.metrics_provider",
             "",
-            "Where the console finds metrics."
+            "The source of the service metrics in the web UI, such as prometheus."
         )
         .Reloads(ReloadPart.Ui)
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> MetricsProviderFiles = Keys.List(
             "ui_config.metrics_provider_files",
-            "Scripts of the metrics provider."
+            "JavaScript files that implement a custom metrics provider for the web UI."
         )
         .Reloads(ReloadPart.Ui)
         .HasEffect();
@@ -43,7 +51,7 @@ internal static class UiKeys
     public static readonly ConfigKey<string> MetricsProviderOptions = Keys.Text(
             "ui_config.metrics_provider_options_json",
             "",
-            "Options of the metrics provider, JSON."
+            "The options of the metrics provider, as a JSON object."
         )
         .Reloads(ReloadPart.Ui)
         .HasEffect();
@@ -51,14 +59,14 @@ internal static class UiKeys
     public static readonly ConfigKey<string> MetricsProxyBaseUrl = Keys.Text(
             "ui_config.metrics_proxy.base_url",
             "",
-            "Where requests for metrics go."
+            "The URL of the metrics server to which the agent forwards the web UI's queries."
         )
         .Reloads(ReloadPart.Ui)
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<ObjectNode>> MetricsProxyHeaders = Keys.OpaqueList(
             "ui_config.metrics_proxy.add_headers",
-            "Headers for requests for metrics: name and value."
+            "HTTP headers that the agent adds to requests to the metrics server. Each has a name and a value."
         )
         .Secret()
         .Reloads(ReloadPart.Ui)
@@ -66,14 +74,14 @@ internal static class UiKeys
 
     public static readonly ConfigKey<IReadOnlyList<string>> MetricsProxyPaths = Keys.List(
             "ui_config.metrics_proxy.path_allowlist",
-            "Paths allowed for metrics."
+            "The paths on the metrics server that the web UI may request."
         )
         .Reloads(ReloadPart.Ui)
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyDictionary<string, string>> DashboardUrlTemplates = Keys.Map(
             "ui_config.dashboard_url_templates",
-            "Links to dashboards."
+            "URL templates for links from the web UI to your own dashboards."
         )
         .Reloads(ReloadPart.Ui)
         .HasEffect();

@@ -11,72 +11,84 @@ internal static class UpstreamKeys
     public static readonly ConfigKey<string> DestinationType = Keys.Text(
             "destination_type",
             "",
-            "service, prepared_query or nothing for a service."
+            "The type of the upstream: service (the default) or prepared_query."
         )
         .HasEffect();
 
     public static readonly ConfigKey<string> DestinationNamespace = Keys.Text(
             "destination_namespace",
             "",
-            "An Enterprise feature."
+            "The namespace of the upstream. Only Consul Enterprise has namespaces."
         )
         .HasEffect();
 
     public static readonly ConfigKey<string> DestinationPartition = Keys.Text(
             "destination_partition",
             "",
-            "An Enterprise feature."
+            "The admin partition of the upstream. Only Consul Enterprise has partitions."
         )
         .HasEffect();
 
     public static readonly ConfigKey<string> DestinationPeer = Keys.Text(
             "destination_peer",
             "",
-            "The peer it is imported from."
+            "The name of the peered cluster that exports the upstream service."
         )
         .HasEffect();
 
-    public static readonly ConfigKey<string> DestinationName = Keys.Text("destination_name", "", "Its name.")
+    public static readonly ConfigKey<string> DestinationName = Keys.Text(
+            "destination_name",
+            "",
+            "The name of the upstream service or prepared query."
+        )
         .HasEffect();
 
     public static readonly ConfigKey<string> Datacenter = Keys.Text(
             "datacenter",
             "",
-            "Its datacenter; this one when absent."
+            "The datacenter of the upstream. The default is the local datacenter."
         )
         .HasEffect();
 
     public static readonly ConfigKey<string> LocalBindAddress = Keys.Text(
             "local_bind_address",
             "",
-            "Where the proxy listens for it; 127.0.0.1 when absent."
+            "The address on which the proxy accepts the application's connections to this upstream. The default "
+                + "is 127.0.0.1."
         )
         .HasEffect();
 
-    public static readonly ConfigKey<int> LocalBindPort = Keys.Integer("local_bind_port", 0, "At which port.")
+    public static readonly ConfigKey<int> LocalBindPort = Keys.Integer(
+            "local_bind_port",
+            0,
+            "The port on which the proxy accepts the application's connections to this upstream."
+        )
         .HasEffect();
 
     public static readonly ConfigKey<string> LocalBindSocketPath = Keys.Text(
             "local_bind_socket_path",
             "",
-            "At which unix socket instead."
+            "The Unix socket on which the proxy listens for this upstream, instead of an address and a port."
         )
         .HasEffect();
 
     public static readonly ConfigKey<string> LocalBindSocketMode = Keys.Text(
             "local_bind_socket_mode",
             "",
-            "With which permissions, octal."
+            "The file permissions of local_bind_socket_path, in octal."
         )
         .HasEffect();
 
-    public static readonly ConfigKey<ObjectNode> Config = Keys.Opaque("config", "What the proxy itself understands.")
+    public static readonly ConfigKey<ObjectNode> Config = Keys.Opaque(
+            "config",
+            "Proxy settings for this upstream, such as connect_timeout_ms."
+        )
         .HasEffect();
 
     public static readonly ConfigKey<string> MeshGatewayMode = Keys.Text(
             "mesh_gateway.mode",
             "",
-            "How it is reached in another datacenter."
+            "Which mesh gateway the proxy uses to reach this upstream in another datacenter: none, local or remote."
         )
         .HasEffect();
 

@@ -30,26 +30,30 @@ public sealed class AgentFlags
 
     public AgentFlags()
     {
-        _dev = Set.AddBool("dev", false, "Starts the agent in development mode.", FlagWords.Strconv);
+        _dev = Set.AddBool(
+            "dev",
+            false,
+            "Runs a single server that keeps its state in memory. Use it only for development.",
+            FlagWords.Strconv
+        );
         Set.AddReader(
             "config-file",
             "value",
-            "Path to a file in JSON or HCL format with a matching file extension. Can be specified multiple times.",
+            "Loads this .hcl or .json configuration file. May be repeated.",
             TakePath
         );
         Set.AddReader(
             "config-dir",
             "value",
-            "Path to a directory to read configuration files from, every file ending in '.hcl' or '.json' in "
-                + "alphabetical order. Can be specified multiple times.",
+            "Loads all .hcl and .json files of this directory, sorted by name. May be repeated.",
             TakePath
         );
         _format = Set.AddString(
             "config-format",
             "",
-            "Config files are in this format irrespective of their extension. Must be 'hcl' or 'json'"
+            "Parses every configuration file as hcl or as json, whatever its extension is."
         );
-        _fragments = Set.AddList("hcl", "hcl config fragment. This can be specified multiple times.");
+        _fragments = Set.AddList("hcl", "Settings in HCL, such as 'ports { grpc = 8502 }'. May be repeated.");
         foreach (var key in AgentKeys.Schema.Keys)
         {
             if (key.FlagName is { } name)

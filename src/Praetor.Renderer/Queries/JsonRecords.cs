@@ -56,7 +56,7 @@ internal static class JsonRecords
         catch (Exception wrong)
             when (wrong is JsonException or InvalidOperationException or FormatException or TemplateException)
         {
-            throw new ApiException($"the answer cannot be read: {wrong.Message}", wrong);
+            throw new ApiException($"the response cannot be decoded: {wrong.Message}", wrong);
         }
     }
 

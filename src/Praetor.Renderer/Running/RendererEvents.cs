@@ -78,14 +78,15 @@ internal static partial class RendererEvents
     [LoggerMessage(
         EventId = 21013,
         Level = LogLevel.Warning,
-        Message = "(dedup) the lock {Key} has failed, and is tried again: {Reason}"
+        Message = "(dedup) the lock {Key} has failed, retrying: {Reason}"
     )]
     public static partial void LogLockFailed(this ILogger logger, string key, string reason);
 
     [LoggerMessage(
         EventId = 21014,
         Level = LogLevel.Warning,
-        Message = "(dedup) {Bytes} bytes of answers do not fit into {Key}; each process runs the queries itself"
+        Message = "(dedup) {Bytes} bytes of query results do not fit into the KV entry {Key}, so each process runs the "
+            + "queries itself"
     )]
     public static partial void LogAnswersTooLarge(this ILogger logger, string key, int bytes);
 

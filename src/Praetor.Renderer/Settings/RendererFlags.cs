@@ -18,19 +18,27 @@ internal sealed partial class RendererFlags
 
     public RendererFlags()
     {
-        _configPaths = _set.AddList("config", "A configuration file, or a folder of them. May be repeated.");
-        _once = _set.AddBool("once", false, "Writes each template once, runs the commands, and ends.");
-        _dry = _set.AddBool("dry", false, "Prints what would be written, and runs no command of a template.");
-        _diff = _set.AddBool("diff", false, "As -dry, but prints only the lines that would change.");
+        _configPaths = _set.AddList(
+            "config",
+            "A configuration file, or a directory of configuration files. May be repeated."
+        );
+        _once = _set.AddBool("once", false, "Renders each template once, runs the commands, and exits.");
+        _dry = _set.AddBool(
+            "dry",
+            false,
+            "Prints the rendered templates instead of writing them, and does not run their commands."
+        );
+        _diff = _set.AddBool("diff", false, "Works like -dry, but prints only the lines that would change.");
         _parseOnly = _set.AddBool(
             "parse-only",
             false,
-            "Executes each template once without data, and ends. One without queries is written."
+            "Executes each template once without data, and exits. A template that has no queries is written to "
+                + "its destination."
         );
         _check = _set.AddBool(
             "check",
             false,
-            "Parses the templates and lists the queries that they begin with. Asks no agent and changes nothing."
+            "Parses the templates and lists their initial queries, without contacting an agent or changing a file."
         );
         _version =
         [
@@ -40,10 +48,16 @@ internal sealed partial class RendererFlags
         Add(
             "template",
             "in[:out[:command]]",
-            "A template's file, its destination, and the command to run when that changes. May be repeated.",
+            "The template file, the destination file, and an optional command to run when the destination "
+                + "changes. May be repeated.",
             AddTemplate
         );
-        Add("consul-auth", "user[:password]", "Basic authentication for a proxy before the agent.", SetCredentials);
+        Add(
+            "consul-auth",
+            "user[:password]",
+            "The credentials for HTTP basic authentication, if a reverse proxy is in front of the agent.",
+            SetCredentials
+        );
         var byName = SettingTable
             .Global.SelectMany(
                 static it => it.Flags.Split(' ', StringSplitOptions.RemoveEmptyEntries),

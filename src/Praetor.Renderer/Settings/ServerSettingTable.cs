@@ -14,7 +14,7 @@ internal static class ServerSettingTable
                 "consul.address",
                 Text,
                 "127.0.0.1:8500",
-                "The agent: host and port, or a URL with http, https or unix."
+                "The address of the agent: host:port, or a URL with the scheme http, https or unix."
             )
             {
                 Flags = "consul-addr consul",
@@ -25,12 +25,12 @@ internal static class ServerSettingTable
                 Flags = "consul-token",
                 Variables = "CONSUL_TOKEN CONSUL_HTTP_TOKEN",
             },
-            new("consul.token_file", Text, "", "A file with the ACL token, which replaces the token.")
+            new("consul.token_file", Text, "", "A file that contains the ACL token. It overrides consul.token.")
             {
                 Flags = "consul-token-file",
                 Variables = "CONSUL_TOKEN_FILE CONSUL_HTTP_TOKEN_FILE",
             },
-            new("consul.namespace", Text, "", "The namespace, for Consul's paid edition.")
+            new("consul.namespace", Text, "", "The namespace to query. Only Consul Enterprise has namespaces.")
             {
                 Variables = "CONSUL_NAMESPACE",
             },
@@ -38,7 +38,7 @@ internal static class ServerSettingTable
                 "consul.auth.enabled",
                 SettingKind.Boolean,
                 "",
-                "Sends basic authentication. Any other setting of the block turns it on."
+                "Enables HTTP basic authentication. Any other setting in the same block also enables it."
             ),
             new("consul.auth.username", Text, "", "The user of basic authentication."),
             new("consul.auth.password", Text, "", "The password of basic authentication."),
@@ -56,15 +56,20 @@ internal static class ServerSettingTable
                 "vault.enabled",
                 SettingKind.Boolean,
                 "",
-                "Whether the token is renewed, if renew_token allows it. An address turns it on."
+                "Allows the renewal of the Vault token, if vault.renew_token is also true. Setting vault.address enables it."
             ),
             new("vault.namespace", Text, "", "The namespace of all requests.") { Variables = "VAULT_NAMESPACE" },
-            new("vault.token", Text, "", "The token; by default the content of ~/.vault-token.")
+            new("vault.token", Text, "", "The Vault token. The default is the content of ~/.vault-token.")
             {
                 Flags = "vault-token",
                 Variables = "VAULT_TOKEN",
             },
-            new("vault.vault_agent_token_file", Text, "", "A file with the token, which is read for each request.")
+            new(
+                "vault.vault_agent_token_file",
+                Text,
+                "",
+                "A file that contains the Vault token. The file is read again for each request."
+            )
             {
                 Flags = "vault-agent-token-file",
             },
@@ -72,13 +77,18 @@ internal static class ServerSettingTable
                 "vault.renew_token",
                 SettingKind.Boolean,
                 "true",
-                "Renews the token. Off by default for a token from Vault's agent."
+                "Renews the Vault token. The default is false if the token comes from Vault Agent."
             )
             {
                 Flags = "vault-renew-token",
                 Variables = "VAULT_RENEW_TOKEN",
             },
-            new("vault.unwrap_token", SettingKind.Boolean, "", "The token is a wrapped one, and is unwrapped first.")
+            new(
+                "vault.unwrap_token",
+                SettingKind.Boolean,
+                "",
+                "Treats the Vault token as a wrapping token, and unwraps it before use."
+            )
             {
                 Flags = "vault-unwrap-token",
                 Variables = "VAULT_UNWRAP_TOKEN",
@@ -96,7 +106,7 @@ internal static class ServerSettingTable
                 "vault.lease_renewal_threshold",
                 Fraction,
                 "0.9",
-                "The share of its lease after which a secret that cannot be renewed is read again."
+                "The fraction of the lease duration after which a non-renewable secret is read again."
             ),
             new("vault.client_user_agent", Text, "", "The User-Agent header of all requests.")
             {
@@ -111,7 +121,12 @@ internal static class ServerSettingTable
             {
                 Variables = "VAULT_K8S_AUTH_ROLE_NAME",
             },
-            new("vault.k8s_service_account_token", Text, "", "The service account's token for that login.")
+            new(
+                "vault.k8s_service_account_token",
+                Text,
+                "",
+                "The service account token for the Kubernetes login to Vault."
+            )
             {
                 Variables = "VAULT_K8S_SERVICE_ACCOUNT_TOKEN",
             },
@@ -119,12 +134,17 @@ internal static class ServerSettingTable
                 "vault.k8s_service_account_token_path",
                 Text,
                 "/run/secrets/kubernetes.io/serviceaccount/token",
-                "The file with that token."
+                "The file that contains the service account token for the Kubernetes login to Vault."
             )
             {
                 Variables = "VAULT_K8S_SERVICE_ACCOUNT_TOKEN_PATH",
             },
-            new("vault.k8s_service_mount_path", Text, "kubernetes", "Where the auth method is mounted.")
+            new(
+                "vault.k8s_service_mount_path",
+                Text,
+                "kubernetes",
+                "The mount path of the Kubernetes auth method in Vault."
+            )
             {
                 Variables = "VAULT_K8S_SERVICE_MOUNT_PATH",
             },
@@ -143,7 +163,7 @@ internal static class ServerSettingTable
             {
                 HasNoEffect = true,
             },
-            new("nomad.namespace", Text, "", "The namespace of queries that name none.")
+            new("nomad.namespace", Text, "", "The Nomad namespace for queries that do not specify one.")
             {
                 Variables = "NOMAD_NAMESPACE",
             },
@@ -162,39 +182,63 @@ internal static class ServerSettingTable
         Setting[] settings =
         [
             new("retry.enabled", SettingKind.Boolean, "true", "Whether a failed query is tried again."),
-            new("retry.attempts", Integer, "12", "After so many retries in a row the process ends; 0 for no end."),
-            new("retry.backoff", Duration, "250ms", "The first pause, which doubles with each retry.")
+            new(
+                "retry.attempts",
+                Integer,
+                "12",
+                "The number of consecutive failed retries after which the process exits. 0 means that it retries forever."
+            ),
+            new(
+                "retry.backoff",
+                Duration,
+                "250ms",
+                "The delay before the first retry. The delay doubles with each retry."
+            )
             {
                 Flags = "retry",
             },
-            new("retry.max_backoff", Duration, "1m", "The longest pause; 0 for a day."),
-            new("ssl.enabled", SettingKind.Boolean, "", "Uses TLS. Any other setting of the block turns it on."),
+            new("retry.max_backoff", Duration, "1m", "The maximum delay between retries. 0 means one day."),
+            new(
+                "ssl.enabled",
+                SettingKind.Boolean,
+                "",
+                "Enables TLS. Any other setting in the same block also enables it."
+            ),
             new("ssl.verify", SettingKind.Boolean, "true", "Verifies the server's certificate."),
-            new("ssl.cert", Text, "", "The file of the client's certificate, which may hold the key too.")
+            new("ssl.cert", Text, "", "The client certificate file. The file can also contain the private key.")
             {
                 Variables = Variable("CLIENT_CERT"),
             },
-            new("ssl.key", Text, "", "The file of that certificate's key.") { Variables = Variable("CLIENT_KEY") },
-            new("ssl.ca_cert", Text, "", "A file of authorities to trust.") { Variables = Variable("CACERT") },
-            new("ssl.ca_cert_bytes", Text, "", "Authorities to trust, as PEM text.")
+            new("ssl.key", Text, "", "The private key file of the client certificate.")
+            {
+                Variables = Variable("CLIENT_KEY"),
+            },
+            new("ssl.ca_cert", Text, "", "A file of CA certificates to trust.") { Variables = Variable("CACERT") },
+            new("ssl.ca_cert_bytes", Text, "", "The CA certificates to trust, as PEM text.")
             {
                 Variables = Variable("CACERT_BYTES"),
             },
-            new("ssl.ca_path", Text, "", "A folder of authorities to trust.") { Variables = Variable("CAPATH") },
+            new("ssl.ca_path", Text, "", "A directory of CA certificates to trust.") { Variables = Variable("CAPATH") },
             new("ssl.server_name", Text, "", "The name to expect in the server's certificate.")
             {
                 Variables = Variable("TLS_SERVER_NAME"),
             },
-            new("transport.dial_keep_alive", Duration, "30s", "The interval of TCP's probes."),
-            new("transport.dial_timeout", Duration, "30s", "The time for opening a connection; 0 for no limit."),
-            new("transport.tls_handshake_timeout", Duration, "10s", "Is added to that time with TLS."),
+            new("transport.dial_keep_alive", Duration, "30s", "The time between TCP keepalive probes."),
+            new("transport.dial_timeout", Duration, "30s", "The timeout for opening a connection. 0 means no limit."),
+            new(
+                "transport.tls_handshake_timeout",
+                Duration,
+                "10s",
+                "The time that is added to the dial timeout for the TLS handshake."
+            ),
             new("transport.disable_keep_alives", SettingKind.Boolean, "", "Opens a connection for each request."),
             new("transport.idle_conn_timeout", Duration, "5s", "Closes a connection that was not used for this time."),
             new(
                 "transport.max_conns_per_host",
                 Integer,
                 "",
-                "With so many connections further requests wait; 0 for no limit."
+                "The maximum number of connections to the server. Further requests wait for a free connection. 0 "
+                    + "means no limit."
             ),
             new("transport.max_idle_conns", Integer, "", "Unused connections are closed by their age only.")
             {

@@ -12,33 +12,59 @@ internal static class SettingTable
     /// <summary>The settings of one <c>template</c> block.</summary>
     public static IReadOnlyList<Setting> OfTemplate { get; } =
     [
-        new("source", Text, "", "The file of the template. It is read at the start and at a reload."),
+        new("source", Text, "", "The template file. It is read at startup and at each reload."),
         new("contents", Text, "", "The template itself, instead of a file."),
         new("destination", Text, "", "The file to write."),
-        new("create_dest_dirs", SettingKind.Boolean, "true", "Creates the missing folders of the destination."),
-        new("perms", Mode, "", "The file's mode. Without it a file keeps its mode, and a new one gets 0644."),
+        new(
+            "create_dest_dirs",
+            SettingKind.Boolean,
+            "true",
+            "Creates the missing parent directories of the destination."
+        ),
+        new(
+            "perms",
+            Mode,
+            "",
+            "The permissions of the destination file. By default, an existing file keeps its permissions, and a "
+                + "new file gets 0644."
+        ),
         new("user", Owner, "", "The file's owner, by name or number.") { OldName = "uid" },
         new("group", Owner, "", "The file's group, by name or number.") { OldName = "gid" },
         new("backup", SettingKind.Boolean, "", "Keeps the previous file, with .bak after its name."),
-        new("command", Command, "", "Runs after the file has changed."),
-        new("command_timeout", Duration, "30s", "After this time the command is killed. With 0 it is not waited for."),
-        new("validate_command", Command, "", "Replaces the global setting of this name."),
-        new("wait", Wait, "", "Replaces the global setting of this name."),
-        new("left_delimiter", Text, "", "Begins an action, instead of the default."),
-        new("right_delimiter", Text, "", "Ends an action, instead of the default."),
-        new("error_on_missing_key", SettingKind.Boolean, "", "Makes a missing key of a map an error."),
-        new("error_fatal", SettingKind.Boolean, "true", "Replaces template_error_fatal."),
-        new("function_denylist", List, "", "Functions that fail when they are called; * matches any text.")
+        new("command", Command, "", "The command to run after the destination file has changed."),
+        new(
+            "command_timeout",
+            Duration,
+            "30s",
+            "The time after which the command is killed. With 0, the process does not wait for the command."
+        ),
+        new("validate_command", Command, "", "Overrides the global validate_command for this template."),
+        new("wait", Wait, "", "Overrides the global wait for this template."),
+        new("left_delimiter", Text, "", "The opening delimiter of actions in this template."),
+        new("right_delimiter", Text, "", "The closing delimiter of actions in this template."),
+        new(
+            "error_on_missing_key",
+            SettingKind.Boolean,
+            "",
+            "Reports an error if the template reads a map key that does not exist."
+        ),
+        new("error_fatal", SettingKind.Boolean, "true", "Overrides template_error_fatal for this template."),
+        new(
+            "function_denylist",
+            List,
+            "",
+            "The functions that the template may not call. In a name, * matches any text."
+        )
         {
             OldName = "function_blacklist",
         },
-        new("sandbox_path", Text, "", "The function file reads only below this folder."),
+        new("sandbox_path", Text, "", "Restricts the file function to this directory."),
         .. Exec(isSupervised: false),
     ];
 
     private static Setting[] Process() =>
         [
-            new("kill_signal", Signal, "SIGINT", "The signal that ends the process; empty for none.")
+            new("kill_signal", Signal, "SIGINT", "The signal that makes the process exit. An empty value disables it.")
             {
                 Flags = "kill-signal",
             },
@@ -46,7 +72,7 @@ internal static class SettingTable
                 "reload_signal",
                 Signal,
                 "SIGHUP",
-                "The signal at which settings and templates are read again; empty for none."
+                "The signal that reloads the settings and templates. An empty value disables it."
             )
             {
                 Flags = "reload-signal",
@@ -59,7 +85,8 @@ internal static class SettingTable
                 "max_stale",
                 Duration,
                 "2s",
-                "An answer of a server that lags more is asked of the leader again. With 0 only the leader answers."
+                "Limits how stale the data may be. If a server is further behind the leader than this duration, the "
+                    + "query is repeated at the leader. With 0, all queries go to the leader."
             )
             {
                 Flags = "max-stale",
@@ -69,7 +96,8 @@ internal static class SettingTable
                 "wait",
                 Wait,
                 "",
-                "min[:max]: a change is written when no data has come for min, or after max (four times min by default)."
+                "Delays rendering, as min[:max]. A template is rendered when its data has not changed for min, and "
+                    + "after max at the latest. The default for max is four times min."
             )
             {
                 Flags = "wait",
@@ -78,7 +106,7 @@ internal static class SettingTable
                 "template_error_fatal",
                 SettingKind.Boolean,
                 "true",
-                "Whether an error of a template ends the process. Otherwise it is logged, and the old file stays."
+                "Makes the process exit when a template fails. If it is false, the error is logged and the old file is kept."
             )
             {
                 Flags = "template-error-fatal",
@@ -87,25 +115,27 @@ internal static class SettingTable
                 "err_on_failed_lookup",
                 SettingKind.Boolean,
                 "",
-                "Ends the process if a key is still missing after one blocking query."
+                "Makes the process exit if a KV entry is still missing after one blocking query."
             ),
-            new("default_delimiters.left", Text, "{{", "Begins an action.") { Flags = "default-left-delimiter" },
-            new("default_delimiters.right", Text, "}}", "Ends an action.") { Flags = "default-right-delimiter" },
+            new("default_delimiters.left", Text, "{{", "The opening delimiter of actions in all templates.")
+            {
+                Flags = "default-left-delimiter",
+            },
+            new("default_delimiters.right", Text, "}}", "The closing delimiter of actions in all templates.")
+            {
+                Flags = "default-right-delimiter",
+            },
             new(
                 "validate_command",
                 Command,
                 "",
-                "Runs when a file has changed, before the template's command. If it fails, the old file is put back."
+                "A command that validates a changed file before the template's command runs. If the validation "
+                    + "fails, the old file is restored."
             )
             {
                 Flags = "validate-command",
             },
-            new(
-                "render_timeout",
-                Duration,
-                "1m",
-                "An execution of a template that takes longer is an error; 0 for no limit."
-            )
+            new("render_timeout", Duration, "1m", "The timeout for one execution of a template. 0 means no limit.")
             {
                 Flags = "render-timeout",
             },
@@ -113,21 +143,31 @@ internal static class SettingTable
 
     private static Setting[] Logging() =>
         [
-            new("log_level", Text, "WARN", "TRACE, DEBUG, INFO, WARN or ERR.")
+            new("log_level", Text, "WARN", "The lowest level to log: TRACE, DEBUG, INFO, WARN or ERR.")
             {
                 Flags = "log-level",
                 Variables = "CT_LOG CONSUL_TEMPLATE_LOG CONSUL_TEMPLATE_LOG_LEVEL",
             },
-            new("log_file.path", Text, "", "A file that gets the log too.") { Flags = "log-file" },
-            new("log_file.log_rotate_bytes", Integer, "", "The size at which a new file begins; 0 for no limit.")
+            new("log_file.path", Text, "", "Also writes the log to this file.") { Flags = "log-file" },
+            new(
+                "log_file.log_rotate_bytes",
+                Integer,
+                "",
+                "The size in bytes at which the log file is rotated. 0 means no limit."
+            )
             {
                 Flags = "log-rotate-bytes",
             },
-            new("log_file.log_rotate_duration", Duration, "24h", "The age at which a new file begins.")
+            new("log_file.log_rotate_duration", Duration, "24h", "The age at which the log file is rotated.")
             {
                 Flags = "log-rotate-duration",
             },
-            new("log_file.log_rotate_max_files", Integer, "", "How many old files are kept: 0 for all, -1 for none.")
+            new(
+                "log_file.log_rotate_max_files",
+                Integer,
+                "",
+                "The number of rotated log files to keep. 0 keeps all files, and -1 keeps none."
+            )
             {
                 Flags = "log-rotate-max-files",
             },
@@ -135,12 +175,15 @@ internal static class SettingTable
                 "syslog.enabled",
                 SettingKind.Boolean,
                 "",
-                "Sends the log to syslog too. Any other setting of the block turns it on."
+                "Also sends the log to syslog. Any other setting in the same block also enables it."
             )
             {
                 Flags = "syslog",
             },
-            new("syslog.facility", Text, "LOCAL0", "The facility of the messages.") { Flags = "syslog-facility" },
+            new("syslog.facility", Text, "LOCAL0", "The syslog facility of the log messages.")
+            {
+                Flags = "syslog-facility",
+            },
             new("syslog.name", Text, "consul-template", "The program's name in the messages.")
             {
                 Flags = "syslog-name",
@@ -157,23 +200,23 @@ internal static class SettingTable
                 Command,
                 "",
                 isSupervised
-                    ? "A program that starts when all templates are rendered. The process ends with it."
-                    : "Replaces command."
+                    ? "A child program to start when all templates have been rendered. The process exits when the child exits."
+                    : "Overrides the template's command setting."
             ),
-            new("exec.enabled", SettingKind.Boolean, "true", "With false the command does not run."),
+            new("exec.enabled", SettingKind.Boolean, "true", "Set it to false to stop the command from running."),
             new(
                 "exec.timeout",
                 Duration,
                 "",
                 isSupervised
-                    ? "The time within which the program must end; 0 for no limit."
-                    : "Replaces command_timeout."
+                    ? "The time within which the child program must exit. 0 means no limit."
+                    : "Overrides the template's command_timeout setting."
             ),
             new(
                 "exec.splay",
                 Duration,
                 "",
-                "The longest random pause before the program is signalled or restarted after a change."
+                "The maximum random delay before the child program is signalled or restarted after a change."
             )
             {
                 HasNoEffect = !isSupervised,
@@ -182,18 +225,27 @@ internal static class SettingTable
                 "exec.reload_signal",
                 Signal,
                 "",
-                "The signal that the program gets after a change. Without this setting the program is restarted; with an empty one nothing happens."
+                "The signal to send to the child program after a change. By default, the child is restarted instead. "
+                    + "With an empty value, the child is neither signalled nor restarted."
             )
             {
                 HasNoEffect = !isSupervised,
             },
-            new("exec.kill_signal", Signal, "SIGINT", "Asks the program to end.") { HasNoEffect = !isSupervised },
-            new("exec.kill_timeout", Duration, "30s", "The time after that signal at which the program is killed.")
+            new("exec.kill_signal", Signal, "SIGINT", "The signal that asks the child program to exit.")
+            {
+                HasNoEffect = !isSupervised,
+            },
+            new(
+                "exec.kill_timeout",
+                Duration,
+                "30s",
+                "How long the child program may take to exit after exec.kill_signal before it is killed."
+            )
             {
                 HasNoEffect = !isSupervised,
             },
             new("exec.env.pristine", SettingKind.Boolean, "", "The command inherits no environment variable."),
-            new("exec.env.custom", List, "", "NAME=value: further variables."),
+            new("exec.env.custom", List, "", "Additional environment variables for the command, as NAME=value."),
             new("exec.env.allowlist", List, "", "Only variables that match one of these patterns are inherited.")
             {
                 OldName = "whitelist",
@@ -214,7 +266,8 @@ internal static class SettingTable
                 "deduplicate.enabled",
                 SettingKind.Boolean,
                 "",
-                "Of the processes with the same template only one runs its queries. Any other setting of the block turns it on."
+                "Lets processes that have the same template elect one process, which runs the queries and shares the "
+                    + "results. Any other setting in the same block also enables it."
             )
             {
                 Flags = "dedup",
@@ -223,10 +276,15 @@ internal static class SettingTable
                 "deduplicate.prefix",
                 Text,
                 "consul-template/dedup/",
-                "Where the locks and the shared answers are in the key-value store."
+                "The KV prefix under which the locks and the shared results are stored."
             ),
             new("deduplicate.ttl", Duration, "15s", "The TTL of a lock's session."),
-            new("deduplicate.max_stale", Duration, "2s", "As max_stale, for the shared answers."),
-            new("deduplicate.block_query_wait", Duration, "60s", "As block_query_wait, for the shared answers."),
+            new("deduplicate.max_stale", Duration, "2s", "Works like max_stale, for reads of the shared results."),
+            new(
+                "deduplicate.block_query_wait",
+                Duration,
+                "60s",
+                "Works like block_query_wait, for reads of the shared results."
+            ),
         ];
 }

@@ -15,11 +15,24 @@ namespace Praetor.Commands;
 /// <summary>Runs the agent until it is stopped: <c>agent</c>.</summary>
 internal sealed class AgentCommand : ICommand
 {
+    private const string Introduction = """
+        Usage: praetor agent [options]
+
+          Runs an agent until it is stopped. The agent is a client agent unless you
+          pass -server or -dev. Most flags override a setting of the configuration
+          files.
+
+              $ praetor agent -dev
+              $ praetor agent -config-dir /etc/consul.d
+
+        Command Options
+        """;
+
     // Only while the agent stops. Together they are below the 30 s after which Kubernetes kills a process.
     private static readonly TimeSpan LogCheckInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan LogHangMax = TimeSpan.FromSeconds(10);
 
-    public string Help => GoFlagUsage.Describe("Usage: consul agent [options]", new AgentFlags().Set.Flags);
+    public string Help => GoFlagUsage.Describe(Introduction.ReplaceLineEndings("\n"), new AgentFlags().Set.Flags);
 
     public IEnumerable<string> FlagNames => new AgentFlags().Set.Flags.Select(static flag => flag.Name);
 

@@ -19,17 +19,16 @@ namespace Praetor.Commands;
 /// </summary>
 internal static class CommandLine
 {
-    public static async Task<int> RunAsync(string[] args)
-    {
-        var table = Cli.Commands.With([
+    public static CommandTable CreateTable() =>
+        Cli.Commands.With([
             new CommandEntry("agent", "Runs an agent", () => new AgentCommand()),
             new CommandEntry(
                 "connect proxy",
                 "Runs the built-in proxy as a sidecar or gateway",
                 () => new ProxyCommand()
             ),
-            new CommandEntry("demo", "Runs a cluster with a shop in its mesh", () => new DemoCommand()),
-            new CommandEntry("init", "Makes the first server of a secured cluster", () => new InitCommand()),
+            new CommandEntry("demo", "Runs a local demo cluster with a sample application", () => new DemoCommand()),
+            new CommandEntry("init", "Sets up the first server of a secure cluster", () => new InitCommand()),
             new CommandEntry("machine join", "Sets up this machine with a join token", () => new MachineJoinCommand()),
             new CommandEntry(
                 "migrate check",
@@ -37,9 +36,16 @@ internal static class CommandLine
                 () => new MigrateCheckCommand(new ConfigFiles(), new MachineNetwork())
             ),
             new CommandEntry("registrator", "Registers the services of containers", () => new RegistratorCommand()),
-            new CommandEntry("template", "Keeps files up to date from templates", () => new TemplateCommand()),
-            new CommandEntry("validate", "Checks configuration files and folders", () => new ValidateCommand()),
+            new CommandEntry(
+                "template",
+                "Renders files from templates and keeps them up to date",
+                () => new TemplateCommand()
+            ),
+            new CommandEntry("validate", "Validates agent configuration files", () => new ValidateCommand()),
         ]);
+
+    public static async Task<int> RunAsync(string[] args)
+    {
         using var output = new BufferedStream(
             Terminal.TryOpen(1, Console.IsOutputRedirected) ?? Console.OpenStandardOutput()
         );
@@ -69,7 +75,7 @@ internal static class CommandLine
                     : throw new FormatException(fault),
         };
         // Ctrl-C ends the process, as it does a client of Consul; the agent has its own way with signals.
-        return await new CommandRunner(table).RunAsync(context, LineOf(args), CancellationToken.None);
+        return await new CommandRunner(CreateTable()).RunAsync(context, LineOf(args), CancellationToken.None);
     }
 
     /// <summary>Under the name of a program that it replaces, the executable runs the command that replaces it. <c>join TOKEN</c> is <c>machine join</c>.</summary>

@@ -42,39 +42,41 @@ internal sealed class ProxyCommand : AgentAskingCommand
         (_proxy, _gateway, _xds, _unregistered) = (new(Flags), new(Flags), new(Flags), new(Flags));
         _tokenFiles = Flags.AddMap(
             "sidecar-token-file",
-            "`ID=path` of the token for one of several -sidecar-for. May be repeated."
+            "The ACL token file for one sidecar, as `ID=path`, if you pass -sidecar-for several times. May be repeated."
         );
         _admin = Flags.AddString(
             "admin-bind",
             "",
-            "The loopback `address` and port of /ready, /config and /metrics. By default there is none."
+            "The loopback `address` and port on which to serve /ready, /config and /metrics. By default, this "
+                + "listener is disabled."
         );
         _metrics = Flags.AddString(
             "metrics-bind",
             "",
-            "An `address` and port at which other machines read /metrics and /ready."
+            "The `address` and port on which to serve /metrics and /ready to other hosts."
         );
         _drainTime = Flags.AddDuration(
             "drain-time",
             GoDuration.FromSeconds(30),
-            "How long open connections may go on after SIGTERM or SIGINT."
+            "How long the proxy keeps serving open connections after SIGTERM or SIGINT."
         );
-        _logLevel = Flags.AddString("log-level", "INFO", $"One of {LogLevels.Names}.");
+        _logLevel = Flags.AddString("log-level", "INFO", $"The lowest level to log. The levels are {LogLevels.Names}.");
         _logsJson = Flags.AddBool("log-json", false, "Writes the log as JSON.");
-        _profiler = Flags.AddString("pprof-addr", "", "Has no effect: Praetor is no Go program.");
+        _profiler = Flags.AddString("pprof-addr", "", "Has no effect. The flag exists for compatibility with Consul.");
     }
 
-    protected override string Usage => "consul connect proxy [options]";
+    protected override string Usage => "praetor connect proxy [options]";
 
     protected override string Description =>
         """
-            Runs a sidecar or a gateway of the service mesh, for TCP, HTTP and gRPC, in
-            place of Envoy. Its token needs service:write for the proxy. -sidecar-for may
-            be repeated.
+            Runs the built-in proxy as a sidecar or a gateway of the service mesh. The
+            proxy supports TCP, HTTP and gRPC, and is an alternative to Envoy. The ACL
+            token needs service:write for the proxy. To run several sidecars in one
+            process, repeat -sidecar-for.
 
-                $ consul connect proxy -sidecar-for web
-                $ consul connect proxy -gateway ingress -register
-                $ consul connect proxy -service web -upstream db:5432
+                $ praetor connect proxy -sidecar-for web
+                $ praetor connect proxy -gateway ingress -register
+                $ praetor connect proxy -service web -upstream db:5432
             """;
 
     /// <summary>What Consul prints first, also before an error. A log in JSON has no other lines.</summary>
@@ -95,7 +97,7 @@ internal sealed class ProxyCommand : AgentAskingCommand
             )
         : AskAsync(
             context,
-            "Error asking the agent",
+            "Error querying the agent",
             async client =>
             {
                 try
@@ -142,7 +144,9 @@ internal sealed class ProxyCommand : AgentAskingCommand
         var choices = _proxy.ChoicesOf(context);
         if (_tokenFiles.Value.Keys.FirstOrDefault(id => choices.All(it => it.SidecarFor != id)) is { } unknown)
         {
-            throw new CommandException($"-sidecar-token-file names {unknown}, and no -sidecar-for does");
+            throw new CommandException(
+                $"-sidecar-token-file names {unknown}, but there is no -sidecar-for with that ID"
+            );
         }
 
         foreach (var choice in choices)
@@ -185,7 +189,8 @@ internal sealed class ProxyCommand : AgentAskingCommand
         if (plan.Admin is { } admin && !IPAddress.IsLoopback(admin.Address))
         {
             throw new CommandException(
-                "-admin-bind must be a loopback address, since it shows the configuration. Other machines can read -metrics-bind"
+                "-admin-bind must be a loopback address, because it reveals the proxy's configuration. To serve "
+                    + "metrics to other hosts, use -metrics-bind"
             );
         }
 
@@ -211,7 +216,8 @@ internal sealed class ProxyCommand : AgentAskingCommand
     )
     {
         const string NoPort =
-            "Gateways and proxies of the catalog need the agent's gRPC port: set ports.grpc or ports.grpc_tls there, or give -grpc-addr";
+            "Gateways and proxies that use -node-name need the agent's gRPC port: set ports.grpc or "
+            + "ports.grpc_tls on the agent, or pass -grpc-addr";
         var agent = await _xds.HasPortAsync(context, client, cancellationToken)
             ? await _xds.FindAsync(context, client, cancellationToken)
             : null;

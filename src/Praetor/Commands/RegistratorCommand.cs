@@ -13,16 +13,19 @@ internal sealed class RegistratorCommand : Command
 
     public RegistratorCommand() => _flags = new RegistratorFlags(Flags);
 
-    protected override string Usage => "consul registrator [options] URI";
+    protected override string Usage => "praetor registrator [options] URI";
 
     protected override string Description =>
         """
-            Keeps a service in the agent for each published port of the containers of
-            Docker or Podman, as their SERVICE_ variables and labels say. DOCKER_HOST names
-            the engine. The URI is consul://HOST:PORT, consul-tls://HOST:PORT or
-            consul-unix:///PATH; the token and the files for TLS come from the environment.
+            Registers a service with the agent for each published port of a Docker or
+            Podman container. A container's SERVICE_ variables and labels configure its
+            services. DOCKER_HOST selects the container engine.
 
-                $ consul registrator consul://localhost:8500
+            The URI of the agent is consul://HOST:PORT, consul-tls://HOST:PORT or
+            consul-unix:///PATH. The ACL token and the TLS files come from environment
+            variables.
+
+                $ praetor registrator consul://localhost:8500
             """;
 
     protected override async Task<int> ExecuteAsync(

@@ -14,18 +14,22 @@ internal sealed class ValidateCommand : Command
 
     public ValidateCommand()
     {
-        _format = Flags.AddString("config-format", "", "The format of files whose names do not say: hcl or json.");
-        _quiet = Flags.AddBool("quiet", false, "Says nothing of what is fine.");
+        _format = Flags.AddString(
+            "config-format",
+            "",
+            "The format of files that have no .hcl or .json extension: hcl or json."
+        );
+        _quiet = Flags.AddBool("quiet", false, "Prints nothing if the configuration is valid.");
     }
 
-    protected override string Usage => "consul validate [options] FILE_OR_DIRECTORY...";
+    protected override string Usage => "praetor validate [options] FILE_OR_DIRECTORY...";
 
     protected override string Description =>
         """
-            Checks configuration files, and folders of them, as the agent does when it starts.
-            The exit code is 0 if an agent would start with them.
+            Validates configuration files and directories in the same way as an agent does
+            at startup. The exit code is 0 if the configuration is valid.
 
-                $ consul validate /etc/consul.d
+                $ praetor validate /etc/consul.d
             """;
 
     protected override Task<int> ExecuteAsync(

@@ -17,7 +17,8 @@ internal sealed partial class AgentNode
     [LoggerMessage(
         EventId = 12507,
         Level = LogLevel.Warning,
-        Message = "Timeout on graceful leave: other members may report this agent as failed; run consul force-leave {Node} on one of them"
+        Message = "Timeout on graceful leave: other members may report this agent as failed. To remove it, run praetor "
+            + "force-leave {Node} on another member"
     )]
     private static partial void LogLeaveTimedOut(ILogger logger, string node);
 
@@ -30,7 +31,7 @@ internal sealed partial class AgentNode
     [LoggerMessage(
         EventId = 12520,
         Level = LogLevel.Warning,
-        Message = "systemd did not receive the notice that the agent is ready, and may end the agent: {Reason}"
+        Message = "systemd did not receive the notice that the agent is ready, and may terminate the agent: {Reason}"
     )]
     private static partial void LogNotNotified(ILogger logger, string reason);
 

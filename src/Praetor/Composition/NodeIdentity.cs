@@ -64,8 +64,9 @@ internal static class NodeIdentity
         return Guid.TryParseExact(text, "D", out _)
             ? text
             : throw new StorageException(
-                $"{disk.Description}/{FileName} does not hold a UUID; write the node's ID there, or remove the file and start "
-                    + "again: a server then reports the ID that its log belongs to, and a client gets a new one"
+                $"{disk.Description}/{FileName} does not hold a UUID. Write the node's ID into the file, or remove "
+                    + "the file and start the agent again. Without the file, a server reports the ID that its Raft log "
+                    + "belongs to, and a client agent generates a new ID"
             );
     }
 

@@ -161,7 +161,9 @@ internal sealed class NodeTelemetry : IDisposable
         }
         catch (OperationCanceledException) when (!stopping.IsCancellationRequested)
         {
-            throw new StartException("failed to start telemetry: the DogStatsD server does not answer");
+            throw new StartException(
+                "failed to start telemetry: the DogStatsD server cannot be reached. Check telemetry.dogstatsd_addr"
+            );
         }
     }
 

@@ -28,7 +28,7 @@ internal sealed class ServerLeaf(LeafCache leaves, Func<string> secret)
         );
         if (!reply.Result.TryGet(out var leaf, out var error))
         {
-            throw new IOException($"the mesh's authority gives no certificate for the gRPC port: {error.Text}");
+            throw new IOException($"the mesh CA did not issue a certificate for the gRPC port: {error.Text}");
         }
 
         var loaded =

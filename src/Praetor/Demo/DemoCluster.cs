@@ -115,7 +115,7 @@ internal sealed class DemoCluster : IDisposable
             Processes(),
             async () =>
                 _ = await LeaderAsync(agent, cancellationToken) is null
-                    ? throw new ApiException("none of the demo's servers leads")
+                    ? throw new ApiException("the demo's servers have not elected a leader")
                     : await agent.ConfigEntries.GetAsync("service-intentions", "payments", new(), cancellationToken),
             cancellationToken
         );

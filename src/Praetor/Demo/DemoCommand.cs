@@ -6,13 +6,17 @@ namespace Praetor.Demo;
 /// <summary>Runs a cluster with a shop in its mesh until a signal, and then removes it: <c>demo</c>.</summary>
 internal sealed class DemoCommand : Command
 {
-    protected override string Usage => "consul demo";
+    protected override string Usage => "praetor demo";
 
     protected override string Description =>
         """
-            Runs three servers, a client agent and a small shop in the service mesh, with
-            traffic and with buttons that cause failures. As with agent -dev, all ports are
-            on loopback and nothing is secured. Ctrl-C removes all of it.
+            Runs three servers, a client agent and a sample shop in the service mesh. A
+            web page shows the shop's traffic and has buttons that cause failures.
+
+            The demo listens only on loopback addresses and is not secured. Press Ctrl-C
+            to stop the demo and delete its data.
+
+                $ praetor demo
             """;
 
     protected override async Task<int> ExecuteAsync(
@@ -63,7 +67,7 @@ internal sealed class DemoCommand : Command
             $"""
 
                 Open        http://127.0.0.1:{DemoPanel.Port}      the shop's traffic, and buttons that break things
-                Console     http://127.0.0.1:8500/ui
+                Web UI      http://127.0.0.1:8500/ui
                 API, DNS    127.0.0.1:8500, 127.0.0.1:8600
 
             Ctrl-C stops the demo and removes its data.

@@ -33,16 +33,18 @@ internal sealed class InitCommand : SetUpCommand
         _datacenter = Flags.AddString(
             "datacenter",
             "",
-            "The name of the datacenter; by default the configured one, or dc1."
+            "The name of the datacenter. The default is the name in the existing configuration, or dc1."
         );
 
-    protected override string Usage => "consul init [options]";
+    protected override string Usage => "praetor init [options]";
 
     protected override string Description =>
         """
-            Makes this machine the first server of a new cluster with TLS, encrypted gossip
-            and access control that denies by default. Prints the management token, and
-            the commands with which other machines join.
+            Sets up this machine as the first server of a new cluster. The cluster uses
+            TLS, gossip encryption, and ACLs that deny by default. The command prints the
+            management token, and the commands that add other machines.
+
+                $ praetor init -bind 10.0.0.11
             """;
 
     protected override async Task WriteAsync(
@@ -87,7 +89,9 @@ internal sealed class InitCommand : SetUpCommand
             when (failure is CommandException or ApiException or OperationCanceledException or IOException)
         {
             files.DeleteData();
-            throw new CommandException($"{failure.Message}\nNo cluster was made, and its files are removed.");
+            throw new CommandException(
+                $"{failure.Message}\nNo cluster was created. The files that this command wrote have been removed."
+            );
         }
     }
 
@@ -160,7 +164,7 @@ internal sealed class InitCommand : SetUpCommand
         return $"""
             {files.Node} is the first server of {servers.Datacenter}. Its configuration is in {files.ConfigFolder}.
 
-            The management token may do everything. It is shown only now, so put it in a secret store:
+            The management token has all permissions. It is shown only now, so put it in a secret store:
                 export CONSUL_HTTP_TOKEN={management}
 
             On two more servers:
@@ -169,7 +173,7 @@ internal sealed class InitCommand : SetUpCommand
             On every other machine:
                 praetor join {clients.Text}
 
-            These two tokens expire in an hour; `praetor machine invite` makes others.
+            Both join tokens expire in an hour. To create new ones, run `praetor machine invite`.
             """;
     }
 }

@@ -14,13 +14,18 @@ internal sealed class MachineJoinCommand : SetUpCommand
     private static readonly TimeSpan RetryTimeMax = TimeSpan.FromMinutes(1);
     private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(4));
 
-    protected override string Usage => "consul machine join [options] TOKEN [ADDRESS...]";
+    protected override string Usage => "praetor machine join [options] TOKEN [ADDRESS...]";
 
     protected override string Description =>
         """
-            Makes this machine a server or a client agent, as the token from praetor init
-            or praetor machine invite says. "-" reads the token from standard input.
-            IP addresses replace those of the servers in the token.
+            Sets up this machine as a member of a cluster. TOKEN is a join token from
+            "praetor init" or "praetor machine invite", or - for standard input. The token
+            determines whether the machine becomes a server or a client agent.
+
+            If you pass IP addresses, the command contacts them instead of the servers
+            that the token lists.
+
+                $ praetor machine join "$JOIN_TOKEN"
             """;
 
     protected override async Task WriteAsync(
@@ -38,7 +43,7 @@ internal sealed class MachineJoinCommand : SetUpCommand
             : null;
         var token =
             JoinToken.Parse(text?.Trim() ?? "")
-            ?? throw new CommandException("The first argument must be a whole join token.");
+            ?? throw new CommandException("The first argument must be a complete join token.");
         var servers = (arguments.Count > 1 ? arguments.Skip(1) : token.Servers)
             .Select(it => AddressOf(it, present.Ports.Server))
             .ToList();

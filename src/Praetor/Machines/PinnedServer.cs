@@ -32,7 +32,7 @@ internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
 
         if (JoinToken.PinOf(offered.Pem) != token.Pin || CertificateTrust.FromPem(offered.Pem) is not { } trust)
         {
-            return RpcError.Invalid("its certificate authority is not the one that the token pins");
+            return RpcError.Invalid("the server's CA certificate does not match the CA in the join token");
         }
 
         var request = new MachineRequest

@@ -33,10 +33,14 @@ internal abstract class SetUpCommand : Command
         _configFolder = Flags.AddString(
             "config-dir",
             Invitations.ConfigFolder,
-            "The folder to which the configuration is written."
+            "The directory to which the configuration is written."
         );
         _dataFolder = Flags.AddString("data-dir", "/opt/consul", "The agent's data directory. It must be empty.");
-        _node = Flags.AddString("node", "", "The name of this machine; by default its host name without the domain.");
+        _node = Flags.AddString(
+            "node",
+            "",
+            "The node name of this machine. The default is the host name without its domain."
+        );
         _bind = Flags.AddString(
             "bind",
             "{{ GetPrivateIP }}",
@@ -45,7 +49,8 @@ internal abstract class SetUpCommand : Command
         _starts = Flags.AddBool(
             "start",
             true,
-            "Starts the agent: as the package's service of systemd, or without one in the foreground."
+            "Starts the agent after the setup. The agent runs as a systemd service if the package installed one, "
+                + "and otherwise in the foreground."
         );
     }
 

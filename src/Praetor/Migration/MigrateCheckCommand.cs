@@ -39,7 +39,7 @@ internal sealed class MigrateCheckCommand : AgentAskingCommand
         );
     }
 
-    protected override string Usage => "consul migrate check [options] [FILE_OR_DIRECTORY...]";
+    protected override string Usage => "praetor migrate check [options] [FILE_OR_DIRECTORY...]";
 
     protected override string Description =>
         """
@@ -52,7 +52,7 @@ internal sealed class MigrateCheckCommand : AgentAskingCommand
             The exit code is 3 if something would break. Otherwise, it is 2 if something could not be checked, and 0 if the
             check is complete. The exit code is 1 if the command could not run.
 
-                $ consul migrate check /etc/consul.d
+                $ praetor migrate check /etc/consul.d
             """;
 
     protected override async Task<int> ExecuteAsync(

@@ -43,12 +43,12 @@ refused 'the name c1 is in use' -node c1 "$for_clients"
 # Another cluster, in the foreground. Then its server offers our authority, which is public, without a certificate of it.
 mkdir "$work/open" && echo 'encrypt_verify_incoming = false' >"$work/open/server.hcl"
 output 'overrides the encryption' fails on rogue consul init -config-dir "$work/open" -data-dir "$work/open-data"
-output 'files are removed' fails on rogue consul init -node 'no.name' -config-dir "$work/other" -data-dir "$work/other-data"
+output 'have been removed' fails on rogue consul init -node 'no.name' -config-dir "$work/other" -data-dir "$work/other-data"
 on rogue consul init -config-dir "$work/other" -data-dir "$work/other-data" >>"$work/rogue.log" 2>&1 &
 started+=($!)
 echo $! >"$work/rogue.pid"
 eventually "the other cluster runs" output 8300 on rogue curl -s localhost:8500/v1/status/leader
-refused 'not the one that the token pins' "$for_clients" 10.0.0.66
+refused 'does not match the CA in the join token' "$for_clients" 10.0.0.66
 at c1 cat /etc/consul.d/tls/servers-ca.pem >"$work/other/tls/servers-ca.pem"
 eventually "it offers our authority" grep 'certificates were reloaded' "$work/rogue.log"
 refused 'unknown authority' "$for_clients" 10.0.0.66

@@ -86,13 +86,13 @@ run "$real" "$last"
 eventually "the server of Consul is back" output "^$last .*alive" on front consul members
 mesh_works "Praetor leads a server of Consul"
 eventually "a field that Consul lacks is refused" output MaxRequestHeadersKB fails write_newer_field
-eventually "nothing bars the way back" on front consul operator downgrade-check
+eventually "nothing prevents a downgrade" on front consul operator downgrade-check
 
 replace "$last"
 mesh_works "all have moved"
 eventually "the intentions have become an entry" output '"web"' on front consul config read -kind service-intentions -name db
 eventually "the field is accepted now" write_newer_field
-eventually "it bars the way back" output 'db .*MaxRequestHeadersKB' fails on front consul operator downgrade-check
+eventually "it prevents a downgrade" output 'db .*MaxRequestHeadersKB' fails on front consul operator downgrade-check
 
 echo '{"Provider": "consul", "Config": {"PrivateKeyBits": 384}}' >ca.json
 on front consul connect ca set-config -config-file ca.json

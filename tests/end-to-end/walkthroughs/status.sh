@@ -56,7 +56,7 @@ on c1 consul kv import @export.json >/dev/null
 on c1 consul kv export app/ | jq . | cmp - export.json
 on c1 consul acl policy create -name part -rules 'key_prefix "app/1" { policy = "read" }' >/dev/null
 part=$(on c1 consul acl token create -policy-name part -format=json | jq -r .SecretID)
-eventually "an export says that it is a part" output 'only a part' terminal consul kv export "-token=$part" app/
+eventually "an export says that it is a part" output 'results are incomplete' terminal consul kv export "-token=$part" app/
 eventually "a missing token is named" output 'No token is set' terminal CONSUL_HTTP_TOKEN= consul members
 eventually "a missing agent is named" output 'Start one with' terminal consul members -http-addr=127.0.0.1:1
 eventually "a lock is listed" output 'job/.lock .* c1' on c1 consul lock job consul locks

@@ -1,6 +1,7 @@
 using System.Text;
 using Praetor.Configuration.Keys;
 using Praetor.Configuration.Schema;
+using Praetor.TestKit.Documentation;
 
 namespace Praetor.Configuration.Tests;
 
@@ -11,74 +12,87 @@ internal static class ConfigReference
     {
         var page = new StringBuilder(
             """
-            # Configuration keys
+            <!-- Generated from src/Praetor.Configuration/Keys. Do not edit. To update it, run Praetor.Configuration.Tests with PRAETOR_WRITE_DOCS=1. -->
 
-            Generated from the declarations in src/Praetor.Configuration/Keys; do not edit. To regenerate it:
-            `PRAETOR_WRITE_DOCS=1 dotnet run --project tests/unit/Praetor.Agent.Tests`.
+            # Agent settings
 
-            Files are HCL 1 or JSON. A key that is set in several places takes the last value: flags that are lists or
-            maps, then files in the order of the command line, then other flags, then `-hcl`; lists and maps add up.
-            *Reload* is what a reload tells of a change, empty where a change needs a restart. *Effect* says whether
-            setting the key changes what the agent does: `none` where it changes nothing in Consul either, and empty where
-            it does not yet. The agent warns at its start of each such key that is set, and of keys for the other kind of agent.
+            This page lists every setting of an agent's configuration files. Write the files in HCL (version 1) or JSON, and pass them to [`praetor agent`](commands/agent.md) with `-config-file` or `-config-dir`.
+            To check the files without starting an agent, run [`praetor validate`](commands/validate.md).
+
+            A dot in the name of a setting stands for a block. For example, this file sets `datacenter` and `dns_config.max_stale`:
+
+            ```hcl
+            datacenter = "east"
+
+            dns_config {
+              max_stale = "10s"
+            }
+            ```
+
+            - A **duration** is a string with a unit, such as `"500ms"`, `"10s"`, `"5m"` or `"72h"`.
+            - A **reloadable** setting takes effect when you run [`praetor reload`](commands/reload.md). Other settings need a restart. The definitions of services and checks are reloaded as a whole.
+            - A **go-sockaddr template** selects an address of the host. An example is `{{ GetPrivateIP }}`.
+            - The agent logs a warning at startup if you use a setting that is not implemented, or that applies only to the other agent role.
+
+            The agent reads its sources in the following order. A later value replaces an earlier value, but lists and maps are combined.
+
+            1. Flags that take lists or maps
+            2. Configuration files, in the order of the command line
+            3. All other flags
+            4. The `-hcl` flags
 
             """.ReplaceLineEndings("\n")
         );
-        Table(page, "The agent", AgentKeys.Schema);
-        Table(page, "A check: `check` and `checks[]`, also within a service", CheckDefinitionKeys.Schema);
-        Table(page, "A service: `service` and `services[]`", ServiceDefinitionKeys.Schema);
-        Table(page, "An address of a service: `tagged_addresses`", ServiceAddressKeys.Schema);
-        Table(page, "A proxy: `proxy`", ProxyKeys.Schema);
-        Table(page, "An upstream: `upstreams[]`", UpstreamKeys.Schema);
-        Table(page, "An exposed path: `expose.paths[]`", ExposePathKeys.Schema);
+        var blocks = AgentKeys.Schema.Keys.ToLookup(key => key.Path.Split('.') is [var block, _, ..] ? block : "");
+        foreach (var block in blocks.OrderBy(block => block.Key, StringComparer.Ordinal))
+        {
+            Table(page, block.Key.Length == 0 ? "Top-level settings" : $"The `{block.Key}` block", block);
+        }
+
+        Table(page, "Health check definition: `check` and `checks`", CheckDefinitionKeys.Schema.Keys);
+        Table(page, "Service definition: `service` and `services`", ServiceDefinitionKeys.Schema.Keys);
+        Table(page, "Tagged address of a service: `tagged_addresses`", ServiceAddressKeys.Schema.Keys);
+        Table(page, "Proxy of a service: `proxy`", ProxyKeys.Schema.Keys);
+        Table(page, "Upstream of a proxy: `upstreams`", UpstreamKeys.Schema.Keys);
+        Table(page, "Exposed path of a proxy: `expose.paths`", ExposePathKeys.Schema.Keys);
         return page.ToString();
     }
 
-    private static void Table(StringBuilder page, string title, ConfigSchema schema)
+    private static void Table(StringBuilder page, string title, IEnumerable<ConfigKey> keys)
     {
         page.Append("\n## ").Append(title).Append("\n\n");
-        page.Append(
-            "| Key | Type | Default | Flag | Reload | Effect | |\n| --- | --- | --- | --- | --- | --- | --- |\n"
-        );
-        foreach (var key in schema.Keys)
+        page.Append("| Setting | Type | Default | Description |\n| --- | --- | --- | --- |\n");
+        foreach (var key in keys)
         {
+            var description = ReferencePage.MarkdownOf(key.Help) + Remarks(key);
             page.Append("| ")
-                .AppendJoin(
-                    " | ",
-                    Code(key.Path),
-                    key.TypeName,
-                    Code(key.DefaultText),
-                    key.FlagName is null ? "" : Code("-" + key.FlagName),
-                    key.Reload == ReloadPart.None ? "" : key.Reload.ToString(),
-                    EffectOf(key),
-                    key.Help + Remarks(key)
-                )
+                .AppendJoin(" | ", Code(key.Path), key.TypeName, Code(key.DefaultText), description)
                 .Append(" |\n");
         }
     }
-
-    private static string EffectOf(ConfigKey key) =>
-        key.Effect switch
-        {
-            KeyEffect.Yes => "yes",
-            KeyEffect.None => "none",
-            _ => "",
-        };
 
     private static string Remarks(ConfigKey key)
     {
         List<string> remarks =
         [
-            .. key.Aliases.Select(alias => $"Also `{alias}`."),
+            key.Effect switch
+            {
+                KeyEffect.Yes => "",
+                KeyEffect.None => "**No effect, as in Consul's free edition.**",
+                _ => "**Not implemented.**",
+            },
+            key.Standing == KeyStanding.Deprecated ? "**Deprecated.**" : "",
+            key.IsSecret ? "Keep the value secret." : "",
+            key.IsTemplate ? "The value can be a go-sockaddr template." : "",
             key.Side switch
             {
                 ConfigSide.Server => "Servers only.",
-                ConfigSide.Client => "Clients only.",
+                ConfigSide.Client => "Client agents only.",
                 _ => "",
             },
-            key.Standing == KeyStanding.Deprecated ? "Deprecated." : "",
-            key.IsSecret ? "Secret." : "",
-            key.IsTemplate ? "May be a go-sockaddr template." : "",
+            key.Reload == ReloadPart.None ? "" : "Reloadable.",
+            key.FlagName is null ? "" : $"Flag: `-{key.FlagName}`.",
+            .. key.Aliases.Select(alias => $"Alias: `{alias}`."),
         ];
         return string.Concat(remarks.Where(remark => remark.Length > 0).Select(remark => " " + remark));
     }

@@ -161,7 +161,7 @@ public sealed class EveryKeyTests
             _ when path.StartsWith("segments[]", StringComparison.Ordinal) =>
                 "Network segments are not supported in this version of Consul",
             "auto_encrypt.tls" =>
-                "auto_encrypt.tls needs the authority of the servers' certificates: set tls.defaults.ca_file or ca_path",
+                "auto_encrypt.tls needs the CA certificate that verifies the servers: set tls.defaults.ca_file or ca_path",
             "auto_config.enabled" =>
                 "auto_config.enabled cannot be set without configuring TLS for server communications",
             "auto_config.authorization.enabled" =>

@@ -1,5 +1,6 @@
 using Praetor.Client;
 using Praetor.Renderer.Settings;
+using Praetor.TestKit.Documentation;
 using Xunit;
 
 namespace Praetor.Renderer.Tests;
@@ -7,17 +8,33 @@ namespace Praetor.Renderer.Tests;
 public sealed class SettingTests
 {
     private const string Introduction = """
+        <!-- Generated from src/Praetor.Renderer/Settings. Do not edit. To update it, run Praetor.Renderer.Tests with PRAETOR_WRITE_DOCS=1. -->
+
         # Settings of `praetor template`
 
-        Generated from src/Praetor.Renderer/Settings/SettingTable.cs; do not edit. To regenerate it:
-        `PRAETOR_WRITE_DOCS=1 dotnet run --project tests/unit/Praetor.Renderer.Tests`.
+        This page lists every setting of [`praetor template`](../howto/render-templates.md). Write the configuration files in HCL (version 1) or JSON.
+        A dot in the name of a setting stands for a block. For example, you set `consul.address` with `consul { address = "127.0.0.1:8500" }`.
 
-        Files are HCL 1 or JSON; a dot in a key separates a block from its settings. Later sources win: environment variables, `-config` from left to right, the text in
-        `CT_LOCAL_CONFIG`, flags. Templates and lists add up. The other variables of Consul's client apply too, and `VAULT_SKIP_VERIFY` and `NOMAD_SKIP_VERIFY`.
-        A command of several words runs in a shell; one word and a list run directly.
+        The command reads its sources in the following order. A later value replaces an earlier value, but templates and lists are combined.
 
-        Exit codes: 0 when `-once` is done, 12 at the kill signal, 13 for wrong flags, 14 if a template, a write, a command or a query has failed,
-        15 for wrong settings. In exec mode it is the child's code.
+        1. Environment variables. In addition to those in the tables, the command reads the other `CONSUL_` variables of the command line, `VAULT_SKIP_VERIFY` and `NOMAD_SKIP_VERIFY`.
+        2. The files of the `-config` flags, from left to right
+        3. The configuration text in the variable `CT_LOCAL_CONFIG`
+        4. Flags
+
+        If a setting contains a command of several words, a shell runs that command. A single word or a list runs without a shell.
+
+        ## Exit codes
+
+        | Code | Meaning |
+        | --- | --- |
+        | 0 | `-once` has finished. |
+        | 12 | The process received its `kill_signal`. |
+        | 13 | A flag is invalid. |
+        | 14 | A template, a write, a command or a query failed. |
+        | 15 | A setting is invalid. |
+
+        With `exec.command`, the process exits with the code of the child program.
 
         """;
 
@@ -78,44 +95,31 @@ public sealed class SettingTests
     [Fact]
     public void Reference_page_is_up_to_date()
     {
-        var folder = new DirectoryInfo(AppContext.BaseDirectory);
-        while (!File.Exists(Path.Combine(folder.FullName, "Praetor.slnx")))
-        {
-            folder = folder.Parent ?? throw new DirectoryNotFoundException("no Praetor.slnx above the tests");
-        }
-
-        var path = Path.Combine(folder.FullName, "docs", "reference", "template-settings.md");
         var own = new RendererFlags().All.Where(flag =>
             !SettingTable.Global.Any(it => it.Flags.Split(' ').Contains(flag.Name))
         );
         string[] lines =
         [
             Introduction.ReplaceLineEndings("\n"),
-            "## Flags without a setting\n\n| flag | meaning |\n| --- | --- |",
-            .. own.Select(flag => $"| `{$"-{flag.Name} {flag.Kind}".Trim()}` | {flag.Help} |"),
+            "## Flags without a setting\n\n| Flag | Description |\n| --- | --- |",
+            .. own.Select(flag =>
+                $"| `{$"-{flag.Name} {flag.Kind}".Trim()}` | {ReferencePage.MarkdownOf(flag.Help)} |"
+            ),
             .. Table("Global settings", SettingTable.Global),
             .. Table("A `template` block", SettingTable.OfTemplate),
             "",
         ];
-        if (Environment.GetEnvironmentVariable("PRAETOR_WRITE_DOCS") == "1")
-        {
-            File.WriteAllText(path, string.Join('\n', lines));
-        }
-
-        Assert.True(
-            File.ReadAllText(path) == string.Join('\n', lines),
-            $"{path} is stale: run with PRAETOR_WRITE_DOCS=1"
-        );
+        ReferencePage.Verify("template-settings.md", string.Join('\n', lines));
     }
 
     private static IEnumerable<string> Table(string title, IEnumerable<Setting> settings) =>
         settings
             .Select(it =>
-                $"| `{it.Key}`{(it.OldName.Length > 0 ? $", once `{it.OldName}`" : "")} | {it.Kind.ToString().ToLowerInvariant()} | {Code("", it.Default)} "
-                + $"| {$"{Code("-", it.Flags)} {Code("", it.Variables)}".Trim()} | {(it.HasNoEffect ? "No effect; a warning says so." : it.Help)} |"
+                $"| `{it.Key}`{(it.OldName.Length > 0 ? $", formerly `{it.OldName}`" : "")} | {it.Kind.ToString().ToLowerInvariant()} | {Code("", it.Default)} "
+                + $"| {$"{Code("-", it.Flags)} {Code("", it.Variables)}".Trim()} | {(it.HasNoEffect ? "Ignored with a warning." : ReferencePage.MarkdownOf(it.Help))} |"
             )
             .Prepend(
-                $"\n## {title}\n\n| key | type | default | flags and variables | meaning |\n| --- | --- | --- | --- | --- |"
+                $"\n## {title}\n\n| Setting | Type | Default | Flags and variables | Description |\n| --- | --- | --- | --- | --- |"
             );
 
     private static string Code(string prefix, string words) =>

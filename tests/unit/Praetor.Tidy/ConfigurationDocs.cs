@@ -13,9 +13,8 @@ public sealed partial class ConfigurationDocs
         var page = File.ReadAllText(Path.Combine(Repository.Root, "docs/compatibility/configuration.md"));
         var section = page[page.IndexOf("## Keys without effect", StringComparison.Ordinal)..];
 
-        var idle = Row()
+        var idle = UnimplementedRow()
             .Matches(reference)
-            .Where(row => row.Groups[2].Value.Length == 0)
             .Select(row => row.Groups[1].Value)
             .Distinct()
             .Order(StringComparer.Ordinal);
@@ -24,9 +23,8 @@ public sealed partial class ConfigurationDocs
         Assert.Equal(idle, listed);
     }
 
-    // | `key` | type | default | flag | reload | effect | help |
-    [GeneratedRegex(@"^\| `([^`]+)` \|(?:[^|\n]*\|){4} ?([a-z]*) ?\|", RegexOptions.Multiline)]
-    private static partial Regex Row();
+    [GeneratedRegex(@"^\| `([^`]+)` \|.*\*\*Not implemented\.\*\*", RegexOptions.Multiline)]
+    private static partial Regex UnimplementedRow();
 
     [GeneratedRegex("`([^`]+)`")]
     private static partial Regex Listed();

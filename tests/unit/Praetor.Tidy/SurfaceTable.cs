@@ -122,6 +122,6 @@ public sealed partial class SurfaceTable
     private static partial Regex Test();
 
     // | `key` | type | default | `-flag` |
-    [GeneratedRegex(@"^\| `([^`]+)` \|(?:[^|\n]*\|){2} `(-[^`]+)`", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^\| `([^`]+)` \|.* Flag: `(-[^`]+)`", RegexOptions.Multiline)]
     private static partial Regex KeyWithFlag();
 }

@@ -14,16 +14,21 @@ internal sealed class AuthMethodCreateCommand : AclCommand
 
     public AuthMethodCreateCommand()
     {
-        _type = Flags.AddString("type", "", "kubernetes, jwt, oidc or aws-iam.");
+        _type = Flags.AddString("type", "", "The type of the auth method: kubernetes, jwt, oidc or aws-iam.");
         _name = Flags.AddString("name", "", "The name of the auth method.");
         _members = new(Flags);
         _format = new(Flags);
     }
 
-    protected override string Usage => "consul acl auth-method create [options] -type TYPE -name NAME";
+    protected override string Usage => "praetor acl auth-method create [options] -type TYPE -name NAME";
 
     protected override string Description =>
-        "Creates an auth method. A login with it also needs a binding rule that matches.";
+        """
+            Creates an auth method. Before a client can log in with the auth method, you
+            must also create a binding rule that matches the client.
+
+                $ praetor acl auth-method create -type jwt -name ci -config @jwt.json
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

@@ -11,10 +11,15 @@ internal sealed class AuthMethodDeleteCommand : AclCommand
 
     public AuthMethodDeleteCommand() => _name = Flags.AddString("name", "", "The name of the auth method.");
 
-    protected override string Usage => "consul acl auth-method delete [options] -name NAME";
+    protected override string Usage => "praetor acl auth-method delete [options] -name NAME";
 
     protected override string Description =>
-        "Deletes an auth method. Its binding rules and the tokens from its logins are deleted too.";
+        """
+            Deletes an auth method, its binding rules, and all ACL tokens that were
+            created by logging in with it.
+
+                $ praetor acl auth-method delete -name ci
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

@@ -14,18 +14,22 @@ internal sealed class AuthMethodFlags(GoFlagSet flags)
     private readonly GoFlag<string> _displayName = flags.AddString(
         "display-name",
         "",
-        "The name that the console shows."
+        "The name that the web UI shows."
     );
-    private readonly GoFlag<string> _description = flags.AddString("description", "", "What the auth method is for.");
+    private readonly GoFlag<string> _description = flags.AddString(
+        "description",
+        "",
+        "A description of the auth method."
+    );
     private readonly GoFlag<GoDuration> _ttl = flags.AddDuration(
         "max-token-ttl",
         GoDuration.Zero,
-        "The time after which its tokens expire."
+        "The lifetime of the tokens that a login creates, such as 1h."
     );
     private readonly GoFlag<string> _locality = flags.AddString(
         "token-locality",
         "",
-        "Whether its tokens are local (the default) or global."
+        "Where the tokens are valid: local (this datacenter, the default) or global (all datacenters)."
     );
     private readonly GoFlag<string> _config = flags.AddString(
         "config",
@@ -41,7 +45,7 @@ internal sealed class AuthMethodFlags(GoFlagSet flags)
             flags.AddString(
                 "kubernetes-service-account-jwt",
                 "",
-                "The JWT of an account that may review tokens, or @FILE."
+                "The JWT of a service account that may call the TokenReview API, or @FILE."
             )
         ),
     ];

@@ -9,9 +9,14 @@ internal sealed class AuthMethodListCommand : AclCommand
 
     public AuthMethodListCommand() => _format = new(Flags);
 
-    protected override string Usage => "consul acl auth-method list [options]";
+    protected override string Usage => "praetor acl auth-method list [options]";
 
-    protected override string Description => "Lists auth methods.";
+    protected override string Description =>
+        """
+            Lists auth methods.
+
+                $ praetor acl auth-method list
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

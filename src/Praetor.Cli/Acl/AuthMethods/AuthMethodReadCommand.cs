@@ -16,9 +16,14 @@ internal sealed class AuthMethodReadCommand : AclCommand
         _format = new(Flags);
     }
 
-    protected override string Usage => "consul acl auth-method read [options] -name NAME";
+    protected override string Usage => "praetor acl auth-method read [options] -name NAME";
 
-    protected override string Description => "Shows an auth method.";
+    protected override string Description =>
+        """
+            Shows an auth method.
+
+                $ praetor acl auth-method read -name ci
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

@@ -17,13 +17,19 @@ internal sealed class AuthMethodUpdateCommand : AclCommand
     {
         _name = Flags.AddString("name", "", "The name of the auth method.");
         _members = new(Flags);
-        _noMerge = Flags.AddBool("no-merge", false, "Clears everything that the flags do not give.");
+        _noMerge = Flags.AddBool("no-merge", false, "Clears every field that you do not set with a flag.");
         _format = new(Flags);
     }
 
-    protected override string Usage => "consul acl auth-method update [options] -name NAME";
+    protected override string Usage => "praetor acl auth-method update [options] -name NAME";
 
-    protected override string Description => "Changes an auth method. What the flags do not give is kept.";
+    protected override string Description =>
+        """
+            Updates an auth method. Fields that you do not set with a flag keep their
+            values.
+
+                $ praetor acl auth-method update -name ci -max-token-ttl 1h
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

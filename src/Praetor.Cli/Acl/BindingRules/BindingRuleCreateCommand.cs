@@ -17,9 +17,15 @@ internal sealed class BindingRuleCreateCommand : AclCommand
         _format = new(Flags);
     }
 
-    protected override string Usage => "consul acl binding-rule create [options] -method NAME -bind-name NAME";
+    protected override string Usage => "praetor acl binding-rule create [options] -method NAME -bind-name NAME";
 
-    protected override string Description => "Creates a binding rule. It says which logins get which permissions.";
+    protected override string Description =>
+        """
+            Creates a binding rule. A binding rule selects logins of an auth method, and
+            determines the permissions of their tokens.
+
+                $ praetor acl binding-rule create -method ci -bind-type role -bind-name deploy
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

@@ -12,10 +12,14 @@ internal sealed class BindingRuleDeleteCommand : AclCommand
     public BindingRuleDeleteCommand() =>
         _id = Flags.AddString("id", "", "The ID of the rule, or a unique prefix of it.");
 
-    protected override string Usage => "consul acl binding-rule delete [options] -id ID";
+    protected override string Usage => "praetor acl binding-rule delete [options] -id ID";
 
     protected override string Description =>
-        "Deletes a binding rule. Tokens from earlier logins keep their permissions.";
+        """
+            Deletes a binding rule. Tokens from earlier logins keep their permissions.
+
+                $ praetor acl binding-rule delete -id 43cb72df
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

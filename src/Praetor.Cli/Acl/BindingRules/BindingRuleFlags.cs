@@ -7,11 +7,15 @@ namespace Praetor.Cli.Acl.BindingRules;
 /// <summary>The members of a binding rule that can be changed.</summary>
 internal sealed class BindingRuleFlags(GoFlagSet flags)
 {
-    private readonly GoFlag<string> _description = flags.AddString("description", "", "What the rule is for.");
+    private readonly GoFlag<string> _description = flags.AddString(
+        "description",
+        "",
+        "A description of the binding rule."
+    );
     private readonly GoFlag<string> _selector = flags.AddString(
         "selector",
         "",
-        "The expression that a login must match. Without one, every login matches."
+        "The filter expression that a login must match. By default, every login matches."
     );
     private readonly GoFlag<IReadOnlyDictionary<string, string>> _variables = flags.AddMap(
         "bind-vars",
@@ -22,14 +26,15 @@ internal sealed class BindingRuleFlags(GoFlagSet flags)
         flags.AddString(
             "bind-type",
             "service",
-            "What the token gets: service, node, role, policy or templated-policy."
+            "What the rule attaches to the token: service, node, role, policy or templated-policy."
         );
 
     public GoFlag<string> BindName { get; } =
         flags.AddString(
             "bind-name",
             "",
-            "The name of what the token gets. May contain values of the login, such as ${value.team}."
+            "The name of the service, node, role or policy to attach. The name can contain values from the "
+                + "login, such as ${value.team}."
         );
 
     public AclBindingRule Apply(AclBindingRule rule) =>

@@ -15,9 +15,14 @@ internal sealed class BindingRuleListCommand : AclCommand
         _format = new(Flags);
     }
 
-    protected override string Usage => "consul acl binding-rule list [options]";
+    protected override string Usage => "praetor acl binding-rule list [options]";
 
-    protected override string Description => "Lists binding rules.";
+    protected override string Description =>
+        """
+            Lists binding rules.
+
+                $ praetor acl binding-rule list -method ci
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

@@ -16,9 +16,14 @@ internal sealed class BindingRuleReadCommand : AclCommand
         _format = new(Flags);
     }
 
-    protected override string Usage => "consul acl binding-rule read [options] -id ID";
+    protected override string Usage => "praetor acl binding-rule read [options] -id ID";
 
-    protected override string Description => "Shows a binding rule.";
+    protected override string Description =>
+        """
+            Shows a binding rule.
+
+                $ praetor acl binding-rule read -id 43cb72df
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

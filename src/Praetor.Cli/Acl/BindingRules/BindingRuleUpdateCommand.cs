@@ -17,13 +17,19 @@ internal sealed class BindingRuleUpdateCommand : AclCommand
     {
         _id = Flags.AddString("id", "", "The ID of the rule, or a unique prefix of it.");
         _members = new(Flags);
-        _noMerge = Flags.AddBool("no-merge", false, "Clears everything that the flags do not give.");
+        _noMerge = Flags.AddBool("no-merge", false, "Clears every field that you do not set with a flag.");
         _format = new(Flags);
     }
 
-    protected override string Usage => "consul acl binding-rule update [options] -id ID";
+    protected override string Usage => "praetor acl binding-rule update [options] -id ID";
 
-    protected override string Description => "Changes a binding rule. What the flags do not give is kept.";
+    protected override string Description =>
+        """
+            Updates a binding rule. Fields that you do not set with a flag keep their
+            values.
+
+                $ praetor acl binding-rule update -id 43cb72df -selector 'value.team == web'
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

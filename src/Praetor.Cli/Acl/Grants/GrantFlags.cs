@@ -11,25 +11,28 @@ internal sealed class GrantFlags(GoFlagSet flags, bool hasRoles, string prefix =
 {
     private readonly GoFlag<IReadOnlyList<string>> _policyIds = flags.AddList(
         prefix + "policy-id",
-        "A policy by its ID or a unique prefix. May be repeated."
+        "The ID of a policy to attach, or a unique prefix of that ID. May be repeated."
     );
     private readonly GoFlag<IReadOnlyList<string>> _policyNames = flags.AddList(
         prefix + "policy-name",
-        "A policy by its name. May be repeated."
+        "The name of a policy to attach. May be repeated."
     );
     private readonly GoFlag<IReadOnlyList<string>>? _roleIds = hasRoles
-        ? flags.AddList(prefix + "role-id", "A role by its ID or a unique prefix. May be repeated.")
+        ? flags.AddList(
+            prefix + "role-id",
+            "The ID of a role to attach, or a unique prefix of that ID. May be repeated."
+        )
         : null;
     private readonly GoFlag<IReadOnlyList<string>>? _roleNames = hasRoles
-        ? flags.AddList(prefix + "role-name", "A role by its name. May be repeated.")
+        ? flags.AddList(prefix + "role-name", "The name of a role to attach. May be repeated.")
         : null;
     private readonly GoFlag<IReadOnlyList<string>> _services = flags.AddList(
         prefix + "service-identity",
-        "The permissions of a service, as NAME or NAME:DC1,DC2. May be repeated."
+        "Grants the permissions that a service in the mesh needs. Write NAME or NAME:DC1,DC2. May be repeated."
     );
     private readonly GoFlag<IReadOnlyList<string>> _nodes = flags.AddList(
         prefix + "node-identity",
-        "The permissions of an agent, as NODE:DATACENTER. May be repeated."
+        "Grants the permissions that an agent needs. Write NODE:DATACENTER. May be repeated."
     );
 
     public async Task<GrantSet> ReadAsync(AclCall call, CancellationToken cancellationToken) =>

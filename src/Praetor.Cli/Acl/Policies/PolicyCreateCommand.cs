@@ -17,9 +17,16 @@ internal sealed class PolicyCreateCommand : AclCommand
         _format = new(Flags);
     }
 
-    protected override string Usage => "consul acl policy create [options] -name NAME";
+    protected override string Usage => "praetor acl policy create [options] -name NAME";
 
-    protected override string Description => "Creates a policy.";
+    protected override string Description =>
+        """
+            Creates an ACL policy, which is a named set of rules that you can attach to
+            tokens and roles.
+
+                $ praetor acl policy create -name app -rules @app.hcl
+                $ praetor acl policy create -name read-app -rules 'key_prefix "app/" { policy = "read" }'
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

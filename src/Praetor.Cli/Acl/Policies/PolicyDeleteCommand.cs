@@ -10,9 +10,14 @@ internal sealed class PolicyDeleteCommand : AclCommand
 
     public PolicyDeleteCommand() => _which = new(Flags);
 
-    protected override string Usage => "consul acl policy delete [options] -id ID|-name NAME";
+    protected override string Usage => "praetor acl policy delete [options] -id ID|-name NAME";
 
-    protected override string Description => "Deletes a policy. Its tokens and roles lose its rules.";
+    protected override string Description =>
+        """
+            Deletes an ACL policy. Tokens and roles that use the policy lose its rules.
+
+                $ praetor acl policy delete -name app
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

@@ -8,7 +8,7 @@ internal sealed class PolicyFlags(GoFlagSet flags)
 {
     private const string Failure = "Error loading rules";
 
-    private readonly GoFlag<string> _description = flags.AddString("description", "", "What the policy is for.");
+    private readonly GoFlag<string> _description = flags.AddString("description", "", "A description of the policy.");
     private readonly GoFlag<string> _rules = flags.AddString(
         "rules",
         "",

@@ -9,9 +9,14 @@ internal sealed class PolicyListCommand : AclCommand
 
     public PolicyListCommand() => _format = new(Flags);
 
-    protected override string Usage => "consul acl policy list [options]";
+    protected override string Usage => "praetor acl policy list [options]";
 
-    protected override string Description => "Lists policies.";
+    protected override string Description =>
+        """
+            Lists policies.
+
+                $ praetor acl policy list
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

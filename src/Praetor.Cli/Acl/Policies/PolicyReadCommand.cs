@@ -15,9 +15,14 @@ internal sealed class PolicyReadCommand : AclCommand
         _format = new(Flags);
     }
 
-    protected override string Usage => "consul acl policy read [options] -id ID|-name NAME";
+    protected override string Usage => "praetor acl policy read [options] -id ID|-name NAME";
 
-    protected override string Description => "Shows a policy.";
+    protected override string Description =>
+        """
+            Shows an ACL policy with its rules.
+
+                $ praetor acl policy read -name app
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

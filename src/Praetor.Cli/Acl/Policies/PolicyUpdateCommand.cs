@@ -17,14 +17,20 @@ internal sealed class PolicyUpdateCommand : AclCommand
     {
         _which = new(Flags);
         _members = new(Flags);
-        _noMerge = Flags.AddBool("no-merge", false, "Clears everything that the flags do not give.");
+        _noMerge = Flags.AddBool("no-merge", false, "Clears every field that you do not set with a flag.");
         _format = new(Flags);
     }
 
-    protected override string Usage => "consul acl policy update [options] -id ID|-name NAME";
+    protected override string Usage => "praetor acl policy update [options] -id ID|-name NAME";
 
     protected override string Description =>
-        "Changes a policy. What the flags do not give is kept. With -id, -name renames it.";
+        """
+            Updates an ACL policy. Fields that you do not set with a flag keep their
+            values. To rename the policy, select it with -id and pass the new name with
+            -name.
+
+                $ praetor acl policy update -name app -rules @app.hcl
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

@@ -18,16 +18,21 @@ internal sealed class RoleCreateCommand : AclCommand
     public RoleCreateCommand()
     {
         _name = Flags.AddString("name", "", "The name of the role.");
-        _description = Flags.AddString("description", "", "What the role is for.");
+        _description = Flags.AddString("description", "", "A description of the role.");
         _grants = new(Flags, hasRoles: false);
         _templates = new(Flags);
         _format = new(Flags);
     }
 
-    protected override string Usage => "consul acl role create [options] -name NAME";
+    protected override string Usage => "praetor acl role create [options] -name NAME";
 
     protected override string Description =>
-        "Creates a role. It needs at least one policy, identity or templated policy.";
+        """
+            Creates an ACL role. A role needs at least one policy, identity or templated
+            policy.
+
+                $ praetor acl role create -name deploy -policy-name app
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

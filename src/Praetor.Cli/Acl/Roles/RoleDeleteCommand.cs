@@ -10,9 +10,14 @@ internal sealed class RoleDeleteCommand : AclCommand
 
     public RoleDeleteCommand() => _which = new(Flags, "Must specify the -id or -name parameters");
 
-    protected override string Usage => "consul acl role delete [options] -id ID|-name NAME";
+    protected override string Usage => "praetor acl role delete [options] -id ID|-name NAME";
 
-    protected override string Description => "Deletes a role. Its tokens lose its permissions.";
+    protected override string Description =>
+        """
+            Deletes an ACL role. Tokens that use the role lose its permissions.
+
+                $ praetor acl role delete -name deploy
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

@@ -9,9 +9,14 @@ internal sealed class RoleListCommand : AclCommand
 
     public RoleListCommand() => _format = new(Flags);
 
-    protected override string Usage => "consul acl role list [options]";
+    protected override string Usage => "praetor acl role list [options]";
 
-    protected override string Description => "Lists roles.";
+    protected override string Description =>
+        """
+            Lists roles.
+
+                $ praetor acl role list
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

@@ -15,9 +15,14 @@ internal sealed class RoleReadCommand : AclCommand
         _format = new(Flags);
     }
 
-    protected override string Usage => "consul acl role read [options] -id ID|-name NAME";
+    protected override string Usage => "praetor acl role read [options] -id ID|-name NAME";
 
-    protected override string Description => "Shows a role.";
+    protected override string Description =>
+        """
+            Shows a role.
+
+                $ praetor acl role read -name deploy
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

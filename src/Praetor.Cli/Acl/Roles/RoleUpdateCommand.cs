@@ -20,17 +20,22 @@ internal sealed class RoleUpdateCommand : AclCommand
     public RoleUpdateCommand()
     {
         _which = new(Flags);
-        _description = Flags.AddString("description", "", "What the role is for.");
+        _description = Flags.AddString("description", "", "A description of the role.");
         _grants = new(Flags, hasRoles: false);
         _templates = new(Flags);
-        _noMerge = Flags.AddBool("no-merge", false, "Clears everything that the flags do not give.");
+        _noMerge = Flags.AddBool("no-merge", false, "Clears every field that you do not set with a flag.");
         _format = new(Flags);
     }
 
-    protected override string Usage => "consul acl role update [options] -id ID";
+    protected override string Usage => "praetor acl role update [options] -id ID";
 
     protected override string Description =>
-        "Changes a role. Policies and identities are added to those that it has. -name renames it.";
+        """
+            Updates an ACL role. The policies and identities that you pass are added to
+            the existing ones. To rename the role, pass -name.
+
+                $ praetor acl role update -id 57147d87 -service-identity web
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

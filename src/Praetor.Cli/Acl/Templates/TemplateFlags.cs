@@ -14,7 +14,7 @@ internal sealed class TemplateFlags(
 {
     private readonly GoFlag<IReadOnlyList<string>> _template = flags.AddList(
         names.Template,
-        "A template, such as builtin/service. -var gives its variables."
+        "The name of a templated policy, such as builtin/service. Set its variables with -var."
     );
     private readonly GoFlag<IReadOnlyList<string>> _file = flags.AddList(
         names.File,

@@ -10,9 +10,14 @@ internal sealed class TemplatedPolicyListCommand : AclCommand
 
     public TemplatedPolicyListCommand() => _format = new(Flags, metaHelp: null);
 
-    protected override string Usage => "consul acl templated-policy list [options]";
+    protected override string Usage => "praetor acl templated-policy list [options]";
 
-    protected override string Description => "Lists the templates.";
+    protected override string Description =>
+        """
+            Lists the templated policies.
+
+                $ praetor acl templated-policy list
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

@@ -15,9 +15,14 @@ internal sealed class TemplatedPolicyPreviewCommand : AclCommand
         _format = new(Flags, metaHelp: null);
     }
 
-    protected override string Usage => "consul acl templated-policy preview [options] -name NAME|-file FILE";
+    protected override string Usage => "praetor acl templated-policy preview [options] -name NAME|-file FILE";
 
-    protected override string Description => "Shows the policy that a template gives.";
+    protected override string Description =>
+        """
+            Shows the ACL rules that a templated policy generates for the given variables.
+
+                $ praetor acl templated-policy preview -name builtin/service -var name:web
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

@@ -17,9 +17,14 @@ internal sealed class TemplatedPolicyReadCommand : AclCommand
         _format = new(Flags, "Shows the schema of the variables and the rules too.");
     }
 
-    protected override string Usage => "consul acl templated-policy read [options] -name NAME";
+    protected override string Usage => "praetor acl templated-policy read [options] -name NAME";
 
-    protected override string Description => "Shows a template.";
+    protected override string Description =>
+        """
+            Shows a templated policy and its variables.
+
+                $ praetor acl templated-policy read -name builtin/service
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

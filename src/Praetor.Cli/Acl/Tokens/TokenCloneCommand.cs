@@ -13,13 +13,18 @@ internal sealed class TokenCloneCommand : AclCommand
     public TokenCloneCommand()
     {
         _accessor = new(Flags, "The -id parameter is deprecated. Use the -accessor-id parameter instead.");
-        _description = Flags.AddString("description", "", "What the token is for.");
+        _description = Flags.AddString("description", "", "A description of the token.");
         _format = new(Flags);
     }
 
-    protected override string Usage => "consul acl token clone [options] -accessor-id ID";
+    protected override string Usage => "praetor acl token clone [options] -accessor-id ID";
 
-    protected override string Description => "Creates a token with the permissions of another.";
+    protected override string Description =>
+        """
+            Creates a new ACL token that has the same permissions as an existing token.
+
+                $ praetor acl token clone -accessor-id 986193b5
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

@@ -23,7 +23,7 @@ internal sealed class TokenCreateCommand : AclCommand
     {
         _accessor = Flags.AddString("accessor", "", "The accessor ID, a UUID. Generated if it is not given.");
         _secret = Flags.AddString("secret", "", "The secret, a UUID. Generated if it is not given.");
-        _description = Flags.AddString("description", "", "What the token is for.");
+        _description = Flags.AddString("description", "", "A description of the token.");
         _local = Flags.AddBool("local", false, "Makes the token valid in this datacenter only.");
         _ttl = Flags.AddDuration("expires-ttl", GoDuration.Zero, "The time after which the token expires.");
         _grants = new(Flags, hasRoles: true);
@@ -31,10 +31,16 @@ internal sealed class TokenCreateCommand : AclCommand
         _format = new(Flags);
     }
 
-    protected override string Usage => "consul acl token create [options]";
+    protected override string Usage => "praetor acl token create [options]";
 
     protected override string Description =>
-        "Creates a token. It needs at least one policy, role, identity or templated policy.";
+        """
+            Creates an ACL token. A token needs at least one policy, role, identity or
+            templated policy.
+
+                $ praetor acl token create -description "Web service" -service-identity web
+                $ praetor acl token create -policy-name app -expires-ttl 1h
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

@@ -10,9 +10,14 @@ internal sealed class TokenDeleteCommand : AclCommand
 
     public TokenDeleteCommand() => _accessor = new(Flags, AccessorFlags.UseAccessor + ".");
 
-    protected override string Usage => "consul acl token delete [options] -accessor-id ID";
+    protected override string Usage => "praetor acl token delete [options] -accessor-id ID";
 
-    protected override string Description => "Deletes a token.";
+    protected override string Description =>
+        """
+            Deletes a token.
+
+                $ praetor acl token delete -accessor-id 986193b5
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

@@ -9,9 +9,14 @@ internal sealed class TokenListCommand : AclCommand
 
     public TokenListCommand() => _format = new(Flags);
 
-    protected override string Usage => "consul acl token list [options]";
+    protected override string Usage => "praetor acl token list [options]";
 
-    protected override string Description => "Lists tokens.";
+    protected override string Description =>
+        """
+            Lists tokens.
+
+                $ praetor acl token list
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

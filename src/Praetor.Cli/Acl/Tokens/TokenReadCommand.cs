@@ -15,18 +15,28 @@ internal sealed class TokenReadCommand : AclCommand
     public TokenReadCommand()
     {
         _accessor = new(Flags);
-        _self = Flags.AddBool("self", false, "Shows the token of the request, which needs no permission.");
+        _self = Flags.AddBool(
+            "self",
+            false,
+            "Shows the token that this command runs with. This requires no permission."
+        );
         _expanded = Flags.AddBool(
             "expanded",
             false,
-            "Shows the rules of its policies, roles and identities too. Needs acl:read."
+            "Also shows the rules of the token's policies, roles and identities. Requires acl:read."
         );
         _format = new(Flags);
     }
 
-    protected override string Usage => "consul acl token read [options] -accessor-id ID|-self";
+    protected override string Usage => "praetor acl token read [options] -accessor-id ID|-self";
 
-    protected override string Description => "Shows a token. Its secret is shown only with acl:write or -self.";
+    protected override string Description =>
+        """
+            Shows an ACL token. The secret is shown only if you have acl:write or pass
+            -self.
+
+                $ praetor acl token read -self
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

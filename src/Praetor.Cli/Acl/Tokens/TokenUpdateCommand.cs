@@ -22,7 +22,7 @@ internal sealed class TokenUpdateCommand : AclCommand
     public TokenUpdateCommand()
     {
         _accessor = new(Flags);
-        _description = Flags.AddString("description", "", "What the token is for.");
+        _description = Flags.AddString("description", "", "A description of the token.");
         _given = new(Flags, hasRoles: true);
         _appended = new(Flags, hasRoles: true, "append-");
         _templates = new(Flags);
@@ -33,12 +33,19 @@ internal sealed class TokenUpdateCommand : AclCommand
         _format = new(Flags);
     }
 
-    protected override string Usage => "consul acl token update [options] -accessor-id ID";
+    protected override string Usage => "praetor acl token update [options] -accessor-id ID";
 
     protected override string Description =>
-        "Changes a token. Flags such as -policy-name replace all entries of their kind, and flags such as "
-        + "-append-policy-name add to them. Policies and roles that the flags do not give are kept. Service and "
-        + "node identities are dropped, unless they are appended to or merged (-merge-service-identities, -merge-node-identities).";
+        """
+            Updates an ACL token. A flag such as -policy-name replaces the token's list of
+            policies. A flag such as -append-policy-name adds to that list. If you pass no
+            flag for policies or roles, the token keeps them.
+
+            The token loses its service and node identities unless you append to them, or
+            pass -merge-service-identities and -merge-node-identities.
+
+                $ praetor acl token update -accessor-id 986193b5 -append-policy-name app
+            """;
 
     protected override async Task<string> RunAsync(AclCall call, CancellationToken cancellationToken)
     {

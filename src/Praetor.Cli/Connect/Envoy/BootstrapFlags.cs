@@ -15,7 +15,8 @@ internal sealed class BootstrapFlags(GoFlagSet flags)
     private readonly GoFlag<string> _admin = flags.AddString(
         "admin-bind",
         "localhost:19000",
-        "The `address` of Envoy's admin interface. It has no access control and shows the token: keep it on loopback."
+        "The `address` of Envoy's admin interface. Use a loopback address, because the interface has no "
+            + "authentication and reveals the ACL token."
     );
     private readonly GoFlag<string> _logPath = flags.AddString(
         "admin-access-log-path",
@@ -25,7 +26,7 @@ internal sealed class BootstrapFlags(GoFlagSet flags)
     private readonly GoFlag<string> _log = flags.AddString(
         "admin-access-log-config",
         "",
-        "The access log of the admin interface, as Envoy's message AccessLog in JSON."
+        "The access log configuration of the admin interface, as an Envoy AccessLog message in JSON."
     );
     private readonly GoFlag<string> _readyHost = flags.AddString(
         "envoy-ready-bind-address",
@@ -35,34 +36,39 @@ internal sealed class BootstrapFlags(GoFlagSet flags)
     private readonly GoFlag<long> _readyPort = flags.AddInteger(
         "envoy-ready-bind-port",
         0,
-        "The port of that listener."
+        "The port of the listener that serves only /ready."
     );
     private readonly GoFlag<string> _backendPort = flags.AddString(
         "prometheus-backend-port",
         "",
-        "A port on 127.0.0.1 to which the listener of envoy_prometheus_bind_addr forwards, instead of the admin interface."
+        "Forwards requests from the Prometheus listener (envoy_prometheus_bind_addr) to this port on "
+            + "127.0.0.1, instead of to the admin interface."
     );
     private readonly GoFlag<string> _scrapePath = flags.AddString(
         "prometheus-scrape-path",
         "/metrics",
-        "The path at which that listener serves metrics."
+        "The path at which the Prometheus listener serves metrics."
     );
     private readonly GoFlag<string> _authorityFile = flags.AddString(
         "prometheus-ca-file",
         "",
-        "A file of authorities for TLS on that listener."
+        "A file of CA certificates for TLS on the Prometheus listener."
     );
     private readonly GoFlag<string> _authorityFolder = flags.AddString(
         "prometheus-ca-path",
         "",
-        "A folder of such files."
+        "A directory of CA certificates for TLS on the Prometheus listener."
     );
     private readonly GoFlag<string> _certificate = flags.AddString(
         "prometheus-cert-file",
         "",
-        "The certificate of that listener."
+        "The certificate file of the Prometheus listener."
     );
-    private readonly GoFlag<string> _key = flags.AddString("prometheus-key-file", "", "The key of that certificate.");
+    private readonly GoFlag<string> _key = flags.AddString(
+        "prometheus-key-file",
+        "",
+        "The private key file of the Prometheus listener."
+    );
 
     public Task<HostAndPort> AdminAsync(CancellationToken cancellationToken) =>
         HostAndPort.Require(_admin.Value, "-admin-bind").ResolveAsync("-admin-bind", cancellationToken);

@@ -28,33 +28,43 @@ internal sealed class EnvoyCommand : AgentAskingCommand
         _xds = new(Flags) { PrefersPlainPortWithoutCA = true };
         _bootstrap = new(Flags);
         _envoy = new(Flags);
-        _prints = Flags.AddBool("bootstrap", false, "Prints the bootstrap, which holds the token, and starts nothing.");
+        _prints = Flags.AddBool(
+            "bootstrap",
+            false,
+            "Prints Envoy's bootstrap configuration instead of starting Envoy. The output contains the ACL token."
+        );
         _ignoresKeys = Flags.AddBool(
             "no-central-config",
             false,
-            "Ignores the envoy_* keys in the proxy's configuration, also those from proxy-defaults."
+            "Ignores the envoy_* keys in the proxy's configuration, including keys from proxy-defaults."
         );
         _omitsDeprecatedTags = Flags.AddBool(
             "omit-deprecated-tags",
             false,
-            "Leaves out the tags of metrics that consul.destination.* replaced."
+            "Omits the deprecated metric tags that the consul.destination.* tags replace."
         );
         _logs = Flags.AddBool(
             "enable-config-gen-logging",
             false,
-            "Says on standard error what the bootstrap is made from."
+            "Logs the inputs of the bootstrap configuration to standard error."
         );
         Flags.AddString(
             "envoy-version",
             "",
-            "Has no effect, as in Consul: the bootstrap is the same for all versions."
+            "Has no effect, as in Consul. All Envoy versions get the same bootstrap configuration."
         );
     }
 
-    protected override string Usage => "consul connect envoy [options] [-- options of Envoy]";
+    protected override string Usage => "praetor connect envoy [options] [-- options of Envoy]";
 
     protected override string Description =>
-        "Starts Envoy as a sidecar or a gateway. Envoy gets the token of this command, which needs service:write for the proxy.";
+        """
+            Starts Envoy as a sidecar proxy or a gateway. Envoy uses the ACL token of this
+            command. The token needs service:write for the proxy.
+
+                $ praetor connect envoy -sidecar-for web
+                $ praetor connect envoy -gateway ingress -register
+            """;
 
     protected override Task<int> ExecuteAsync(
         CommandContext context,
@@ -65,7 +75,7 @@ internal sealed class EnvoyCommand : AgentAskingCommand
         var choice = _proxy.ChoiceOf(context);
         return AskAsync(
             context,
-            "Error asking the agent",
+            "Error querying the agent",
             async client =>
             {
                 var settings = await SettingsAsync(context, client, choice, cancellationToken);

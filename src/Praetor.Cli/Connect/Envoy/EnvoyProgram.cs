@@ -25,12 +25,12 @@ internal sealed partial class EnvoyProgram(GoFlagSet flags)
     private readonly GoFlag<string> _path = flags.AddString(
         "envoy-binary",
         "",
-        "The `path` of Envoy. By default envoy is looked for in PATH."
+        "The `path` of the Envoy executable. By default, the command searches PATH for envoy."
     );
     private readonly GoFlag<bool> _ignoresVersion = flags.AddBool(
         "ignore-envoy-compatibility",
         false,
-        "Starts Envoy without asking for its version."
+        "Starts Envoy without checking its version."
     );
 
     private string Path => _path.Value.Length > 0 ? _path.Value : "envoy";
@@ -78,12 +78,13 @@ internal sealed partial class EnvoyProgram(GoFlagSet flags)
 
         if (!Version.TryParse(VersionText().Match(run.Output).Groups[1].Value, out var version))
         {
-            context.Error.WriteLine($"The output of {Path} --version has no version. Starting it nevertheless.");
+            context.Error.WriteLine($"The output of {Path} --version has no version number. Starting Envoy anyway.");
         }
         else if (version < VersionMin)
         {
             throw new CommandException(
-                $"Envoy version {version} is not supported: the oldest is {VersionMin}. -ignore-envoy-compatibility starts it nevertheless."
+                $"Envoy version {version} is not supported: the oldest supported version is {VersionMin}. To start "
+                    + "Envoy anyway, pass -ignore-envoy-compatibility."
             );
         }
     }

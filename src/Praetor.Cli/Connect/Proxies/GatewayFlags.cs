@@ -18,12 +18,13 @@ public sealed class GatewayFlags(GoFlagSet flags)
     private readonly GoFlag<bool> _registers = flags.AddBool(
         "register",
         false,
-        "Registers the gateway with the agent before it starts."
+        "Registers the gateway with the agent before starting the gateway."
     );
     private readonly GoFlag<string> _lan = flags.AddString(
         "address",
         "",
-        "The `address` and port of the gateway in its datacenter; may be a go-sockaddr template. The default is the agent's address and 8443."
+        "The `address` and port of the gateway inside its datacenter. The value can be a go-sockaddr "
+            + "template. The default is the agent's address with port 8443."
     );
     private readonly GoFlag<string> _wan = flags.AddString(
         "wan-address",
@@ -32,12 +33,12 @@ public sealed class GatewayFlags(GoFlagSet flags)
     );
     private readonly GoFlag<IReadOnlyDictionary<string, string>> _binds = flags.AddMap(
         "bind-address",
-        "`name=address:port` to listen on instead of those that are advertised. May be repeated."
+        "Listens on `name=address:port` instead of on the advertised addresses. May be repeated."
     );
     private readonly GoFlag<bool> _exposesServers = flags.AddBool(
         "expose-servers",
         false,
-        "Marks a mesh gateway as the way to this datacenter's servers, for WAN federation through gateways."
+        "Lets other datacenters reach this datacenter's servers through this mesh gateway, for WAN federation."
     );
     private readonly GoFlag<string> _deregisterAfter = flags.AddString(
         "deregister-after-critical",

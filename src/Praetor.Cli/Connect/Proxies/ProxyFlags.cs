@@ -13,16 +13,17 @@ public sealed class ProxyFlags(GoFlagSet flags)
     private readonly GoFlag<string> _id = flags.AddString(
         "proxy-id",
         "",
-        "The ID of the proxy's registration. CONNECT_PROXY_ID sets it too."
+        "The service ID of the proxy. You can also set CONNECT_PROXY_ID."
     );
     private readonly GoFlag<IReadOnlyList<string>> _sidecarFor = flags.AddList(
         "sidecar-for",
-        "The `ID` of a service of the agent, whose only sidecar this is. CONNECT_SIDECAR_FOR sets it too."
+        "The `ID` of the service instance whose sidecar to run. The instance must have exactly one sidecar "
+            + "on this agent. You can also set CONNECT_SIDECAR_FOR."
     );
     private readonly GoFlag<string> _node = flags.AddString(
         "node-name",
         "",
-        "The node of the catalog that has the proxy, where it is not registered with the agent. Needs -proxy-id."
+        "Looks up the proxy on this node in the catalog, instead of on the local agent. Requires -proxy-id."
     );
     private readonly GoFlag<string> _gateway = flags.AddString(
         "gateway",
@@ -37,7 +38,9 @@ public sealed class ProxyFlags(GoFlagSet flags)
     private readonly GoFlag<string> _service = flags.AddString(
         "service",
         "",
-        "The name of the gateway's service. With -register the default is its kind, such as mesh-gateway. Without -gateway, connect proxy uses the identity of this service, and needs no registration."
+        "The service name of the gateway. With -register, the default is the gateway's kind, such as "
+            + "mesh-gateway. Without -gateway, \"connect proxy\" runs with the identity of this service and needs no "
+            + "registration."
     );
 
     /// <summary>The value of <c>-service</c> if no other flag names a proxy; else empty.</summary>

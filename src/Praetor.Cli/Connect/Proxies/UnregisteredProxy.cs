@@ -11,22 +11,25 @@ public sealed class UnregisteredProxy(GoFlagSet flags)
 {
     private readonly GoFlag<IReadOnlyList<string>> _upstreams = flags.AddList(
         "upstream",
-        "With -service: `name:port` or name:address:port at which a service is reached; name.query for a prepared query. May be repeated."
+        "An upstream service and the local port for it, as `name:port` or name:address:port. Write "
+            + "name.query for a prepared query. Requires -service. May be repeated."
     );
     private readonly GoFlag<string> _listen = flags.AddString(
         "listen",
         "",
-        "With -service: the `address` and port at which the mesh reaches it. Needs -service-addr."
+        "The `address` and port on which the proxy accepts connections from the mesh. Requires -service and "
+            + "-service-addr."
     );
     private readonly GoFlag<string> _application = flags.AddString(
         "service-addr",
         "",
-        "With -listen: the `address` and port of the application."
+        "The `address` and port of the local application. Requires -listen."
     );
     private readonly GoFlag<string> _suffix = flags.AddString(
         "register-id",
         "",
-        "With -service and -register: added to the ID of the registration, to tell several apart."
+        "A suffix for the proxy's service ID, to distinguish several proxies of one service. Use it with "
+            + "-service and -register."
     );
 
     /// <summary>The lines that Consul prints at the start for such a sidecar; none if no service is named.</summary>

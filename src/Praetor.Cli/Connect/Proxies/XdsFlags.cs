@@ -15,18 +15,20 @@ public sealed class XdsFlags(GoFlagSet flags)
     private readonly GoFlag<string> _address = flags.AddString(
         "grpc-addr",
         "",
-        "The `address` of the agent's gRPC port: host and port, with https:// before them for TLS, or unix://path. "
-            + "CONSUL_GRPC_ADDR sets it too. By default the agent is asked."
+        "The `address` of the agent's gRPC port: host:port, https://host:port for TLS, or unix://path. You "
+            + "can also set CONSUL_GRPC_ADDR. By default, the command asks the agent for the port."
     );
     private readonly GoFlag<string> _authorityFile = flags.AddString(
         "grpc-ca-file",
         "",
-        "A file of authorities to trust for gRPC. CONSUL_GRPC_CACERT sets it too. The default is that of -ca-file."
+        "A file of CA certificates to trust for gRPC. You can also set CONSUL_GRPC_CACERT. The default is "
+            + "the value of -ca-file."
     );
     private readonly GoFlag<string> _authorityFolder = flags.AddString(
         "grpc-ca-path",
         "",
-        "A folder of such files. CONSUL_GRPC_CAPATH sets it too. The default is that of -ca-path."
+        "A directory of CA certificates to trust for gRPC. You can also set CONSUL_GRPC_CAPATH. The default "
+            + "is the value of -ca-path."
     );
 
     /// <summary>Whether the plain port is chosen if the agent has both ports and no CA certificate is given. Otherwise the TLS port is chosen.</summary>

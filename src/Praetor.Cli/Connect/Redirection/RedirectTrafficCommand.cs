@@ -23,20 +23,37 @@ internal sealed class RedirectTrafficCommand : AgentAskingCommand
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
     {
         _redirection = new RedirectionFlags(Flags);
-        _id = Flags.AddString("proxy-id", "", "The ID of the proxy's registration, which gives its ports.");
-        _node = Flags.AddString("node-name", "", "The node of the catalog that has the proxy, instead of the agent.");
+        _id = Flags.AddString(
+            "proxy-id",
+            "",
+            "The service ID of the proxy. The command reads the ports from the proxy's registration."
+        );
+        _node = Flags.AddString(
+            "node-name",
+            "",
+            "Looks up the proxy on this node in the catalog, instead of on the local agent."
+        );
         _namespace = Flags.AddString(
             "netns",
             "",
-            "The `path` of the network namespace. The default is this process's."
+            "The `path` of the network namespace. The default is the namespace in which the command runs."
         );
-        _firewall = Flags.AddString("firewall", "", "nftables or iptables. The default is nftables where nft works.");
+        _firewall = Flags.AddString(
+            "firewall",
+            "",
+            "The firewall to configure: nftables or iptables. The default is nftables if the nft program works."
+        );
     }
 
-    protected override string Usage => "consul connect redirect-traffic [options]";
+    protected override string Usage => "praetor connect redirect-traffic [options]";
 
     protected override string Description =>
-        "Redirects all TCP traffic over IPv4 of a network namespace through a transparent proxy. Needs Linux and root.";
+        """
+            Installs firewall rules that redirect all IPv4 TCP traffic of a network
+            namespace through a transparent proxy. Run the command as root on Linux.
+
+                $ praetor connect redirect-traffic -proxy-id web-sidecar-proxy -proxy-uid 1234
+            """;
 
     protected override async Task<int> ExecuteAsync(
         CommandContext context,

@@ -32,19 +32,21 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
     );
     private readonly GoFlag<IReadOnlyList<string>> _inboundPorts = flags.AddList(
         "exclude-inbound-port",
-        "A `port`, first:last, or a name from /etc/services, that others reach directly. May be repeated."
+        "Inbound traffic to this `port` bypasses the proxy. Write a number, first:last, or a name from "
+            + "/etc/services. May be repeated."
     );
     private readonly GoFlag<IReadOnlyList<string>> _outboundPorts = flags.AddList(
         "exclude-outbound-port",
-        "A `port`, first:last, or a name from /etc/services, that is dialed directly. May be repeated."
+        "Outbound traffic to this `port` bypasses the proxy. Write a number, first:last, or a name from "
+            + "/etc/services. May be repeated."
     );
     private readonly GoFlag<IReadOnlyList<string>> _networks = flags.AddList(
         "exclude-outbound-cidr",
-        "An IPv4 `network` or a host name that is dialed directly. May be repeated."
+        "Outbound traffic to this IPv4 `network` or host name bypasses the proxy. May be repeated."
     );
     private readonly GoFlag<IReadOnlyList<string>> _users = flags.AddList(
         "exclude-uid",
-        "Another `user` whose connections go out directly. May be repeated."
+        "Outbound traffic of this `user` bypasses the proxy. May be repeated."
     );
     private readonly GoFlag<string> _dnsAddress = flags.AddString(
         "consul-dns-ip",
@@ -54,7 +56,8 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
     private readonly GoFlag<long> _dnsPort = flags.AddInteger(
         "consul-dns-port",
         0,
-        "Sends only the DNS queries for that address (by default 127.0.0.1) to this port of it."
+        "Redirects only the DNS queries that are addressed to -consul-dns-ip (by default 127.0.0.1), and "
+            + "sends them to this port."
     );
 
     /// <summary>What the flags alone say.</summary>

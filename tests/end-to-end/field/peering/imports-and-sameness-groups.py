@@ -49,7 +49,7 @@ register(west, "10.0.2.1", "critical", check="_service_maintenance:db")
 check(until(lambda: addresses("sameness-group=dbs") == ["10.0.1.1"]) and home.short("any-db.query.consul") == ["10.0.1.1"], "maintenance at a peer moves it to the third")
 check(home.short("db.service.west.peer.consul") == [], "and DNS leaves that instance out")
 check(home.get("/v1/health/service/db?sameness-group=dbs&peer=east").status == 400 and "does not exist" in home.get("/v1/health/service/db?sameness-group=x").text, "wrong questions are refused")
-check("query " in home.root_cli("operator", "downgrade-check").out, "the query bars the way back")
+check("query " in home.root_cli("operator", "downgrade-check").out, "the query prevents a downgrade")
 
 entry(home, "service-intentions", "api", Sources=[{"Name": "web", "SamenessGroup": "dbs", "Action": "allow"}, {"Name": "web", "Peer": "east", "Action": "deny"}])
 matched = lambda by, name: [(it.get("SourcePeer"), it["Action"]) for it in home.get(f"/v1/connect/intentions/match?by={by}&name={name}").json[name] or []]

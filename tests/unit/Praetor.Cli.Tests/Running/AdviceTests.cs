@@ -32,6 +32,6 @@ public sealed class AdviceTests
             isErrorTerminal: isTerminal
         );
 
-        Assert.Equal(isTerminal, run.Error.Contains("leader)\nMissing servers: s2. Reads", StringComparison.Ordinal));
+        Assert.Equal(isTerminal, run.Error.Contains("leader)\nMissing servers: s2. To read", StringComparison.Ordinal));
     }
 }

@@ -7,7 +7,7 @@ namespace Praetor.Cli.Tests.Running;
 public sealed class DowngradeCheckCommandTests
 {
     [Theory]
-    [InlineData("[]", 0, "Nothing in the state bars the way back")]
+    [InlineData("[]", 0, "No stored record prevents a downgrade")]
     [InlineData("""[{"Kind":"mesh","Name":"mesh","Uses":"HTTP.Incoming"}]""", 2, "mesh  mesh  HTTP.Incoming")]
     public async Task Exit_code_says_whether_anything_is_in_the_way(string answer, int exit, string words)
     {

@@ -15,7 +15,7 @@ public sealed class StateHashCommandTests
         "",
         "connection refused",
         2,
-        "No hash from n2 (10.0.0.2:8300): the state there is unknown. The servers that answered have the same state\n"
+        "No hash from n2 (10.0.0.2:8300): the state there is unknown. The servers that responded have the same state\n"
     )]
     public async Task Different_state_and_a_server_that_does_not_answer_have_exit_codes_of_their_own(
         string hash,

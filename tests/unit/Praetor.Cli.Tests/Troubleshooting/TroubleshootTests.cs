@@ -54,7 +54,7 @@ public sealed class TroubleshootTests
     [InlineData(
         "\"active_state\"",
         "\"error_state\":{\"details\":\"in use\"},\"a\"",
-        "! Envoy has refused a listener: in use"
+        "! Envoy has rejected a listener: in use"
     )]
     public async Task Broken_link_is_named(string before, string after, string expected)
     {

@@ -24,7 +24,7 @@ public sealed class PinnedServerTests : IDisposable
 {
     private const string Secret = "11111111-2222-3333-4444-555555555555";
     private const string ServerName = "server.dc1.consul";
-    private const string WrongPin = "is not the one that the token pins";
+    private const string WrongPin = "does not match the CA in the join token";
     private const string UnknownCA = "certificate signed by unknown authority";
 
     private readonly TestAuthority _pinned = TestAuthority.Root();
