@@ -3,7 +3,7 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Server.Leadership;
 
 /// <summary>
-/// The work that a server does only while it leads. Features add their tasks while the server is built (docs/howto/add-a-leader-task.md).
+/// The work that a server does only while it leads. Features add their tasks while the server is built (docs/contribute/add-a-leader-task.md).
 /// <see cref="LeaderLoop"/> starts all of them in each term of this server, when its state has everything that earlier leaders committed.
 /// </summary>
 internal sealed class LeaderTasks(ILoopThreads threads, TimeProvider time)
