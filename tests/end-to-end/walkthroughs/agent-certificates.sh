@@ -19,7 +19,7 @@ differs() { [ "$(serial_of "$1")" != "$2" ]; }
 encode() { basenc --base64url -w0 | tr -d =; }
 
 guide docs/howto/give-agents-certificates.md
-follow server 'consul tls ca create'
+follow server 'praetor tls ca create'
 for file in server.hcl auto-encrypt.hcl auto-config.hcl; do follow server "# $file"; done
 openssl genrsa -out jwt.key 2048 2>/dev/null
 follow server '# authorization.hcl' "s#jwks_url .*#jwt_validation_pub_keys = [$(openssl rsa -in jwt.key -pubout 2>/dev/null | jq -Rs . | sed 's/\\/\\\\/g')]#"

@@ -4,6 +4,8 @@ source "$(dirname "$0")/guides.bash"
 machines s1=10.0.0.11 s2=10.0.0.12 s3=10.0.0.13 c1=10.0.0.21 c2=10.0.0.22 rogue=10.0.0.66
 
 # What the package does, on a machine with systemd.
+# `init` and `join` run again as the user of the service, so they must be the installed executable.
+rm "$work/bin/praetor"
 guide deploy/README.md
 follow "s1 s2 s3 c1 c2" useradd '/server.hcl/d; s|^systemctl.*|mkdir -p /run/systemd/system|'
 

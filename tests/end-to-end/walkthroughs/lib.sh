@@ -9,6 +9,7 @@ prefix=pw$$
 started=()
 mkdir "$work/bin"
 ln -s "$binary" "$work/bin/consul"
+ln -s "$binary" "$work/bin/praetor"
 # on HOST COMMAND...: runs a command on a host, whose name it has too. It is the same process all the way, so that signals reach it.
 cat >"$work/bin/on" <<END
 #!/bin/sh

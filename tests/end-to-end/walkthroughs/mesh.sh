@@ -45,17 +45,17 @@ daemon front traefik traefik --entrypoints.web.address=:8000 --global.checknewve
   --providers.consulcatalog.connectaware --providers.consulcatalog.connectbydefault --providers.consulcatalog.refreshinterval=1s
 
 follow front '# db.hcl'
-follow front 'consul config write'
+follow front 'praetor config write'
 eventually "web reaches db" by_proxy
 eventually "check says so" output Allowed follow front 'intention check'
 eventually "so does the agent of db" output '"Authorized":true' follow back 'connect/authorize'
 eventually "db refuses Traefik" output 502 at front curl -s -w '%{http_code}' -H 'Host: db' localhost:8000
 follow front '# db.hcl' 's/"web"/"traefik"/'
-follow front 'consul config write'
+follow front 'praetor config write'
 eventually "Traefik reaches db" by_traefik
 eventually "the intention cuts web off" fails by_proxy
 follow front '# db.hcl' 's/"deny"/"allow"/'
-follow front 'consul config write'
+follow front 'praetor config write'
 eventually "web reaches db again" by_proxy
 followed
 

@@ -2,7 +2,6 @@
 # Runs every sh block of the pages below in order, in one shell on a host of its own. Each command must succeed, and a text block that
 # follows an sh block must equal what that block printed. A new block needs no change here. Arguments replace the list of pages.
 source "$(dirname "$0")/guides.bash"
-ln -s "$binary" "$work/bin/praetor"
 pages=("$@")
 [ $# -gt 0 ] || pages=(
   docs/get-started/{service-discovery,secure-cluster,service-mesh}.md
