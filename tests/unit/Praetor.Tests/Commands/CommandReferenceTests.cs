@@ -1,0 +1,173 @@
+using System.Text.RegularExpressions;
+using Praetor.Cli.Running;
+using Praetor.Commands;
+using Praetor.TestKit.Documentation;
+using Xunit;
+
+namespace Praetor.Tests.Commands;
+
+/// <summary>Generates the command reference from the help texts, so that the pages and <c>-help</c> cannot differ.</summary>
+public sealed partial class CommandReferenceTests
+{
+    private const string Notice =
+        "<!-- Generated from the help texts. Do not edit. To update it, run Praetor.Tests with PRAETOR_WRITE_DOCS=1. -->";
+    private const string HttpTitle = "HTTP API Options";
+    private const string ExampleIndentation = "      ";
+
+    private static readonly CommandTable Table = CommandLine.CreateTable();
+
+    [Fact]
+    public void The_overview_is_up_to_date()
+    {
+        var commands = Table.Below("").Select(it => $"| [`{it.Name}`](commands/{it.Name}.md) | {it.Synopsis}. |");
+        var httpFlags = AllBelow("")
+            .SelectMany(it => HelpOf(it).HttpFlags)
+            .Distinct()
+            .OrderBy(it => it.Name, StringComparer.Ordinal);
+        var page = $"""
+            {Notice}
+
+            # Commands
+
+            This page lists the commands of the `praetor` executable. To read the same help in a terminal, add `-help` to a command, for example `praetor kv get -help`.
+
+            - Put flags after the name of the command and before its arguments, for example `praetor kv get -recurse app/`.
+            - The forms `-flag value`, `-flag=value` and `--flag=value` are equivalent.
+            - A flag that is listed without a value is a boolean. To turn it off, write `-flag=false`.
+            - A duration needs a unit, such as `500ms`, `10s`, `5m` or `72h`.
+
+            | Command | Description |
+            | --- | --- |
+            {string.Join('\n', commands)}
+
+            ## HTTP API flags
+
+            Most commands send requests to the HTTP API of an agent. These flags select the agent and the credentials. The page of each command says which of these flags the command accepts.
+
+            {TableOf(httpFlags)}
+
+            """;
+
+        ReferencePage.Verify("commands.md", page.ReplaceLineEndings("\n"));
+    }
+
+    [Fact]
+    public void Each_top_level_command_has_an_up_to_date_page()
+    {
+        foreach (var command in Table.Below(""))
+        {
+            var blocks = AllBelow(command.Name).Prepend(command).SelectMany(SectionOf).Prepend(Notice);
+            ReferencePage.Verify($"commands/{command.Name}.md", string.Join("\n\n", blocks) + "\n");
+        }
+
+        var pages = Directory.GetFiles(ReferencePage.PathOf("commands")).Select(Path.GetFileNameWithoutExtension);
+        Assert.Empty(pages.Except(Table.Below("").Select(it => it.Name)));
+    }
+
+    [Fact]
+    public void Each_command_documents_its_flags_and_has_an_example_with_valid_flags() =>
+        Assert.All(
+            AllBelow("").Where(it => !Table.Below(it.Name).Any()),
+            command =>
+            {
+                var help = HelpOf(command);
+                var declared = command.Make().FlagNames.ToList();
+                var examples = string.Join('\n', help.Paragraphs.Where(IsExample));
+                var used = UsedFlag().Matches(examples).SelectMany(it => it.Groups["name"].Captures);
+
+                Assert.Empty(declared.Except(help.OwnFlags.Concat(help.HttpFlags).Select(it => it.Name)));
+                Assert.Contains($"$ praetor {command.Name}", examples, StringComparison.Ordinal);
+                Assert.Empty(used.Select(it => it.Value).Except(declared));
+            }
+        );
+
+    private static IEnumerable<CommandEntry> AllBelow(string group) =>
+        Table.Below(group).SelectMany(it => AllBelow(it.Name).Prepend(it));
+
+    private static IEnumerable<string> SectionOf(CommandEntry command)
+    {
+        var help = HelpOf(command);
+        yield return $"{new string('#', command.Name.Split(' ').Length)} praetor {command.Name}";
+        yield return $"Usage: `{help.Usage}`";
+        foreach (var paragraph in help.Paragraphs)
+        {
+            yield return IsExample(paragraph) ? ExampleOf(paragraph) : ProseOf(paragraph);
+        }
+
+        if (Table.Below(command.Name).Any())
+        {
+            var rows = Table
+                .Below(command.Name)
+                .Select(it => $"\n| [`{it.Name}`](#praetor-{it.Name.Replace(' ', '-')}) | {it.Synopsis}. |");
+            yield return "| Subcommand | Description |\n| --- | --- |" + string.Concat(rows);
+        }
+
+        if (help.OwnFlags.Count > 0)
+        {
+            yield return TableOf(help.OwnFlags);
+        }
+
+        if (help.HttpFlags.Count > 0)
+        {
+            var names = string.Join(", ", help.HttpFlags.Select(it => $"`-{it.Name}`"));
+            yield return $"[HTTP API flags](../commands.md#http-api-flags): {names}";
+        }
+    }
+
+    /// <summary>Splits a help text into its blocks. A block that is not indented is the title of the flags that follow it.</summary>
+    private static Help HelpOf(CommandEntry command)
+    {
+        var blocks = command.Make().Help.TrimEnd().Split("\n\n");
+        var help = new Help(blocks[0]["Usage: ".Length..]);
+        var title = "";
+        foreach (var block in blocks.Skip(1))
+        {
+            if (!block.StartsWith(' '))
+            {
+                title = block;
+            }
+            else if (FlagBlock().Match(block) is { Success: true, Groups: var parts })
+            {
+                var flags = title == HttpTitle ? help.HttpFlags : help.OwnFlags;
+                flags.Add(new Flag(parts["name"].Value, parts["value"].Value, ProseOf(parts["help"].Value)));
+            }
+            else
+            {
+                help.Paragraphs.Add(block);
+            }
+        }
+
+        return help;
+    }
+
+    private static bool IsExample(string paragraph) =>
+        paragraph.StartsWith(ExampleIndentation, StringComparison.Ordinal);
+
+    private static string ExampleOf(string paragraph) =>
+        $"```console\n{string.Join('\n', paragraph.Split('\n', StringSplitOptions.TrimEntries))}\n```";
+
+    private static string ProseOf(string paragraph) =>
+        ReferencePage.MarkdownOf(string.Join(' ', paragraph.Split('\n', StringSplitOptions.TrimEntries)));
+
+    private static string TableOf(IEnumerable<Flag> flags) =>
+        "| Flag | Description |\n| --- | --- |"
+        + string.Concat(flags.Select(it => $"\n| `-{it.Name}{it.Value}` | {it.Description} |"));
+
+    [GeneratedRegex(@"^  -(?<name>[\w-]+)(?<value>=<[^\n]+>)?\n(?<help>.*)", RegexOptions.Singleline)]
+    private static partial Regex FlagBlock();
+
+    // The first alternative skips quoted arguments.
+    [GeneratedRegex("\"[^\"]*\"| -(?<name>[a-z][a-z0-9-]*)")]
+    private static partial Regex UsedFlag();
+
+    private sealed record Flag(string Name, string Value, string Description);
+
+    private sealed record Help(string Usage)
+    {
+        public List<string> Paragraphs { get; } = [];
+
+        public List<Flag> OwnFlags { get; } = [];
+
+        public List<Flag> HttpFlags { get; } = [];
+    }
+}
