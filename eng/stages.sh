@@ -125,6 +125,11 @@ stage_deploy() {
   check tests/end-to-end/packages/entrypoint.sh "$PRAETOR_BINARY"
 }
 
+# The documentation site, whose build checks every link and anchor.
+stage_docs() {
+  check eng/docs.sh
+}
+
 # The layout of the code, and whether generated files and the patches of the mutants are up to date.
 stage_format() {
   dotnet tool restore >/dev/null

@@ -18,7 +18,7 @@ export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 CI="${CI:-true}"
 export DOTNET_TieredPGO=0
 
 # The longest stages come first, so that the short ones fill the time in which the long ones wait.
-ci=(end-to-end field console traffic templates xds go dotnet deploy format)
+ci=(end-to-end field console traffic templates xds go dotnet docs deploy format)
 only_full=(walkthroughs containers packages mutants hunts)
 
 usage() { sed -nE '2,/^set /s/^# ?//p' eng/test.sh; }
