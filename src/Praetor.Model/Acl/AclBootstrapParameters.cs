@@ -6,7 +6,7 @@ namespace Praetor.Model.Acl;
 [JsonRecord(GoType = "api.BootstrapRequest")]
 public sealed partial record AclBootstrapParameters
 {
-    /// <summary>Empty for a random secret.</summary>
+    /// <summary>The UUID to use as the token's secret ID. The default is a random UUID.</summary>
     public string BootstrapSecret { get; init; } = "";
 }
 
@@ -14,7 +14,7 @@ public sealed partial record AclBootstrapParameters
 [JsonRecord]
 public sealed partial record AclBootstrapToken
 {
-    /// <summary>The secret again, where clients from before Consul 1.4 read it.</summary>
+    /// <summary>A copy of <c>SecretID</c>, for clients that were written before Consul 1.4.</summary>
     public string ID { get; init; } = "";
 
     [JsonField(Inline = true)]

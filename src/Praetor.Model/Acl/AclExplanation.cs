@@ -6,14 +6,18 @@ namespace Praetor.Model.Acl;
 [JsonRecord]
 public sealed partial record AclExplanation
 {
+    /// <summary>The accessor ID of the token that was evaluated.</summary>
     public string AccessorID { get; init; } = "";
 
+    /// <summary>Whether the token has the permission.</summary>
     public bool Allow { get; init; }
 
-    /// <summary>One sentence for people.</summary>
+    /// <summary>A sentence that explains the decision.</summary>
     public string Reason { get; init; } = "";
 
-    /// <summary>The token's rules that match, those that decide first. None decides where the default policy does.</summary>
+    /// <summary>
+    /// The token's matching rules, starting with the rules that decide. If no rule decides, the default policy applies.
+    /// </summary>
     public IReadOnlyList<AclExplainedRule>? Rules { get; init; }
 }
 
@@ -21,24 +25,32 @@ public sealed partial record AclExplanation
 [JsonRecord]
 public sealed partial record AclExplainedRule
 {
-    /// <summary>As in a policy: <c>key_prefix "app/"</c>.</summary>
+    /// <summary>The rule as it is written in a policy, for example <c>key_prefix "app/"</c>.</summary>
     public string Rule { get; init; } = "";
 
-    /// <summary><c>read</c>, <c>list</c>, <c>write</c> or <c>deny</c>.</summary>
+    /// <summary>The access level of the rule, which is <c>read</c>, <c>list</c>, <c>write</c> or <c>deny</c>.</summary>
     public string Level { get; init; } = "";
 
-    /// <summary><c>policy</c>, <c>service-identity</c>, <c>node-identity</c> or <c>templated-policy</c>.</summary>
+    /// <summary>
+    /// The origin of the rule, which is <c>policy</c>, <c>service-identity</c>, <c>node-identity</c> or
+    /// <c>templated-policy</c>.
+    /// </summary>
     public string Source { get; init; } = "";
 
-    /// <summary>Empty unless the source is a policy.</summary>
+    /// <summary>The ID of the policy, if the source is a policy.</summary>
     public string SourceID { get; init; } = "";
 
+    /// <summary>The name of the policy, identity or template.</summary>
     public string SourceName { get; init; } = "";
 
-    /// <summary>Empty if the token has the source directly.</summary>
+    /// <summary>
+    /// The ID of the role through which the token has the rule. The ID is empty if no role is involved.
+    /// </summary>
     public string RoleID { get; init; } = "";
 
+    /// <summary>The name of the role in <c>RoleID</c>.</summary>
     public string RoleName { get; init; } = "";
 
+    /// <summary>Whether this rule determines the result.</summary>
     public bool Decides { get; init; }
 }

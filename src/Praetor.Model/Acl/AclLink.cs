@@ -7,7 +7,9 @@ namespace Praetor.Model.Acl;
 [JsonRecord(GoType = "structs.ACLTokenPolicyLink")]
 public sealed partial record AclLink
 {
+    /// <summary>The ID of the policy or role.</summary>
     public string ID { get; init; } = "";
 
+    /// <summary>The name of the policy or role. A request can give the name instead of the ID.</summary>
     public string Name { get; init; } = "";
 }

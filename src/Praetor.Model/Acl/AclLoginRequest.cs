@@ -14,11 +14,15 @@ public sealed partial record AclLoginRequest : AclWrite
 [JsonRecord(GoType = "structs.ACLLoginParams")]
 public sealed partial record AclLoginParameters
 {
+    /// <summary>The name of the auth method to log in with. This field is required.</summary>
     public string AuthMethod { get; init; } = "";
 
+    /// <summary>
+    /// The credential that the auth method verifies, for example a JSON Web Token. This field is required.
+    /// </summary>
     public string BearerToken { get; init; } = "";
 
-    /// <summary>Goes into the description of the token.</summary>
+    /// <summary>Key/value pairs that are added to the description of the new ACL token.</summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyDictionary<string, string>? Meta { get; init; }
 }

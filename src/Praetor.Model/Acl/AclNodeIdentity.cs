@@ -7,8 +7,9 @@ namespace Praetor.Model.Acl;
 [JsonRecord(GoType = "structs.ACLNodeIdentity")]
 public sealed partial record AclNodeIdentity
 {
+    /// <summary>The name of the node whose agent uses the token.</summary>
     public string NodeName { get; init; } = "";
 
-    /// <summary>The only datacenter where it is valid.</summary>
+    /// <summary>The only datacenter in which the identity is valid.</summary>
     public string Datacenter { get; init; } = "";
 }

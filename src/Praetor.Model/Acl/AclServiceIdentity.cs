@@ -7,9 +7,10 @@ namespace Praetor.Model.Acl;
 [JsonRecord(GoType = "structs.ACLServiceIdentity")]
 public sealed partial record AclServiceIdentity
 {
+    /// <summary>The name of the service that uses the token.</summary>
     public string ServiceName { get; init; } = "";
 
-    /// <summary>Where it is valid; empty for everywhere.</summary>
+    /// <inheritdoc cref="AclPolicy.Datacenters"/>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<string>? Datacenters { get; init; }
 }

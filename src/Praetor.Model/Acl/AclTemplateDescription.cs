@@ -6,12 +6,17 @@ namespace Praetor.Model.Acl;
 [JsonRecord]
 public sealed partial record AclTemplateDescription
 {
+    /// <inheritdoc cref="AclTemplatedPolicy.TemplateName"/>
     public string TemplateName { get; init; } = "";
 
-    /// <summary>The JSON schema of its variables; empty if it has none.</summary>
+    /// <summary>
+    /// The JSON Schema of the template's variables. The schema is empty if the template has no variables.
+    /// </summary>
     public string Schema { get; init; } = "";
 
+    /// <summary>The ACL rules, with placeholders for the variables.</summary>
     public string Template { get; init; } = "";
 
+    /// <summary>Explains what the template is for.</summary>
     public string Description { get; init; } = "";
 }

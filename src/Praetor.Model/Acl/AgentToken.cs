@@ -6,6 +6,6 @@ namespace Praetor.Model.Acl;
 [JsonRecord(GoType = "api.AgentToken")]
 public sealed partial record AgentToken
 {
-    /// <summary>The secret; empty to remove the token.</summary>
+    /// <summary>The secret ID of the ACL token. An empty string removes the token from the agent.</summary>
     public string Token { get; init; } = "";
 }

@@ -14,16 +14,23 @@ public sealed partial record OidcAuthUrlRequest : AclWrite
 [JsonRecord(GoType = "structs.ACLOIDCAuthURLParams")]
 public sealed partial record OidcAuthUrlParameters
 {
+    /// <inheritdoc cref="AclLoginParameters.AuthMethod"/>
     public string AuthMethod { get; init; } = "";
 
-    /// <summary>Where the provider sends the browser afterwards; one of the auth method's <c>AllowedRedirectURIs</c>.</summary>
+    /// <summary>
+    /// The URL to which the provider sends the browser after the login. The URL must be in the auth method's
+    /// <c>AllowedRedirectURIs</c>.
+    /// </summary>
     [FieldName("RedirectURI")]
     public string RedirectUri { get; init; } = "";
 
-    /// <summary>A secret of the caller that the callback must repeat, so that someone who sees the redirect cannot finish the login.</summary>
+    /// <summary>
+    /// A secret that the client must repeat in the callback, so that an attacker who sees the redirect cannot finish
+    /// the login.
+    /// </summary>
     public string ClientNonce { get; init; } = "";
 
-    /// <summary>Goes into the description of the token.</summary>
+    /// <inheritdoc cref="AclLoginParameters.Meta"/>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyDictionary<string, string>? Meta { get; init; }
 }
@@ -33,6 +40,7 @@ public sealed partial record OidcAuthUrlParameters
 [JsonRecord]
 public sealed partial record OidcAuthUrlReply
 {
+    /// <summary>The URL of the provider's login page.</summary>
     [FieldName("AuthURL")]
     public string AuthUrl { get; init; } = "";
 }

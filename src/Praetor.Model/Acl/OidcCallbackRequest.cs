@@ -14,11 +14,15 @@ public sealed partial record OidcCallbackRequest : AclWrite
 [JsonRecord(GoType = "structs.ACLOIDCCallbackParams")]
 public sealed partial record OidcCallbackParameters
 {
+    /// <inheritdoc cref="AclLoginParameters.AuthMethod"/>
     public string AuthMethod { get; init; } = "";
 
+    /// <summary>The <c>state</c> query parameter of the provider's redirect.</summary>
     public string State { get; init; } = "";
 
+    /// <summary>The <c>code</c> query parameter of the provider's redirect.</summary>
     public string Code { get; init; } = "";
 
+    /// <summary>The <c>ClientNonce</c> with which the client started the login.</summary>
     public string ClientNonce { get; init; } = "";
 }

@@ -9,11 +9,13 @@ namespace Praetor.Model.Catalog;
 [FilterRecord]
 public sealed partial record CheckServiceNode
 {
+    /// <summary>The node on which the instance runs.</summary>
     public Node? Node { get; init; }
 
-    /// <summary>The instance; null where only the node is meant.</summary>
+    /// <summary>The registration of the service instance.</summary>
+    /// <remarks>Null where only the node is meant.</remarks>
     public NodeService? Service { get; init; }
 
-    /// <summary>The checks of the node and of the instance.</summary>
+    /// <summary>The health checks of the node and of the instance.</summary>
     public IReadOnlyList<HealthCheck>? Checks { get; init; }
 }

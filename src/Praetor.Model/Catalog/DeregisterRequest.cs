@@ -8,19 +8,21 @@ namespace Praetor.Model.Catalog;
 [JsonRecord(DecodesItself = true, Ignores = ["Address"])]
 public sealed partial record DeregisterRequest : WriteRequest, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <inheritdoc cref="RegisterRequest.Datacenter"/>
     public string Datacenter { get; init; } = "";
 
-    /// <summary>The name of the node.</summary>
+    /// <inheritdoc cref="RegisterRequest.Node"/>
     public string Node { get; init; } = "";
 
-    /// <summary>The instance to take out; wins over a check.</summary>
+    /// <summary>The ID of the service instance to remove. This field takes precedence over <c>CheckID</c>.</summary>
     public string ServiceID { get; init; } = "";
 
-    /// <summary>The check to take out; without either the whole node goes.</summary>
+    /// <summary>
+    /// The ID of the check to remove. Without <c>ServiceID</c> and <c>CheckID</c>, the whole node is removed.
+    /// </summary>
     [JsonField(GoType = "types.CheckID")]
     public string CheckID { get; init; } = "";
 
-    /// <summary>The peer it was imported from.</summary>
+    /// <inheritdoc cref="RegisterRequest.PeerName"/>
     public string PeerName { get; init; } = "";
 }

@@ -7,14 +7,16 @@ namespace Praetor.Model.Catalog;
 [JsonRecord]
 public sealed partial record GatewayService : IRaftIndexed
 {
+    /// <summary>The gateway that serves the service.</summary>
     public ServiceName Gateway { get; init; } = ServiceName.Empty;
 
+    /// <summary>The service that is linked to the gateway.</summary>
     public ServiceName Service { get; init; } = ServiceName.Empty;
 
-    /// <summary>What kind of gateway.</summary>
+    /// <summary>The kind of the gateway, for example <c>ingress-gateway</c> or <c>terminating-gateway</c>.</summary>
     public string GatewayKind { get; init; } = "";
 
-    /// <summary>The port at which it does.</summary>
+    /// <summary>The port of the gateway's listener for the service.</summary>
     [JsonField(OmitEmpty = true)]
     public int Port { get; init; }
 
@@ -22,38 +24,40 @@ public sealed partial record GatewayService : IRaftIndexed
     [JsonField(OmitEmpty = true)]
     public string Protocol { get; init; } = "";
 
-    /// <summary>The host names it answers to.</summary>
+    /// <summary>The host names under which the gateway serves the service.</summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<string>? Hosts { get; init; }
 
-    /// <summary>Whom a terminating gateway trusts.</summary>
+    /// <inheritdoc cref="ConfigEntries.Gateways.LinkedService.CAFile"/>
     [JsonField(OmitEmpty = true)]
     public string CAFile { get; init; } = "";
 
-    /// <summary>With what it presents itself.</summary>
+    /// <inheritdoc cref="ConfigEntries.Gateways.LinkedService.CertFile"/>
     [JsonField(OmitEmpty = true)]
     public string CertFile { get; init; } = "";
 
-    /// <summary>The key to that.</summary>
+    /// <inheritdoc cref="ConfigEntries.Gateways.LinkedService.KeyFile"/>
     [JsonField(OmitEmpty = true)]
     public string KeyFile { get; init; } = "";
 
-    /// <summary>The name it asks for.</summary>
+    /// <inheritdoc cref="ConfigEntries.Gateways.LinkedService.Sni"/>
     [FieldName("SNI")]
     [JsonField(OmitEmpty = true)]
     public string Sni { get; init; } = "";
 
-    /// <summary>Whether a <c>*</c> brought it about.</summary>
+    /// <summary>Whether the link comes from the service name <c>*</c> in the gateway's config entry.</summary>
     [JsonField(OmitEmpty = true)]
     public bool FromWildcard { get; init; }
 
-    /// <summary>What the service is.</summary>
+    /// <summary>
+    /// Whether the link leads to a registered <c>service</c> or to a <c>destination</c> from <c>service-defaults</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string ServiceKind { get; init; } = "";
 
-    /// <summary>The Raft index that made it.</summary>
+    /// <summary>The Raft index at which the object was created.</summary>
     public ulong CreateIndex { get; init; }
 
-    /// <summary>The Raft index that changed it last.</summary>
+    /// <summary>The Raft index at which the object was last changed.</summary>
     public ulong ModifyIndex { get; init; }
 }

@@ -8,113 +8,113 @@ namespace Praetor.Model.Catalog;
 [JsonRecord(DecodesItself = true, IgnoresUnknown = true)]
 public sealed partial record HealthCheckDefinition
 {
-    /// <summary>The time between two runs of the check.</summary>
+    /// <inheritdoc cref="Services.CheckType.Interval"/>
     [JsonField(Duration = DurationForm.Text, OmitEmpty = true)]
     public GoDuration Interval { get; init; }
 
-    /// <summary>How long one attempt may take.</summary>
+    /// <inheritdoc cref="Services.CheckType.Timeout"/>
     [JsonField(Duration = DurationForm.Text, OmitEmpty = true)]
     public GoDuration Timeout { get; init; }
 
-    /// <summary>How long the service may stay critical before it is removed.</summary>
+    /// <inheritdoc cref="Services.CheckType.DeregisterCriticalServiceAfter"/>
     [JsonField(Duration = DurationForm.Text, OmitEmpty = true)]
     public GoDuration DeregisterCriticalServiceAfter { get; init; }
 
-    /// <summary>The URL to get.</summary>
+    /// <inheritdoc cref="Services.CheckType.Http"/>
     [FieldName("HTTP")]
     [JsonField(OmitEmpty = true)]
     public string Http { get; init; } = "";
 
-    /// <summary>The name to expect in the certificate.</summary>
+    /// <inheritdoc cref="Services.CheckType.TlsServerName"/>
     [FieldName("TLSServerName")]
     [JsonField(OmitEmpty = true)]
     public string TlsServerName { get; init; } = "";
 
-    /// <summary>Whether the certificate is not verified.</summary>
+    /// <inheritdoc cref="Services.CheckType.TlsSkipVerify"/>
     [FieldName("TLSSkipVerify")]
     [JsonField(OmitEmpty = true)]
     public bool TlsSkipVerify { get; init; }
 
-    /// <summary>The headers that an HTTP check sends, each with its values.</summary>
+    /// <inheritdoc cref="Services.CheckType.Header"/>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyDictionary<string, IReadOnlyList<string>?>? Header { get; init; }
 
-    /// <summary>The method of an HTTP check; empty means GET.</summary>
+    /// <inheritdoc cref="Services.CheckType.Method"/>
     [JsonField(OmitEmpty = true)]
     public string Method { get; init; } = "";
 
-    /// <summary>The body to send.</summary>
+    /// <inheritdoc cref="Services.CheckType.Body"/>
     [JsonField(OmitEmpty = true)]
     public string Body { get; init; } = "";
 
-    /// <summary>Whether redirects are not followed.</summary>
+    /// <inheritdoc cref="Services.CheckType.DisableRedirects"/>
     [JsonField(OmitEmpty = true)]
     public bool DisableRedirects { get; init; }
 
-    /// <summary>The address to connect to.</summary>
+    /// <inheritdoc cref="Services.CheckType.Tcp"/>
     [FieldName("TCP")]
     [JsonField(OmitEmpty = true)]
     public string Tcp { get; init; } = "";
 
-    /// <summary>Whether to connect with TLS.</summary>
+    /// <inheritdoc cref="Services.CheckType.TcpUseTls"/>
     [FieldName("TCPUseTLS")]
     [JsonField(OmitEmpty = true)]
     public bool TcpUseTls { get; init; }
 
-    /// <summary>The address to send a datagram to.</summary>
+    /// <inheritdoc cref="Services.CheckType.Udp"/>
     [FieldName("UDP")]
     [JsonField(OmitEmpty = true)]
     public string Udp { get; init; } = "";
 
-    /// <summary>The address to ping by HTTP/2.</summary>
+    /// <inheritdoc cref="Services.CheckType.H2Ping"/>
     [FieldName("H2PING")]
     [JsonField(OmitEmpty = true)]
     public string H2Ping { get; init; } = "";
 
-    /// <summary>The service of the operating system to look at.</summary>
+    /// <inheritdoc cref="Services.CheckType.OSService"/>
     [JsonField(OmitEmpty = true)]
     public string OSService { get; init; } = "";
 
-    /// <summary>Whether to ping over TLS.</summary>
+    /// <summary>Whether an HTTP/2 ping check uses TLS.</summary>
     [FieldName("H2PingUseTLS")]
     [JsonField(OmitEmpty = true)]
     public bool H2PingUseTls { get; init; }
 
-    /// <summary>How many bytes of output to keep.</summary>
+    /// <inheritdoc cref="Services.CheckType.OutputMaxSize"/>
     [JsonField(OmitEmpty = true)]
     public ulong OutputMaxSize { get; init; }
 
-    /// <summary>The command to run.</summary>
+    /// <inheritdoc cref="Services.CheckType.ScriptArgs"/>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<string>? ScriptArgs { get; init; }
 
-    /// <summary>The container to run it in.</summary>
+    /// <inheritdoc cref="Services.CheckType.DockerContainerID"/>
     [JsonField(OmitEmpty = true)]
     public string DockerContainerID { get; init; } = "";
 
-    /// <summary>The shell to run it in.</summary>
+    /// <inheritdoc cref="Services.CheckType.Shell"/>
     [JsonField(OmitEmpty = true)]
     public string Shell { get; init; } = "";
 
-    /// <summary>The gRPC health endpoint.</summary>
+    /// <inheritdoc cref="Services.CheckType.Grpc"/>
     [FieldName("GRPC")]
     [JsonField(OmitEmpty = true)]
     public string Grpc { get; init; } = "";
 
-    /// <summary>Whether to connect with TLS.</summary>
+    /// <inheritdoc cref="Services.CheckType.GrpcUseTls"/>
     [FieldName("GRPCUseTLS")]
     [JsonField(OmitEmpty = true)]
     public bool GrpcUseTls { get; init; }
 
-    /// <summary>The node whose health an alias check copies.</summary>
+    /// <inheritdoc cref="Services.CheckType.AliasNode"/>
     [JsonField(OmitEmpty = true)]
     public string AliasNode { get; init; } = "";
 
-    /// <summary>The service whose health an alias check copies.</summary>
+    /// <inheritdoc cref="Services.CheckType.AliasService"/>
     [JsonField(OmitEmpty = true)]
     public string AliasService { get; init; } = "";
 
-    /// <summary>How long a TTL check keeps the status that the service reported.</summary>
+    /// <inheritdoc cref="Services.CheckType.Ttl"/>
     [FieldName("TTL")]
     [JsonField(Duration = DurationForm.NumberReadsText, OmitEmpty = true)]
     public GoDuration Ttl { get; init; }

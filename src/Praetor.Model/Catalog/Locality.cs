@@ -7,6 +7,7 @@ namespace Praetor.Model.Catalog;
 [JsonRecord]
 public sealed partial record Locality
 {
+    /// <summary>The name of the region, for example <c>eu-west-1</c>.</summary>
     [JsonField(OmitEmpty = true)]
     public string Region { get; init; } = "";
 

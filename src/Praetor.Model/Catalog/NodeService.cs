@@ -10,52 +10,57 @@ namespace Praetor.Model.Catalog;
 [FilterRecord]
 public sealed partial record NodeService : IRaftIndexed
 {
-    /// <summary>What it is to the mesh; empty for an ordinary service, see <see cref="ServiceKinds"/>.</summary>
+    /// <summary>
+    /// The kind is empty for an ordinary service. The other kinds are <c>connect-proxy</c>, <c>mesh-gateway</c>,
+    /// <c>terminating-gateway</c>, <c>ingress-gateway</c> and <c>api-gateway</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true, GoType = "structs.ServiceKind")]
     public string Kind { get; init; } = "";
 
-    /// <summary>Unique on its node.</summary>
+    /// <summary>The ID of the service instance, which is unique on its node.</summary>
     public string ID { get; init; } = "";
 
-    /// <summary>The service's name, which all its instances share.</summary>
+    /// <summary>The name of the service, which all of its instances share.</summary>
     public string Service { get; init; } = "";
 
-    /// <summary>Tags by which queries filter.</summary>
+    /// <summary>The instance's tags, which queries can filter by.</summary>
     public IReadOnlyList<string>? Tags { get; init; }
 
-    /// <summary>Its address; empty for the node's.</summary>
+    /// <summary>The address of the instance. If the address is empty, use the node's address.</summary>
     public string Address { get; init; } = "";
 
-    /// <summary>Further addresses: <c>lan</c>, <c>wan</c>, <c>consul-virtual</c>, ...</summary>
+    /// <summary>Additional addresses of the instance, with keys such as <c>lan</c> and <c>wan</c>.</summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyDictionary<string, ServiceAddress>? TaggedAddresses { get; init; }
 
-    /// <summary>Metadata by which queries filter.</summary>
+    /// <summary>The instance's metadata, as key/value pairs that queries can filter by.</summary>
     public IReadOnlyDictionary<string, string>? Meta { get; init; }
 
-    /// <summary>Its port; 0 for none.</summary>
+    /// <summary>The port of the instance, or 0 if the instance has no port.</summary>
     [JsonField(OmitEmpty = true)]
     public int Port { get; init; }
 
-    /// <summary>A Unix socket instead of a port.</summary>
+    /// <summary>The Unix socket on which the instance listens, instead of an address and port.</summary>
     [JsonField(OmitEmpty = true)]
     public string SocketPath { get; init; } = "";
 
-    /// <summary>Its weights in DNS answers.</summary>
+    /// <summary>The weights of the instance for load balancing, for example in DNS SRV records.</summary>
     public Weights? Weights { get; init; }
 
-    /// <summary>Whether the catalog's tags win over the agent's.</summary>
+    /// <summary>
+    /// Whether the agent keeps changes that other clients make to the instance's tags in the catalog.
+    /// </summary>
     public bool EnableTagOverride { get; init; }
 
-    /// <summary>Where it runs, if that is known.</summary>
+    /// <summary>The region and zone in which the instance runs.</summary>
     [JsonField(OmitEmpty = true)]
     [FilterField(Ignore = true)]
     public Locality? Locality { get; init; }
 
-    /// <summary>What it is a proxy for, if it is one.</summary>
+    /// <summary>The proxy settings, if the instance is a sidecar proxy or a gateway.</summary>
     public ConnectProxyConfig Proxy { get; init; } = ConnectProxyConfig.Empty;
 
-    /// <summary>What it has to do with the mesh otherwise.</summary>
+    /// <summary>Defines how the instance takes part in the service mesh.</summary>
     public ServiceConnect Connect { get; init; } = ServiceConnect.Empty;
 
     /// <summary>Whether it was registered as the sidecar of another service's registration.</summary>
@@ -63,12 +68,12 @@ public sealed partial record NodeService : IRaftIndexed
     [FilterField(Ignore = true)]
     public bool LocallyRegisteredAsSidecar { get; init; }
 
-    /// <summary>The peer it was imported from; empty for our own.</summary>
+    /// <inheritdoc cref="Node.PeerName"/>
     public string PeerName { get; init; } = "";
 
-    /// <summary>The Raft index that made it.</summary>
+    /// <summary>The Raft index at which the object was created.</summary>
     public ulong CreateIndex { get; init; }
 
-    /// <summary>The Raft index that changed it last.</summary>
+    /// <summary>The Raft index at which the object was last changed.</summary>
     public ulong ModifyIndex { get; init; }
 }

@@ -7,7 +7,9 @@ namespace Praetor.Model.Catalog;
 [JsonRecord]
 public sealed partial record NodeServiceList
 {
+    /// <summary>The node, or null if the node does not exist.</summary>
     public Node? Node { get; init; }
 
+    /// <summary>The service instances on the node.</summary>
     public IReadOnlyList<NodeService>? Services { get; init; }
 }

@@ -7,8 +7,9 @@ namespace Praetor.Model.Catalog;
 [JsonRecord]
 public sealed partial record NodeServices
 {
+    /// <summary>The registration of the node.</summary>
     public Node? Node { get; init; }
 
-    /// <summary>The node's instances, by their IDs.</summary>
+    /// <summary>The service instances on the node, by their IDs.</summary>
     public IReadOnlyDictionary<string, NodeService>? Services { get; init; }
 }

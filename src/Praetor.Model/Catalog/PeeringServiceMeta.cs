@@ -7,16 +7,16 @@ namespace Praetor.Model.Catalog;
 [JsonRecord]
 public sealed partial record PeeringServiceMeta
 {
-    /// <summary>The names for TLS server name indication.</summary>
+    /// <summary>The TLS server names (SNI) that lead to the imported service.</summary>
     [FieldName("SNI")]
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<string>? Sni { get; init; }
 
-    /// <summary>The identities it may present.</summary>
+    /// <summary>The SPIFFE IDs that the imported service may present.</summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<string>? SpiffeID { get; init; }
 
-    /// <summary>Its protocol: <c>tcp</c>, <c>http</c>, ...</summary>
+    /// <summary>The protocol of the imported service, for example <c>tcp</c> or <c>http</c>.</summary>
     [JsonField(OmitEmpty = true)]
     public string Protocol { get; init; } = "";
 }

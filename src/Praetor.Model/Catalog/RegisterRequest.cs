@@ -8,44 +8,47 @@ namespace Praetor.Model.Catalog;
 [JsonRecord]
 public sealed partial record RegisterRequest : WriteRequest, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter whose catalog is changed. The default is the agent's datacenter.</summary>
     public string Datacenter { get; init; } = "";
 
-    /// <summary>The node's UUID; empty for a node that was registered without one.</summary>
+    /// <inheritdoc cref="Node.ID"/>
     [JsonField(GoType = "types.NodeID")]
     public string ID { get; init; } = "";
 
-    /// <summary>The name of the node.</summary>
+    /// <summary>The name of the node. This field is required.</summary>
     public string Node { get; init; } = "";
 
+    /// <inheritdoc cref="Node.Address"/>
     public string Address { get; init; } = "";
 
-    /// <summary>The node's further addresses.</summary>
+    /// <inheritdoc cref="Node.TaggedAddresses"/>
     public IReadOnlyDictionary<string, string>? TaggedAddresses { get; init; }
 
+    /// <inheritdoc cref="Node.Meta"/>
     public IReadOnlyDictionary<string, string>? NodeMeta { get; init; }
 
-    /// <summary>The instance to register.</summary>
+    /// <summary>A service instance to register on the node.</summary>
     public NodeService? Service { get; init; }
 
-    /// <summary>A check to register.</summary>
+    /// <summary>One health check to register.</summary>
     public HealthCheck? Check { get; init; }
 
+    /// <summary>Several health checks to register.</summary>
     [JsonField(GoType = "structs.HealthChecks")]
     public IReadOnlyList<HealthCheck>? Checks { get; init; }
 
-    /// <summary>Whether a node that exists stays as it is.</summary>
+    /// <summary>Whether an existing node keeps its address and metadata.</summary>
     public bool SkipNodeUpdate { get; init; }
 
-    /// <summary>Where the node runs, if that is known.</summary>
+    /// <inheritdoc cref="Node.Locality"/>
     public Locality? Locality { get; init; }
 
-    /// <summary>The peer it is imported from; clients may not set it.</summary>
+    /// <summary>The servers use this field for data from cluster peers. Leave it empty.</summary>
     public string PeerName { get; init; } = "";
 
-    /// <summary>The Raft index that made it.</summary>
+    /// <summary>The Raft index at which the object was created.</summary>
     public ulong CreateIndex { get; init; }
 
-    /// <summary>The Raft index that changed it last.</summary>
+    /// <summary>The Raft index at which the object was last changed.</summary>
     public ulong ModifyIndex { get; init; }
 }

@@ -9,7 +9,9 @@ namespace Praetor.Model.Catalog;
 [FilterRecord]
 public sealed partial record ServiceAddress
 {
+    /// <summary>An IP address or a DNS name.</summary>
     public string Address { get; init; } = "";
 
+    /// <summary>The port that belongs to the address.</summary>
     public int Port { get; init; }
 }

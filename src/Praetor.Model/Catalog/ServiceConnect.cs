@@ -10,16 +10,21 @@ namespace Praetor.Model.Catalog;
 [FilterRecord]
 public sealed partial record ServiceConnect
 {
-    /// <summary>Whether the service implements the mesh's mutual TLS itself, without a proxy.</summary>
+    /// <summary>
+    /// Whether the application implements the service mesh's mutual TLS (mTLS) itself, without a proxy.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public bool Native { get; init; }
 
-    /// <summary>The proxy to register along with it; only in definitions.</summary>
+    /// <summary>
+    /// A sidecar proxy to register together with the service. An empty object uses the default settings. Only a
+    /// registration with an agent can have this field.
+    /// </summary>
     [JsonField(OmitEmpty = true, Aliases = ["sidecar_service"])]
     [FilterField(Ignore = true)]
     public ServiceDefinition? SidecarService { get; init; }
 
-    /// <summary>How instances imported from a peer are reached.</summary>
+    /// <summary>Describes how proxies reach an instance that was imported from a cluster peer.</summary>
     [JsonField(OmitEmpty = true)]
     [FilterField(Ignore = true)]
     public PeeringServiceMeta? PeerMeta { get; init; }

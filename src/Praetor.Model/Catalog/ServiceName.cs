@@ -9,5 +9,6 @@ namespace Praetor.Model.Catalog;
 [ShapedRecord]
 public sealed partial record ServiceName
 {
+    /// <summary>The name of the service.</summary>
     public string Name { get; init; } = "";
 }

@@ -10,69 +10,76 @@ namespace Praetor.Model.Catalog;
 [FilterRecord]
 public sealed partial record ServiceNode : IRaftIndexed
 {
-    /// <summary>The node's UUID; empty for a node that was registered without one.</summary>
+    /// <inheritdoc cref="Node.ID"/>
     [JsonField(GoType = "types.NodeID")]
     public string ID { get; init; } = "";
 
-    /// <summary>The name of the node.</summary>
+    /// <inheritdoc cref="Node.Name"/>
     public string Node { get; init; } = "";
 
+    /// <inheritdoc cref="Node.Address"/>
     public string Address { get; init; } = "";
 
+    /// <inheritdoc cref="Node.Datacenter"/>
     public string Datacenter { get; init; } = "";
 
-    /// <summary>The node's further addresses.</summary>
+    /// <inheritdoc cref="Node.TaggedAddresses"/>
     public IReadOnlyDictionary<string, string>? TaggedAddresses { get; init; }
 
+    /// <inheritdoc cref="Node.Meta"/>
     public IReadOnlyDictionary<string, string>? NodeMeta { get; init; }
 
-    /// <summary>What the instance is to the mesh.</summary>
+    /// <inheritdoc cref="NodeService.Kind"/>
     public string ServiceKind { get; init; } = "";
 
-    /// <summary>Unique on the node.</summary>
+    /// <inheritdoc cref="NodeService.ID"/>
     public string ServiceID { get; init; } = "";
 
+    /// <inheritdoc cref="NodeService.Service"/>
     public string ServiceName { get; init; } = "";
 
+    /// <inheritdoc cref="NodeService.Tags"/>
     public IReadOnlyList<string>? ServiceTags { get; init; }
 
-    /// <summary>The instance's address; empty for the node's.</summary>
+    /// <inheritdoc cref="NodeService.Address"/>
     public string ServiceAddress { get; init; } = "";
 
-    /// <summary>The instance's further addresses.</summary>
+    /// <inheritdoc cref="NodeService.TaggedAddresses"/>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyDictionary<string, ServiceAddress>? ServiceTaggedAddresses { get; init; }
 
-    /// <summary>How often DNS names it.</summary>
+    /// <inheritdoc cref="NodeService.Weights"/>
     public Weights ServiceWeights { get; init; } = Weights.Empty;
 
+    /// <inheritdoc cref="NodeService.Meta"/>
     public IReadOnlyDictionary<string, string>? ServiceMeta { get; init; }
 
+    /// <inheritdoc cref="NodeService.Port"/>
     public int ServicePort { get; init; }
 
-    /// <summary>A Unix socket instead of a port.</summary>
+    /// <inheritdoc cref="NodeService.SocketPath"/>
     public string ServiceSocketPath { get; init; } = "";
 
-    /// <summary>Whether the catalog's tags win over the agent's.</summary>
+    /// <inheritdoc cref="NodeService.EnableTagOverride"/>
     public bool ServiceEnableTagOverride { get; init; }
 
-    /// <summary>What it is a proxy for, if it is one.</summary>
+    /// <inheritdoc cref="NodeService.Proxy"/>
     public ConnectProxyConfig ServiceProxy { get; init; } = ConnectProxyConfig.Empty;
 
-    /// <summary>What it has to do with the mesh otherwise.</summary>
+    /// <inheritdoc cref="NodeService.Connect"/>
     public ServiceConnect ServiceConnect { get; init; } = ServiceConnect.Empty;
 
-    /// <summary>Where the instance runs, if that is known.</summary>
+    /// <inheritdoc cref="NodeService.Locality"/>
     [FilterField(Ignore = true)]
     public Locality? ServiceLocality { get; init; }
 
-    /// <summary>The peer it was imported from; empty for our own.</summary>
+    /// <inheritdoc cref="Node.PeerName"/>
     [JsonField(OmitEmpty = true)]
     public string PeerName { get; init; } = "";
 
-    /// <summary>The Raft index that made it.</summary>
+    /// <summary>The Raft index at which the object was created.</summary>
     public ulong CreateIndex { get; init; }
 
-    /// <summary>The Raft index that changed it last.</summary>
+    /// <summary>The Raft index at which the object was last changed.</summary>
     public ulong ModifyIndex { get; init; }
 }

@@ -9,9 +9,9 @@ namespace Praetor.Model.Catalog;
 [FilterRecord]
 public sealed partial record Weights
 {
-    /// <summary>1 to 65,535, while all checks pass.</summary>
+    /// <summary>The weight while all checks pass, from 1 to 65535.</summary>
     public int Passing { get; init; }
 
-    /// <summary>0 to 65,535, while a check warns.</summary>
+    /// <summary>The weight while a check is in the <c>warning</c> state, from 0 to 65535.</summary>
     public int Warning { get; init; }
 }

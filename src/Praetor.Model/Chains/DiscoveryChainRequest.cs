@@ -33,10 +33,13 @@ public sealed partial record DiscoveryChainRequest : QueryOptions, IServerReques
 [ShapedRecord]
 public sealed partial record ChainOverrides
 {
+    /// <summary>Replaces the mesh gateway mode from the config entries.</summary>
     public MeshGatewayConfig OverrideMeshGateway { get; init; } = MeshGatewayConfig.Empty;
 
+    /// <summary>Replaces the protocol from the config entries.</summary>
     public string OverrideProtocol { get; init; } = "";
 
+    /// <summary>Replaces the connect timeout from the config entries.</summary>
     public GoDuration OverrideConnectTimeout { get; init; }
 }
 

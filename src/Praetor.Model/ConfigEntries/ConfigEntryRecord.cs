@@ -5,16 +5,20 @@ namespace Praetor.Model.ConfigEntries;
 /// <summary>The fields with which the record of every kind of configuration entries ends.</summary>
 public abstract record ConfigEntryRecord : IRaftIndexed
 {
+    /// <summary>
+    /// Your own key/value pairs. There can be up to 64 pairs, with keys of up to 128 characters and values of up to 512
+    /// characters.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyDictionary<string, string>? Meta { get; init; }
 
-    /// <inheritdoc cref="ConfigEntry.Hash"/>
+    /// <summary>A hash of the config entry's content. The servers set this field.</summary>
     [JsonField(OmitEmpty = true)]
     public ulong Hash { get; init; }
 
-    /// <inheritdoc/>
+    /// <summary>The Raft index at which the object was created. The servers set this field.</summary>
     public ulong CreateIndex { get; init; }
 
-    /// <inheritdoc/>
+    /// <summary>The Raft index at which the object was last changed. The servers set this field.</summary>
     public ulong ModifyIndex { get; init; }
 }

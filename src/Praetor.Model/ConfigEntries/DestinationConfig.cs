@@ -12,10 +12,11 @@ namespace Praetor.Model.ConfigEntries;
 [ShapedRecord]
 public sealed partial record DestinationConfig
 {
-    /// <summary>IP addresses and host names.</summary>
+    /// <summary>The IP addresses and host names of the external service. This field is required.</summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<string>? Addresses { get; init; }
 
+    /// <summary>The port of the external service, from 1 to 65535. This field is required.</summary>
     [JsonField(OmitEmpty = true)]
     public int Port { get; init; }
 

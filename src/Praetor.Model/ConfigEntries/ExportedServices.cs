@@ -14,12 +14,15 @@ public sealed partial record ExportedServices : ConfigEntryRecord, IConfigEntryR
     /// <summary>The only name that such an entry can have.</summary>
     public const string Default = "default";
 
-    /// <summary>Consul has it in JSON only.</summary>
+    /// <summary>The kind must be <c>exported-services</c>. This field is required.</summary>
+    /// <remarks>Consul has this field only in JSON.</remarks>
     [WireField(Ignore = true)]
     public string Kind { get; init; } = ConfigEntryKinds.ExportedServices;
 
+    /// <summary>The name must be <c>default</c>. This field is required.</summary>
     public string Name { get; init; } = "";
 
+    /// <summary>The services that cluster peers may discover and call.</summary>
     public IReadOnlyList<ExportedService>? Services { get; init; }
 
     /// <summary>The entry in which each sameness group is replaced by its peers.</summary>
@@ -84,13 +87,14 @@ public sealed partial record ExportedServices : ConfigEntryRecord, IConfigEntryR
 [ShapedRecord]
 public sealed partial record ExportedService
 {
-    /// <summary>The service; <c>*</c> for all.</summary>
+    /// <summary>The name of the service to export, or <c>*</c> for all services. This field is required.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>Empty in the community edition.</summary>
+    /// <summary>Praetor has no namespaces. Leave this field empty.</summary>
     [JsonField(OmitEmpty = true)]
     public string Namespace { get; init; } = "";
 
+    /// <summary>The clusters to which the service is exported. This field is required.</summary>
     public IReadOnlyList<ServiceConsumer>? Consumers { get; init; }
 
     internal string? FaultOf(string place)
@@ -123,15 +127,19 @@ public sealed partial record ExportedService
 [ShapedRecord]
 public sealed partial record ServiceConsumer
 {
-    /// <summary>Empty or <c>default</c>. That partition is the local cluster, so such a consumer exports nothing.</summary>
+    /// <summary>
+    /// Only <c>default</c> is accepted. That partition is the local cluster, so such a consumer exports nothing.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string Partition { get; init; } = "";
 
-    /// <summary>The name of a peering.</summary>
+    /// <summary>
+    /// The name of a cluster peer. Set only one of <c>Peer</c>, <c>SamenessGroup</c> and <c>Partition</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true, Aliases = ["peer_name", "PeerName"])]
     public string Peer { get; init; } = "";
 
-    /// <summary>The name of a group, for all its peers.</summary>
+    /// <summary>The name of a sameness group. The service is exported to every peer in the group.</summary>
     [JsonField(OmitEmpty = true)]
     public string SamenessGroup { get; init; } = "";
 

@@ -9,14 +9,15 @@ namespace Praetor.Model.ConfigEntries;
 [ShapedRecord]
 public sealed partial record HeaderChanges
 {
-    /// <summary>Appended to the values that a header has.</summary>
+    /// <summary>HTTP headers to append. Existing values of these headers are kept.</summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyDictionary<string, string>? Add { get; init; }
 
-    /// <summary>Replace the values that a header has.</summary>
+    /// <summary>HTTP headers to set. Existing values of these headers are replaced.</summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyDictionary<string, string>? Set { get; init; }
 
+    /// <summary>The names of the HTTP headers to remove.</summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<string>? Remove { get; init; }
 

@@ -9,25 +9,30 @@ namespace Praetor.Model.ConfigEntries;
 [ShapedRecord]
 public sealed partial record MeshConfig : ConfigEntryRecord, IConfigEntryRecord<MeshConfig>
 {
-    /// <summary>Consul has it in JSON only.</summary>
+    /// <summary>The kind must be <c>mesh</c>. This field is required.</summary>
+    /// <remarks>Consul has this field only in JSON.</remarks>
     [WireField(Ignore = true)]
     public string Kind { get; init; } = ConfigEntryKinds.Mesh;
 
+    /// <summary>The settings of all transparent proxies.</summary>
     public MeshTransparentProxy TransparentProxy { get; init; } = MeshTransparentProxy.Empty;
 
-    /// <summary>Whether other entries may set the mutual TLS mode <c>permissive</c>.</summary>
+    /// <summary>Whether other config entries may set <c>MutualTLSMode</c> to <c>permissive</c>.</summary>
     [FieldName("AllowEnablingPermissiveMutualTLS")]
     [JsonField(OmitEmpty = true)]
     public bool AllowEnablingPermissiveMutualTls { get; init; }
 
+    /// <summary>The TLS versions and cipher suites for connections between proxies.</summary>
     [FieldName("TLS")]
     [JsonField(OmitEmpty = true)]
     public MeshTls? Tls { get; init; }
 
+    /// <summary>The settings of all HTTP listeners.</summary>
     [FieldName("HTTP")]
     [JsonField(OmitEmpty = true)]
     public MeshHttp? Http { get; init; }
 
+    /// <summary>The settings of all cluster peerings.</summary>
     [JsonField(OmitEmpty = true)]
     public MeshPeering? Peering { get; init; }
 
@@ -51,7 +56,7 @@ public sealed partial record MeshConfig : ConfigEntryRecord, IConfigEntryRecord<
 [ShapedRecord]
 public sealed partial record MeshTransparentProxy
 {
-    /// <summary>Whether they refuse traffic to addresses outside of the mesh.</summary>
+    /// <summary>Whether transparent proxies reject connections to addresses outside the service mesh.</summary>
     public bool MeshDestinationsOnly { get; init; }
 }
 
@@ -61,9 +66,11 @@ public sealed partial record MeshTransparentProxy
 [ShapedRecord]
 public sealed partial record MeshTls
 {
+    /// <summary>The settings for connections that a proxy accepts.</summary>
     [JsonField(OmitEmpty = true)]
     public MeshTlsParameters? Incoming { get; init; }
 
+    /// <summary>The settings for connections that a proxy opens.</summary>
     [JsonField(OmitEmpty = true)]
     public MeshTlsParameters? Outgoing { get; init; }
 }
@@ -74,15 +81,25 @@ public sealed partial record MeshTls
 [ShapedRecord]
 public sealed partial record MeshTlsParameters
 {
-    /// <summary><c>TLS_AUTO</c>, <c>TLSv1_0</c> to <c>TLSv1_3</c>, or empty for the default.</summary>
+    /// <summary>
+    /// The lowest TLS version, which is <c>TLS_AUTO</c>, <c>TLSv1_0</c>, <c>TLSv1_1</c>, <c>TLSv1_2</c> or
+    /// <c>TLSv1_3</c>. The default is chosen by the proxy.
+    /// </summary>
     [FieldName("TLSMinVersion")]
     [JsonField(OmitEmpty = true)]
     public string TlsMinVersion { get; init; } = "";
 
+    /// <summary>
+    /// The highest TLS version, with the same choices as the lowest version. The default is chosen by the proxy.
+    /// </summary>
     [FieldName("TLSMaxVersion")]
     [JsonField(OmitEmpty = true)]
     public string TlsMaxVersion { get; init; } = "";
 
+    /// <summary>
+    /// The cipher suites for TLS 1.2 and earlier, for example <c>TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256</c>. The
+    /// default is chosen by the proxy.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<string>? CipherSuites { get; init; }
 
@@ -95,10 +112,13 @@ public sealed partial record MeshTlsParameters
 [ShapedRecord]
 public sealed partial record MeshHttp
 {
-    /// <summary>Whether proxies remove the header <c>X-Forwarded-Client-Cert</c>.</summary>
+    /// <summary>
+    /// Whether proxies remove the <c>X-Forwarded-Client-Cert</c> header, which tells the application who the client is.
+    /// </summary>
     public bool SanitizeXForwardedClientCert { get; init; }
 
-    /// <summary>For the listeners that take requests. From Consul 1.20.1.</summary>
+    /// <summary>The settings for requests that a proxy receives for its service.</summary>
+    /// <remarks>Consul added this field in version 1.20.1.</remarks>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]
     public MeshIncomingHttp? Incoming { get; init; }
@@ -110,6 +130,6 @@ public sealed partial record MeshHttp
 [ShapedRecord]
 public sealed partial record MeshPeering
 {
-    /// <summary>Whether the servers of peers reach each other through mesh gateways.</summary>
+    /// <summary>Whether the servers of peered clusters connect to each other through mesh gateways.</summary>
     public bool PeerThroughMeshGateways { get; init; }
 }

@@ -15,36 +15,52 @@ public sealed partial record ProxyDefaults : ConfigEntryRecord, IConfigEntryReco
     /// <summary>The only name that such an entry can have.</summary>
     public const string Global = "global";
 
+    /// <summary>The kind must be <c>proxy-defaults</c>. This field is required.</summary>
     public string Kind { get; init; } = ConfigEntryKinds.ProxyDefaults;
 
+    /// <summary>The name must be <c>global</c>. The default is <c>global</c>.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>Settings for the proxy itself, such as Envoy.</summary>
+    /// <summary>
+    /// Default values for the <c>Config</c> of every proxy. For example, the key <c>protocol</c> sets the default
+    /// protocol of all services.
+    /// </summary>
     public IReadOnlyDictionary<string, object?>? Config { get; init; }
 
-    /// <summary><c>transparent</c>, <c>direct</c> or empty for the default.</summary>
+    /// <inheritdoc cref="ConnectProxyConfig.Mode"/>
     [JsonField(OmitEmpty = true)]
     public string Mode { get; init; } = "";
 
+    /// <inheritdoc cref="ConnectProxyConfig.TransparentProxy"/>
     public TransparentProxyConfig TransparentProxy { get; init; } = TransparentProxyConfig.Empty;
 
-    /// <summary><c>strict</c>, <c>permissive</c> or empty for the default.</summary>
+    /// <summary>
+    /// With <c>strict</c>, a proxy accepts only mutual TLS (mTLS). With <c>permissive</c>, a transparent proxy also
+    /// accepts other traffic, to which no intentions apply. The <c>mesh</c> config entry must allow <c>permissive</c>.
+    /// The default is <c>strict</c>.
+    /// </summary>
     [FieldName("MutualTLSMode")]
     [JsonField(OmitEmpty = true)]
     public string MutualTlsMode { get; init; } = "";
 
+    /// <inheritdoc cref="ConnectProxyConfig.MeshGateway"/>
     public MeshGatewayConfig MeshGateway { get; init; } = MeshGatewayConfig.Empty;
 
+    /// <inheritdoc cref="ConnectProxyConfig.Expose"/>
     public ExposeConfig Expose { get; init; } = ExposeConfig.Empty;
 
+    /// <inheritdoc cref="ConnectProxyConfig.AccessLogs"/>
     public AccessLogsConfig AccessLogs { get; init; } = AccessLogsConfig.Empty;
 
+    /// <inheritdoc cref="ConnectProxyConfig.EnvoyExtensions"/>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<EnvoyExtension>? EnvoyExtensions { get; init; }
 
+    /// <summary>The order of failover targets, for failovers that have no policy of their own.</summary>
     [JsonField(OmitEmpty = true)]
     public FailoverPolicy? FailoverPolicy { get; init; }
 
+    /// <inheritdoc cref="Routing.ServiceResolver.PrioritizeByLocality"/>
     [JsonField(OmitEmpty = true)]
     public LocalityPriority? PrioritizeByLocality { get; init; }
 
@@ -84,10 +100,14 @@ public sealed partial record ProxyDefaults : ConfigEntryRecord, IConfigEntryReco
 [ShapedRecord]
 public sealed partial record FailoverPolicy
 {
-    /// <summary><c>sequential</c>, <c>order-by-locality</c> or empty for the default.</summary>
+    /// <summary>
+    /// With <c>sequential</c>, the proxy tries the targets in the listed order. With <c>order-by-locality</c>, the
+    /// targets in the proxy's own region come first. The default is <c>sequential</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string Mode { get; init; } = "";
 
+    /// <summary>The regions that <c>order-by-locality</c> prefers after the proxy's own region.</summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<string>? Regions { get; init; }
 
@@ -103,7 +123,10 @@ public sealed partial record FailoverPolicy
 [ShapedRecord]
 public sealed partial record LocalityPriority
 {
-    /// <summary><c>none</c>, <c>failover</c> or empty for the default.</summary>
+    /// <summary>
+    /// With <c>failover</c>, a proxy prefers the instances in its own zone, and then the instances in its own region.
+    /// With <c>none</c>, the proxy ignores locality. The default is <c>none</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string Mode { get; init; } = "";
 

@@ -9,7 +9,9 @@ namespace Praetor.Model.ConfigEntries;
 [ShapedRecord]
 public sealed partial record RateLimits
 {
-    /// <summary>The proxy of each instance counts for itself.</summary>
+    /// <summary>
+    /// The rate limits that the proxy of each instance enforces separately. A request over the limit gets status 429.
+    /// </summary>
     public InstanceRateLimits InstanceLevel { get; init; } = InstanceRateLimits.Empty;
 }
 
@@ -19,13 +21,16 @@ public sealed partial record RateLimits
 [ShapedRecord]
 public sealed partial record InstanceRateLimits
 {
-    /// <summary>The rate at which the bucket fills; 0 for no limit.</summary>
+    /// <summary>The average number of requests per second that one instance accepts. The default is no limit.</summary>
     public int RequestsPerSecond { get; init; }
 
-    /// <summary>The size of the bucket; 0 for <see cref="RequestsPerSecond"/>.</summary>
+    /// <summary>
+    /// The number of requests that may arrive at once. It must not be less than the rate. The default is
+    /// <c>RequestsPerSecond</c>.
+    /// </summary>
     public int RequestsMaxBurst { get; init; }
 
-    /// <summary>The first one that matches a request replaces the two values above.</summary>
+    /// <summary>Separate limits for certain paths. The first matching route replaces the instance's limit.</summary>
     public IReadOnlyList<RouteRateLimits>? Routes { get; init; }
 
     internal string? Fault() =>
@@ -58,14 +63,22 @@ public sealed partial record InstanceRateLimits
 [ShapedRecord]
 public sealed partial record RouteRateLimits
 {
+    /// <summary>
+    /// Matches this exact path. Set exactly one of <c>PathExact</c>, <c>PathPrefix</c> and <c>PathRegex</c>.
+    /// </summary>
     public string PathExact { get; init; } = "";
 
+    /// <inheritdoc cref="Routing.HttpRequestMatch.PathPrefix"/>
     public string PathPrefix { get; init; } = "";
 
+    /// <inheritdoc cref="Routing.HttpRequestMatch.PathRegex"/>
     public string PathRegex { get; init; } = "";
 
+    /// <summary>
+    /// The average number of matching requests per second that one instance accepts. This field is required.
+    /// </summary>
     public int RequestsPerSecond { get; init; }
 
-    /// <summary>The size of the bucket; 0 for <see cref="RequestsPerSecond"/>.</summary>
+    /// <inheritdoc cref="InstanceRateLimits.RequestsMaxBurst"/>
     public int RequestsMaxBurst { get; init; }
 }

@@ -9,6 +9,10 @@ namespace Praetor.Model.ConfigEntries;
 [ShapedRecord]
 public sealed partial record MeshIncomingHttp
 {
+    /// <summary>
+    /// Defines how a proxy normalizes a request before it evaluates intentions. Paths are normalized even if this field
+    /// is not set.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public RequestNormalization? RequestNormalization { get; init; }
 }
@@ -19,17 +23,29 @@ public sealed partial record MeshIncomingHttp
 [ShapedRecord]
 public sealed partial record RequestNormalization
 {
+    /// <summary>
+    /// Turns off the normalization of paths. A client can then bypass an intention with a path such as
+    /// <c>/public/../admin</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public bool InsecureDisablePathNormalization { get; init; }
 
+    /// <summary>Whether consecutive slashes in a path are replaced by one slash.</summary>
     [JsonField(OmitEmpty = true)]
     public bool MergeSlashes { get; init; }
 
-    /// <summary>Envoy's name of the action; empty is <c>IMPLEMENTATION_SPECIFIC_DEFAULT</c>.</summary>
+    /// <summary>
+    /// What happens to a path with an escaped slash, such as <c>%2F</c>. Besides the default, the values are
+    /// <c>KEEP_UNCHANGED</c>, <c>REJECT_REQUEST</c>, <c>UNESCAPE_AND_REDIRECT</c> and <c>UNESCAPE_AND_FORWARD</c>. The
+    /// default is <c>IMPLEMENTATION_SPECIFIC_DEFAULT</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string PathWithEscapedSlashesAction { get; init; } = "";
 
-    /// <summary>Envoy's name of the action; empty is <c>ALLOW</c>.</summary>
+    /// <summary>
+    /// What happens to an HTTP header whose name contains an underscore. The values are <c>ALLOW</c>,
+    /// <c>REJECT_REQUEST</c> and <c>DROP_HEADER</c>. The default is <c>ALLOW</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string HeadersWithUnderscoresAction { get; init; } = "";
 

@@ -8,8 +8,10 @@ namespace Praetor.Model.ConfigEntries;
 [FilterRecord]
 public sealed partial record ResolvedExportedService
 {
+    /// <summary>The name of the exported service.</summary>
     public string Service { get; init; } = "";
 
+    /// <summary>The clusters to which the service is exported.</summary>
     public ServiceConsumers Consumers { get; init; } = ServiceConsumers.Empty;
 
     /// <summary>The services of an entry, by name, with the peers that each is exported to.</summary>
@@ -49,7 +51,7 @@ public sealed partial record ResolvedExportedService
 [FilterRecord]
 public sealed partial record ServiceConsumers
 {
-    /// <summary>The names of peerings.</summary>
+    /// <summary>The names of the cluster peers.</summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<string>? Peers { get; init; }
 }

@@ -16,19 +16,24 @@ public sealed partial record SamenessGroup : ConfigEntryRecord, IConfigEntryReco
     // Each member is a target of every chain that fails over to the group, and a source of each of its intentions.
     private const int MembersMax = 64;
 
+    /// <summary>The kind must be <c>sameness-group</c>. This field is required.</summary>
     public string Kind { get; init; } = ConfigEntryKinds.SamenessGroup;
 
+    /// <summary>The name by which other config entries refer to the group. This field is required.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>Whether services without a resolver fail over to the members.</summary>
+    /// <summary>
+    /// Whether services without a <c>service-resolver</c> fail over to the group's members. Only one group may set this
+    /// field.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public bool DefaultForFailover { get; init; }
 
-    /// <summary>Whether this cluster counts as the first member.</summary>
+    /// <summary>Whether the local cluster counts as the first member.</summary>
     [JsonField(OmitEmpty = true)]
     public bool IncludeLocal { get; init; }
 
-    /// <summary>In the order of preference.</summary>
+    /// <summary>The clusters of the group, in order of preference. This field is required.</summary>
     public IReadOnlyList<SamenessGroupMember>? Members { get; init; }
 
     /// <summary>The names of the members' peerings in the order of preference; the empty name is this cluster.</summary>
@@ -62,11 +67,13 @@ public sealed partial record SamenessGroup : ConfigEntryRecord, IConfigEntryReco
 [ShapedRecord]
 public sealed partial record SamenessGroupMember
 {
-    /// <summary><c>default</c> for this cluster.</summary>
+    /// <summary>
+    /// The value <c>default</c> stands for the local cluster. Set either <c>Partition</c> or <c>Peer</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string Partition { get; init; } = "";
 
-    /// <summary>The name of a peering, which need not exist yet.</summary>
+    /// <summary>The name of a cluster peer. The peering does not have to exist yet.</summary>
     [JsonField(OmitEmpty = true)]
     public string Peer { get; init; } = "";
 

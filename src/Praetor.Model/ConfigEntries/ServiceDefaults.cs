@@ -13,68 +13,100 @@ namespace Praetor.Model.ConfigEntries;
 [ShapedRecord]
 public sealed partial record ServiceDefaults : ConfigEntryRecord, IConfigEntryRecord<ServiceDefaults>
 {
+    /// <summary>The kind must be <c>service-defaults</c>. This field is required.</summary>
     public string Kind { get; init; } = ConfigEntryKinds.ServiceDefaults;
 
-    /// <summary>The name of the service that the defaults are for.</summary>
+    /// <summary>
+    /// The name of the service that the config entry applies to. The wildcard <c>*</c> is not allowed. This field is
+    /// required.
+    /// </summary>
     public string Name { get; init; } = "";
 
-    /// <summary><c>tcp</c>, <c>http</c>, <c>http2</c>, <c>grpc</c> or empty for the default.</summary>
+    /// <summary>
+    /// The protocol of the service, which is <c>tcp</c>, <c>http</c>, <c>http2</c> or <c>grpc</c>. Routers, splitters
+    /// and HTTP rules in intentions do not work with <c>tcp</c>. The default is <c>tcp</c>.
+    /// </summary>
     public string Protocol { get; init; } = "";
 
-    /// <summary><c>transparent</c>, <c>direct</c> or empty for the default.</summary>
+    /// <inheritdoc cref="ConnectProxyConfig.Mode"/>
     [JsonField(OmitEmpty = true)]
     public string Mode { get; init; } = "";
 
+    /// <inheritdoc cref="ConnectProxyConfig.TransparentProxy"/>
     public TransparentProxyConfig TransparentProxy { get; init; } = TransparentProxyConfig.Empty;
 
-    /// <summary><c>strict</c>, <c>permissive</c> or empty for the default.</summary>
+    /// <inheritdoc cref="ProxyDefaults.MutualTlsMode"/>
     [FieldName("MutualTLSMode")]
     [JsonField(OmitEmpty = true)]
     public string MutualTlsMode { get; init; } = "";
 
+    /// <inheritdoc cref="ConnectProxyConfig.MeshGateway"/>
     public MeshGatewayConfig MeshGateway { get; init; } = MeshGatewayConfig.Empty;
 
+    /// <inheritdoc cref="ConnectProxyConfig.Expose"/>
     public ExposeConfig Expose { get; init; } = ExposeConfig.Empty;
 
-    /// <summary>The name that TLS connections to the service ask for, if it is outside of the mesh.</summary>
+    /// <summary>
+    /// The TLS server name (SNI) that proxies send to the service, if a system outside the service mesh serves it.
+    /// </summary>
     [FieldName("ExternalSNI")]
     [JsonField(OmitEmpty = true)]
     public string ExternalSni { get; init; } = "";
 
-    /// <summary>How the service's proxies reach other services.</summary>
+    /// <summary>
+    /// Defines how this service's proxies connect to other services. You cannot also set <c>Destination</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public UpstreamConfiguration? UpstreamConfig { get; init; }
 
-    /// <summary>Where the service is, if it is outside of the mesh and reached through a terminating gateway.</summary>
+    /// <summary>
+    /// The addresses of an external service that transparent proxies reach through a terminating gateway.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public DestinationConfig? Destination { get; init; }
 
+    /// <summary>
+    /// The maximum number of connections that the proxy of one instance accepts at the same time. The default is no
+    /// limit.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public int MaxInboundConnections { get; init; }
 
-    /// <summary>How long a proxy waits for a connection to its instance, in milliseconds.</summary>
+    /// <summary>
+    /// The timeout for connections from the proxy to its own application, in milliseconds. The default is <c>5000</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public int LocalConnectTimeoutMs { get; init; }
 
-    /// <summary>How long a proxy waits for its instance's answer, in milliseconds.</summary>
+    /// <summary>
+    /// The timeout for HTTP requests from the proxy to its own application, in milliseconds. The default is chosen by
+    /// the proxy.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public int LocalRequestTimeoutMs { get; init; }
 
-    /// <summary><c>exact_balance</c> or empty.</summary>
+    /// <summary>
+    /// The value <c>exact_balance</c> makes Envoy spread inbound connections evenly over its worker threads.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string BalanceInboundConnections { get; init; } = "";
 
+    /// <inheritdoc cref="ConnectProxyConfig.EnvoyExtensions"/>
     [JsonField(OmitEmpty = true)]
     [FilterField(Ignore = true)]
     public IReadOnlyList<EnvoyExtension>? EnvoyExtensions { get; init; }
 
-    /// <summary>Only for HTTP protocols. From Consul 1.17.</summary>
+    /// <summary>Limits the rate of requests to the service. The service must use an HTTP protocol.</summary>
+    /// <remarks>Consul added this field in version 1.17.</remarks>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]
     [FilterField(Ignore = true)]
     public RateLimits? RateLimits { get; init; }
 
-    /// <summary>The most KiB of headers in a request; null for the proxy's default. From Consul 1.21.</summary>
+    /// <summary>
+    /// The maximum size of a request's HTTP headers in KiB, from 1 to 8192. The default is chosen by the proxy.
+    /// </summary>
+    /// <remarks>Consul added this field in version 1.21.</remarks>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]
     [FilterField(Ignore = true)]

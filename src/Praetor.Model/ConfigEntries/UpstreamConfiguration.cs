@@ -13,11 +13,13 @@ namespace Praetor.Model.ConfigEntries;
 [ShapedRecord]
 public sealed partial record UpstreamConfiguration
 {
-    /// <summary>Settings for single upstream services, which win over the defaults.</summary>
+    /// <summary>
+    /// The settings for individual upstream services. These settings take precedence over <c>Defaults</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<UpstreamConfig>? Overrides { get; init; }
 
-    /// <summary>Settings for all upstreams of the service.</summary>
+    /// <summary>The settings for all upstreams of the service.</summary>
     [JsonField(OmitEmpty = true)]
     public UpstreamConfig? Defaults { get; init; }
 
@@ -64,38 +66,61 @@ public sealed partial record UpstreamConfiguration
 [ShapedRecord]
 public sealed partial record UpstreamConfig
 {
-    /// <summary>The service; empty for the defaults.</summary>
+    /// <summary>
+    /// The name of the upstream service. An override needs a name, and <c>Defaults</c> must not have one.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string Name { get; init; } = "";
 
-    /// <summary>The peer that the service is imported from.</summary>
+    /// <summary>The cluster peer from which the upstream is imported. Only an override can have a peer.</summary>
     public string Peer { get; init; } = "";
 
-    /// <summary>A complete Envoy listener instead of the generated one.</summary>
+    /// <summary>
+    /// A complete Envoy listener in JSON, which replaces the generated listener. Setting this field needs
+    /// <c>mesh:write</c>.
+    /// </summary>
     [FieldName("EnvoyListenerJSON")]
     [JsonField(OmitEmpty = true)]
     public string EnvoyListenerJson { get; init; } = "";
 
-    /// <summary>A complete Envoy cluster instead of the generated one.</summary>
+    /// <summary>
+    /// A complete Envoy cluster in JSON, which replaces the generated cluster. Setting this field needs
+    /// <c>mesh:write</c>.
+    /// </summary>
     [FieldName("EnvoyClusterJSON")]
     [JsonField(OmitEmpty = true)]
     public string EnvoyClusterJson { get; init; } = "";
 
+    /// <summary>
+    /// The protocol for this upstream, which is <c>tcp</c>, <c>http</c>, <c>http2</c> or <c>grpc</c>. The default is
+    /// the upstream service's protocol.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string Protocol { get; init; } = "";
 
+    /// <summary>
+    /// The timeout for connecting to the upstream, in milliseconds. The default is the resolver's
+    /// <c>ConnectTimeout</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public int ConnectTimeoutMs { get; init; }
 
+    /// <summary>Limits the connections and requests from one proxy to the upstream (circuit breaking).</summary>
     [JsonField(OmitEmpty = true)]
     public UpstreamLimits? Limits { get; init; }
 
+    /// <summary>
+    /// Defines when a proxy temporarily ejects a failing instance from load balancing (outlier detection).
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public PassiveHealthCheck? PassiveHealthCheck { get; init; }
 
+    /// <inheritdoc cref="ConnectProxyConfig.MeshGateway"/>
     public MeshGatewayConfig MeshGateway { get; init; } = MeshGatewayConfig.Empty;
 
-    /// <summary><c>exact_balance</c> or empty.</summary>
+    /// <summary>
+    /// The value <c>exact_balance</c> makes Envoy spread outbound connections evenly over its worker threads.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string BalanceOutboundConnections { get; init; } = "";
 
@@ -156,12 +181,24 @@ public sealed partial record UpstreamConfig
 [ShapedRecord]
 public sealed partial record UpstreamLimits
 {
+    /// <summary>
+    /// The maximum number of connections to the upstream. Zero does not mean unlimited. The default is chosen by the
+    /// proxy.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public int? MaxConnections { get; init; }
 
+    /// <summary>
+    /// The maximum number of HTTP requests that wait for a connection. Zero does not mean unlimited. The default is
+    /// chosen by the proxy.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public int? MaxPendingRequests { get; init; }
 
+    /// <summary>
+    /// The maximum number of HTTP requests in progress. Zero does not mean unlimited. The default is chosen by the
+    /// proxy.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public int? MaxConcurrentRequests { get; init; }
 
@@ -179,23 +216,30 @@ public sealed partial record UpstreamLimits
 [ShapedRecord]
 public sealed partial record PassiveHealthCheck
 {
-    /// <summary>How often failures are counted.</summary>
+    /// <summary>How often the proxy reviews which instances are ejected. The default is chosen by the proxy.</summary>
     [JsonField(OmitEmpty = true)]
     public GoDuration Interval { get; init; }
 
-    /// <summary>After how many consecutive failures.</summary>
+    /// <summary>
+    /// The number of consecutive failures after which the proxy ejects an instance. The default is chosen by the proxy.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public uint MaxFailures { get; init; }
 
-    /// <summary>The chance in percent that an instance is ejected after consecutive answers with a status of 5xx.</summary>
+    /// <summary>
+    /// The probability, in percent, that the proxy ejects an instance that has reached <c>MaxFailures</c>. The default
+    /// is chosen by the proxy.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public uint? EnforcingConsecutive5xx { get; init; }
 
-    /// <summary>How many of the instances may be ejected at a time, in percent.</summary>
+    /// <summary>
+    /// The highest percentage of instances that may be ejected at the same time. The default is chosen by the proxy.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public uint? MaxEjectionPercent { get; init; }
 
-    /// <summary>For how long an instance is ejected at first.</summary>
+    /// <summary>How long the first ejection of an instance lasts. The default is chosen by the proxy.</summary>
     [JsonField(OmitEmpty = true)]
     public GoDuration? BaseEjectionTime { get; init; }
 

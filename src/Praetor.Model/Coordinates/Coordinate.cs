@@ -10,12 +10,13 @@ public sealed partial record Coordinate
     /// <summary>The name of the node.</summary>
     public string Node { get; init; } = "";
 
-    /// <summary>The node's network segment; empty for the default one.</summary>
+    /// <summary>The node's network segment. The default segment has an empty name.</summary>
     public string Segment { get; init; } = "";
 
-    /// <summary>Its partition; empty in the community edition.</summary>
+    /// <summary>Praetor has no admin partitions. Leave this field empty.</summary>
     [JsonField(OmitEmpty = true)]
     public string Partition { get; init; } = "";
 
+    /// <summary>The network coordinate of the node.</summary>
     public NetworkCoordinate? Coord { get; init; }
 }

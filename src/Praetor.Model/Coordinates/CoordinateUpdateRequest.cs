@@ -8,14 +8,15 @@ namespace Praetor.Model.Coordinates;
 [JsonRecord]
 public sealed partial record CoordinateUpdateRequest : WriteRequest, IServerRequest
 {
-    /// <summary>Where the request is to be answered.</summary>
+    /// <summary>The datacenter of the node. The default is the agent's datacenter.</summary>
     public string Datacenter { get; init; } = "";
 
-    /// <summary>The name of the node.</summary>
+    /// <inheritdoc cref="Coordinate.Node"/>
     public string Node { get; init; } = "";
 
-    /// <summary>The node's network segment; empty for the default one.</summary>
+    /// <inheritdoc cref="Coordinate.Segment"/>
     public string Segment { get; init; } = "";
 
+    /// <inheritdoc cref="Coordinate.Coord"/>
     public NetworkCoordinate? Coord { get; init; }
 }

@@ -7,9 +7,10 @@ namespace Praetor.Model.Coordinates;
 [JsonRecord]
 public sealed partial record DatacenterMap
 {
+    /// <summary>The name of the datacenter.</summary>
     public string Datacenter { get; init; } = "";
 
-    /// <summary>Always <c>wan</c>: other areas are Consul Enterprise's.</summary>
+    /// <summary>The network area, which is always <c>wan</c>.</summary>
     [JsonField(GoType = "types.AreaID")]
     public string AreaID { get; init; } = "";
 

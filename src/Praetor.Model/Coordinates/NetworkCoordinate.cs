@@ -16,16 +16,18 @@ public sealed partial record NetworkCoordinate
         Height = VivaldiPlace.HeightMin,
     };
 
-    /// <summary>The point, in seconds.</summary>
+    /// <summary>
+    /// The node's position, in seconds. The distance between two positions estimates the round-trip time.
+    /// </summary>
     public IReadOnlyList<double>? Vec { get; init; }
 
-    /// <summary>How sure it is: 0 is certain.</summary>
+    /// <summary>The uncertainty of the position. A lower value means a better estimate.</summary>
     public double Error { get; init; }
 
-    /// <summary>An offset to every distance, in seconds.</summary>
+    /// <summary>A correction that is added to every distance, in seconds.</summary>
     public double Adjustment { get; init; }
 
-    /// <summary>The cost of the access line, in seconds.</summary>
+    /// <summary>The latency of the node's own network link, in seconds.</summary>
     public double Height { get; init; }
 
     /// <summary>The same as what distances are measured between.</summary>

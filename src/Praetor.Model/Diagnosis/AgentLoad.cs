@@ -7,12 +7,13 @@ namespace Praetor.Model.Diagnosis;
 [JsonRecord]
 public sealed partial record AgentLoad
 {
+    /// <summary>The node name of the agent.</summary>
     public string Node { get; init; } = "";
 
-    /// <summary>Whether it is a server. Client agents have no commits, and do not count watchers.</summary>
+    /// <summary>Whether the agent is a server. Client agents report no commits and no watchers.</summary>
     public bool Server { get; init; }
 
-    /// <summary>One for each 10 seconds, the oldest first.</summary>
+    /// <summary>Up to 360 samples of 10 seconds each, starting with the oldest.</summary>
     public IReadOnlyList<LoadSample>? Samples { get; init; }
 }
 
@@ -21,26 +22,32 @@ public sealed partial record AgentLoad
 [JsonRecord]
 public sealed partial record LoadSample
 {
-    /// <summary>Its end, in seconds since 1970.</summary>
+    /// <summary>The end of the interval, as a Unix time in seconds.</summary>
     public long Time { get; init; }
 
+    /// <summary>The number of HTTP requests per second.</summary>
     public double HttpRequests { get; init; }
 
+    /// <summary>The number of RPC requests per second.</summary>
     public double RpcRequests { get; init; }
 
+    /// <summary>The number of DNS queries per second.</summary>
     public double DnsRequests { get; init; }
 
-    /// <summary>The mean; 0 without a commit, as on a follower.</summary>
+    /// <summary>
+    /// The mean duration of a Raft commit. The value is 0 without commits, for example on a follower.
+    /// </summary>
     public double CommitMilliseconds { get; init; }
 
+    /// <summary>The duration of the slowest Raft commit in the interval.</summary>
     public double CommitMillisecondsMax { get; init; }
 
-    /// <summary>Blocking queries and gRPC streams, such as subscriptions, that are open on this server.</summary>
+    /// <summary>The number of blocking queries and gRPC streams that are open on this server.</summary>
     public long Watchers { get; init; }
 
     /// <summary>The resident memory of the process.</summary>
     public long MemoryBytes { get; init; }
 
-    /// <summary>Of the file system of the data directory; 0 without one.</summary>
+    /// <inheritdoc cref="AgentReport.DiskBytesFree"/>
     public long DiskBytesFree { get; init; }
 }

@@ -23,36 +23,46 @@ public sealed partial record AgentReport
     /// <summary>The log and the status warn when the state takes this share of its quota.</summary>
     public const double QuotaWarningShare = 0.8;
 
-    /// <summary>The agent's clock when it began the report.</summary>
+    /// <summary>The time at which the agent started the report, by the agent's own clock.</summary>
     public GoTime Began { get; init; }
 
-    /// <summary>The agent's clock when it had tried all ports.</summary>
+    /// <summary>The time at which the agent had tested all ports, by the agent's own clock.</summary>
     public GoTime Ended { get; init; }
 
-    /// <summary>The size of the file system of the data directory, without what is reserved for root; 0 if there is none.</summary>
+    /// <summary>
+    /// The size of the data directory's file system, without the space that is reserved for root. The value is 0
+    /// without a data directory.
+    /// </summary>
     public long DiskBytes { get; init; }
 
+    /// <summary>The free space on the data directory's file system. The value is 0 without a data directory.</summary>
     public long DiskBytesFree { get; init; }
 
-    /// <summary>For each chain in the agent's files, the certificate that expires first.</summary>
+    /// <summary>The certificate that expires first in each of the agent's certificate chains.</summary>
     public IReadOnlyList<CertificateEnd>? Certificates { get; init; }
 
-    /// <summary>The security settings that the agent lacks, as they are written in a file.</summary>
+    /// <summary>The security settings that are missing from the agent's configuration.</summary>
     public IReadOnlyList<string>? MissingSettings { get; init; }
 
-    /// <summary>The ports of other members that the agent tried and did not reach.</summary>
+    /// <summary>The ports of other members that the agent could not reach.</summary>
     public IReadOnlyList<ClosedPort>? ClosedPorts { get; init; }
 
-    /// <summary>When the last good backup that this server knows of was begun; zero for none.</summary>
+    /// <summary>
+    /// The start time of the last successful backup that this server knows of. The year 1 means that there is no
+    /// backup.
+    /// </summary>
     public GoTime LastBackup { get; init; }
 
-    /// <summary>How often backups are due; zero if none are planned.</summary>
+    /// <summary>The time between scheduled backups, or zero if no backups are scheduled.</summary>
     public GoDuration BackupInterval { get; init; }
 
     /// <summary>The servers that are running at two addresses at once.</summary>
     public IReadOnlyList<CopiedServer>? CopiedServers { get; init; }
 
-    /// <summary>The index of a committed Raft log entry of this server that its leader's log contradicts; 0 if there is none.</summary>
+    /// <summary>
+    /// The index of a committed Raft log entry on this server that differs from the leader's log, or 0 if there is no
+    /// such entry.
+    /// </summary>
     public ulong ContradictedIndex { get; init; }
 
     /// <summary>The estimated memory of the replicated state, in bytes; 0 for a client agent.</summary>
@@ -70,11 +80,16 @@ public sealed partial record AgentReport
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record CertificateEnd
 {
+    /// <summary>The subject name of the certificate.</summary>
     public string Subject { get; init; } = "";
 
+    /// <summary>The time at which the certificate expires.</summary>
     public GoTime NotAfter { get; init; }
 
-    /// <summary><c>passing</c>; <c>warning</c> near its end; <c>critical</c> if it has expired or is not yet valid.</summary>
+    /// <summary>
+    /// The status is <c>warning</c> if the certificate expires soon, <c>critical</c> if it has expired or is not yet
+    /// valid, and otherwise <c>passing</c>.
+    /// </summary>
     public string Status { get; init; } = "";
 }
 
@@ -83,6 +98,7 @@ public sealed partial record CertificateEnd
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record CopiedServer
 {
+    /// <summary>The node name that two running agents use.</summary>
     public string Node { get; init; } = "";
 
     /// <summary>The gossip addresses of both agents, sorted, such as <c>10.0.0.2:8301 and 10.0.0.4:8301</c>.</summary>
@@ -94,8 +110,9 @@ public sealed partial record CopiedServer
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record ClosedPort
 {
+    /// <summary>The node name of the member that did not respond.</summary>
     public string Node { get; init; } = "";
 
-    /// <summary>Such as <c>10.0.0.2:8301/udp</c>.</summary>
+    /// <summary>The address, port and protocol, for example <c>10.0.0.2:8301/udp</c>.</summary>
     public string Address { get; init; } = "";
 }

@@ -7,18 +7,21 @@ namespace Praetor.Model.Diagnosis;
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record ClusterStatus
 {
+    /// <summary>The datacenter of the agent that made the report.</summary>
     public string Datacenter { get; init; } = "";
 
-    /// <summary>How many servers vote; 0 if no server answers, or none is in a Raft group.</summary>
+    /// <summary>
+    /// The number of voting servers. The number is 0 if no server responds or the cluster has not been bootstrapped.
+    /// </summary>
     public int Voters { get; init; }
 
     /// <summary>The highest <c>bootstrap_expect</c> among the servers.</summary>
     public int VotersExpected { get; init; }
 
-    /// <summary>The servers, the agent that was asked, and client agents that have failed.</summary>
+    /// <summary>The servers, the agent that received the request, and the client agents that have failed.</summary>
     public IReadOnlyList<AgentStatus>? Agents { get; init; }
 
-    /// <summary>What is wrong, the critical findings first.</summary>
+    /// <summary>The problems that were found, starting with the critical problems.</summary>
     public IReadOnlyList<Finding>? Findings { get; init; }
 }
 
@@ -26,35 +29,42 @@ public sealed partial record ClusterStatus
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record AgentStatus
 {
-    /// <summary>The node name; the address for a voter that gossip does not know.</summary>
+    /// <summary>The node name. A voter that is not in the gossip pool is shown by its address.</summary>
     public string Node { get; init; } = "";
 
-    /// <summary>The server port of a server, and the gossip port of a client agent.</summary>
+    /// <summary>The RPC address of a server, or the gossip address of a client agent.</summary>
     public string Address { get; init; } = "";
 
+    /// <summary>Whether the agent is a server.</summary>
     public bool Server { get; init; }
 
+    /// <summary>Whether the agent votes in Raft.</summary>
     public bool Voter { get; init; }
 
-    /// <summary>Whether a server that answered names it as the leader.</summary>
+    /// <summary>Whether a responding server reports this agent as the leader.</summary>
     public bool Leader { get; init; }
 
-    /// <summary>Praetor's revision, or Consul's version.</summary>
+    /// <summary>The revision of a Praetor agent, or the version of a Consul agent.</summary>
     public string Version { get; init; } = "";
 
-    /// <summary>Why it does not answer; empty if it does.</summary>
+    /// <summary>The reason why the agent does not respond. The text is empty if the agent responds.</summary>
     public string Failure { get; init; } = "";
 
-    /// <summary>How many log entries a voter lacks that autopilot calls unhealthy; otherwise 0.</summary>
+    /// <summary>
+    /// The number of Raft log entries that an unhealthy voter is missing. The number is 0 for other agents.
+    /// </summary>
     public ulong EntriesBehind { get; init; }
 
-    /// <summary>Null if it gave none; a server of Consul is not asked.</summary>
+    /// <summary>The agent's report about its own host, if the agent sent one. Consul servers send no report.</summary>
     public AgentReport? Report { get; init; }
 
-    /// <summary>Why a server that answers has refused its report.</summary>
+    /// <summary>The error with which a responding server rejected the request for its report.</summary>
     public string ReportError { get; init; } = "";
 
-    /// <summary>By how much its clock is at least ahead of that of the agent that was asked; negative if it is behind.</summary>
+    /// <summary>
+    /// The minimum amount by which this agent's clock is ahead of the agent that received the request. The value is
+    /// negative if the clock is behind.
+    /// </summary>
     public GoDuration ClockOffset { get; init; }
 }
 
@@ -62,13 +72,15 @@ public sealed partial record AgentStatus
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record Finding
 {
-    /// <summary><c>critical</c> or <c>warning</c>.</summary>
+    /// <summary>The severity of the problem, which is <c>critical</c> or <c>warning</c>.</summary>
     public string Severity { get; init; } = "";
 
     /// <summary>A fixed name for scripts, such as <c>no-leader</c>.</summary>
     public string Kind { get; init; } = "";
 
+    /// <summary>A description of what is wrong.</summary>
     public string Problem { get; init; } = "";
 
+    /// <summary>What to do to solve the problem.</summary>
     public string Remedy { get; init; } = "";
 }

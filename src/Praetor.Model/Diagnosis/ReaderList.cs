@@ -22,10 +22,10 @@ public sealed partial record ReaderRequest : QueryOptions, IServerRequest
 [JsonRecord]
 public sealed partial record ReaderList
 {
-    /// <summary>False if a read may be missing.</summary>
+    /// <summary>The value is false if a read may be missing from the list.</summary>
     public bool Complete { get; init; }
 
-    /// <summary>Sorted by time, the latest first.</summary>
+    /// <summary>The last read of each client, starting with the most recent read.</summary>
     public IReadOnlyList<ReaderEntry>? Readers { get; init; }
 }
 
@@ -38,25 +38,34 @@ public sealed partial record ReaderEntry
     public const string Dns = "dns";
     public const string Agent = "agent";
 
-    /// <summary>The agent that the client has asked; empty if no member, or more than one, has the address.</summary>
+    /// <summary>
+    /// The node name of the agent that received the read. The name is empty if the address does not identify exactly
+    /// one member.
+    /// </summary>
     public string Node { get; init; } = "";
 
-    /// <summary><see cref="Http"/>, <see cref="Dns"/>, or <see cref="Agent"/> for any client of another agent.</summary>
+    /// <summary>
+    /// How the read arrived, which is <c>http</c>, <c>dns</c>, or <c>agent</c> for all clients of another agent.
+    /// </summary>
     public string Via { get; init; } = "";
 
-    /// <summary>Of the HTTP client or the other agent; empty for a Unix socket and for DNS.</summary>
+    /// <summary>
+    /// The address of the HTTP client or of the other agent. The address is empty for a Unix socket and for DNS.
+    /// </summary>
     public string Address { get; init; } = "";
 
     /// <summary>The start of the header <c>User-Agent</c>.</summary>
     public string Program { get; init; } = "";
 
-    /// <summary>Whether the client has read all keys that begin with <see cref="Name"/>.</summary>
+    /// <summary>Whether the client read all keys that start with <c>Name</c>.</summary>
     public bool Recursive { get; init; }
 
+    /// <summary>The key, prefix or service that the client read.</summary>
     public ByteString Name { get; init; }
 
+    /// <summary>The time of the client's last read.</summary>
     public GoTime Time { get; init; } = GoTime.Zero;
 
-    /// <summary>Whether it was a blocking query or is a subscription.</summary>
+    /// <summary>Whether the read was a blocking query or a subscription.</summary>
     public bool Blocking { get; init; }
 }

@@ -8,60 +8,78 @@ namespace Praetor.Model.Journal;
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record JournalEvent
 {
-    /// <summary>Of the log entry.</summary>
+    /// <summary>The index of the Raft log entry that caused the event.</summary>
     public ulong Index { get; init; }
 
-    /// <summary>Numbers the events of one log entry, from 0.</summary>
+    /// <summary>The position of the event among the events of the same index, starting at 0.</summary>
     [WireField(OmitEmpty = true)]
     public int Part { get; init; }
 
-    /// <summary>When the leader appended the entry, by its clock.</summary>
+    /// <summary>The time at which the leader appended the log entry, by the leader's clock.</summary>
     public GoTime Time { get; init; } = GoTime.Zero;
 
-    /// <summary>One of <see cref="JournalKinds"/>.</summary>
+    /// <summary>
+    /// The kind of the changed object, for example <c>key</c>, <c>service</c> or <c>config-entry</c>.
+    /// </summary>
     public string Kind { get; init; } = "";
 
+    /// <summary>What happened to the object, for example <c>created</c>, <c>updated</c> or <c>deleted</c>.</summary>
     public string Action { get; init; } = "";
 
-    /// <summary>A key, the kind and name of a configuration entry with a slash between them, or else the object's ID or name.</summary>
+    /// <summary>The key, ID or name of the object. A config entry is named <c>KIND/NAME</c>.</summary>
     public ByteString Name { get; init; }
 
+    /// <summary>The name of the node that the object belongs to.</summary>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]
     public string Node { get; init; } = "";
 
+    /// <summary>The name of the service that the object belongs to.</summary>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]
     public string Service { get; init; } = "";
 
-    /// <summary>Of a check or member, after the event.</summary>
+    /// <summary>The status of a check or member after the event.</summary>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]
     public string Status { get; init; } = "";
 
-    /// <summary>For people: a check's output, the fields of an instance that changed, a policy's name.</summary>
+    /// <summary>
+    /// Up to 1,024 characters of explanation, for example a check's output or the changed fields of an instance.
+    /// </summary>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]
     public string Detail { get; init; } = "";
 
-    /// <summary>Of the writer's token. Empty without access control, for the servers' own writes, and under a leader of Consul.</summary>
+    /// <summary>
+    /// The accessor ID of the ACL token that made the change. The ID is empty without ACLs, for the servers' own
+    /// writes, and under a Consul leader.
+    /// </summary>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]
     public string AccessorID { get; init; } = "";
 
-    /// <summary>The present description of that token, for a caller that may read tokens.</summary>
+    /// <summary>
+    /// The current description of the token in <c>AccessorID</c>. Reading this field needs <c>acl:read</c>.
+    /// </summary>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]
     public string Author { get; init; } = "";
 
-    /// <summary>Whether <see cref="Before"/> and <see cref="After"/> are kept. If so, null there means that the object did not exist.</summary>
+    /// <summary>Whether the journal has kept the values from before and after the change.</summary>
     [WireField(OmitEmpty = true)]
     public bool HasValues { get; init; }
 
+    /// <summary>
+    /// The value before the change, if values were kept and requested. The field is absent if the object did not exist.
+    /// </summary>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]
     public JournalValue? Before { get; init; }
 
+    /// <summary>
+    /// The value after the change, if values were kept and requested. The field is absent if the object was deleted.
+    /// </summary>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]
     public JournalValue? After { get; init; }
@@ -72,7 +90,9 @@ public sealed partial record JournalEvent
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record JournalValue
 {
+    /// <summary>The value of a KV entry, or the text of another object.</summary>
     public byte[]? Value { get; init; }
 
+    /// <summary>The flags of a KV entry.</summary>
     public ulong Flags { get; init; }
 }

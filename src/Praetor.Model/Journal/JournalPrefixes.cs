@@ -13,9 +13,12 @@ public sealed partial record JournalPrefixes
     private const int CountMax = 64;
     private const int BytesMax = 512;
 
+    /// <summary>The key prefixes whose values the journal keeps. The empty prefix matches all keys.</summary>
     public IReadOnlyList<string>? Keep { get; init; }
 
-    /// <summary>A prefix that is in both lists is excepted.</summary>
+    /// <summary>
+    /// The key prefixes whose values the journal does not keep. If a prefix is in both lists, its values are not kept.
+    /// </summary>
     public IReadOnlyList<string>? Except { get; init; }
 
     public string? Fault() =>

@@ -70,16 +70,24 @@ public sealed partial record JournalReply : QueryMeta
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record JournalPage
 {
-    /// <summary>The server has every selected event after this time. It may have some older ones.</summary>
+    /// <summary>
+    /// The server has every selected event after this time. The server may also have some older events.
+    /// </summary>
     public GoTime KnownSince { get; init; } = GoTime.Zero;
 
-    /// <summary>If one key was selected: whether its values are kept from now on.</summary>
+    /// <summary>
+    /// Whether the journal keeps the values of the selected key. This field applies to a request with <c>kind=key</c>
+    /// and <c>name</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public bool KeepsValues { get; init; }
 
-    /// <summary>Empty on the last page.</summary>
+    /// <summary>
+    /// The value of the <c>before</c> parameter that selects the next page. The value is empty on the last page.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string Next { get; init; } = "";
 
+    /// <summary>The selected events, starting with the newest.</summary>
     public IReadOnlyList<JournalEvent>? Events { get; init; }
 }

@@ -6,6 +6,7 @@ namespace Praetor.Model.Keyrings;
 [JsonRecord(GoType = "agent.keyringArgs", IgnoresUnknown = true)]
 public sealed partial record KeyringKey
 {
-    /// <summary>The key in base64. A secret: it must not be logged.</summary>
+    /// <summary>The gossip encryption key in base64, as <c>praetor keygen</c> prints it.</summary>
+    /// <remarks>The key is a secret and must not be logged.</remarks>
     public string Key { get; init; } = "";
 }

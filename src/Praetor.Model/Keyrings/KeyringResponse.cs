@@ -7,34 +7,36 @@ namespace Praetor.Model.Keyrings;
 [JsonRecord]
 public sealed partial record KeyringResponse
 {
-    /// <summary>Whether it is the pool of the servers of all datacenters.</summary>
+    /// <summary>
+    /// Whether this result describes the WAN gossip pool, which contains the servers of all datacenters.
+    /// </summary>
     [FieldName("WAN")]
     public bool IsWan { get; init; }
 
-    /// <summary>The datacenter whose pool it is, or whose server asked in the pool between them.</summary>
+    /// <summary>The datacenter of a LAN pool, or the datacenter whose server queried the WAN pool.</summary>
     public string Datacenter { get; init; } = "";
 
-    /// <summary>The network segment of the pool; empty in the community edition.</summary>
+    /// <summary>The network segment of the pool, which is empty in Praetor.</summary>
     public string Segment { get; init; } = "";
 
-    /// <summary>The partition of the pool; empty in the community edition.</summary>
+    /// <summary>Praetor has no admin partitions. Leave this field empty.</summary>
     [JsonField(OmitEmpty = true)]
     public string Partition { get; init; } = "";
 
-    /// <summary>What members said beside yes, by name.</summary>
+    /// <summary>The messages that members returned, by node name.</summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyDictionary<string, string>? Messages { get; init; }
 
-    /// <summary>How many members have a key, by its base64.</summary>
+    /// <summary>Maps each key to the number of members that have installed the key.</summary>
     public IReadOnlyDictionary<string, int>? Keys { get; init; }
 
-    /// <summary>How many members seal with a key, by its base64.</summary>
+    /// <summary>Maps each key to the number of members that encrypt with the key.</summary>
     public IReadOnlyDictionary<string, int>? PrimaryKeys { get; init; }
 
-    /// <summary>How many members there are.</summary>
+    /// <summary>The number of members in the gossip pool.</summary>
     public int NumNodes { get; init; }
 
-    /// <summary>Why not all did it; empty if they did.</summary>
+    /// <summary>The error message, if the operation failed on any member.</summary>
     [JsonField(OmitEmpty = true)]
     public string Error { get; init; } = "";
 

@@ -11,22 +11,30 @@ public sealed partial record CAConfiguration : IRaftIndexed
     [JsonField(Ignore = true)]
     public string ClusterID { get; init; } = "";
 
-    /// <summary>Such as <c>consul</c> or <c>vault</c>.</summary>
+    /// <summary>
+    /// The certificate authority (CA) provider, for example <c>consul</c> for the built-in CA, or <c>vault</c>.
+    /// </summary>
     public string Provider { get; init; } = "";
 
-    /// <summary>The provider's settings as they were given, secrets included.</summary>
+    /// <summary>
+    /// The provider's settings, for example <c>LeafCertTTL</c> and <c>PrivateKeyType</c>. A response includes any
+    /// secrets in these settings.
+    /// </summary>
     public IReadOnlyDictionary<string, object?>? Config { get; init; }
 
-    /// <summary>What the provider keeps for its next start, such as the IDs of resources that it has created.</summary>
+    /// <summary>
+    /// Data that the provider keeps between restarts, such as the IDs of resources that it created. You cannot change
+    /// this field.
+    /// </summary>
     public IReadOnlyDictionary<string, string>? State { get; init; }
 
     /// <summary>Whether a rotation proceeds although the old provider cannot cross-sign the new root.</summary>
     [JsonField(Aliases = ["force_without_cross_signing"])]
     public bool ForceWithoutCrossSigning { get; init; }
 
-    /// <inheritdoc/>
+    /// <summary>The Raft index at which the object was created.</summary>
     public ulong CreateIndex { get; init; }
 
-    /// <inheritdoc/>
+    /// <summary>The Raft index at which the object was last changed.</summary>
     public ulong ModifyIndex { get; init; }
 }

@@ -6,7 +6,7 @@ namespace Praetor.Model.Mesh;
 [JsonRecord]
 public sealed partial record CallExplanation
 {
-    /// <summary>In the order in which they should be repaired.</summary>
+    /// <summary>The conditions that the call depends on, in the order in which you should repair them.</summary>
     public IReadOnlyList<CallStep>? Steps { get; init; }
 }
 
@@ -14,20 +14,27 @@ public sealed partial record CallExplanation
 [JsonRecord]
 public sealed partial record CallStep
 {
-    /// <summary>As that of a check. A condition that could not be examined is a warning.</summary>
+    /// <summary>
+    /// The result, which is <c>passing</c>, <c>warning</c> or <c>critical</c>. A condition that could not be examined
+    /// is a warning.
+    /// </summary>
     public string Status { get; init; } = "";
 
     /// <summary>A fixed name for scripts and translations, such as <c>intention-denies</c>. Its first word names the condition.</summary>
     public string Kind { get; init; } = "";
 
-    /// <summary>The service that the step is about. After a redirect or a split it may be neither end of the call.</summary>
+    /// <summary>
+    /// The service that the step describes. After a redirect or a split, this can be a service other than the source or
+    /// destination.
+    /// </summary>
     public string Service { get; init; } = "";
 
-    /// <summary>One sentence, the same for all steps of a kind.</summary>
+    /// <summary>A sentence that states the result. All steps of the same kind have the same sentence.</summary>
     public string Text { get; init; } = "";
 
-    /// <summary>Names, counts, and texts of checks or proxies.</summary>
+    /// <summary>Supporting facts, such as names, counts, and the output of checks or proxies.</summary>
     public string Detail { get; init; } = "";
 
+    /// <summary>What to do if the condition does not hold.</summary>
     public string Remedy { get; init; } = "";
 }

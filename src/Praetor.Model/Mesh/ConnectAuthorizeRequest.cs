@@ -6,14 +6,17 @@ namespace Praetor.Model.Mesh;
 [JsonRecord]
 public sealed partial record ConnectAuthorizeRequest
 {
-    /// <summary>The service that is called.</summary>
+    /// <summary>The name of the destination service. This field is required.</summary>
     public string Target { get; init; } = "";
 
-    /// <summary>The SPIFFE ID of the calling service.</summary>
+    /// <summary>The SPIFFE ID from the client's certificate. This field is required.</summary>
     [FieldName("ClientCertURI")]
     public string ClientCertUri { get; init; } = "";
 
-    /// <summary>Not looked at, as in Consul: certificates are not revoked.</summary>
+    /// <summary>
+    /// The serial number of the client's certificate. The agent ignores this field, because certificates are not
+    /// revoked.
+    /// </summary>
     public string ClientCertSerial { get; init; } = "";
 }
 
@@ -21,8 +24,9 @@ public sealed partial record ConnectAuthorizeRequest
 [JsonRecord]
 public sealed partial record ConnectAuthorizeResponse
 {
+    /// <summary>Whether the connection is allowed.</summary>
     public bool Authorized { get; init; }
 
-    /// <summary>The intention or the default that has decided, for people.</summary>
+    /// <summary>Names the intention or the default policy that decided.</summary>
     public string Reason { get; init; } = "";
 }

@@ -14,20 +14,24 @@ public sealed partial record EdgeTraffic
     [JsonField(Ignore = true)]
     public string Destination { get; init; } = "";
 
-    /// <summary>Of all calls, with those that failed or were denied.</summary>
+    /// <summary>The number of calls per second, including failed and denied calls.</summary>
     public double Rate { get; init; }
 
+    /// <summary>The number of calls per second that had a status of 500 or higher, or a proxy error.</summary>
     public double FailedRate { get; init; }
 
+    /// <summary>The number of calls per second that the destination denied.</summary>
     public double DeniedRate { get; init; }
 
-    /// <summary>What the destination's proxies have let pass; null for nothing.</summary>
+    /// <summary>The calls that the destination's proxies have allowed, or null if there were none.</summary>
     public IntentionHits? Allowed { get; init; }
 
-    /// <summary>What the destination's proxies have denied; null for nothing.</summary>
+    /// <summary>The calls that the destination's proxies have denied, or null if there were none.</summary>
     public IntentionHits? Denied { get; init; }
 
-    /// <summary>Where the source's proxies have routed the calls, by name.</summary>
+    /// <summary>
+    /// The subsets to which the source's proxies routed the calls before any failover, sorted by name.
+    /// </summary>
     public IReadOnlyList<SubsetRate>? Subsets { get; init; }
 }
 
@@ -36,8 +40,10 @@ public sealed partial record EdgeTraffic
 [JsonRecord]
 public sealed partial record IntentionHits
 {
+    /// <summary>The number of calls since the running proxies started.</summary>
     public long Count { get; init; }
 
+    /// <summary>The time of the most recent call.</summary>
     public GoTime Last { get; init; } = GoTime.Zero;
 }
 
@@ -46,9 +52,10 @@ public sealed partial record IntentionHits
 [JsonRecord]
 public sealed partial record SubsetRate
 {
-    /// <summary>Empty for the whole service.</summary>
+    /// <summary>The name of the subset. An empty name means the whole service.</summary>
     public string Name { get; init; } = "";
 
+    /// <summary>The number of calls per second.</summary>
     public double Rate { get; init; }
 }
 

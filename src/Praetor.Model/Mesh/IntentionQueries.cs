@@ -118,5 +118,6 @@ public sealed partial record IndexedIntentionMatches : QueryMeta
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record IntentionCheckResponse
 {
+    /// <summary>Whether the source may connect to the destination.</summary>
     public bool Allowed { get; init; }
 }

@@ -7,54 +7,56 @@ namespace Praetor.Model.Mesh;
 [JsonRecord]
 public sealed partial record IssuedCert : IRaftIndexed
 {
-    /// <summary>Its bytes in hex with colons.</summary>
+    /// <summary>The serial number, as hexadecimal bytes with colons between them.</summary>
     public string SerialNumber { get; init; } = "";
 
-    /// <summary>The leaf, and then the intermediates of the active root.</summary>
+    /// <summary>
+    /// The leaf certificate, followed by the intermediate certificates of the active root, in PEM format.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string CertPEM { get; init; } = "";
 
-    /// <summary>Empty in the reply of a server: the key stays with the agent that made it.</summary>
+    /// <summary>The private key in PEM format. The agent creates the key and does not send it to the servers.</summary>
     [JsonField(OmitEmpty = true)]
     public string PrivateKeyPEM { get; init; } = "";
 
-    /// <summary>The name of the service, if the leaf is for one.</summary>
+    /// <summary>The name of the service, if the certificate is for a service.</summary>
     [JsonField(OmitEmpty = true)]
     public string Service { get; init; } = "";
 
-    /// <summary>The SPIFFE ID of that service.</summary>
+    /// <summary>The SPIFFE ID, if the certificate is for a service.</summary>
     [JsonField(OmitEmpty = true)]
     public string ServiceURI { get; init; } = "";
 
-    /// <summary>The name of the node, if the leaf is for a client agent.</summary>
+    /// <summary>The node name, if the certificate is for a client agent.</summary>
     [JsonField(OmitEmpty = true)]
     public string Agent { get; init; } = "";
 
-    /// <summary>The SPIFFE ID of that agent.</summary>
+    /// <summary>The SPIFFE ID, if the certificate is for a client agent.</summary>
     [JsonField(OmitEmpty = true)]
     public string AgentURI { get; init; } = "";
 
-    /// <summary>The SPIFFE ID, if the leaf is for a server.</summary>
+    /// <summary>The SPIFFE ID, if the certificate is for a server.</summary>
     [JsonField(OmitEmpty = true)]
     public string ServerURI { get; init; } = "";
 
-    /// <summary>The text <c>mesh-gateway</c>, if the leaf is for one.</summary>
+    /// <summary>The value is <c>mesh-gateway</c> if the certificate is for a mesh gateway.</summary>
     [JsonField(OmitEmpty = true)]
     public string Kind { get; init; } = "";
 
-    /// <summary>The SPIFFE ID of that gateway.</summary>
+    /// <summary>The SPIFFE ID, if the certificate is for a mesh gateway.</summary>
     [JsonField(OmitEmpty = true)]
     public string KindURI { get; init; } = "";
 
-    /// <summary>The start of its validity.</summary>
+    /// <inheritdoc cref="CARoot.NotBefore"/>
     public GoTime ValidAfter { get; init; } = GoTime.Zero;
 
-    /// <summary>The end of its validity.</summary>
+    /// <inheritdoc cref="CARoot.NotAfter"/>
     public GoTime ValidBefore { get; init; } = GoTime.Zero;
 
-    /// <inheritdoc/>
+    /// <summary>The Raft index at which the object was created.</summary>
     public ulong CreateIndex { get; init; }
 
-    /// <inheritdoc/>
+    /// <summary>The Raft index at which the object was last changed.</summary>
     public ulong ModifyIndex { get; init; }
 }

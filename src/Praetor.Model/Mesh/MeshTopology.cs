@@ -6,13 +6,16 @@ namespace Praetor.Model.Mesh;
 [JsonRecord]
 public sealed partial record MeshTopology
 {
-    /// <summary>By name: those that have a sidecar, and the ends of all edges.</summary>
+    /// <summary>The services that have a sidecar proxy or belong to an edge, sorted by name.</summary>
     public IReadOnlyList<MeshService>? Services { get; init; }
 
-    /// <summary>By source and destination.</summary>
+    /// <summary>
+    /// The pairs of services that have an upstream, a gateway link, an intention or observed traffic, sorted by source
+    /// and destination.
+    /// </summary>
     public IReadOnlyList<MeshEdge>? Edges { get; init; }
 
-    /// <summary>Whether edges are left out, because there are too many.</summary>
+    /// <summary>Whether edges were omitted because there are too many.</summary>
     public bool Truncated { get; init; }
 }
 
@@ -20,11 +23,13 @@ public sealed partial record MeshTopology
 [JsonRecord]
 public sealed partial record MeshService
 {
+    /// <summary>The name of the service.</summary>
     public string Name { get; init; } = "";
 
+    /// <summary>The number of the service's sidecar proxies.</summary>
     public int Sidecars { get; init; }
 
-    /// <summary>The sidecars without a critical check.</summary>
+    /// <summary>The number of sidecar proxies that have no critical check.</summary>
     public int Healthy { get; init; }
 }
 
@@ -32,21 +37,29 @@ public sealed partial record MeshService
 [JsonRecord]
 public sealed partial record MeshEdge
 {
+    /// <summary>The name of the calling service.</summary>
     public string Source { get; init; } = "";
 
+    /// <summary>The name of the called service.</summary>
     public string Destination { get; init; } = "";
 
-    /// <summary>Whether an upstream or a gateway names the pair.</summary>
+    /// <summary>Whether an upstream or a gateway's configuration connects the two services.</summary>
     public bool Declared { get; init; }
 
-    /// <summary><c>allow</c>, <c>deny</c>, <c>conditional</c> if it depends on the request, or <c>unknown</c>.</summary>
+    /// <summary>
+    /// The decision of the intentions, which is <c>allow</c>, <c>deny</c>, <c>unknown</c>, or <c>conditional</c> if the
+    /// decision depends on the request.
+    /// </summary>
     public string Action { get; init; } = "";
 
-    /// <summary>The source and the destination of the intention that decides; null if the default does, or if that is unknown.</summary>
+    /// <summary>
+    /// The source and destination of the deciding intention. The value is null if the default policy decides or the
+    /// decision is unknown.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<string>? Intention { get; init; }
 
-    /// <summary>Null if no proxy has reported a call.</summary>
+    /// <summary>The traffic that built-in proxies have observed, or null if no proxy has reported a call.</summary>
     [JsonField(OmitEmpty = true)]
     public EdgeTraffic? Traffic { get; init; }
 }

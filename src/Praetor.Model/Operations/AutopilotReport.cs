@@ -10,13 +10,13 @@ public sealed partial record AutopilotReport
     /// <summary>Whether all servers are healthy.</summary>
     public bool Healthy { get; init; }
 
-    /// <summary>How many servers can fail before the group has no majority.</summary>
+    /// <summary>The number of servers that can fail without a loss of quorum.</summary>
     public int FailureTolerance { get; init; }
 
-    /// <summary>The same if servers of other redundancy zones took over: equal in the community edition.</summary>
+    /// <summary>This number always equals <c>FailureTolerance</c>, because Praetor has no redundancy zones.</summary>
     public int OptimisticFailureTolerance { get; init; }
 
-    /// <summary>The servers by ID.</summary>
+    /// <summary>The state of each server, by server ID.</summary>
     public IReadOnlyDictionary<string, AutopilotServerReport>? Servers { get; init; }
 
     /// <summary>The ID of the leader.</summary>
@@ -50,39 +50,49 @@ public sealed partial record AutopilotServerReport
 {
     private const string ReadReplicaType = "read-replica";
 
+    /// <inheritdoc cref="RaftServerEntry.ID"/>
     public string ID { get; init; } = "";
 
+    /// <summary>The node name of the server.</summary>
     public string Name { get; init; } = "";
 
+    /// <inheritdoc cref="RaftServerEntry.Address"/>
     public string Address { get; init; } = "";
 
-    /// <summary>Its status in the LAN pool.</summary>
+    /// <summary>The server's status in the LAN gossip pool, for example <c>alive</c>.</summary>
     public string NodeStatus { get; init; } = "";
 
+    /// <summary>The Consul version that the server reports.</summary>
     public string Version { get; init; } = "";
 
-    /// <summary>The time since its last contact with the leader.</summary>
+    /// <summary>The time since the server's last contact with the leader.</summary>
     [JsonField(Duration = DurationForm.Text)]
     public GoDuration LastContact { get; init; }
 
+    /// <summary>The last Raft term that the server has reported.</summary>
     public ulong LastTerm { get; init; }
 
+    /// <inheritdoc cref="RaftServerEntry.LastIndex"/>
     public ulong LastIndex { get; init; }
 
+    /// <summary>Whether autopilot considers the server healthy.</summary>
     public bool Healthy { get; init; }
 
-    /// <summary>Since when <see cref="Healthy"/> has its value.</summary>
+    /// <summary>The time at which <c>Healthy</c> last changed.</summary>
     public GoTime StableSince { get; init; } = GoTime.Zero;
 
+    /// <summary>Whether the server is a read replica, which never votes.</summary>
     public bool ReadReplica { get; init; }
 
-    /// <summary><c>leader</c>, <c>voter</c>, <c>non-voter</c> or <c>none</c>.</summary>
+    /// <summary>
+    /// The server's role in Raft, which is <c>leader</c>, <c>voter</c>, <c>non-voter</c> or <c>none</c>.
+    /// </summary>
     public string Status { get; init; } = "";
 
-    /// <summary>The metadata of its node.</summary>
+    /// <summary>The metadata of the server's node.</summary>
     public IReadOnlyDictionary<string, string>? Meta { get; init; }
 
-    /// <summary><c>voter</c> or <c>read-replica</c>.</summary>
+    /// <summary>The intended role of the server, which is <c>voter</c> or <c>read-replica</c>.</summary>
     public string NodeType { get; init; } = "";
 
     internal static AutopilotServerReport Of(AutopilotServerState state) =>

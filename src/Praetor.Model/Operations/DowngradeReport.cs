@@ -15,12 +15,14 @@ public sealed partial record DowngradeReport : QueryMeta
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record DowngradeObstacle
 {
-    /// <summary>The kind of a configuration entry, or <c>token</c>, <c>role</c>, <c>binding-rule</c> or <c>auth-method</c>.</summary>
+    /// <summary>
+    /// The kind of a config entry, or <c>token</c>, <c>role</c>, <c>binding-rule</c> or <c>auth-method</c>.
+    /// </summary>
     public string Kind { get; init; } = "";
 
-    /// <summary>Its name, or the ID by which commands name it.</summary>
+    /// <summary>The name or ID of the object.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>What it has that Consul 1.16 lacks.</summary>
+    /// <summary>The features of the object that Consul 1.16 does not have.</summary>
     public string Uses { get; init; } = "";
 }

@@ -19,19 +19,21 @@ public sealed partial record StateComparison
 [JsonRecord]
 public sealed partial record ServerState
 {
-    /// <summary>The ID of the server.</summary>
+    /// <inheritdoc cref="RaftServerEntry.ID"/>
     public string ID { get; init; } = "";
 
-    /// <summary>The name of its node, or <see cref="RaftServerEntry.UnknownNode"/>.</summary>
+    /// <inheritdoc cref="RaftServerEntry.Node"/>
     public string Node { get; init; } = "";
 
-    /// <summary>Host and port of its server port.</summary>
+    /// <inheritdoc cref="RaftServerEntry.Address"/>
     public string Address { get; init; } = "";
 
-    /// <summary>A SHA-256 over the whole state, in hexadecimal digits; empty if the server did not answer.</summary>
+    /// <summary>
+    /// The SHA-256 hash of the server's whole state, in hexadecimal. The hash is empty if the server did not respond.
+    /// </summary>
     public string Hash { get; init; } = "";
 
-    /// <summary>Why there is no hash; empty if there is one.</summary>
+    /// <summary>The reason why the server returned no hash.</summary>
     [JsonField(OmitEmpty = true)]
     public string Error { get; init; } = "";
 }

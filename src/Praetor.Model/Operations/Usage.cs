@@ -29,7 +29,7 @@ public sealed partial record UsageRequest : QueryOptions, IServerRequest
 [JsonRecord]
 public sealed partial record UsageReply : QueryMeta
 {
-    /// <summary>The counts by datacenter.</summary>
+    /// <summary>The counts of each datacenter, by datacenter name.</summary>
     public IReadOnlyDictionary<string, ServiceUsage>? Usage { get; init; }
 }
 
@@ -38,16 +38,20 @@ public sealed partial record UsageReply : QueryMeta
 [JsonRecord]
 public sealed partial record ServiceUsage
 {
-    /// <summary>How many names of services.</summary>
+    /// <summary>The number of distinct service names.</summary>
     public int Services { get; init; }
 
+    /// <summary>The number of service instances.</summary>
     public int ServiceInstances { get; init; }
 
-    /// <summary>How many instances that are part of the mesh, by kind, and <c>connect-native</c>.</summary>
+    /// <summary>
+    /// The number of instances in the service mesh, for each kind of proxy or gateway and for <c>connect-native</c>.
+    /// </summary>
     public IReadOnlyDictionary<string, int>? ConnectServiceInstances { get; init; }
 
-    /// <summary>How many instances beside those of Consul itself and of the mesh.</summary>
+    /// <summary>The number of instances without proxies, gateways and the <c>consul</c> service.</summary>
     public int BillableServiceInstances { get; init; }
 
+    /// <summary>The number of nodes in the catalog.</summary>
     public int Nodes { get; init; }
 }

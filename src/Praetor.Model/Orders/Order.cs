@@ -14,35 +14,51 @@ public sealed partial record Order
     // Of all texts together; far more than a form is filled with.
     private const int LengthMax = 8192;
 
-    /// <summary>Given by the leader, and known only to it and to the agent that takes the order.</summary>
+    /// <summary>
+    /// The leader sets this ID and shares it only with the agent that runs the order. Leave this field empty.
+    /// </summary>
     public string ID { get; init; } = "";
 
-    /// <summary>One of <see cref="OrderActions"/>.</summary>
+    /// <summary>
+    /// The action, which is <c>register</c>, <c>deregister</c>, <c>set-weights</c>, <c>start-maintenance</c>,
+    /// <c>end-maintenance</c> or <c>force-leave</c>.
+    /// </summary>
     public string Action { get; init; } = "";
 
+    /// <summary>The name of the node whose registrations are changed.</summary>
     public string Node { get; init; } = "";
 
-    /// <summary>Empty for an order about the node.</summary>
+    /// <summary>The ID of the service instance. Leave the ID empty for an action on the whole node.</summary>
     public string ServiceID { get; init; } = "";
 
-    /// <summary>The name for which the caller's rights are checked. The agent refuses the order if its instance has another.</summary>
+    /// <summary>
+    /// The name of the service, for which the ACL permissions are checked. The agent rejects the order if the instance
+    /// belongs to another service.
+    /// </summary>
     public string ServiceName { get; init; } = "";
 
-    /// <summary>Why maintenance is started.</summary>
+    /// <summary>The reason for <c>start-maintenance</c>.</summary>
     public string Reason { get; init; } = "";
 
+    /// <summary>The weights of the instance, for <c>register</c> and <c>set-weights</c>.</summary>
     public Weights? Weights { get; init; }
 
+    /// <summary>The address of the instance, for <c>register</c>.</summary>
     public string Address { get; init; } = "";
 
+    /// <summary>The port of the instance, for <c>register</c>.</summary>
     public int Port { get; init; }
 
+    /// <summary>The tags of the instance, for <c>register</c>.</summary>
     public IReadOnlyList<string>? Tags { get; init; }
 
-    /// <summary>Whether the agent checks that a new instance accepts TCP connections.</summary>
+    /// <summary>Whether <c>register</c> adds a TCP check that runs every 5 seconds.</summary>
     public bool CheckPort { get; init; }
 
-    /// <summary>The secret with which the agent keeps a new instance in the catalog; empty for the agent's default token.</summary>
+    /// <summary>
+    /// The ACL token with which the agent writes a new instance to the catalog. The default is the agent's default
+    /// token.
+    /// </summary>
     public string ServiceToken { get; init; } = "";
 
     /// <summary>Why no agent could carry it out; null if it is well formed.</summary>

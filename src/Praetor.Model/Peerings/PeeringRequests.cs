@@ -22,7 +22,7 @@ public sealed partial record PeeringTokenRequest : WriteRequest
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record PeeringTokenReply
 {
-    /// <summary>An encoded <see cref="Peerings.PeeringToken"/>.</summary>
+    /// <summary>The peering token to pass to the other cluster. The token contains a secret.</summary>
     public string PeeringToken { get; init; } = "";
 }
 

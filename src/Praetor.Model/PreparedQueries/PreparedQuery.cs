@@ -7,32 +7,37 @@ namespace Praetor.Model.PreparedQueries;
 [JsonRecord]
 public sealed partial record PreparedQuery : IRaftIndexed
 {
-    /// <summary>A UUID, which the leader chooses.</summary>
+    /// <summary>The UUID of the query. The servers set this field.</summary>
     public string ID { get; init; } = "";
 
-    /// <summary>No two queries have the same name. Of a template, what the names begin with that it answers.</summary>
+    /// <summary>
+    /// An optional, unique name. For a template, this is the prefix of the names that the template matches.
+    /// </summary>
     public string Name { get; init; } = "";
 
-    /// <summary>The session with which the query is deleted; empty if it stays.</summary>
+    /// <summary>The ID of a session. If it is set, the query is deleted when the session is invalidated.</summary>
     public string Session { get; init; } = "";
 
-    /// <summary>The secret of the token whose rights apply to the results; empty for that of the caller.</summary>
+    /// <summary>
+    /// The ACL token whose permissions apply when the query is executed. The default is the token of the client that
+    /// executes the query.
+    /// </summary>
     public string Token { get; init; } = "";
 
-    /// <summary>Whether it is a template, and of which kind.</summary>
+    /// <summary>Turns the query into a template that matches many names.</summary>
     public QueryTemplateOptions Template { get; init; } = QueryTemplateOptions.Empty;
 
-    /// <summary>What is looked up.</summary>
+    /// <summary>Defines which service instances the query returns.</summary>
     public ServiceQuery Service { get; init; } = ServiceQuery.Empty;
 
-    /// <summary>How the DNS interface answers.</summary>
+    /// <summary>The settings for DNS responses to the query.</summary>
     [FieldName("DNS")]
     public QueryDnsOptions Dns { get; init; } = QueryDnsOptions.Empty;
 
-    /// <summary>The index of the entry that created it.</summary>
+    /// <summary>The Raft index at which the object was created.</summary>
     public ulong CreateIndex { get; init; }
 
-    /// <summary>The index of the entry that changed it last.</summary>
+    /// <summary>The Raft index at which the object was last changed.</summary>
     public ulong ModifyIndex { get; init; }
 }
 
@@ -44,13 +49,16 @@ public sealed partial record QueryTemplateOptions
     /// <summary>The only type of template.</summary>
     public const string NamePrefixMatch = "name_prefix_match";
 
-    /// <summary>The type; empty if the query is no template.</summary>
+    /// <summary>The type is <c>name_prefix_match</c> for a template, and empty for an ordinary query.</summary>
     public string Type { get; init; } = "";
 
-    /// <summary>Takes the requested name apart for <c>${match(N)}</c>; may be empty.</summary>
+    /// <summary>
+    /// An optional regular expression for the requested name. <c>${match(N)}</c> inserts the text of group N into the
+    /// query.
+    /// </summary>
     public string Regexp { get; init; } = "";
 
-    /// <summary>Whether tags that are empty once they are rendered are left out.</summary>
+    /// <summary>Whether tags are dropped if they are empty after the template has been rendered.</summary>
     public bool RemoveEmptyTags { get; init; }
 }
 
@@ -59,7 +67,9 @@ public sealed partial record QueryTemplateOptions
 [JsonRecord]
 public sealed partial record QueryDnsOptions
 {
-    /// <summary>How long resolvers may keep the answer, as Go text; empty for the agent's own setting.</summary>
+    /// <summary>
+    /// How long resolvers may cache the DNS response, for example <c>10s</c>. The default is the agent's setting.
+    /// </summary>
     [FieldName("TTL")]
     public string Ttl { get; init; } = "";
 }

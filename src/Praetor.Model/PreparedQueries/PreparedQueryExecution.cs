@@ -52,19 +52,20 @@ public sealed partial record PreparedQueryExecuteResponse : QueryMeta
     /// <summary>The service that was looked up.</summary>
     public string Service { get; init; } = "";
 
+    /// <summary>The healthy instances that the query found.</summary>
     public IReadOnlyList<CheckServiceNode>? Nodes { get; init; }
 
-    /// <summary>How the DNS interface answers.</summary>
+    /// <inheritdoc cref="PreparedQuery.Dns"/>
     [FieldName("DNS")]
     public QueryDnsOptions Dns { get; init; } = QueryDnsOptions.Empty;
 
-    /// <summary>The datacenter of the instances; empty if they are those of a peer.</summary>
+    /// <summary>The datacenter of the instances. The name is empty if the instances come from a cluster peer.</summary>
     public string Datacenter { get; init; } = "";
 
-    /// <summary>The peer that they were imported from; empty if it is none.</summary>
+    /// <summary>The name of the cluster peer, if the instances come from a peer.</summary>
     public string PeerName { get; init; } = "";
 
-    /// <summary>How many other datacenters and peers were asked.</summary>
+    /// <summary>The number of other datacenters and peers that were queried.</summary>
     public int Failovers { get; init; }
 }
 
@@ -73,6 +74,6 @@ public sealed partial record PreparedQueryExecuteResponse : QueryMeta
 [JsonRecord]
 public sealed partial record PreparedQueryExplainResponse : QueryMeta
 {
-    /// <summary>The query, rendered if it is a template.</summary>
+    /// <summary>The matching query. In a template, the variables have been replaced by their values.</summary>
     public PreparedQuery Query { get; init; } = PreparedQuery.Empty;
 }

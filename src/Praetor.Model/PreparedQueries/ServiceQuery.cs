@@ -7,26 +7,33 @@ namespace Praetor.Model.PreparedQueries;
 [JsonRecord]
 public sealed partial record ServiceQuery
 {
-    /// <summary>The name of the service.</summary>
+    /// <summary>The name of the service to look up. This field is required.</summary>
     public string Service { get; init; } = "";
 
-    /// <summary>Only in Consul's Enterprise edition; must be empty.</summary>
+    /// <summary>
+    /// The name of a sameness group. The result comes from the first member that has a healthy instance.
+    /// </summary>
     public string SamenessGroup { get; init; } = "";
 
-    /// <summary>Where to look if there are no healthy instances here.</summary>
+    /// <summary>Defines where the query looks if the local datacenter has no healthy instance.</summary>
     public QueryFailoverOptions Failover { get; init; } = QueryFailoverOptions.Empty;
 
-    /// <summary>Whether instances with a warning are left out too, not only critical ones.</summary>
+    /// <summary>
+    /// Whether instances in the <c>warning</c> state are omitted. Critical instances are always omitted.
+    /// </summary>
     public bool OnlyPassing { get; init; }
 
-    /// <summary>IDs of checks that do not count.</summary>
+    /// <summary>The IDs of checks whose state the query ignores.</summary>
     [JsonField(GoType = "[]types.CheckID")]
     public IReadOnlyList<string>? IgnoreCheckIDs { get; init; }
 
-    /// <summary>The node that the answer is sorted by the distance from: a name, <c>_agent</c> or <c>_ip</c>; empty for a random order.</summary>
+    /// <summary>
+    /// Sorts the instances by round-trip time from this node. <c>_agent</c> means the agent's node, and <c>_ip</c>
+    /// means the node with the client's address. The default is a random order.
+    /// </summary>
     public string Near { get; init; } = "";
 
-    /// <summary>Tags that an instance must have, or with an exclamation mark before it must not have.</summary>
+    /// <summary>The tags that an instance must have. A tag that starts with <c>!</c> must be absent.</summary>
     public IReadOnlyList<string>? Tags { get; init; }
 
     /// <summary>Metadata that the node must have.</summary>
@@ -35,10 +42,10 @@ public sealed partial record ServiceQuery
     /// <summary>Metadata that the instance must have.</summary>
     public IReadOnlyDictionary<string, string>? ServiceMeta { get; init; }
 
-    /// <summary>Whether to find what takes the service's mesh traffic: proxies, and instances that speak mTLS themselves.</summary>
+    /// <summary>Whether the query returns the service's sidecar proxies and mesh-native instances.</summary>
     public bool Connect { get; init; }
 
-    /// <summary>The peered cluster whose exported service is meant; empty for our own.</summary>
+    /// <summary>The cluster peer from which the service is imported. The default is the local cluster.</summary>
     public string Peer { get; init; } = "";
 }
 
@@ -47,13 +54,16 @@ public sealed partial record ServiceQuery
 [JsonRecord]
 public sealed partial record QueryFailoverOptions
 {
-    /// <summary>How many of the nearest datacenters are asked before those in the list.</summary>
+    /// <summary>The number of nearest datacenters that are queried before those in <c>Datacenters</c>.</summary>
     public int NearestN { get; init; }
 
-    /// <summary>Datacenters, in the order in which they are asked.</summary>
+    /// <summary>The datacenters to query, in order of preference.</summary>
     public IReadOnlyList<string>? Datacenters { get; init; }
 
-    /// <summary>Datacenters and peers, in the order in which they are asked; excludes the other two.</summary>
+    /// <summary>
+    /// The datacenters and cluster peers to query, in order of preference. You cannot also set <c>NearestN</c> or
+    /// <c>Datacenters</c>.
+    /// </summary>
     public IReadOnlyList<QueryFailoverTarget>? Targets { get; init; }
 }
 
@@ -62,8 +72,9 @@ public sealed partial record QueryFailoverOptions
 [JsonRecord]
 public sealed partial record QueryFailoverTarget
 {
-    /// <summary>The peer; empty if a datacenter is meant.</summary>
+    /// <summary>The name of a cluster peer. Set either <c>Peer</c> or <c>Datacenter</c>.</summary>
     public string Peer { get; init; } = "";
 
+    /// <summary>The name of a datacenter.</summary>
     public string Datacenter { get; init; } = "";
 }

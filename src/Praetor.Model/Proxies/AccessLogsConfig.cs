@@ -13,24 +13,29 @@ public sealed partial record AccessLogsConfig
     [JsonField(OmitEmpty = true)]
     public bool Enabled { get; init; }
 
-    /// <summary>Whether connections that match no filter are left out.</summary>
+    /// <summary>Whether the log omits connections that match none of a listener's filter chains.</summary>
     [JsonField(OmitEmpty = true)]
     public bool DisableListenerLogs { get; init; }
 
-    /// <summary><c>stdout</c>, <c>stderr</c>, <c>file</c> or empty for the default.</summary>
+    /// <summary>
+    /// The destination of the log, which is <c>stdout</c>, <c>stderr</c> or <c>file</c>. The default is <c>stdout</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string Type { get; init; } = "";
 
-    /// <summary>The file to write, for the type <c>file</c>.</summary>
+    /// <summary>The path of the log file. Set a path if and only if <c>Type</c> is <c>file</c>.</summary>
     [JsonField(OmitEmpty = true)]
     public string Path { get; init; } = "";
 
-    /// <summary>The line, as JSON.</summary>
+    /// <summary>
+    /// The format of a log line, as a JSON object with Envoy's operators such as <c>%START_TIME%</c>. You cannot also
+    /// set <c>TextFormat</c>.
+    /// </summary>
     [FieldName("JSONFormat")]
     [JsonField(OmitEmpty = true)]
     public string JsonFormat { get; init; } = "";
 
-    /// <summary>The line, as text.</summary>
+    /// <summary>The format of a log line, as text with Envoy's operators.</summary>
     [JsonField(OmitEmpty = true)]
     public string TextFormat { get; init; } = "";
 }

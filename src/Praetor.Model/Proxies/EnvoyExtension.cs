@@ -9,17 +9,25 @@ namespace Praetor.Model.Proxies;
 [ShapedRecord]
 public sealed partial record EnvoyExtension
 {
-    /// <summary>The extension's name, such as <c>builtin/lua</c>.</summary>
+    /// <summary>
+    /// The name of the extension, for example <c>builtin/lua</c> or <c>builtin/ext-authz</c>. This field is required.
+    /// </summary>
     public string Name { get; init; } = "";
 
-    /// <summary>Whether a failure keeps the proxy from getting any configuration.</summary>
+    /// <summary>Whether the proxy gets no configuration if the extension cannot be applied.</summary>
     public bool Required { get; init; }
 
+    /// <summary>The settings of the extension. The keys depend on the extension.</summary>
     public IReadOnlyDictionary<string, object?>? Arguments { get; init; }
 
-    /// <summary>For which versions of Consul.</summary>
+    /// <summary>
+    /// Applies the extension only if the Consul version that the agent reports meets this constraint, for example
+    /// <c>&gt;= 1.16.0</c>.
+    /// </summary>
     public string ConsulVersion { get; init; } = "";
 
-    /// <summary>For which versions of Envoy.</summary>
+    /// <summary>
+    /// Applies the extension only if Envoy's version meets this constraint, for example <c>&gt;= 1.26.0</c>.
+    /// </summary>
     public string EnvoyVersion { get; init; } = "";
 }

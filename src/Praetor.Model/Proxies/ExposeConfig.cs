@@ -11,11 +11,11 @@ namespace Praetor.Model.Proxies;
 [ShapedRecord]
 public sealed partial record ExposeConfig
 {
-    /// <summary>Whether the paths of its HTTP and gRPC checks are.</summary>
+    /// <summary>Whether the proxy exposes the paths of the service's HTTP and gRPC health checks.</summary>
     [JsonField(OmitEmpty = true)]
     public bool Checks { get; init; }
 
-    /// <summary>The paths that are exposed besides those of checks.</summary>
+    /// <summary>Additional paths that the proxy exposes.</summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<ExposePath>? Paths { get; init; }
 }

@@ -11,7 +11,7 @@ namespace Praetor.Model.Proxies;
 [ShapedRecord]
 public sealed partial record ExposePath
 {
-    /// <summary>Where the proxy listens for it.</summary>
+    /// <summary>The port on which the proxy accepts requests for the path.</summary>
     [JsonField(OmitEmpty = true, Aliases = ["listener_port"])]
     public int ListenerPort { get; init; }
 
@@ -19,15 +19,15 @@ public sealed partial record ExposePath
     [JsonField(OmitEmpty = true)]
     public string Path { get; init; } = "";
 
-    /// <summary>Where the service serves it.</summary>
+    /// <summary>The port on which the application serves the path.</summary>
     [JsonField(OmitEmpty = true, Aliases = ["local_path_port"])]
     public int LocalPathPort { get; init; }
 
-    /// <summary><c>http</c> or <c>http2</c>.</summary>
+    /// <summary>The protocol of the path, which is <c>http</c> or <c>http2</c>. The default is <c>http</c>.</summary>
     [JsonField(OmitEmpty = true)]
     public string Protocol { get; init; } = "";
 
-    /// <summary>Whether a check brought it about.</summary>
+    /// <summary>Whether the agent derived the path from a health check. Do not set this field.</summary>
     [JsonField(OmitEmpty = true, Aliases = ["parsed_from_check"])]
     [FilterField(Ignore = true)]
     public bool ParsedFromCheck { get; init; }

@@ -11,7 +11,11 @@ namespace Praetor.Model.Proxies;
 [ShapedRecord]
 public sealed partial record MeshGatewayConfig
 {
-    /// <summary><c>none</c>, <c>local</c>, <c>remote</c> or empty for the default.</summary>
+    /// <summary>
+    /// With <c>local</c>, traffic leaves through a mesh gateway of the source's datacenter. With <c>remote</c>, traffic
+    /// goes to a mesh gateway of the destination's datacenter. With <c>none</c>, traffic goes directly to the
+    /// instances.
+    /// </summary>
     [JsonField(OmitEmpty = true, GoType = "structs.MeshGatewayMode")]
     public string Mode { get; init; } = "";
 }

@@ -22,29 +22,42 @@ public sealed partial record ProxyStatus
     /// <summary>It has all that it has asked for.</summary>
     public const string Current = "current";
 
-    /// <summary>The ID of its service, as its stream names it.</summary>
+    /// <summary>The service ID of the proxy.</summary>
     public string ID { get; init; } = "";
 
+    /// <summary>The name of the node on which the proxy is registered.</summary>
     public string Node { get; init; } = "";
 
-    /// <summary>Its destination, or a gateway's own service; empty while its registration is not known.</summary>
+    /// <summary>
+    /// The service behind a sidecar, or the service name of a gateway. The name is empty while the registration is
+    /// unknown.
+    /// </summary>
     public string Service { get; init; } = "";
 
+    /// <summary>The kind of the proxy, for example <c>connect-proxy</c> or <c>mesh-gateway</c>.</summary>
     public string Kind { get; init; } = "";
 
     /// <summary>The program and its version, such as <c>envoy 1.26.6</c>.</summary>
     public string Build { get; init; } = "";
 
-    /// <summary>One of the constants above.</summary>
+    /// <summary>
+    /// The state of the proxy's configuration, which is <c>disconnected</c>, <c>waiting</c>, <c>updating</c>,
+    /// <c>rejecting</c> or <c>current</c>.
+    /// </summary>
     public string State { get; init; } = "";
 
-    /// <summary>Why it waits, what it has rejected and what its configuration lacks, for people.</summary>
+    /// <summary>
+    /// Messages that say what the proxy is waiting for, what it has rejected, and what its configuration lacks.
+    /// </summary>
     public IReadOnlyList<string>? Notes { get; init; }
 
-    /// <summary>The key that has signed the last leaf certificate which a sidecar has acknowledged; empty before that, and for gateways.</summary>
+    /// <summary>
+    /// The ID of the key that signed the last leaf certificate that a sidecar has acknowledged. The ID is empty for
+    /// gateways.
+    /// </summary>
     public string SigningKeyID { get; init; } = "";
 
-    /// <summary>When that certificate expires.</summary>
+    /// <summary>The expiry time of the last leaf certificate that a sidecar has acknowledged.</summary>
     public GoTime ValidBefore { get; init; } = GoTime.Zero;
 
     /// <summary>What a built-in proxy has last reported; null for nothing. Readers get only sums, which have rights of their own.</summary>

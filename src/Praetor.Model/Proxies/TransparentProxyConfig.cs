@@ -11,11 +11,15 @@ namespace Praetor.Model.Proxies;
 [ShapedRecord]
 public sealed partial record TransparentProxyConfig
 {
-    /// <summary>Where it is redirected to; 0 for the default.</summary>
+    /// <summary>
+    /// The proxy's port to which the application's outbound traffic is redirected. The default is <c>15001</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public int OutboundListenerPort { get; init; }
 
-    /// <summary>Whether instances may be dialled by their own address.</summary>
+    /// <summary>
+    /// Whether transparent proxies can call an individual instance of the service by the instance's IP address.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public bool DialedDirectly { get; init; }
 }

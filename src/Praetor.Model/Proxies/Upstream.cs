@@ -9,19 +9,21 @@ namespace Praetor.Model.Proxies;
 [FilterRecord]
 public sealed partial record Upstream
 {
-    /// <summary><c>service</c>, <c>prepared_query</c> or empty for a service.</summary>
+    /// <summary>
+    /// The type of the upstream, which is <c>service</c> or <c>prepared_query</c>. The default is <c>service</c>.
+    /// </summary>
     [JsonField(Aliases = ["destination_type"])]
     public string DestinationType { get; init; } = "";
 
-    /// <summary>Its namespace; empty in the community edition.</summary>
+    /// <summary>Praetor has no namespaces. Leave this field empty.</summary>
     [JsonField(OmitEmpty = true, Aliases = ["destination_namespace"])]
     public string DestinationNamespace { get; init; } = "";
 
-    /// <summary>Its partition; empty in the community edition.</summary>
+    /// <summary>Praetor has no admin partitions. Leave this field empty.</summary>
     [JsonField(OmitEmpty = true, Aliases = ["destination_partition"])]
     public string DestinationPartition { get; init; } = "";
 
-    /// <summary>The peer it is imported from.</summary>
+    /// <summary>The cluster peer from which the upstream service is imported.</summary>
     [JsonField(OmitEmpty = true, Aliases = ["destination_peer"])]
     public string DestinationPeer { get; init; } = "";
 
@@ -29,10 +31,12 @@ public sealed partial record Upstream
     [JsonField(Aliases = ["destination_name"])]
     public string DestinationName { get; init; } = "";
 
-    /// <summary>Its datacenter; empty for our own.</summary>
+    /// <summary>The datacenter of the upstream. The default is the local datacenter.</summary>
     public string Datacenter { get; init; } = "";
 
-    /// <summary>Where the proxy listens for it; empty is 127.0.0.1.</summary>
+    /// <summary>
+    /// The address on which the proxy listens for connections to this upstream. The default is <c>127.0.0.1</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true, Aliases = ["local_bind_address"])]
     public string LocalBindAddress { get; init; } = "";
 
@@ -40,20 +44,22 @@ public sealed partial record Upstream
     [JsonField(OmitEmpty = true, Aliases = ["local_bind_port"])]
     public int LocalBindPort { get; init; }
 
-    /// <summary>At which Unix socket instead.</summary>
+    /// <summary>The Unix socket on which the proxy listens, instead of an address and port.</summary>
     [JsonField(OmitEmpty = true, Aliases = ["local_bind_socket_path"])]
     public string LocalBindSocketPath { get; init; } = "";
 
-    /// <summary>With which permissions, in octal.</summary>
+    /// <summary>The file mode of the Unix socket in octal, for example <c>0600</c>.</summary>
     [JsonField(OmitEmpty = true, Aliases = ["local_bind_socket_mode"])]
     public string LocalBindSocketMode { get; init; } = "";
 
-    /// <summary>Settings for the proxy itself, such as Envoy.</summary>
+    /// <summary>
+    /// Additional settings for this upstream, for example <c>protocol</c> or <c>connect_timeout_ms</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     [FilterField(Ignore = true)]
     public IReadOnlyDictionary<string, object?>? Config { get; init; }
 
-    /// <summary>How it is reached in another datacenter.</summary>
+    /// <inheritdoc cref="ConnectProxyConfig.MeshGateway"/>
     [JsonField(Aliases = ["mesh_gateway"])]
     public MeshGatewayConfig MeshGateway { get; init; } = MeshGatewayConfig.Empty;
 
@@ -62,7 +68,7 @@ public sealed partial record Upstream
     [FilterField(Ignore = true)]
     public IReadOnlyList<string>? IngressHosts { get; init; }
 
-    /// <summary>Whether central configuration brought it about.</summary>
+    /// <summary>Whether the upstream comes from a config entry instead of the registration.</summary>
     [JsonField(OmitEmpty = true)]
     [FilterField(Ignore = true)]
     public bool CentrallyConfigured { get; init; }

@@ -6,25 +6,28 @@ namespace Praetor.Model.Rpc;
 /// <summary>What every answer to a read carries: how fresh it is, and what to wait for next.</summary>
 public abstract record QueryMeta
 {
-    /// <summary>Pass it as the minimum index to wait for the next change.</summary>
+    /// <summary>The version of the result. A blocking query waits for a higher index.</summary>
     public ulong Index { get; init; }
 
-    /// <summary>On a follower's answer: the time since its last contact with the leader.</summary>
+    /// <summary>The time since the responding server last heard from the leader.</summary>
     public GoDuration LastContact { get; init; }
 
-    /// <summary>Whether the server that answered knows a leader.</summary>
+    /// <summary>Whether the responding server knows a leader.</summary>
     public bool KnownLeader { get; init; }
 
-    /// <summary><c>leader</c>, <c>consistent</c> or <c>stale</c>: what was served.</summary>
+    /// <summary>
+    /// The consistency mode of the read, which is <c>leader</c>, <c>consistent</c> or <c>stale</c>. The value can be
+    /// empty.
+    /// </summary>
     public string ConsistencyLevel { get; init; } = "";
 
-    /// <summary>Whether the content was left out because nothing changed.</summary>
+    /// <summary>Whether the content was omitted because it has not changed.</summary>
     public bool NotModified { get; init; }
 
-    /// <summary>What served the answer: 0 is a blocking query, 1 a stream.</summary>
+    /// <summary>The source of the result, which is 0 for a blocking query and 1 for a stream.</summary>
     public int Backend { get; init; }
 
-    /// <summary>Whether something was left out that the token may not read.</summary>
+    /// <summary>Whether results were omitted because the ACL token may not read them.</summary>
     [FieldName("ResultsFilteredByACLs")]
     public bool ResultsFilteredByAcls { get; init; }
 }

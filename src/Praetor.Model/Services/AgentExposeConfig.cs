@@ -7,11 +7,11 @@ namespace Praetor.Model.Services;
 [JsonRecord(GoType = "api.ExposeConfig")]
 public sealed partial record AgentExposeConfig
 {
-    /// <summary>Whether the paths of its HTTP and gRPC checks are.</summary>
+    /// <inheritdoc cref="ExposeConfig.Checks"/>
     [JsonField(OmitEmpty = true)]
     public bool Checks { get; init; }
 
-    /// <summary>The paths that are exposed besides those of checks.</summary>
+    /// <inheritdoc cref="ExposeConfig.Paths"/>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<AgentExposePath>? Paths { get; init; }
 

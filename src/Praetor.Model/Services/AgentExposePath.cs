@@ -7,23 +7,23 @@ namespace Praetor.Model.Services;
 [JsonRecord(GoType = "api.ExposePath")]
 public sealed partial record AgentExposePath
 {
-    /// <summary>Where the proxy listens for it.</summary>
+    /// <inheritdoc cref="ExposePath.ListenerPort"/>
     [JsonField(OmitEmpty = true)]
     public int ListenerPort { get; init; }
 
-    /// <summary>The HTTP path to expose, such as <c>/metrics</c>.</summary>
+    /// <inheritdoc cref="ExposePath.Path"/>
     [JsonField(OmitEmpty = true)]
     public string Path { get; init; } = "";
 
-    /// <summary>Where the service serves it.</summary>
+    /// <inheritdoc cref="ExposePath.LocalPathPort"/>
     [JsonField(OmitEmpty = true)]
     public int LocalPathPort { get; init; }
 
-    /// <summary><c>http</c> or <c>http2</c>.</summary>
+    /// <inheritdoc cref="ExposePath.Protocol"/>
     [JsonField(OmitEmpty = true)]
     public string Protocol { get; init; } = "";
 
-    /// <summary>Whether a check brought it about.</summary>
+    /// <inheritdoc cref="ExposePath.ParsedFromCheck"/>
     public bool ParsedFromCheck { get; init; }
 
     /// <summary>What the agent shows of an exposed path.</summary>

@@ -10,50 +10,50 @@ namespace Praetor.Model.Services;
 [JsonRecord(GoType = "api.HealthCheck")]
 public sealed partial record AgentHealthCheck
 {
-    /// <summary>The node it belongs to.</summary>
+    /// <inheritdoc cref="HealthCheck.Node"/>
     public string Node { get; init; } = "";
 
-    /// <summary>Unique on its node.</summary>
+    /// <inheritdoc cref="HealthCheck.CheckID"/>
     public string CheckID { get; init; } = "";
 
-    /// <summary>What people call it.</summary>
+    /// <inheritdoc cref="HealthCheck.Name"/>
     public string Name { get; init; } = "";
 
-    /// <summary>One of the constants of <see cref="HealthStatus"/>.</summary>
+    /// <inheritdoc cref="HealthCheck.Status"/>
     public string Status { get; init; } = "";
 
-    /// <summary>What people should know about it.</summary>
+    /// <inheritdoc cref="HealthCheck.Notes"/>
     public string Notes { get; init; } = "";
 
-    /// <summary>What the last run said.</summary>
+    /// <inheritdoc cref="HealthCheck.Output"/>
     public string Output { get; init; } = "";
 
-    /// <summary>The instance it is about; empty for the whole node.</summary>
+    /// <inheritdoc cref="HealthCheck.ServiceID"/>
     public string ServiceID { get; init; } = "";
 
-    /// <summary>The name of the service that the check belongs to; empty for a check of the node.</summary>
+    /// <inheritdoc cref="HealthCheck.ServiceName"/>
     public string ServiceName { get; init; } = "";
 
-    /// <summary>The tags of the instance that the check belongs to.</summary>
+    /// <inheritdoc cref="HealthCheck.ServiceTags"/>
     public IReadOnlyList<string>? ServiceTags { get; init; }
 
-    /// <summary>How it is done.</summary>
+    /// <inheritdoc cref="HealthCheck.Type"/>
     public string Type { get; init; } = "";
 
-    /// <summary>The port at which the proxy exposes the checked path.</summary>
+    /// <inheritdoc cref="HealthCheck.ExposedPort"/>
     public int ExposedPort { get; init; }
 
-    /// <summary>The peer it was imported from.</summary>
+    /// <inheritdoc cref="Node.PeerName"/>
     [JsonField(OmitEmpty = true)]
     public string PeerName { get; init; } = "";
 
-    /// <summary>How it is done; the agent leaves it empty.</summary>
+    /// <inheritdoc cref="HealthCheck.Definition"/>
     public AgentHealthCheckDefinition Definition { get; init; } = AgentHealthCheckDefinition.Empty;
 
-    /// <summary>The Raft index that made it.</summary>
+    /// <summary>The Raft index at which the object was created.</summary>
     public ulong CreateIndex { get; init; }
 
-    /// <summary>The Raft index that changed it last.</summary>
+    /// <summary>The Raft index at which the object was last changed.</summary>
     public ulong ModifyIndex { get; init; }
 
     /// <summary>What the agent shows of a check.</summary>

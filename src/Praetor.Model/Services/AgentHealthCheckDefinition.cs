@@ -7,59 +7,59 @@ namespace Praetor.Model.Services;
 [JsonRecord(GoType = "api.HealthCheckDefinition", DecodesItself = true, IgnoresUnknown = true)]
 public sealed partial record AgentHealthCheckDefinition
 {
-    /// <summary>The time between two runs of the check.</summary>
+    /// <inheritdoc cref="CheckType.Interval"/>
     [JsonField(Duration = DurationForm.Text, Aliases = ["IntervalDuration"])]
     public GoDuration Interval { get; init; }
 
-    /// <summary>How long one attempt may take.</summary>
+    /// <inheritdoc cref="CheckType.Timeout"/>
     [JsonField(Duration = DurationForm.Text, Aliases = ["TimeoutDuration"])]
     public GoDuration Timeout { get; init; }
 
-    /// <summary>How long the service may stay critical before it is removed.</summary>
+    /// <inheritdoc cref="CheckType.DeregisterCriticalServiceAfter"/>
     [JsonField(Duration = DurationForm.Text, Aliases = ["DeregisterCriticalServiceAfterDuration"])]
     public GoDuration DeregisterCriticalServiceAfter { get; init; }
 
-    /// <summary>The URL to get.</summary>
+    /// <inheritdoc cref="CheckType.Http"/>
     [FieldName("HTTP")]
     public string Http { get; init; } = "";
 
-    /// <summary>The headers that an HTTP check sends, each with its values.</summary>
+    /// <inheritdoc cref="CheckType.Header"/>
     public IReadOnlyDictionary<string, IReadOnlyList<string>?>? Header { get; init; }
 
-    /// <summary>The method of an HTTP check; empty means GET.</summary>
+    /// <inheritdoc cref="CheckType.Method"/>
     public string Method { get; init; } = "";
 
-    /// <summary>The body to send.</summary>
+    /// <inheritdoc cref="CheckType.Body"/>
     public string Body { get; init; } = "";
 
-    /// <summary>The name to expect in the certificate.</summary>
+    /// <inheritdoc cref="CheckType.TlsServerName"/>
     [FieldName("TLSServerName")]
     public string TlsServerName { get; init; } = "";
 
-    /// <summary>Whether any certificate will do.</summary>
+    /// <inheritdoc cref="CheckType.TlsSkipVerify"/>
     [FieldName("TLSSkipVerify")]
     public bool TlsSkipVerify { get; init; }
 
-    /// <summary>The address to connect to.</summary>
+    /// <inheritdoc cref="CheckType.Tcp"/>
     [FieldName("TCP")]
     public string Tcp { get; init; } = "";
 
-    /// <summary>Whether to speak TLS there.</summary>
+    /// <inheritdoc cref="CheckType.TcpUseTls"/>
     [FieldName("TCPUseTLS")]
     public bool TcpUseTls { get; init; }
 
-    /// <summary>The address to send a datagram to.</summary>
+    /// <inheritdoc cref="CheckType.Udp"/>
     [FieldName("UDP")]
     public string Udp { get; init; } = "";
 
-    /// <summary>The gRPC health endpoint.</summary>
+    /// <inheritdoc cref="CheckType.Grpc"/>
     [FieldName("GRPC")]
     public string Grpc { get; init; } = "";
 
-    /// <summary>The service of the operating system to look at.</summary>
+    /// <inheritdoc cref="CheckType.OSService"/>
     public string OSService { get; init; } = "";
 
-    /// <summary>Whether to speak TLS there.</summary>
+    /// <inheritdoc cref="CheckType.GrpcUseTls"/>
     [FieldName("GRPCUseTLS")]
     public bool GrpcUseTls { get; init; }
 }

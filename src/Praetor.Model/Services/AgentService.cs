@@ -7,69 +7,73 @@ namespace Praetor.Model.Services;
 [JsonRecord(GoType = "api.AgentService")]
 public sealed partial record AgentService
 {
-    /// <summary>What it is to the mesh.</summary>
+    /// <inheritdoc cref="NodeService.Kind"/>
     [JsonField(OmitEmpty = true)]
     public string Kind { get; init; } = "";
 
-    /// <summary>Unique on its node.</summary>
+    /// <inheritdoc cref="NodeService.ID"/>
     public string ID { get; init; } = "";
 
-    /// <summary>The service's name, which all its instances share.</summary>
+    /// <inheritdoc cref="NodeService.Service"/>
     public string Service { get; init; } = "";
 
-    /// <summary>Tags, by which queries can select.</summary>
+    /// <inheritdoc cref="NodeService.Tags"/>
     public IReadOnlyList<string>? Tags { get; init; }
 
-    /// <summary>Pairs that queries can select by.</summary>
+    /// <inheritdoc cref="NodeService.Meta"/>
     public IReadOnlyDictionary<string, string>? Meta { get; init; }
 
+    /// <inheritdoc cref="NodeService.Port"/>
     public int Port { get; init; }
 
-    /// <summary>Its address; empty for the node's.</summary>
+    /// <inheritdoc cref="NodeService.Address"/>
     public string Address { get; init; } = "";
 
-    /// <summary>A Unix socket instead of a port.</summary>
+    /// <inheritdoc cref="NodeService.SocketPath"/>
     [JsonField(OmitEmpty = true)]
     public string SocketPath { get; init; } = "";
 
-    /// <summary>Further addresses of the instance, by tags such as <c>lan</c> and <c>wan</c>.</summary>
+    /// <inheritdoc cref="NodeService.TaggedAddresses"/>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyDictionary<string, ServiceAddress>? TaggedAddresses { get; init; }
 
-    /// <summary>How often DNS names it.</summary>
+    /// <inheritdoc cref="NodeService.Weights"/>
     public Weights Weights { get; init; } = Weights.Empty;
 
-    /// <summary>Whether the catalog's tags win over the agent's.</summary>
+    /// <inheritdoc cref="NodeService.EnableTagOverride"/>
     public bool EnableTagOverride { get; init; }
 
-    /// <summary>The Raft index that made it.</summary>
+    /// <summary>The Raft index at which the object was created.</summary>
     [JsonField(OmitEmpty = true)]
     public ulong CreateIndex { get; init; }
 
-    /// <summary>The Raft index that changed it last.</summary>
+    /// <summary>The Raft index at which the object was last changed.</summary>
     [JsonField(OmitEmpty = true)]
     public ulong ModifyIndex { get; init; }
 
-    /// <summary>A hash of the content; only in the answer for a single service.</summary>
+    /// <summary>
+    /// A hash of the registration, for blocking queries. Only the response for a single instance has this field.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string ContentHash { get; init; } = "";
 
-    /// <summary>What it is a proxy for, if it is one.</summary>
+    /// <inheritdoc cref="NodeService.Proxy"/>
     [JsonField(OmitEmpty = true)]
     public AgentServiceProxy? Proxy { get; init; }
 
-    /// <summary>What it has to do with the mesh otherwise.</summary>
+    /// <inheritdoc cref="NodeService.Connect"/>
     [JsonField(OmitEmpty = true)]
     public ServiceConnect? Connect { get; init; }
 
-    /// <summary>The peer it was imported from.</summary>
+    /// <inheritdoc cref="Node.PeerName"/>
     [JsonField(OmitEmpty = true)]
     public string PeerName { get; init; } = "";
 
+    /// <summary>The datacenter of the agent.</summary>
     [JsonField(OmitEmpty = true)]
     public string Datacenter { get; init; } = "";
 
-    /// <summary>Where it runs, if that is known.</summary>
+    /// <inheritdoc cref="NodeService.Locality"/>
     [JsonField(OmitEmpty = true)]
     public Locality? Locality { get; init; }
 }

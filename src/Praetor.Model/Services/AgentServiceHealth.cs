@@ -1,5 +1,4 @@
 using Praetor.Foundation.Wire;
-using Praetor.Model.Catalog;
 
 namespace Praetor.Model.Services;
 
@@ -7,12 +6,15 @@ namespace Praetor.Model.Services;
 [JsonRecord(GoType = "api.AgentServiceChecksInfo")]
 public sealed partial record AgentServiceHealth
 {
-    /// <summary>The worst of its checks; see <see cref="HealthStatus"/>.</summary>
+    /// <summary>
+    /// The worst state among the checks, which is <c>passing</c>, <c>warning</c>, <c>critical</c> or
+    /// <c>maintenance</c>.
+    /// </summary>
     public string AggregatedStatus { get; init; } = "";
 
-    /// <summary>The instance; null for one that is unknown.</summary>
+    /// <summary>The service instance, or null if the agent has no such instance.</summary>
     public AgentService? Service { get; init; }
 
-    /// <summary>The checks that decide; null for an unknown instance.</summary>
+    /// <summary>The checks that determine the state, or null if the agent has no such instance.</summary>
     public IReadOnlyList<AgentHealthCheck>? Checks { get; init; }
 }

@@ -10,53 +10,53 @@ namespace Praetor.Model.Services;
 [JsonRecord(GoType = "api.AgentServiceConnectProxyConfig")]
 public sealed partial record AgentServiceProxy
 {
-    /// <summary>Changes to the generated Envoy configuration.</summary>
+    /// <inheritdoc cref="ConnectProxyConfig.EnvoyExtensions"/>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<EnvoyExtension>? EnvoyExtensions { get; init; }
 
-    /// <summary>The service that is reached through it.</summary>
+    /// <inheritdoc cref="ConnectProxyConfig.DestinationServiceName"/>
     [JsonField(OmitEmpty = true)]
     public string DestinationServiceName { get; init; } = "";
 
-    /// <summary>The one instance it stands beside; empty for any.</summary>
+    /// <inheritdoc cref="ConnectProxyConfig.DestinationServiceID"/>
     [JsonField(OmitEmpty = true)]
     public string DestinationServiceID { get; init; } = "";
 
-    /// <summary>Where the instance listens.</summary>
+    /// <inheritdoc cref="ConnectProxyConfig.LocalServiceAddress"/>
     [JsonField(OmitEmpty = true)]
     public string LocalServiceAddress { get; init; } = "";
 
-    /// <summary>The port at which the proxy reaches its own service.</summary>
+    /// <inheritdoc cref="ConnectProxyConfig.LocalServicePort"/>
     [JsonField(OmitEmpty = true)]
     public int LocalServicePort { get; init; }
 
-    /// <summary>At which Unix socket instead.</summary>
+    /// <inheritdoc cref="ConnectProxyConfig.LocalServiceSocketPath"/>
     [JsonField(OmitEmpty = true)]
     public string LocalServiceSocketPath { get; init; } = "";
 
-    /// <summary><c>transparent</c>, <c>direct</c> or empty for the default.</summary>
+    /// <inheritdoc cref="ConnectProxyConfig.Mode"/>
     [JsonField(OmitEmpty = true)]
     public string Mode { get; init; } = "";
 
-    /// <summary>How traffic is caught in transparent mode.</summary>
+    /// <inheritdoc cref="ConnectProxyConfig.TransparentProxy"/>
     [JsonField(OmitEmpty = true)]
     public TransparentProxyConfig? TransparentProxy { get; init; }
 
-    /// <summary>What the proxy itself understands.</summary>
+    /// <inheritdoc cref="ConnectProxyConfig.Config"/>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyDictionary<string, object?>? Config { get; init; }
 
-    /// <summary>The services it reaches out to.</summary>
+    /// <inheritdoc cref="ConnectProxyConfig.Upstreams"/>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<AgentUpstream>? Upstreams { get; init; }
 
-    /// <summary>How other datacenters are reached.</summary>
+    /// <inheritdoc cref="ConnectProxyConfig.MeshGateway"/>
     public MeshGatewayConfig MeshGateway { get; init; } = MeshGatewayConfig.Empty;
 
-    /// <summary>Paths that are reachable without the mesh.</summary>
+    /// <inheritdoc cref="ConnectProxyConfig.Expose"/>
     public AgentExposeConfig Expose { get; init; } = AgentExposeConfig.Empty;
 
-    /// <summary>What the proxy logs.</summary>
+    /// <inheritdoc cref="ConnectProxyConfig.AccessLogs"/>
     [JsonField(OmitEmpty = true)]
     public AccessLogsConfig? AccessLogs { get; init; }
 

@@ -7,53 +7,53 @@ namespace Praetor.Model.Services;
 [JsonRecord(GoType = "api.Upstream")]
 public sealed partial record AgentUpstream
 {
-    /// <summary><c>service</c> or <c>prepared_query</c>.</summary>
+    /// <inheritdoc cref="Upstream.DestinationType"/>
     [JsonField(OmitEmpty = true)]
     public string DestinationType { get; init; } = "";
 
-    /// <summary>Its partition; empty in the community edition.</summary>
+    /// <summary>Praetor has no admin partitions. Leave this field empty.</summary>
     [JsonField(OmitEmpty = true)]
     public string DestinationPartition { get; init; } = "";
 
-    /// <summary>Its namespace; empty in the community edition.</summary>
+    /// <summary>Praetor has no namespaces. Leave this field empty.</summary>
     [JsonField(OmitEmpty = true)]
     public string DestinationNamespace { get; init; } = "";
 
-    /// <summary>The peer it is imported from.</summary>
+    /// <inheritdoc cref="Upstream.DestinationPeer"/>
     [JsonField(OmitEmpty = true)]
     public string DestinationPeer { get; init; } = "";
 
-    /// <summary>The name of the service or prepared query to reach.</summary>
+    /// <inheritdoc cref="Upstream.DestinationName"/>
     public string DestinationName { get; init; } = "";
 
-    /// <summary>Its datacenter; empty for our own.</summary>
+    /// <inheritdoc cref="Upstream.Datacenter"/>
     [JsonField(OmitEmpty = true)]
     public string Datacenter { get; init; } = "";
 
-    /// <summary>Where the proxy listens for it; empty is 127.0.0.1.</summary>
+    /// <inheritdoc cref="Upstream.LocalBindAddress"/>
     [JsonField(OmitEmpty = true)]
     public string LocalBindAddress { get; init; } = "";
 
-    /// <summary>The port at which the proxy listens for connections to this upstream.</summary>
+    /// <inheritdoc cref="Upstream.LocalBindPort"/>
     [JsonField(OmitEmpty = true)]
     public int LocalBindPort { get; init; }
 
-    /// <summary>At which Unix socket instead.</summary>
+    /// <inheritdoc cref="Upstream.LocalBindSocketPath"/>
     [JsonField(OmitEmpty = true)]
     public string LocalBindSocketPath { get; init; } = "";
 
-    /// <summary>With which permissions, in octal.</summary>
+    /// <inheritdoc cref="Upstream.LocalBindSocketMode"/>
     [JsonField(OmitEmpty = true)]
     public string LocalBindSocketMode { get; init; } = "";
 
-    /// <summary>What the proxy itself understands.</summary>
+    /// <inheritdoc cref="Upstream.Config"/>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyDictionary<string, object?>? Config { get; init; }
 
-    /// <summary>How it is reached in another datacenter.</summary>
+    /// <inheritdoc cref="ConnectProxyConfig.MeshGateway"/>
     public MeshGatewayConfig MeshGateway { get; init; } = MeshGatewayConfig.Empty;
 
-    /// <summary>Whether central configuration brought it about.</summary>
+    /// <inheritdoc cref="Upstream.CentrallyConfigured"/>
     [JsonField(OmitEmpty = true)]
     public bool CentrallyConfigured { get; init; }
 

@@ -6,15 +6,15 @@ namespace Praetor.Model.Services;
 [JsonRecord(DecodesItself = true)]
 public sealed partial record CheckDefinition
 {
-    /// <summary>Unique on its node; empty for its name.</summary>
+    /// <summary>The ID of the check, which must be unique on the node. The default is the check's name.</summary>
     [JsonField(GoType = "types.CheckID")]
     public string ID { get; init; } = "";
 
-    /// <summary>The instance it is about; empty for the whole node.</summary>
+    /// <inheritdoc cref="Catalog.HealthCheck.ServiceID"/>
     [JsonField(Aliases = ["service_id"])]
     public string ServiceID { get; init; } = "";
 
-    /// <summary>The secret with which it is registered.</summary>
+    /// <inheritdoc cref="ServiceDefinition.Token"/>
     public string Token { get; init; } = "";
 
     /// <summary>Its name and how it is done. The ID stands above.</summary>

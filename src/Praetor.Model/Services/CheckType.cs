@@ -8,32 +8,42 @@ namespace Praetor.Model.Services;
 [JsonRecord(DecodesItself = true, Ignores = ["ServiceID", "service_id"])]
 public sealed partial record CheckType
 {
-    /// <summary>Unique on its node; empty to have one made from the service.</summary>
+    /// <summary>
+    /// The ID of the check, which must be unique on the node. By default, the agent derives the ID from the service's
+    /// ID.
+    /// </summary>
     [JsonField(GoType = "types.CheckID")]
     public string CheckID { get; init; } = "";
 
-    /// <summary>What people call it; empty to have one made from the service.</summary>
+    /// <summary>The display name of the check. The name is optional only within a service definition.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>The status it starts with; empty is critical.</summary>
+    /// <summary>
+    /// The initial state, which is <c>passing</c>, <c>warning</c> or <c>critical</c>. The default is <c>critical</c>.
+    /// </summary>
     public string Status { get; init; } = "";
 
-    /// <summary>What people should know about it.</summary>
+    /// <inheritdoc cref="Catalog.HealthCheck.Notes"/>
     public string Notes { get; init; } = "";
 
-    /// <summary>The command to run.</summary>
+    /// <summary>
+    /// The program and arguments of a script check. Script checks must be enabled in the agent's configuration.
+    /// </summary>
     [JsonField(Aliases = ["args", "script_args"])]
     public IReadOnlyList<string>? ScriptArgs { get; init; }
 
-    /// <summary>The URL to get.</summary>
+    /// <summary>
+    /// The URL that an HTTP check requests. A 2xx status is passing, 429 is a warning, and any other result is
+    /// critical.
+    /// </summary>
     [FieldName("HTTP")]
     public string Http { get; init; } = "";
 
-    /// <summary>The address to ping by HTTP/2.</summary>
+    /// <summary>The host and port to which an HTTP/2 ping check connects.</summary>
     [FieldName("H2PING")]
     public string H2Ping { get; init; } = "";
 
-    /// <summary>Whether to ping over TLS; null for the default, which is true.</summary>
+    /// <summary>Whether an HTTP/2 ping check uses TLS. The default is <c>true</c>.</summary>
     [FieldName("H2PingUseTLS")]
     [JsonField(GoType = "bool", Aliases = ["h2ping_use_tls"])]
     public bool? H2PingUseTls { get; init; }
@@ -41,98 +51,116 @@ public sealed partial record CheckType
     /// <summary>The headers that an HTTP check sends, each with its values.</summary>
     public IReadOnlyDictionary<string, IReadOnlyList<string>?>? Header { get; init; }
 
-    /// <summary>The HTTP method; empty is GET.</summary>
+    /// <summary>The method of an HTTP check. The default is <c>GET</c>.</summary>
     public string Method { get; init; } = "";
 
-    /// <summary>The body to send.</summary>
+    /// <summary>The request body that an HTTP check sends.</summary>
     public string Body { get; init; } = "";
 
-    /// <summary>Whether a redirect is the answer.</summary>
+    /// <summary>Stops an HTTP check from following redirects.</summary>
     [JsonField(InlinedAliases = ["disable_redirects"])]
     public bool DisableRedirects { get; init; }
 
-    /// <summary>The address to connect to.</summary>
+    /// <summary>The host and port to which a TCP check connects.</summary>
     [FieldName("TCP")]
     public string Tcp { get; init; } = "";
 
-    /// <summary>Whether to speak TLS there.</summary>
+    /// <summary>Whether a TCP check also performs a TLS handshake.</summary>
     [FieldName("TCPUseTLS")]
     [JsonField(Aliases = ["tcp_use_tls"])]
     public bool TcpUseTls { get; init; }
 
-    /// <summary>The address to send a datagram to.</summary>
+    /// <summary>The host and port to which a UDP check sends a datagram.</summary>
     [FieldName("UDP")]
     public string Udp { get; init; } = "";
 
-    /// <summary>The time between two runs of the check.</summary>
+    /// <summary>
+    /// The time between two runs of the check. All checks except TTL checks and alias checks need an interval.
+    /// </summary>
     [JsonField(Duration = DurationForm.NumberReadsText)]
     public GoDuration Interval { get; init; }
 
-    /// <summary>The node whose health is taken over.</summary>
+    /// <summary>The node whose health an alias check mirrors.</summary>
     public string AliasNode { get; init; } = "";
 
-    /// <summary>The service whose health is taken over.</summary>
+    /// <summary>The ID of the service instance whose health an alias check mirrors.</summary>
     public string AliasService { get; init; } = "";
 
-    /// <summary>The container to run the command in.</summary>
+    /// <summary>The container in which a Docker check runs its command.</summary>
     [JsonField(Aliases = ["docker_container_id"])]
     public string DockerContainerID { get; init; } = "";
 
-    /// <summary>The shell to run it in.</summary>
+    /// <summary>The shell in which a Docker check runs its command.</summary>
     public string Shell { get; init; } = "";
 
-    /// <summary>The gRPC health endpoint.</summary>
+    /// <summary>
+    /// The host and port of a gRPC health check, optionally followed by <c>/</c> and a gRPC service name.
+    /// </summary>
     [FieldName("GRPC")]
     public string Grpc { get; init; } = "";
 
-    /// <summary>Whether to speak TLS there.</summary>
+    /// <summary>Whether a gRPC check uses TLS.</summary>
     [FieldName("GRPCUseTLS")]
     [JsonField(Aliases = ["grpc_use_tls"])]
     public bool GrpcUseTls { get; init; }
 
-    /// <summary>The service of the operating system to look at.</summary>
+    /// <summary>The name of the operating system service that the check monitors.</summary>
     public string OSService { get; init; } = "";
 
-    /// <summary>The name to expect in the certificate.</summary>
+    /// <summary>The name that the check expects in the server's TLS certificate.</summary>
     [FieldName("TLSServerName")]
     [JsonField(Aliases = ["tls_server_name"])]
     public string TlsServerName { get; init; } = "";
 
-    /// <summary>Whether any certificate will do.</summary>
+    /// <summary>Whether the check accepts a TLS certificate without verifying it.</summary>
     [FieldName("TLSSkipVerify")]
     [JsonField(Aliases = ["tls_skip_verify"])]
     public bool TlsSkipVerify { get; init; }
 
-    /// <summary>How long one attempt may take.</summary>
+    /// <summary>The timeout of one run of the check.</summary>
     [JsonField(Duration = DurationForm.NumberReadsText)]
     public GoDuration Timeout { get; init; }
 
-    /// <summary>How long a report of the service itself is good for.</summary>
+    /// <summary>
+    /// The time to live (TTL) of a TTL check. The check becomes critical if the application sends no update for this
+    /// long.
+    /// </summary>
     [FieldName("TTL")]
     [JsonField(Duration = DurationForm.NumberReadsText)]
     public GoDuration Ttl { get; init; }
 
-    /// <summary>How many successes in a row make it passing.</summary>
+    /// <summary>The number of consecutive successes after which the check becomes passing.</summary>
     public int SuccessBeforePassing { get; init; }
 
-    /// <summary>How many failures in a row make it warn.</summary>
+    /// <summary>
+    /// The number of consecutive failures after which the check becomes a warning. The default is
+    /// <c>FailuresBeforeCritical</c>.
+    /// </summary>
     public int FailuresBeforeWarning { get; init; }
 
-    /// <summary>How many failures in a row make it critical.</summary>
+    /// <summary>
+    /// The number of consecutive failures after which the check becomes critical. By default, one failure is enough.
+    /// </summary>
     public int FailuresBeforeCritical { get; init; }
 
-    /// <summary>The URL to get through the proxy, instead of <see cref="Http"/>.</summary>
+    /// <summary>Praetor accepts this field for compatibility with Consul, and ignores it.</summary>
     [FieldName("ProxyHTTP")]
     public string ProxyHttp { get; init; } = "";
 
-    /// <summary>The gRPC endpoint behind the proxy, instead of <see cref="Grpc"/>.</summary>
+    /// <summary>Praetor accepts this field for compatibility with Consul, and ignores it.</summary>
     [FieldName("ProxyGRPC")]
     public string ProxyGrpc { get; init; } = "";
 
-    /// <summary>How long the service may stay critical before it is removed; 0 is for ever.</summary>
+    /// <summary>
+    /// The service instance is deregistered after the check has been critical for this long. By default, the instance
+    /// stays registered.
+    /// </summary>
     [JsonField(Duration = DurationForm.NumberReadsText, Aliases = ["deregister_critical_service_after"])]
     public GoDuration DeregisterCriticalServiceAfter { get; init; }
 
-    /// <summary>How many bytes of output to keep; 0 for the default.</summary>
+    /// <summary>
+    /// The maximum number of bytes of output to keep. The agent's <c>check_output_max_size</c> is the default and the
+    /// upper limit.
+    /// </summary>
     public int OutputMaxSize { get; init; }
 }

@@ -7,9 +7,9 @@ namespace Praetor.Model.Services;
 [JsonRecord]
 public sealed partial record CheckUpdate
 {
-    /// <summary>One of the constants of <see cref="HealthStatus"/>.</summary>
+    /// <inheritdoc cref="HealthCheck.Status"/>
     public string Status { get; init; } = "";
 
-    /// <summary>What people should know about it.</summary>
+    /// <summary>A message to store as the check's output.</summary>
     public string Output { get; init; } = "";
 }

@@ -13,56 +13,61 @@ namespace Praetor.Model.Services;
 )]
 public sealed partial record ServiceDefinition
 {
-    /// <summary>What it is to the mesh; empty for an ordinary service.</summary>
+    /// <inheritdoc cref="NodeService.Kind"/>
     [JsonField(GoType = "structs.ServiceKind")]
     public string Kind { get; init; } = "";
 
-    /// <summary>Unique on its node; empty for its name.</summary>
+    /// <summary>The ID of the instance, which must be unique on the node. The default is the service's name.</summary>
     public string ID { get; init; } = "";
 
+    /// <summary>The name of the service. The name is required, except in <c>SidecarService</c>.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>Tags, by which queries can select.</summary>
+    /// <inheritdoc cref="NodeService.Tags"/>
     public IReadOnlyList<string>? Tags { get; init; }
 
-    /// <summary>Its address; empty for the node's.</summary>
+    /// <inheritdoc cref="NodeService.Address"/>
     public string Address { get; init; } = "";
 
-    /// <summary>Further addresses of the instance, by tags such as <c>lan</c> and <c>wan</c>.</summary>
+    /// <inheritdoc cref="NodeService.TaggedAddresses"/>
     [JsonField(Aliases = ["tagged_addresses"])]
     public IReadOnlyDictionary<string, ServiceAddress>? TaggedAddresses { get; init; }
 
-    /// <summary>Pairs that queries can select by.</summary>
+    /// <inheritdoc cref="NodeService.Meta"/>
     public IReadOnlyDictionary<string, string>? Meta { get; init; }
 
-    /// <summary>Its port; 0 for none.</summary>
+    /// <inheritdoc cref="NodeService.Port"/>
     public int Port { get; init; }
 
-    /// <summary>A Unix socket instead of a port.</summary>
+    /// <inheritdoc cref="NodeService.SocketPath"/>
     public string SocketPath { get; init; } = "";
 
-    /// <summary>A check of it.</summary>
+    /// <summary>One health check for the instance.</summary>
     public CheckType? Check { get; init; }
 
+    /// <summary>Several health checks for the instance.</summary>
     [JsonField(GoType = "structs.CheckTypes")]
     public IReadOnlyList<CheckType>? Checks { get; init; }
 
-    /// <summary>How often DNS names it.</summary>
+    /// <inheritdoc cref="NodeService.Weights"/>
     public Weights? Weights { get; init; }
 
-    /// <summary>The secret with which it is registered.</summary>
+    /// <summary>
+    /// The ACL token with which the agent writes the registration to the catalog. The default is the token of the
+    /// request.
+    /// </summary>
     public string Token { get; init; } = "";
 
-    /// <summary>Whether the catalog's tags win over these.</summary>
+    /// <inheritdoc cref="NodeService.EnableTagOverride"/>
     [JsonField(Aliases = ["enable_tag_override"])]
     public bool EnableTagOverride { get; init; }
 
-    /// <summary>Where it runs, if that is known.</summary>
+    /// <inheritdoc cref="NodeService.Locality"/>
     public Locality? Locality { get; init; }
 
-    /// <summary>What it is a proxy for, if it is one.</summary>
+    /// <inheritdoc cref="NodeService.Proxy"/>
     public ConnectProxyConfig? Proxy { get; init; }
 
-    /// <summary>What it has to do with the mesh otherwise.</summary>
+    /// <inheritdoc cref="NodeService.Connect"/>
     public ServiceConnect? Connect { get; init; }
 }

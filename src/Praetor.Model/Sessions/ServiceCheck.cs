@@ -7,8 +7,9 @@ namespace Praetor.Model.Sessions;
 [JsonRecord]
 public sealed partial record ServiceCheck
 {
+    /// <summary>The ID of the health check.</summary>
     public string ID { get; init; } = "";
 
-    /// <summary>Its namespace; empty in the community edition.</summary>
+    /// <summary>Praetor has no namespaces. Leave this field empty.</summary>
     public string Namespace { get; init; } = "";
 }

@@ -11,36 +11,48 @@ public sealed partial record Session : IRaftIndexed
     /// <summary>A UUID that the leader chooses when it creates the session.</summary>
     public string ID { get; init; } = "";
 
-    /// <summary>The name to display.</summary>
+    /// <summary>Your own name for the session.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>The node that it belongs to.</summary>
+    /// <summary>The node that the session belongs to. The default is the agent's node.</summary>
     public string Node { get; init; } = "";
 
-    /// <summary>How long no other session can lock its keys after it was invalidated.</summary>
+    /// <summary>
+    /// How long the session's locks cannot be acquired after the session is invalidated, up to <c>60s</c>. In a
+    /// request, a number below 1000 means seconds. The default is <c>15s</c>.
+    /// </summary>
     [JsonField(Duration = DurationForm.LockDelay)]
     public GoDuration LockDelay { get; init; }
 
-    /// <summary>One of the constants of <see cref="SessionBehavior"/>.</summary>
+    /// <summary>
+    /// What happens to the locked keys when the session is invalidated, which is <c>release</c> or <c>delete</c>. The
+    /// default is <c>release</c>.
+    /// </summary>
     public string Behavior { get; init; } = "";
 
-    /// <summary>How long it lives without being renewed, as Go text; empty for no limit.</summary>
+    /// <summary>
+    /// The time to live, from <c>10s</c> to <c>24h</c>. A session that is not renewed expires after twice this time.
+    /// Without a TTL, the session does not expire.
+    /// </summary>
     [FieldName("TTL")]
     public string Ttl { get; init; } = "";
 
-    /// <summary>Checks of the node that invalidate it when they are critical.</summary>
+    /// <summary>
+    /// The IDs of node checks that invalidate the session when they become critical. The default is
+    /// <c>["serfHealth"]</c>.
+    /// </summary>
     public IReadOnlyList<string>? NodeChecks { get; init; }
 
-    /// <summary>Checks of services that invalidate it when they are critical.</summary>
+    /// <summary>The service checks that invalidate the session when they become critical.</summary>
     public IReadOnlyList<ServiceCheck>? ServiceChecks { get; init; }
 
-    /// <summary>The old name of <see cref="NodeChecks"/>.</summary>
+    /// <summary>The old name of <c>NodeChecks</c>. An empty list also clears <c>NodeChecks</c>.</summary>
     [JsonField(OmitEmpty = true, GoType = "[]types.CheckID")]
     public IReadOnlyList<string>? Checks { get; init; }
 
-    /// <summary>The Raft index that made it.</summary>
+    /// <summary>The Raft index at which the object was created.</summary>
     public ulong CreateIndex { get; init; }
 
-    /// <summary>The Raft index that changed it last.</summary>
+    /// <summary>The Raft index at which the object was last changed.</summary>
     public ulong ModifyIndex { get; init; }
 }

@@ -31,17 +31,28 @@ public sealed partial record IndexedCatalogSummary : QueryMeta
 [JsonRecord]
 public sealed partial record CatalogSummary
 {
+    /// <summary>
+    /// The number of services in each state. A service with a failed instance is critical if no instance is left, and
+    /// is otherwise a warning.
+    /// </summary>
     public StateCounts ServiceCounts { get; init; } = StateCounts.Empty;
 
+    /// <summary>The number of service instances in each state.</summary>
     public StateCounts InstanceCounts { get; init; } = StateCounts.Empty;
 
+    /// <summary>The number of nodes in each state.</summary>
     public StateCounts NodeCounts { get; init; } = StateCounts.Empty;
 
+    /// <summary>The services that match the search, starting with the least healthy.</summary>
     public IReadOnlyList<ServiceRow>? Services { get; init; }
 
+    /// <summary>The nodes that match the search, starting with the least healthy.</summary>
     public IReadOnlyList<NodeRow>? Nodes { get; init; }
 
-    /// <summary>The <c>bootstrap_expect</c> of the server that answers; 0 without <c>operator:read</c>.</summary>
+    /// <summary>
+    /// The <c>bootstrap_expect</c> setting of the responding server. The value is 0 if the token lacks
+    /// <c>operator:read</c>.
+    /// </summary>
     public int ServersExpected { get; init; }
 }
 
@@ -49,12 +60,16 @@ public sealed partial record CatalogSummary
 [JsonRecord]
 public sealed partial record StateCounts
 {
+    /// <summary>How many are in the critical state.</summary>
     public int Critical { get; init; }
 
+    /// <summary>How many are in the warning state.</summary>
     public int Warning { get; init; }
 
+    /// <summary>How many are in maintenance mode.</summary>
     public int Maintenance { get; init; }
 
+    /// <summary>How many are in the passing state.</summary>
     public int Passing { get; init; }
 }
 
@@ -62,21 +77,28 @@ public sealed partial record StateCounts
 [JsonRecord]
 public sealed partial record ServiceRow
 {
+    /// <summary>The name of the service.</summary>
     public string Name { get; init; } = "";
 
+    /// <summary>The number of the service's instances in each state.</summary>
     public StateCounts Instances { get; init; } = StateCounts.Empty;
 
-    /// <summary>The check that explains the state of the worst instance; null if all pass.</summary>
+    /// <summary>
+    /// The check that explains the state of the least healthy instance, with up to 512 characters of output. There is
+    /// no cause if all checks pass.
+    /// </summary>
     public HealthCheck? Cause { get; init; }
 
+    /// <summary>Up to 32 tags of the instances.</summary>
     public IReadOnlyList<string>? Tags { get; init; }
 
+    /// <summary>The service kinds of the instances, for example <c>connect-proxy</c>.</summary>
     public IReadOnlyList<string>? Kinds { get; init; }
 
-    /// <summary>The values of the metadata <c>external-source</c>.</summary>
+    /// <summary>Up to 32 values of the instances' <c>external-source</c> metadata.</summary>
     public IReadOnlyList<string>? Sources { get; init; }
 
-    /// <summary>The metadata that all instances have in common, as <c>key=value</c>.</summary>
+    /// <summary>Up to 32 metadata pairs that all instances share, as <c>key=value</c>.</summary>
     public IReadOnlyList<string>? Meta { get; init; }
 }
 
@@ -84,19 +106,24 @@ public sealed partial record ServiceRow
 [JsonRecord]
 public sealed partial record NodeRow
 {
+    /// <inheritdoc cref="Node.Name"/>
     public string Name { get; init; } = "";
 
+    /// <inheritdoc cref="Node.Address"/>
     public string Address { get; init; } = "";
 
+    /// <inheritdoc cref="Node.Meta"/>
     public IReadOnlyDictionary<string, string>? Meta { get; init; }
 
+    /// <summary>Whether an agent manages the node. An external node has no agent.</summary>
     public bool HasAgent { get; init; }
 
-    /// <summary>0 unless the node is a server.</summary>
+    /// <summary>The RPC port if the node is a server, and otherwise 0.</summary>
     public int ServerPort { get; init; }
 
+    /// <summary>The number of the node's service instances in each state.</summary>
     public StateCounts Instances { get; init; } = StateCounts.Empty;
 
-    /// <summary>The check of the node itself that explains its state; null if all pass.</summary>
+    /// <summary>The node check that explains the node's state. There is no cause if all node checks pass.</summary>
     public HealthCheck? Cause { get; init; }
 }

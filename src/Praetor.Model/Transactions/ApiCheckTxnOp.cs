@@ -7,8 +7,9 @@ namespace Praetor.Model.Transactions;
 [JsonRecord(GoType = "api.CheckTxnOp")]
 public sealed partial record ApiCheckTxnOp
 {
-    /// <summary>One of the constants of <see cref="TxnVerb"/>.</summary>
+    /// <inheritdoc cref="ApiNodeTxnOp.Verb"/>
     public string Verb { get; init; } = "";
 
+    /// <summary>The health check to read or change.</summary>
     public AgentHealthCheck Check { get; init; } = AgentHealthCheck.Empty;
 }

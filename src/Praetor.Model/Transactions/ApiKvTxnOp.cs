@@ -8,26 +8,33 @@ namespace Praetor.Model.Transactions;
 [JsonRecord(GoType = "api.KVTxnOp")]
 public sealed partial record ApiKvTxnOp
 {
-    /// <summary>One of the constants of <see cref="KvOp"/>.</summary>
+    /// <summary>
+    /// The operation. The writes are <c>set</c>, <c>cas</c>, <c>lock</c>, <c>unlock</c>, <c>delete</c>,
+    /// <c>delete-cas</c> and <c>delete-tree</c>. The reads are <c>get</c>, <c>get-or-empty</c> and <c>get-tree</c>. The
+    /// conditions are <c>check-index</c>, <c>check-session</c> and <c>check-not-exists</c>.
+    /// </summary>
     public string Verb { get; init; } = "";
 
+    /// <summary>The key, or the prefix for <c>get-tree</c> and <c>delete-tree</c>.</summary>
     public ByteString Key { get; init; }
 
-    /// <summary>What to write to it.</summary>
+    /// <summary>The value to write to the key.</summary>
     public byte[]? Value { get; init; }
 
-    /// <summary>A number that is the client's alone.</summary>
+    /// <inheritdoc cref="DirEntry.Flags"/>
     public ulong Flags { get; init; }
 
-    /// <summary>What conditions compare with.</summary>
+    /// <summary>
+    /// The <c>ModifyIndex</c> that the key must have for <c>cas</c>, <c>delete-cas</c> and <c>check-index</c>.
+    /// </summary>
     public ulong Index { get; init; }
 
-    /// <summary>The session that locks or unlocks.</summary>
+    /// <summary>The session ID for <c>lock</c>, <c>unlock</c> and <c>check-session</c>.</summary>
     public string Session { get; init; } = "";
 
-    /// <summary>Its namespace; empty in the community edition.</summary>
+    /// <summary>Praetor has no namespaces. Leave this field empty.</summary>
     public string Namespace { get; init; } = "";
 
-    /// <summary>Its partition; empty in the community edition.</summary>
+    /// <summary>Praetor has no admin partitions. Leave this field empty.</summary>
     public string Partition { get; init; } = "";
 }

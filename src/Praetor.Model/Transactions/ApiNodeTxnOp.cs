@@ -7,8 +7,12 @@ namespace Praetor.Model.Transactions;
 [JsonRecord(GoType = "api.NodeTxnOp")]
 public sealed partial record ApiNodeTxnOp
 {
-    /// <summary>One of the constants of <see cref="TxnVerb"/>.</summary>
+    /// <summary>
+    /// The operation, which is <c>get</c>, <c>set</c>, <c>cas</c>, <c>delete</c> or <c>delete-cas</c>. The
+    /// check-and-set (CAS) operations compare the object's <c>ModifyIndex</c>.
+    /// </summary>
     public string Verb { get; init; } = "";
 
+    /// <summary>The node to read or change.</summary>
     public Node Node { get; init; } = Node.Empty;
 }

@@ -7,11 +7,12 @@ namespace Praetor.Model.Transactions;
 [JsonRecord(GoType = "api.ServiceTxnOp")]
 public sealed partial record ApiServiceTxnOp
 {
-    /// <summary>One of the constants of <see cref="TxnVerb"/>.</summary>
+    /// <inheritdoc cref="ApiNodeTxnOp.Verb"/>
     public string Verb { get; init; } = "";
 
-    /// <summary>The name of the node that the instance is on.</summary>
+    /// <summary>The name of the node on which the instance runs.</summary>
     public string Node { get; init; } = "";
 
+    /// <summary>The service instance to read or change.</summary>
     public AgentService Service { get; init; } = AgentService.Empty;
 }

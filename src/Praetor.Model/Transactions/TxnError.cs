@@ -10,10 +10,10 @@ public sealed partial record TxnError
     // Room for three quoted texts. Some of Consul's errors repeat a name without quotes, and each operation can fail.
     private const int LengthMax = 16 * 1024;
 
-    /// <summary>Which one, from 0.</summary>
+    /// <summary>The position of the failed operation in the request, starting at 0.</summary>
     public int OpIndex { get; init; }
 
-    /// <summary>The reason, in Consul's text. A very long one is cut.</summary>
+    /// <summary>The error message. A very long message is truncated.</summary>
     public string What
     {
         get;

@@ -8,9 +8,9 @@ namespace Praetor.Model.Transactions;
 [JsonRecord]
 public sealed partial record TxnReadResponse : QueryMeta
 {
-    /// <summary>What the operations gave; null if any failed.</summary>
+    /// <inheritdoc cref="TxnResponse.Results"/>
     public IReadOnlyList<TxnResult>? Results { get; init; }
 
-    /// <summary>Why it failed; null if it did not.</summary>
+    /// <inheritdoc cref="TxnResponse.Errors"/>
     public IReadOnlyList<TxnError>? Errors { get; init; }
 }

@@ -7,9 +7,9 @@ namespace Praetor.Model.Transactions;
 [JsonRecord]
 public sealed partial record TxnResponse
 {
-    /// <summary>What the operations gave; null if any failed.</summary>
+    /// <summary>The results of the operations, or null if an operation failed.</summary>
     public IReadOnlyList<TxnResult>? Results { get; init; }
 
-    /// <summary>Why it failed; null if it did not.</summary>
+    /// <summary>The errors of the failed operations, or null if the transaction succeeded.</summary>
     public IReadOnlyList<TxnError>? Errors { get; init; }
 }

@@ -10,12 +10,18 @@ namespace Praetor.Model.ConfigEntries.Gateways;
 [ShapedRecord]
 public sealed partial record ApiGateway : ConfigEntryRecord, IConfigEntryRecord<ApiGateway>
 {
+    /// <summary>The kind must be <c>api-gateway</c>. This field is required.</summary>
     public string Kind { get; init; } = ConfigEntryKinds.ApiGateway;
 
+    /// <summary>The service name under which the gateway is registered. This field is required.</summary>
     public string Name { get; init; } = "";
 
+    /// <summary>The ports on which the gateway accepts traffic. This field is required.</summary>
     public IReadOnlyList<ApiGatewayListener>? Listeners { get; init; }
 
+    /// <summary>
+    /// Reports whether the gateway is valid and whether its routes conflict. The servers set this field.
+    /// </summary>
     public EntryStatus Status { get; init; } = EntryStatus.Empty;
 
     public ApiGateway Normalize() =>
@@ -34,31 +40,46 @@ public sealed partial record ApiGateway : ConfigEntryRecord, IConfigEntryRecord<
 [ShapedRecord]
 public sealed partial record ApiGatewayListener
 {
-    /// <summary>Routes name it as their <see cref="EntryReference.SectionName"/>.</summary>
+    /// <summary>
+    /// A unique name of lowercase letters, digits, dashes and dots. A route selects the listener by this name in
+    /// <c>SectionName</c>. This field is required.
+    /// </summary>
     public string Name { get; init; } = "";
 
-    /// <summary>May begin with a wildcard label; empty for every host.</summary>
+    /// <summary>
+    /// The host name that an <c>http</c> listener serves. The name may start with a wildcard label, for example
+    /// <c>*.example.com</c>. The default is every host.
+    /// </summary>
     public string Hostname { get; init; } = "";
 
+    /// <summary>The port to listen on, from 1 to 65535. This field is required.</summary>
     public int Port { get; init; }
 
-    /// <summary><c>tcp</c> or <c>http</c>.</summary>
+    /// <summary>The protocol of the listener, which is <c>tcp</c> or <c>http</c>. This field is required.</summary>
     public string Protocol { get; init; } = "";
 
+    /// <summary>
+    /// The certificates and TLS settings of the listener. A listener without certificates does not use TLS.
+    /// </summary>
     [FieldName("TLS")]
     public ApiGatewayTls Tls { get; init; } = ApiGatewayTls.Empty;
 
-    /// <summary>Wins over the policy of each route. From Consul 1.17.</summary>
+    /// <summary>
+    /// A policy for all routes of an <c>http</c> listener. This policy replaces the policy of each route.
+    /// </summary>
+    /// <remarks>Consul added this field in version 1.17.</remarks>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]
     public ListenerPolicy? Override { get; init; }
 
-    /// <summary>Applies to the routes that have no policy of their own. From Consul 1.17.</summary>
+    /// <summary>The policy for those routes of an <c>http</c> listener that have no policy of their own.</summary>
+    /// <remarks>Consul added this field in version 1.17.</remarks>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]
     public ListenerPolicy? Default { get; init; }
 
-    /// <summary>The most KiB of headers in a request; null for the proxy's default. From Consul 1.21.</summary>
+    /// <inheritdoc cref="ServiceDefaults.MaxRequestHeadersKB"/>
+    /// <remarks>Consul added this field in version 1.21.</remarks>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]
     public uint? MaxRequestHeadersKB { get; init; }
@@ -80,6 +101,7 @@ public sealed partial record ApiGatewayListener
 [ShapedRecord]
 public sealed partial record ListenerPolicy
 {
+    /// <summary>Requires a valid JSON Web Token (JWT) in each request.</summary>
     [FieldName("JWT")]
     public JwtRequirement? Jwt { get; init; }
 }
@@ -90,11 +112,17 @@ public sealed partial record ListenerPolicy
 [ShapedRecord]
 public sealed partial record ApiGatewayTls
 {
+    /// <summary>
+    /// The <c>inline-certificate</c> or <c>file-system-certificate</c> config entries that the listener serves.
+    /// </summary>
     public IReadOnlyList<EntryReference>? Certificates { get; init; }
 
+    /// <inheritdoc cref="MeshTlsParameters.TlsMaxVersion"/>
     public string MaxVersion { get; init; } = "";
 
+    /// <inheritdoc cref="MeshTlsParameters.TlsMinVersion"/>
     public string MinVersion { get; init; } = "";
 
+    /// <inheritdoc cref="MeshTlsParameters.CipherSuites"/>
     public IReadOnlyList<string>? CipherSuites { get; init; }
 }

@@ -12,14 +12,16 @@ public sealed partial record BoundApiGateway : ConfigEntryRecord, IConfigEntryRe
     /// <summary>Why no client can write or delete such an entry, in Consul's words.</summary>
     public const string OnlyByController = "Permission denied: only writeable by controller";
 
+    /// <summary>The kind must be <c>bound-api-gateway</c>. This field is required.</summary>
     public string Kind { get; init; } = ConfigEntryKinds.BoundApiGateway;
 
+    /// <summary>The name of the <c>api-gateway</c> config entry that this config entry describes.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>In the order of the gateway's listeners.</summary>
+    /// <summary>The routes and certificates of each listener, in the order of the gateway's listeners.</summary>
     public IReadOnlyList<BoundListener>? Listeners { get; init; }
 
-    /// <summary>The bound routes, by the service that they lead to.</summary>
+    /// <summary>Maps the name of each service to the bound routes that lead to the service.</summary>
     [WireField(Codec = nameof(BoundServicesCodec))]
     public IReadOnlyDictionary<string, IReadOnlyList<EntryReference>?>? Services { get; init; }
 
@@ -34,9 +36,12 @@ public sealed partial record BoundApiGateway : ConfigEntryRecord, IConfigEntryRe
 [ShapedRecord]
 public sealed partial record BoundListener
 {
+    /// <summary>The name of the gateway's listener.</summary>
     public string Name { get; init; } = "";
 
+    /// <summary>The routes that are bound to the listener.</summary>
     public IReadOnlyList<EntryReference>? Routes { get; init; }
 
+    /// <summary>The listener's certificates whose config entries exist.</summary>
     public IReadOnlyList<EntryReference>? Certificates { get; init; }
 }

@@ -9,11 +9,16 @@ namespace Praetor.Model.ConfigEntries.Gateways;
 [ShapedRecord]
 public sealed partial record EntryReference
 {
+    /// <summary>
+    /// The kind of the referenced config entry. If the kind is empty, a route's parent is an <c>api-gateway</c> and a
+    /// certificate is an <c>inline-certificate</c>.
+    /// </summary>
     public string Kind { get; init; } = "";
 
+    /// <summary>The name of the referenced config entry.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>One listener of a gateway; empty for all of them.</summary>
+    /// <summary>The name of one listener of the referenced gateway. The default is all listeners.</summary>
     public string SectionName { get; init; } = "";
 
     /// <summary>The references, with a kind for those that name none.</summary>

@@ -9,7 +9,7 @@ namespace Praetor.Model.ConfigEntries.Gateways;
 [ShapedRecord]
 public sealed partial record EntryStatus
 {
-    /// <summary>One for each type and resource.</summary>
+    /// <summary>The results of the servers' checks, with one condition for each type and resource.</summary>
     public IReadOnlyList<EntryCondition>? Conditions { get; init; }
 }
 
@@ -19,20 +19,23 @@ public sealed partial record EntryStatus
 [ShapedRecord]
 public sealed partial record EntryCondition
 {
-    /// <summary>Such as <c>Accepted</c> or <c>Bound</c>.</summary>
+    /// <summary>What was checked, for example <c>Accepted</c>, <c>Bound</c> or <c>Conflicted</c>.</summary>
     public string Type { get; init; } = "";
 
-    /// <summary><c>True</c> or <c>False</c>.</summary>
+    /// <summary>Whether the condition holds, as <c>True</c> or <c>False</c>.</summary>
     public string Status { get; init; } = "";
 
-    /// <summary>One word, for programs.</summary>
+    /// <summary>A fixed word that tells programs the reason for the status.</summary>
     public string Reason { get; init; } = "";
 
-    /// <summary>An explanation for people to read.</summary>
+    /// <summary>A sentence that explains the status.</summary>
     public string Message { get; init; } = "";
 
-    /// <summary>What the statement is about; with empty fields for the entry itself.</summary>
+    /// <summary>
+    /// The config entry or listener that the condition describes. Empty fields mean this config entry.
+    /// </summary>
     public EntryReference? Resource { get; init; }
 
+    /// <summary>The time at which the condition last changed.</summary>
     public GoTime? LastTransitionTime { get; init; }
 }

@@ -9,14 +9,16 @@ namespace Praetor.Model.ConfigEntries.Gateways;
 [ShapedRecord]
 public sealed partial record FileSystemCertificate : ConfigEntryRecord, IConfigEntryRecord<FileSystemCertificate>
 {
+    /// <summary>The kind must be <c>file-system-certificate</c>. This field is required.</summary>
     public string Kind { get; init; } = ConfigEntryKinds.FileSystemCertificate;
 
+    /// <inheritdoc cref="InlineCertificate.Name"/>
     public string Name { get; init; } = "";
 
-    /// <summary>The path of a PEM file on the gateway's machine.</summary>
+    /// <summary>The path of the certificate's PEM file on the gateway's host. This field is required.</summary>
     public string Certificate { get; init; } = "";
 
-    /// <summary>The path of a PEM file on the gateway's machine.</summary>
+    /// <summary>The path of the private key's PEM file on the gateway's host. This field is required.</summary>
     public string PrivateKey { get; init; } = "";
 
     public FileSystemCertificate Normalize() => this with { Kind = ConfigEntryKinds.FileSystemCertificate };

@@ -11,21 +11,27 @@ namespace Praetor.Model.ConfigEntries.Gateways;
 [ShapedRecord]
 public sealed partial record HttpFilters
 {
+    /// <summary>Changes to the request's HTTP headers.</summary>
     public IReadOnlyList<HttpHeaderFilter>? Headers { get; init; }
 
+    /// <summary>Changes the request's path before the gateway forwards the request.</summary>
     [FieldName("URLRewrite")]
     public UrlRewrite? UrlRewrite { get; init; }
 
-    /// <summary>From Consul 1.17, as the two fields below.</summary>
+    /// <summary>Defines when the gateway retries a failed request.</summary>
+    /// <remarks>Consul added this field in version 1.17.</remarks>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]
     public RetryFilter? RetryFilter { get; init; }
 
+    /// <summary>Defines how long the gateway waits for the service.</summary>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]
     public TimeoutFilter? TimeoutFilter { get; init; }
 
-    /// <summary>Replaces the <see cref="ApiGatewayListener.Default"/> of the listener.</summary>
+    /// <summary>
+    /// Requires a valid JSON Web Token (JWT). This requirement replaces the listener's <c>Default</c> policy.
+    /// </summary>
     [FieldName("JWT")]
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]
@@ -38,6 +44,7 @@ public sealed partial record HttpFilters
 [ShapedRecord]
 public sealed partial record HttpResponseFilters
 {
+    /// <summary>Changes to the response's HTTP headers.</summary>
     public IReadOnlyList<HttpHeaderFilter>? Headers { get; init; }
 }
 
@@ -47,12 +54,16 @@ public sealed partial record HttpResponseFilters
 [ShapedRecord]
 public sealed partial record RetryFilter
 {
+    /// <inheritdoc cref="Routing.ServiceRouteDestination.NumRetries"/>
     public uint NumRetries { get; init; }
 
+    /// <inheritdoc cref="Routing.ServiceRouteDestination.RetryOn"/>
     public IReadOnlyList<string>? RetryOn { get; init; }
 
+    /// <inheritdoc cref="Routing.ServiceRouteDestination.RetryOnStatusCodes"/>
     public IReadOnlyList<uint>? RetryOnStatusCodes { get; init; }
 
+    /// <inheritdoc cref="Routing.ServiceRouteDestination.RetryOnConnectFailure"/>
     public bool RetryOnConnectFailure { get; init; }
 }
 
@@ -62,8 +73,10 @@ public sealed partial record RetryFilter
 [ShapedRecord]
 public sealed partial record TimeoutFilter
 {
+    /// <inheritdoc cref="Routing.ServiceRouteDestination.RequestTimeout"/>
     public GoDuration RequestTimeout { get; init; }
 
+    /// <inheritdoc cref="Routing.ServiceRouteDestination.IdleTimeout"/>
     public GoDuration IdleTimeout { get; init; }
 }
 
@@ -73,10 +86,13 @@ public sealed partial record TimeoutFilter
 [ShapedRecord]
 public sealed partial record HttpHeaderFilter
 {
+    /// <inheritdoc cref="HeaderChanges.Add"/>
     public IReadOnlyDictionary<string, string>? Add { get; init; }
 
+    /// <inheritdoc cref="HeaderChanges.Remove"/>
     public IReadOnlyList<string>? Remove { get; init; }
 
+    /// <inheritdoc cref="HeaderChanges.Set"/>
     public IReadOnlyDictionary<string, string>? Set { get; init; }
 }
 
@@ -86,5 +102,6 @@ public sealed partial record HttpHeaderFilter
 [ShapedRecord]
 public sealed partial record UrlRewrite
 {
+    /// <summary>The text that replaces the matched part of the path.</summary>
     public string Path { get; init; } = "";
 }

@@ -9,17 +9,26 @@ namespace Praetor.Model.ConfigEntries.Gateways;
 [ShapedRecord]
 public sealed partial record HttpRoute : ConfigEntryRecord, IConfigEntryRecord<HttpRoute>, IGatewayRoute
 {
+    /// <summary>The kind must be <c>http-route</c>. This field is required.</summary>
     public string Kind { get; init; } = ConfigEntryKinds.HttpRoute;
 
+    /// <summary>A name of your choice for the route. This field is required.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>The gateways to which the route binds itself.</summary>
+    /// <summary>The API gateways, or their individual listeners, that serve the route.</summary>
     public IReadOnlyList<EntryReference>? Parents { get; init; }
 
+    /// <summary>The rules that select requests and send them to services.</summary>
     public IReadOnlyList<HttpRouteRule>? Rules { get; init; }
 
+    /// <summary>
+    /// The host names to which the route applies. Wildcards are not allowed. The default is the listener's host name.
+    /// </summary>
     public IReadOnlyList<string>? Hostnames { get; init; }
 
+    /// <summary>
+    /// Reports whether the route was accepted and is bound to its gateways. The servers set this field.
+    /// </summary>
     public EntryStatus Status { get; init; } = EntryStatus.Empty;
 
     public IEnumerable<string> ServiceNames() =>
@@ -62,15 +71,22 @@ public sealed partial record HttpRoute : ConfigEntryRecord, IConfigEntryRecord<H
 [ShapedRecord]
 public sealed partial record HttpRouteRule
 {
+    /// <summary>Changes to all requests that match the rule.</summary>
     public HttpFilters Filters { get; init; } = HttpFilters.Empty;
 
-    /// <summary>How the gateway changes responses. From Consul 1.17.</summary>
+    /// <summary>Changes to the responses to those requests that match the rule.</summary>
+    /// <remarks>Consul added this field in version 1.17.</remarks>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]
     public HttpResponseFilters ResponseFilters { get; init; } = HttpResponseFilters.Empty;
 
+    /// <summary>
+    /// The rule applies to a request that meets any of these matches. Within one match, all conditions must hold. The
+    /// default is every request.
+    /// </summary>
     public IReadOnlyList<HttpRouteMatch>? Matches { get; init; }
 
+    /// <summary>The services that receive the matching requests.</summary>
     public IReadOnlyList<HttpRouteService>? Services { get; init; }
 
     internal HttpRouteRule Normalize() =>
@@ -87,14 +103,22 @@ public sealed partial record HttpRouteRule
 [ShapedRecord]
 public sealed partial record HttpRouteService
 {
+    /// <summary>The name of the service that receives the requests.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>Its share of the requests, relative to the other services of the rule.</summary>
+    /// <summary>
+    /// The service's share of the requests, relative to the other services of the rule. The default is <c>1</c>.
+    /// </summary>
     public int Weight { get; init; }
 
+    /// <summary>
+    /// Changes to the requests that go to this service. If the rule has several services, <c>URLRewrite</c>,
+    /// <c>RetryFilter</c> and <c>TimeoutFilter</c> are ignored here.
+    /// </summary>
     public HttpFilters Filters { get; init; } = HttpFilters.Empty;
 
-    /// <summary>How the gateway changes responses. From Consul 1.17.</summary>
+    /// <summary>Changes to the responses from this service.</summary>
+    /// <remarks>Consul added this field in version 1.17.</remarks>
     [WireField(OmitEmpty = true)]
     [JsonField(OmitEmpty = true)]
     public HttpResponseFilters ResponseFilters { get; init; } = HttpResponseFilters.Empty;

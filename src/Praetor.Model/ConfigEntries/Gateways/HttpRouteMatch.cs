@@ -9,13 +9,18 @@ namespace Praetor.Model.ConfigEntries.Gateways;
 [ShapedRecord]
 public sealed partial record HttpRouteMatch
 {
+    /// <summary>Conditions on the request's HTTP headers.</summary>
     public IReadOnlyList<NamedValueMatch>? Headers { get; init; }
 
-    /// <summary>In upper case; empty for every method.</summary>
+    /// <summary>
+    /// The HTTP method that the request must have, for example <c>GET</c>. The default is every method.
+    /// </summary>
     public string Method { get; init; } = "";
 
+    /// <summary>A condition on the request's path. The default is the prefix <c>/</c>.</summary>
     public PathMatch Path { get; init; } = PathMatch.Empty;
 
+    /// <summary>Conditions on the request's query parameters.</summary>
     public IReadOnlyList<NamedValueMatch>? Query { get; init; }
 
     /// <summary>As in Consul, a path without a kind of match loses its value.</summary>
@@ -33,11 +38,16 @@ public sealed partial record HttpRouteMatch
 [ShapedRecord]
 public sealed partial record NamedValueMatch
 {
-    /// <summary><c>present</c>, <c>exact</c> or <c>regex</c>; for a header also <c>prefix</c> or <c>suffix</c>.</summary>
+    /// <summary>
+    /// The type of comparison, which is <c>present</c>, <c>exact</c> or <c>regex</c>. A header can also use
+    /// <c>prefix</c> or <c>suffix</c>. This field is required.
+    /// </summary>
     public string Match { get; init; } = "";
 
+    /// <summary>The name of the HTTP header or query parameter. This field is required.</summary>
     public string Name { get; init; } = "";
 
+    /// <summary>The text or regular expression to compare with.</summary>
     public string Value { get; init; } = "";
 }
 
@@ -47,8 +57,12 @@ public sealed partial record NamedValueMatch
 [ShapedRecord]
 public sealed partial record PathMatch
 {
-    /// <summary><c>exact</c>, <c>prefix</c> or <c>regex</c>.</summary>
+    /// <summary>
+    /// The type of comparison, which is <c>exact</c>, <c>prefix</c> or <c>regex</c>. If this field is empty,
+    /// <c>Value</c> is ignored and every path matches.
+    /// </summary>
     public string Match { get; init; } = "";
 
+    /// <summary>The path, prefix or regular expression. A path or prefix must start with <c>/</c>.</summary>
     public string Value { get; init; } = "";
 }

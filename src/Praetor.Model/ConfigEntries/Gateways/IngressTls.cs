@@ -9,22 +9,27 @@ namespace Praetor.Model.ConfigEntries.Gateways;
 [ShapedRecord]
 public sealed partial record IngressTls
 {
-    /// <summary>Whether it serves a certificate of the mesh's authority.</summary>
+    /// <summary>
+    /// Whether the gateway serves TLS with a certificate from the service mesh's certificate authority (CA).
+    /// </summary>
     public bool Enabled { get; init; }
 
+    /// <summary>A certificate that Envoy fetches from your own secret discovery service (SDS).</summary>
     [FieldName("SDS")]
     [JsonField(OmitEmpty = true)]
     public SdsCertificate? Sds { get; init; }
 
-    /// <summary><c>TLS_AUTO</c>, <c>TLSv1_0</c> to <c>TLSv1_3</c>, or empty for the default.</summary>
+    /// <inheritdoc cref="MeshTlsParameters.TlsMinVersion"/>
     [FieldName("TLSMinVersion")]
     [JsonField(OmitEmpty = true)]
     public string TlsMinVersion { get; init; } = "";
 
+    /// <inheritdoc cref="MeshTlsParameters.TlsMaxVersion"/>
     [FieldName("TLSMaxVersion")]
     [JsonField(OmitEmpty = true)]
     public string TlsMaxVersion { get; init; } = "";
 
+    /// <inheritdoc cref="MeshTlsParameters.CipherSuites"/>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<string>? CipherSuites { get; init; }
 }
@@ -35,6 +40,7 @@ public sealed partial record IngressTls
 [ShapedRecord]
 public sealed partial record IngressServiceTls
 {
+    /// <inheritdoc cref="IngressTls.Sds"/>
     [FieldName("SDS")]
     [JsonField(OmitEmpty = true)]
     public SdsCertificate? Sds { get; init; }
@@ -46,10 +52,14 @@ public sealed partial record IngressServiceTls
 [ShapedRecord]
 public sealed partial record SdsCertificate
 {
-    /// <summary>Envoy's cluster of that service; empty for that of the listener or the gateway.</summary>
+    /// <summary>
+    /// The name of the Envoy cluster that leads to the secret discovery service. The default is the value from the
+    /// listener or gateway.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string ClusterName { get; init; } = "";
 
+    /// <summary>The name of the certificate in the secret discovery service.</summary>
     [JsonField(OmitEmpty = true)]
     public string CertResource { get; init; } = "";
 }

@@ -9,14 +9,21 @@ namespace Praetor.Model.ConfigEntries.Gateways;
 [ShapedRecord]
 public sealed partial record InlineCertificate : ConfigEntryRecord, IConfigEntryRecord<InlineCertificate>
 {
+    /// <summary>The kind must be <c>inline-certificate</c>. This field is required.</summary>
     public string Kind { get; init; } = ConfigEntryKinds.InlineCertificate;
 
+    /// <summary>
+    /// The name by which the listeners of API gateways refer to the certificate. This field is required.
+    /// </summary>
     public string Name { get; init; } = "";
 
-    /// <summary>The certificate, in PEM.</summary>
+    /// <summary>The certificate in PEM format. This field is required.</summary>
     public string Certificate { get; init; } = "";
 
-    /// <summary>In PEM. A token that may read the entry sees it.</summary>
+    /// <summary>
+    /// The private key in PEM format. An RSA key must have at least 2,048 bits. Every ACL token that may read the
+    /// config entry can read the key. This field is required.
+    /// </summary>
     public string PrivateKey { get; init; } = "";
 
     /// <summary>The certificate's common name, and then its DNS names; empty if it cannot be parsed.</summary>

@@ -10,16 +10,19 @@ namespace Praetor.Model.ConfigEntries.Gateways;
 [ShapedRecord]
 public sealed partial record TcpRoute : ConfigEntryRecord, IConfigEntryRecord<TcpRoute>, IGatewayRoute
 {
+    /// <summary>The kind must be <c>tcp-route</c>. This field is required.</summary>
     public string Kind { get; init; } = ConfigEntryKinds.TcpRoute;
 
+    /// <inheritdoc cref="HttpRoute.Name"/>
     public string Name { get; init; } = "";
 
-    /// <summary>The gateways to which the route binds itself.</summary>
+    /// <inheritdoc cref="HttpRoute.Parents"/>
     public IReadOnlyList<EntryReference>? Parents { get; init; }
 
-    /// <summary>The service that gets the connections; Consul allows at most one.</summary>
+    /// <summary>The service that receives the connections. The list can have only one item.</summary>
     public IReadOnlyList<ServiceName>? Services { get; init; }
 
+    /// <inheritdoc cref="HttpRoute.Status"/>
     public EntryStatus Status { get; init; } = EntryStatus.Empty;
 
     public IEnumerable<string> ServiceNames() => (Services ?? []).Select(static it => it.Name);

@@ -10,10 +10,13 @@ namespace Praetor.Model.ConfigEntries.Gateways;
 [ShapedRecord]
 public sealed partial record TerminatingGateway : ConfigEntryRecord, IConfigEntryRecord<TerminatingGateway>
 {
+    /// <summary>The kind must be <c>terminating-gateway</c>. This field is required.</summary>
     public string Kind { get; init; } = ConfigEntryKinds.TerminatingGateway;
 
+    /// <inheritdoc cref="ApiGateway.Name"/>
     public string Name { get; init; } = "";
 
+    /// <summary>The external services to which the gateway forwards connections.</summary>
     public IReadOnlyList<LinkedService>? Services { get; init; }
 
     public TerminatingGateway Normalize() => this with { Kind = ConfigEntryKinds.TerminatingGateway };
@@ -44,20 +47,29 @@ public sealed partial record TerminatingGateway : ConfigEntryRecord, IConfigEntr
 [ShapedRecord]
 public sealed partial record LinkedService
 {
-    /// <summary><c>*</c> for all services.</summary>
+    /// <summary>The name of the external service, or <c>*</c> for all services. This field is required.</summary>
     [JsonField(OmitEmpty = true)]
     public string Name { get; init; } = "";
 
-    /// <summary>Verifies the service; empty if the gateway connects without TLS.</summary>
+    /// <summary>
+    /// The path, on the gateway's host, of the CA certificates that verify the external service. Without this file, the
+    /// gateway connects without TLS.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string CAFile { get; init; } = "";
 
+    /// <summary>
+    /// The path of the client certificate that the gateway presents to the external service. Also set <c>CAFile</c> and
+    /// <c>KeyFile</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string CertFile { get; init; } = "";
 
+    /// <summary>The path of the private key for <c>CertFile</c>.</summary>
     [JsonField(OmitEmpty = true)]
     public string KeyFile { get; init; } = "";
 
+    /// <summary>The TLS server name (SNI) that the gateway sends to the external service.</summary>
     [FieldName("SNI")]
     [JsonField(OmitEmpty = true)]
     public string Sni { get; init; } = "";

@@ -10,9 +10,11 @@ namespace Praetor.Model.ConfigEntries.Intentions;
 [ShapedRecord]
 public sealed partial record JwtKeySet
 {
+    /// <summary>Keys from the config entry or from a file. Set either <c>Local</c> or <c>Remote</c>.</summary>
     [JsonField(OmitEmpty = true)]
     public LocalKeySet? Local { get; init; }
 
+    /// <summary>Keys that the proxy downloads from a URL.</summary>
     [JsonField(OmitEmpty = true)]
     public RemoteKeySet? Remote { get; init; }
 }
@@ -23,12 +25,12 @@ public sealed partial record JwtKeySet
 [ShapedRecord]
 public sealed partial record LocalKeySet
 {
-    /// <summary>The key set in base64.</summary>
+    /// <summary>The JSON Web Key Set, encoded in base64. Set either <c>JWKS</c> or <c>Filename</c>.</summary>
     [FieldName("JWKS")]
     [JsonField(OmitEmpty = true)]
     public string Jwks { get; init; } = "";
 
-    /// <summary>A path on the proxy's machine.</summary>
+    /// <summary>The path of a file on the proxy's host that contains the key set.</summary>
     [JsonField(OmitEmpty = true)]
     public string Filename { get; init; } = "";
 }
@@ -39,23 +41,30 @@ public sealed partial record LocalKeySet
 [ShapedRecord]
 public sealed partial record RemoteKeySet
 {
+    /// <summary>The URL of the JSON Web Key Set. This field is required.</summary>
     [FieldName("URI")]
     [JsonField(OmitEmpty = true)]
     public string Uri { get; init; } = "";
 
+    /// <summary>The timeout for downloading the keys, in milliseconds.</summary>
     [JsonField(OmitEmpty = true)]
     public int RequestTimeoutMs { get; init; }
 
+    /// <summary>
+    /// How long the proxy keeps the keys before it downloads them again. The default is chosen by the proxy.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public GoDuration CacheDuration { get; init; }
 
-    /// <summary>Whether the proxy fetches the keys before a request needs them.</summary>
+    /// <summary>Whether the proxy downloads the keys before the first request needs them.</summary>
     [JsonField(OmitEmpty = true)]
     public bool FetchAsynchronously { get; init; }
 
+    /// <summary>Defines how the proxy retries a failed download.</summary>
     [JsonField(OmitEmpty = true)]
     public KeySetRetryPolicy? RetryPolicy { get; init; }
 
+    /// <summary>Defines how the proxy connects to the key server and verifies the server's certificate.</summary>
     [FieldName("JWKSCluster")]
     [JsonField(OmitEmpty = true)]
     public KeySetCluster? JwksCluster { get; init; }
@@ -67,9 +76,11 @@ public sealed partial record RemoteKeySet
 [ShapedRecord]
 public sealed partial record KeySetRetryPolicy
 {
+    /// <summary>How many times the proxy retries a failed download.</summary>
     [JsonField(OmitEmpty = true)]
     public int NumRetries { get; init; }
 
+    /// <summary>The wait times between the retries.</summary>
     [JsonField(OmitEmpty = true)]
     public KeySetBackoff? RetryPolicyBackOff { get; init; }
 }
@@ -80,9 +91,11 @@ public sealed partial record KeySetRetryPolicy
 [ShapedRecord]
 public sealed partial record KeySetBackoff
 {
+    /// <summary>The initial wait time between two retries.</summary>
     [JsonField(OmitEmpty = true)]
     public GoDuration BaseInterval { get; init; }
 
+    /// <summary>The longest wait time between two retries. It must not be less than <c>BaseInterval</c>.</summary>
     [JsonField(OmitEmpty = true)]
     public GoDuration MaxInterval { get; init; }
 }

@@ -9,6 +9,7 @@ namespace Praetor.Model.ConfigEntries.Intentions;
 [ShapedRecord]
 public sealed partial record JwtRequirement
 {
+    /// <summary>The accepted providers. A request needs a valid token from one of these providers.</summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<RequiredJwtProvider>? Providers { get; init; }
 }
@@ -19,10 +20,11 @@ public sealed partial record JwtRequirement
 [ShapedRecord]
 public sealed partial record RequiredJwtProvider
 {
-    /// <summary>The name of a <see cref="JwtProvider"/>.</summary>
+    /// <summary>The name of a <c>jwt-provider</c> config entry. This field is required.</summary>
     [JsonField(OmitEmpty = true)]
     public string Name { get; init; } = "";
 
+    /// <summary>The claims that the token must have.</summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<RequiredClaim>? VerifyClaims { get; init; }
 }
@@ -33,10 +35,14 @@ public sealed partial record RequiredJwtProvider
 [ShapedRecord]
 public sealed partial record RequiredClaim
 {
-    /// <summary>The keys that lead to the claim, outermost first.</summary>
+    /// <summary>
+    /// The keys that lead to the claim, starting with the outermost key. For example, <c>["user", "role"]</c> selects
+    /// <c>role</c> within <c>user</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<string>? Path { get; init; }
 
+    /// <summary>The value that the claim must have.</summary>
     [JsonField(OmitEmpty = true)]
     public string Value { get; init; } = "";
 }

@@ -9,13 +9,19 @@ namespace Praetor.Model.ConfigEntries.Intentions;
 [ShapedRecord]
 public sealed partial record PermissionRule
 {
-    /// <summary><c>allow</c> or <c>deny</c>.</summary>
+    /// <summary>
+    /// What happens to a matching request, which is <c>allow</c> or <c>deny</c>. This field is required.
+    /// </summary>
     public string Action { get; init; } = "";
 
+    /// <summary>
+    /// The conditions that a request must meet. All conditions that you set must hold. This field is required.
+    /// </summary>
     [FieldName("HTTP")]
     [JsonField(OmitEmpty = true)]
     public HttpPermissionMatch? Http { get; init; }
 
+    /// <summary>Requires a valid JSON Web Token (JWT) in the matching requests.</summary>
     [FieldName("JWT")]
     [JsonField(OmitEmpty = true)]
     public JwtRequirement? Jwt { get; init; }
@@ -35,19 +41,23 @@ public sealed partial record PermissionRule
 [ShapedRecord]
 public sealed partial record HttpPermissionMatch
 {
+    /// <inheritdoc cref="Routing.HttpRequestMatch.PathExact"/>
     [JsonField(OmitEmpty = true)]
     public string PathExact { get; init; } = "";
 
+    /// <inheritdoc cref="Routing.HttpRequestMatch.PathPrefix"/>
     [JsonField(OmitEmpty = true)]
     public string PathPrefix { get; init; } = "";
 
+    /// <inheritdoc cref="Routing.HttpRequestMatch.PathRegex"/>
     [JsonField(OmitEmpty = true)]
     public string PathRegex { get; init; } = "";
 
+    /// <inheritdoc cref="Routing.HttpRequestMatch.Header"/>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<HeaderMatch>? Header { get; init; }
 
-    /// <summary>In upper case; a request needs one of them.</summary>
+    /// <inheritdoc cref="Routing.HttpRequestMatch.Methods"/>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<string>? Methods { get; init; }
 }

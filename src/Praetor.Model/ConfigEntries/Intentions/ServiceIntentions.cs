@@ -12,13 +12,19 @@ public sealed partial record ServiceIntentions : ConfigEntryRecord, IConfigEntry
     /// <summary>As the name of a source or a destination: every service.</summary>
     public const string Wildcard = "*";
 
+    /// <summary>The kind must be <c>service-intentions</c>. This field is required.</summary>
     public string Kind { get; init; } = ConfigEntryKinds.ServiceIntentions;
 
+    /// <summary>The name of the destination service, or <c>*</c> for all services. This field is required.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>By falling precedence: the first one that matches decides.</summary>
+    /// <summary>
+    /// The intentions, with one item for each source service. The servers sort the list by precedence, and the first
+    /// matching source decides. This field is required.
+    /// </summary>
     public IReadOnlyList<IntentionSource>? Sources { get; init; }
 
+    /// <summary>Requires a valid JSON Web Token (JWT) in each request to the destination.</summary>
     [FieldName("JWT")]
     [JsonField(OmitEmpty = true)]
     public JwtRequirement? Jwt { get; init; }
@@ -46,43 +52,63 @@ public sealed partial record IntentionSource
     /// <summary>The only <see cref="Type"/> of sources.</summary>
     public const string ConsulType = "consul";
 
-    /// <summary>The calling service, or <c>*</c>.</summary>
+    /// <summary>The name of the source service, or <c>*</c> for all services. This field is required.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary><c>allow</c> or <c>deny</c>; empty if there are permissions.</summary>
+    /// <summary>
+    /// What happens to the source's connections, which is <c>allow</c> or <c>deny</c>. Set either <c>Action</c> or
+    /// <c>Permissions</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string Action { get; init; } = "";
 
-    /// <summary>The first one that matches a request decides.</summary>
+    /// <summary>
+    /// Rules for individual HTTP requests. The first matching rule decides. The destination must use an HTTP protocol,
+    /// and must not be <c>*</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<PermissionRule>? Permissions { get; init; }
 
-    /// <summary>Computed from the two names: the fewer wildcards, the higher.</summary>
+    /// <summary>
+    /// The rank of the intention. A higher number wins, and an exact name ranks higher than <c>*</c>. The servers set
+    /// this field.
+    /// </summary>
     public int Precedence { get; init; }
 
+    /// <summary>
+    /// The ID of an intention that was created with <c>POST /v1/connect/intentions</c>. The servers set this field.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string LegacyID { get; init; } = "";
 
-    /// <summary>Always <c>consul</c> once it is stored.</summary>
+    /// <summary>The type of the source. Only <c>consul</c> is accepted. The default is <c>consul</c>.</summary>
     public string Type { get; init; } = "";
 
+    /// <summary>Your own description of the intention, with up to 512 bytes.</summary>
     [JsonField(OmitEmpty = true)]
     public string Description { get; init; } = "";
 
+    /// <summary>The metadata of an intention that has a <c>LegacyID</c>. Do not set this field.</summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyDictionary<string, string>? LegacyMeta { get; init; }
 
+    /// <summary>The creation time of an intention that has a <c>LegacyID</c>. The servers set this field.</summary>
     [JsonField(OmitEmpty = true)]
     public GoTime? LegacyCreateTime { get; init; }
 
+    /// <summary>
+    /// The time of the last change to an intention that has a <c>LegacyID</c>. The servers set this field.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public GoTime? LegacyUpdateTime { get; init; }
 
-    /// <summary>The peer of the calling service; empty for this cluster.</summary>
+    /// <summary>The cluster peer in which the source service runs. The default is the local cluster.</summary>
     [JsonField(OmitEmpty = true)]
     public string Peer { get; init; } = "";
 
-    /// <summary>For the service of that name in each member of the group. Excludes a peer.</summary>
+    /// <summary>
+    /// Applies the intention to the source service in each member of this sameness group. You cannot also set a peer.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string SamenessGroup { get; init; } = "";
 

@@ -11,18 +11,24 @@ namespace Praetor.Model.ConfigEntries.Routing;
 public sealed partial record LoadBalancer
 {
     /// <summary>
-    /// <c>random</c>, <c>round_robin</c>, <c>least_request</c>, <c>ring_hash</c>, <c>maglev</c> or empty for the default.
+    /// The load balancing algorithm, which is <c>round_robin</c>, <c>random</c>, <c>least_request</c>, <c>ring_hash</c>
+    /// or <c>maglev</c>. The default is <c>round_robin</c>.
     /// </summary>
     [JsonField(OmitEmpty = true)]
     public string Policy { get; init; } = "";
 
+    /// <summary>The settings of the <c>ring_hash</c> policy.</summary>
     [JsonField(OmitEmpty = true)]
     public RingHashConfig? RingHashConfig { get; init; }
 
+    /// <summary>The settings of the <c>least_request</c> policy.</summary>
     [JsonField(OmitEmpty = true)]
     public LeastRequestConfig? LeastRequestConfig { get; init; }
 
-    /// <summary>What <c>ring_hash</c> and <c>maglev</c> hash, in order.</summary>
+    /// <summary>
+    /// The parts of a request that <c>ring_hash</c> and <c>maglev</c> hash. Requests with the same hash go to the same
+    /// instance (sticky sessions).
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<HashPolicy>? HashPolicies { get; init; }
 
@@ -36,9 +42,11 @@ public sealed partial record LoadBalancer
 [ShapedRecord]
 public sealed partial record RingHashConfig
 {
+    /// <summary>The minimum number of entries in the hash ring. The default is chosen by the proxy.</summary>
     [JsonField(OmitEmpty = true)]
     public ulong MinimumRingSize { get; init; }
 
+    /// <summary>The maximum number of entries in the hash ring. The default is chosen by the proxy.</summary>
     [JsonField(OmitEmpty = true)]
     public ulong MaximumRingSize { get; init; }
 }
@@ -49,7 +57,10 @@ public sealed partial record RingHashConfig
 [ShapedRecord]
 public sealed partial record LeastRequestConfig
 {
-    /// <summary>How many random instances are compared.</summary>
+    /// <summary>
+    /// How many random instances the proxy compares to find the instance with the fewest active requests. The default
+    /// is chosen by the proxy.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public uint ChoiceCount { get; init; }
 }
@@ -60,21 +71,27 @@ public sealed partial record LeastRequestConfig
 [ShapedRecord]
 public sealed partial record HashPolicy
 {
-    /// <summary><c>header</c>, <c>cookie</c> or <c>query_parameter</c>.</summary>
+    /// <summary>
+    /// The part of the request to hash, which is <c>header</c>, <c>cookie</c> or <c>query_parameter</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string Field { get; init; } = "";
 
-    /// <summary>The name of the header, cookie or parameter.</summary>
+    /// <summary>The name of the header, cookie or query parameter. Set this field together with <c>Field</c>.</summary>
     [JsonField(OmitEmpty = true)]
     public string FieldValue { get; init; } = "";
 
+    /// <summary>
+    /// Makes the proxy create the cookie if a request does not have it. <c>Field</c> must be <c>cookie</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public CookieConfig? CookieConfig { get; init; }
 
+    /// <summary>Whether the client's IP address is hashed. You cannot also set <c>Field</c>.</summary>
     [JsonField(OmitEmpty = true)]
     public bool SourceIP { get; init; }
 
-    /// <summary>Whether later policies are skipped when this one gives a hash.</summary>
+    /// <summary>Whether the remaining hash policies are skipped if this policy produces a hash.</summary>
     [JsonField(OmitEmpty = true)]
     public bool Terminal { get; init; }
 }
@@ -85,14 +102,18 @@ public sealed partial record HashPolicy
 [ShapedRecord]
 public sealed partial record CookieConfig
 {
-    /// <summary>Whether the cookie has no expiry.</summary>
+    /// <summary>
+    /// Whether the cookie is a session cookie, which has no expiry time. You cannot also set <c>TTL</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public bool Session { get; init; }
 
+    /// <summary>How long the cookie is valid.</summary>
     [FieldName("TTL")]
     [JsonField(OmitEmpty = true)]
     public GoDuration Ttl { get; init; }
 
+    /// <summary>The <c>Path</c> attribute of the cookie.</summary>
     [JsonField(OmitEmpty = true)]
     public string Path { get; init; } = "";
 }

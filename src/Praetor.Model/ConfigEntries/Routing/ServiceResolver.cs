@@ -10,34 +10,51 @@ namespace Praetor.Model.ConfigEntries.Routing;
 [ShapedRecord]
 public sealed partial record ServiceResolver : ConfigEntryRecord, IConfigEntryRecord<ServiceResolver>
 {
+    /// <summary>The timeout for connecting to an instance of the service. The default is <c>5s</c>.</summary>
     [JsonField(OmitEmpty = true, Duration = DurationForm.Text)]
     public GoDuration ConnectTimeout { get; init; }
 
+    /// <inheritdoc cref="ServiceRouteDestination.RequestTimeout"/>
     [JsonField(OmitEmpty = true, Duration = DurationForm.Text)]
     public GoDuration RequestTimeout { get; init; }
 
+    /// <summary>The kind must be <c>service-resolver</c>. This field is required.</summary>
     public string Kind { get; init; } = ConfigEntryKinds.ServiceResolver;
 
+    /// <summary>The name of the service that the config entry applies to. This field is required.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>The subset for callers that name none; empty for all instances.</summary>
+    /// <summary>
+    /// The subset that receives the traffic for which no subset is specified. The default is all instances.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string DefaultSubset { get; init; } = "";
 
-    /// <summary>The subsets of the service's instances, by their names.</summary>
+    /// <summary>
+    /// Named groups of the service's instances. A name consists of up to 63 lowercase letters, digits and dashes.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyDictionary<string, ServiceSubset>? Subsets { get; init; }
 
+    /// <summary>
+    /// Sends all traffic for this service to another service, datacenter or cluster peer. You cannot also set
+    /// <c>Failover</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public ResolverRedirect? Redirect { get; init; }
 
-    /// <summary>By the name of a subset, or <c>*</c> for every subset.</summary>
+    /// <summary>
+    /// Defines where traffic goes if no instance is healthy. Each key is the name of a subset, or <c>*</c> for all
+    /// other cases.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyDictionary<string, ResolverFailover>? Failover { get; init; }
 
+    /// <summary>Defines whether proxies prefer instances in their own zone and region.</summary>
     [JsonField(OmitEmpty = true)]
     public LocalityPriority? PrioritizeByLocality { get; init; }
 
+    /// <summary>Defines how a proxy chooses among the service's instances.</summary>
     [JsonField(OmitEmpty = true)]
     public LoadBalancer? LoadBalancer { get; init; }
 
@@ -57,11 +74,14 @@ public sealed partial record ServiceResolver : ConfigEntryRecord, IConfigEntryRe
 [ShapedRecord]
 public sealed partial record ServiceSubset
 {
-    /// <summary>A filter expression over an instance with its node and checks.</summary>
+    /// <summary>
+    /// A filter expression that selects the instances, for example <c>Service.Meta.version == v2</c>. The fields are
+    /// those of <c>/v1/health/service</c>. The default is all instances.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string Filter { get; init; } = "";
 
-    /// <summary>Whether an instance with a warning counts as unhealthy.</summary>
+    /// <summary>Whether an instance with a check in the <c>warning</c> state counts as unhealthy.</summary>
     [JsonField(OmitEmpty = true)]
     public bool OnlyPassing { get; init; }
 }
@@ -72,24 +92,37 @@ public sealed partial record ServiceSubset
 [ShapedRecord]
 public sealed partial record ResolverRedirect
 {
+    /// <summary>The service to redirect to. The default is the same service.</summary>
     [JsonField(OmitEmpty = true)]
     public string Service { get; init; } = "";
 
+    /// <summary>The subset to redirect to. Also set <c>Service</c>.</summary>
     [JsonField(OmitEmpty = true)]
     public string ServiceSubset { get; init; } = "";
 
+    /// <summary>Praetor has no namespaces. Leave this field empty.</summary>
     [JsonField(OmitEmpty = true)]
     public string Namespace { get; init; } = "";
 
+    /// <summary>Praetor has no admin partitions. Leave this field empty.</summary>
     [JsonField(OmitEmpty = true)]
     public string Partition { get; init; } = "";
 
+    /// <summary>The datacenter to redirect to. The default is the same datacenter.</summary>
     [JsonField(OmitEmpty = true)]
     public string Datacenter { get; init; } = "";
 
+    /// <summary>
+    /// The cluster peer to redirect to. Also set <c>Service</c>. You cannot also set <c>ServiceSubset</c> or
+    /// <c>Datacenter</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string Peer { get; init; } = "";
 
+    /// <summary>
+    /// Redirects to the first member of this sameness group, with failover to the other members. You cannot also set
+    /// <c>ServiceSubset</c>, <c>Datacenter</c> or <c>Peer</c>.
+    /// </summary>
     [JsonField(OmitEmpty = true)]
     public string SamenessGroup { get; init; } = "";
 }

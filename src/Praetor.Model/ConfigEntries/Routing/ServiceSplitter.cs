@@ -9,10 +9,13 @@ namespace Praetor.Model.ConfigEntries.Routing;
 [ShapedRecord]
 public sealed partial record ServiceSplitter : ConfigEntryRecord, IConfigEntryRecord<ServiceSplitter>
 {
+    /// <summary>The kind must be <c>service-splitter</c>. This field is required.</summary>
     public string Kind { get; init; } = ConfigEntryKinds.ServiceSplitter;
 
+    /// <inheritdoc cref="ServiceResolver.Name"/>
     public string Name { get; init; } = "";
 
+    /// <summary>The destinations, each with its percentage of the requests. This field is required.</summary>
     public IReadOnlyList<ServiceSplit>? Splits { get; init; }
 
     /// <inheritdoc/>
@@ -35,25 +38,33 @@ public sealed partial record ServiceSplitter : ConfigEntryRecord, IConfigEntryRe
 [ShapedRecord]
 public sealed partial record ServiceSplit
 {
-    /// <summary>In percent, rounded to hundredths. The weights of an entry add up to 100.</summary>
+    /// <summary>
+    /// The percentage of the requests, rounded to two decimal places. The weights of all splits must add up to 100. The
+    /// default is <c>0</c>.
+    /// </summary>
     public float Weight { get; init; }
 
-    /// <summary>Empty for the entry's own service.</summary>
+    /// <inheritdoc cref="ServiceRouteDestination.Service"/>
     [JsonField(OmitEmpty = true)]
     public string Service { get; init; } = "";
 
+    /// <inheritdoc cref="ServiceRouteDestination.ServiceSubset"/>
     [JsonField(OmitEmpty = true)]
     public string ServiceSubset { get; init; } = "";
 
+    /// <summary>Praetor has no namespaces. Leave this field empty.</summary>
     [JsonField(OmitEmpty = true)]
     public string Namespace { get; init; } = "";
 
+    /// <summary>Praetor has no admin partitions. Leave this field empty.</summary>
     [JsonField(OmitEmpty = true)]
     public string Partition { get; init; } = "";
 
+    /// <inheritdoc cref="ServiceRouteDestination.RequestHeaders"/>
     [JsonField(OmitEmpty = true)]
     public HeaderChanges? RequestHeaders { get; init; }
 
+    /// <inheritdoc cref="ServiceRouteDestination.ResponseHeaders"/>
     [JsonField(OmitEmpty = true)]
     public HeaderChanges? ResponseHeaders { get; init; }
 
